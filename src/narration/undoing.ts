@@ -13,7 +13,8 @@ const LONGEST_ACT = 22;
 export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): string {
   if (undoable === null) return '';
   if (undoable.kind === 'removal') return `${verb} remove branch ${undoable.branch}`;
-  if (undoable.kind === 'replay') return `${verb} replay with ${switchName(undoable.turnedOn)}`;
+  if (undoable.kind === 'replay')
+    return `${verb} ${undoable.turnedOn === null ? 'the found run' : `replay with ${switchName(undoable.turnedOn)}`}`;
   const { command, message } = undoable;
   const { label, name } = commandNamed(command.name)!;
   if ('state' in command.args) return `${verb} ${name(command.args, '')}`;

@@ -4,7 +4,9 @@
  * is loaded with it.
  */
 import { isMutantId } from '../raft/mutants.ts';
+import { renameBranch } from '../sim/branches/change.ts';
 import { compare } from '../sim/branches/compare.ts';
+import { follow } from '../sim/branches/follow.ts';
 import { replayWith } from '../sim/branches/replay-with.ts';
 import { choices, randomChoice } from '../sim/choices/index.ts';
 import { conditionNamed } from '../sim/conditions/index.ts';
@@ -73,6 +75,12 @@ export async function answerInquiry(showing: Showing, request: Inquiry, within: 
         request,
         freely(showing, () => replay(showing, request.on, within(LONGEST_REPLAY))),
       );
+    case 'follow':
+      return respond(
+        showing,
+        request,
+        freely(showing, () => followed(showing, request)),
+      );
     case 'runUntil': {
       const parsed = parseCondition({ name: request.name, args: request.args });
       if (!parsed.ok) return failed(n, problem('badRequest', parsed.problem).problem);
@@ -113,6 +121,14 @@ function replay(showing: Showing, id: unknown, exhausted: () => boolean): Done {
       ? problem('badRequest', 'It is on throughout, so there is nothing to replay.')
       : problem('tooManyBranches', TOO_MANY);
   }
+  turnPage(showing);
+  return { news: 'key' };
+}
+
+function followed(showing: Showing, { name, commands }: Extract<Inquiry, { type: 'follow' }>): Done {
+  const { branches } = showing;
+  if (!follow(branches, commands)) return problem('tooManyBranches', TOO_MANY);
+  renameBranch(branches, branches.shown, name);
   turnPage(showing);
   return { news: 'key' };
 }

@@ -2,7 +2,7 @@
 import type { RuleId } from '../raft/rule-ids.ts';
 import type { Index, ServerId } from '../raft/types.ts';
 import type { Question as Asked } from '../scenarios/types.ts';
-import type { BranchId, Moment, Question, SwitchId, TimelineQuery } from '../sim/index.ts';
+import type { BranchId, Moment, NamedCommand, Question, SwitchId, TimelineQuery } from '../sim/index.ts';
 import type { CommandArgs, EventId, MessageId, Micros } from '../sim/types.ts';
 
 type RequestNumber = number;
@@ -70,6 +70,14 @@ export type Request =
   | { readonly type: 'randomChoice'; readonly n: RequestNumber; readonly view: ViewPort }
   /** A branch with this on throughout and all else as in the one that is shown; see `sim/branches/replay-with`. */
   | { readonly type: 'replayWith'; readonly n: RequestNumber; readonly on: SwitchId; readonly view: ViewPort }
+  /** A branch of this name that has these commands ahead of the present; see `sim/branches/follow`. */
+  | {
+      readonly type: 'follow';
+      readonly n: RequestNumber;
+      readonly name: string;
+      readonly commands: readonly NamedCommand[];
+      readonly view: ViewPort;
+    }
   | { readonly type: 'branch'; readonly n: RequestNumber; readonly change: BranchChange; readonly view: ViewPort }
   /**
    * Nothing beyond this moment of the shown line is told or gone to, however far it is known: frames end there, timelines,
@@ -147,6 +155,7 @@ const INQUIRIES = [
   'compare',
   'randomChoice',
   'replayWith',
+  'follow',
   'runUntil',
   'hold',
   'watch',

@@ -4,7 +4,7 @@ import { forkHistory } from '../history/fork.ts';
 import type { History } from '../history/history.ts';
 import { advance, atEnd, issue, momentOf } from '../history/moving.ts';
 import type { CommandArgs, SimEvent } from '../types.ts';
-import { type Branch, type Branches, leave, ownerOf, shownBranch } from './branch.ts';
+import { type Branches, openBranch, shownBranch } from './branch.ts';
 
 export const MOST_BRANCHES = 32;
 
@@ -12,26 +12,25 @@ export type Acted =
   | { readonly ok: true; readonly event: SimEvent }
   | { readonly ok: false; readonly problem: 'tooManyBranches' };
 
-/** Does something now; under the manual clock, where time does not pass by itself, a little later than the last act. */
+/** Does something at the present of the branch that is shown. */
 export function actNow(branches: Branches, name: string, args: CommandArgs): Acted {
   const branch = shownBranch(branches);
   const goesOn = atEnd(branch.history);
   if (!goesOn && branches.list.length >= MOST_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
   const fork = momentOf(branch.history);
   const history = goesOn ? branch.history : forkHistory(branch.history);
-  awaitStart(history);
-  if (history.world.manual) advance(history, history.world.now + CHOICE_TIME);
-  const event = issue(history, name, args);
+  const event = actIn(history, name, args);
   branches.undone = [];
   branches.removed = [];
-  if (!goesOn) {
-    leave(branches, branch);
-    const parent = ownerOf(branches, branch, fork).id;
-    const child: Branch = { id: branches.nextId++, name: '', parent, fork, act: event.command, history };
-    branches.list = [...branches.list, child];
-    branches.shown = child.id;
-  }
+  if (!goesOn) openBranch(branches, { fork, act: event.command, history });
   return { ok: true, event };
+}
+
+/** At the end of a line; under the manual clock, where time does not pass by itself, a little later than the last act. */
+export function actIn(history: History, name: string, args: CommandArgs): SimEvent {
+  awaitStart(history);
+  if (history.world.manual) advance(history, history.world.now + CHOICE_TIME);
+  return issue(history, name, args);
 }
 
 /** Nothing is done before the servers have started, which they do at time 0 by themselves: a manual clock begins there. */

@@ -14,12 +14,13 @@ export interface Branch {
   readonly fork: Moment;
   readonly act: RunCommand | null;
   readonly history: History;
-  /** Of a line that was lived again with a rule or an option on, and by one act: which, and where one was before. */
+  /** Of a line whose many commands were one act: which act, and where one was before. */
   readonly replay?: Replay;
 }
 
 export interface Replay {
-  readonly turnedOn: SwitchId;
+  /** The rule or option with which a line was lived again; null for a run that a search has found. */
+  readonly turnedOn: SwitchId | null;
   /** The branch that was shown, and where in it. */
   readonly from: BranchId;
   readonly at: Moment;
@@ -45,7 +46,7 @@ export type Undone =
   | { readonly kind: 'removal'; readonly branch: BranchId }
   | {
       readonly kind: 'replay';
-      readonly turnedOn: SwitchId;
+      readonly turnedOn: Replay['turnedOn'];
       readonly had: Branch;
       /** Where in it one was. */
       readonly at: Moment;
@@ -117,3 +118,14 @@ export function leave({ list }: Branches, branch: Branch): void {
 }
 
 export const byNumber = (list: readonly Branch[]): readonly Branch[] => [...list].sort((a, b) => a.id - b.id);
+
+/** Lists and shows a line that parts from the shown one. Like any act, it ends what could be redone. */
+export function openBranch(branches: Branches, line: Omit<Branch, 'id' | 'name' | 'parent'>): void {
+  const shown = shownBranch(branches);
+  leave(branches, shown);
+  const child: Branch = { id: branches.nextId++, name: '', parent: ownerOf(branches, shown, line.fork).id, ...line };
+  branches.undone = [];
+  branches.removed = [];
+  branches.list = [...branches.list, child];
+  branches.shown = child.id;
+}

@@ -8,7 +8,7 @@ import { endOf, issue, momentBefore, momentOf, seekTime } from '../history/movin
 import type { RunCommand } from '../types.ts';
 import type { World } from '../world.ts';
 import { MOST_BRANCHES } from './act.ts';
-import { type Branch, type Branches, leave, ownerOf, shownBranch } from './branch.ts';
+import { type Branches, openBranch, shownBranch } from './branch.ts';
 import type { SwitchId } from './types.ts';
 
 export type Replayed = { readonly ok: true } | { readonly ok: false; readonly problem: 'tooManyBranches' | 'isOn' };
@@ -34,14 +34,8 @@ export function replayWith(branches: Branches, id: SwitchId, exhausted: () => bo
   world.run = { ...world.run, commands: [...world.run.commands, ...without(id, rest, isOff ? fork.now : -1)] };
   catchUp(line, { events: Infinity, now: endOf(history).now }, exhausted);
   seekTime(line, history.world.now);
-  leave(branches, shown);
-  const parent = ownerOf(branches, shown, fork).id;
   const replay = { turnedOn: id, from: shown.id, at, commands: line.end.run.commands.length };
-  const child: Branch = { id: branches.nextId++, name: '', parent, fork, act, history: line, replay };
-  branches.undone = [];
-  branches.removed = [];
-  branches.list = [...branches.list, child];
-  branches.shown = child.id;
+  openBranch(branches, { fork, act, history: line, replay });
   return { ok: true };
 }
 

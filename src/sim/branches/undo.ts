@@ -19,7 +19,7 @@ import { redoReplay, undoableReplay, undoReplay } from './undo-replay.ts';
 export type Undoable =
   | { readonly kind: 'act'; readonly command: RunCommand; readonly message?: MessageSort }
   | { readonly kind: 'removal'; readonly branch: BranchId }
-  | { readonly kind: 'replay'; readonly turnedOn: SwitchId };
+  | { readonly kind: 'replay'; readonly turnedOn: SwitchId | null };
 type UndoneAct = Extract<Undone, { kind: 'act' }>;
 
 export function canUndo(branches: Branches): Undoable | null {
