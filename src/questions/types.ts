@@ -1,0 +1,131 @@
+/** Questions about all runs, and their answers. All but `Search` is plain data that can be posted to and from a worker. */
+import type { Choice } from '../explorer/choice.ts';
+import type { ClaimId } from '../explorer/claims/index.ts';
+import type { Index, RuleId, ServerId, Term } from '../raft/index.ts';
+import type { NamedCondition } from '../sim/conditions/parse.ts';
+import type { CheckId, EventId, Moment, Run, RunCommand } from '../sim/index.ts';
+
+export type { Choice };
+
+/** `without`: only runs count in which that does not happen. */
+export type Question = Sought & { readonly without?: NamedCondition };
+
+export type Sought =
+  /** No server holds it any more, or another is committed in its place. `term` says which, where logs differ there. */
+  | { readonly kind: 'entryLost'; readonly index: Index; readonly term?: Term }
+  /** The same of any entry that is committed, now or later. */
+  | { readonly kind: 'committedLost' }
+  /** It is elected from now on; with `lacking`, while its log lacks the entry that is now at that index. */
+  | { readonly kind: 'wins'; readonly server: ServerId; readonly lacking?: Index }
+  | { readonly kind: 'breaks'; readonly property: CheckId | 'any' }
+  /** A read misses a write that was answered before the read began. */
+  | { readonly kind: 'staleRead' }
+  /** A condition of "Run until". */
+  | { readonly kind: 'condition'; readonly condition: NamedCondition }
+  /** All of an `expect` of a scenario file holds at once; with `not`, some of it fails. */
+  | { readonly kind: 'expect'; readonly expect: Readonly<Record<string, unknown>>; readonly not?: boolean }
+  /** The logs have these terms, S1 first. */
+  | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
+  /** What proves a claim of our texts that says "can", or would refute one that says "never". */
+  | { readonly kind: 'claim'; readonly claim: ClaimId };
+
+/** How far a search goes, counted from its start. `steps`, `writes` and `crashes` may be Infinity. */
+export interface Bounds {
+  readonly steps: number;
+  /** The highest term that anybody may begin. */
+  readonly term: Term;
+  readonly writes: number;
+  readonly crashes: number;
+  /** The grain. 0: one message at a time. More: messages overlap, and so many are in flight while other things happen. */
+  readonly flights: number;
+  readonly snapshots: number;
+  /** Changes of the members, each by one or two voters. */
+  readonly changes: number;
+  readonly transfers: number;
+  readonly reads: number;
+}
+
+/** A question with a start of its own: the moment after the last command of `run`. */
+export interface Inquiry {
+  readonly run: Run;
+  readonly question: Question;
+  readonly bounds: Bounds;
+}
+
+export interface Search {
+  /** What it takes for granted about its start, a sentence each. They belong beside every "no". */
+  readonly assumes: readonly string[];
+  /** Goes on from so many more states. To stop, call it no more; to go on, call it again. */
+  advance(states: number): Progress;
+}
+
+export interface Progress {
+  /** Different states seen. */
+  readonly states: number;
+  /** All runs of up to so many steps are checked. */
+  readonly depth: number;
+  /** How much of the next step is checked, from 0 to 1. */
+  readonly share: number;
+  /** Null while it can go on. */
+  readonly ending: Ending | null;
+}
+
+export type Ending =
+  /** Without steps where it is so already. Only a run to given logs may be other than a `shortest` one. */
+  | { readonly kind: 'found'; readonly found: Played; readonly shortest: boolean }
+  /** `exhausted`: more steps would reach no new state. */
+  | { readonly kind: 'none'; readonly exhausted: boolean }
+  /** It has seen as many states as it may keep. */
+  | { readonly kind: 'unfinished' };
+
+/** Steps of a search, played in the simulator under the manual clock. */
+export interface Played {
+  /** From time 0: the commands before the start, then `prepare`, then those of the steps. */
+  readonly run: Run;
+  /** Takes the clock, heals links, resumes servers, lets disks finish, and drops what never arrives. */
+  readonly prepare: readonly RunCommand[];
+  /** After `prepare`. */
+  readonly start: Moment;
+  readonly steps: readonly PlayedStep[];
+  /** Where a rule that is off first matters; else the last election, else the last step. `step` counts from 0. */
+  readonly decisive: { readonly step: number; readonly event: EventId; readonly rule: RuleId | null } | null;
+}
+
+export interface Step {
+  readonly choice: Choice;
+  /** What happens, without a full stop: "S1 votes for S2, so S2 leads term 5". */
+  readonly says: string;
+}
+
+export interface PlayedStep extends Step {
+  readonly commands: readonly RunCommand[];
+  readonly end: Moment;
+}
+
+/** Where somebody stands who takes the steps of a search by hand. */
+export interface Walk {
+  readonly played: Played;
+  /** The last step shows what was asked. */
+  readonly shows: boolean;
+  /** Every step within the bounds that changes something. */
+  readonly next: readonly Step[];
+}
+
+/** One thing that can be different within two steps. */
+export interface Prospect {
+  /** "S2 leads term 3". */
+  readonly differs: string;
+  readonly about: 'leader' | 'commit' | 'log' | 'vote' | 'role' | 'term';
+  readonly server: ServerId;
+  /** How many runs of one or two steps bring it about. */
+  readonly runs: number;
+  /** A shortest of them. */
+  readonly steps: readonly Step[];
+}
+
+/** What shows that a rule is needed. */
+export type Need =
+  /** The search finds a run of `steps` steps that breaks `property`. */
+  | { readonly kind: 'search'; readonly inquiry: Inquiry; readonly property: string; readonly steps: number }
+  /** `progress`: no safety property needs it. `beyond`: one does, in runs that the search lacks. */
+  | { readonly kind: 'progress' | 'beyond'; readonly why: string; readonly scenario: string | null };
