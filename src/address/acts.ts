@@ -4,7 +4,7 @@
  * there, a client writes y = 42. Since every part tells where it ends, a command needs no brackets and few commas, and
  * compresses to half of what it takes as a list.
  */
-import { commandNamed, type Param, type RunCommand } from '../sim/index.ts';
+import { commandNamed, FIRST_CLIENT, type Param, type RunCommand } from '../sim/index.ts';
 import { LETTERS, LEFT_OUT, type Shape, SHAPES, WORDS } from './codes.ts';
 import { Newer, NotARun } from './faults.ts';
 import { createReader, type Reader, small } from './text.ts';
@@ -105,6 +105,8 @@ function argument(type: Param['type'], value: RunCommand['args'][string]): strin
     case 'server':
     case 'target':
       return small(value as number);
+    case 'client':
+      return small((value as number | undefined) ?? FIRST_CLIENT);
     case 'message':
     case 'duration':
     case 'integer':
@@ -129,6 +131,7 @@ function readArgument(type: Param['type'], reader: Reader): unknown {
   switch (type) {
     case 'server':
     case 'target':
+    case 'client':
       return reader.small();
     case 'message':
     case 'duration':

@@ -15,10 +15,11 @@ export const LEFT_OUT: Readonly<Record<string, Readonly<Record<string, ArgValue>
   delay: { by: 80_000 },
   demote: { leader: 0 },
   promote: { leader: 0 },
+  read: { way: 'usual', client: 1 },
   removeServer: { leader: 0 },
   replaceServer: { leader: 0 },
   restart: { lose: 'none' },
-  write: { op: 'set', target: 0 },
+  write: { op: 'set', target: 0, client: 1 },
 };
 
 /** The position gives the letter. A command may have several shapes, one of which has all of its parameters. */
@@ -68,6 +69,9 @@ export const SHAPES: readonly Shape[] = [
   ['replaceServer', 'server', 'leader'],
   ['changeMembers', 'voters'],
   ['changeMembers', 'voters', 'learners', 'leader'],
+  ['write', 'op', 'key', 'value', 'target', 'client'],
+  ['read', 'key', 'target'],
+  ['read', 'key', 'way', 'target', 'client'],
 ];
 
 /** The letter of a shape is at the same position. */
@@ -113,6 +117,19 @@ export const WORDS: readonly string[] = [
   'voter',
   'learner',
   'membersAtApply',
+  'usual',
+  'any',
+  'leader',
+  'log',
+  'readIndex',
+  'lease',
+  'follower',
+  'reads',
+  'sessions',
+  'leases',
+  'clients',
+  'readRate',
+  'retries',
 ];
 
 /** The options that a link tells differences from: what `defaultRun` gave when the first link was made. */

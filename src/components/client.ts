@@ -27,6 +27,8 @@ export function clientLine({ state, target, command }: ClientKnows): readonly st
       return [`sent on to S${target}`, `asks S${target}`];
     case 'tries':
       return [`tries S${target} now`, `tries S${target}`];
+    case 'repeats':
+      return [`sends ${command} again`, 'asks again'];
     case 'looks':
       return ['looks for a leader', 'waits'];
     case 'done':
@@ -41,6 +43,7 @@ const TOLD: Readonly<Record<ClientKnows['state'], (command: string, target: numb
   asks: (command, target) => `asks S${target} for ${command}, no answer yet`,
   sentOn: (command, target) => `sent on to S${target} with ${command}, no answer yet`,
   tries: (command, target) => `tries S${target} with ${command}, no answer yet`,
+  repeats: (command, target) => `sends ${command} again to S${target}, no answer yet`,
   looks: (command) => `looks for a leader that takes ${command}`,
   done: (command) => `knows that ${command} is done`,
   unknown: (command) => `cannot know whether ${command} was done`,

@@ -57,6 +57,9 @@ const messageKinds: Readonly<Record<MessageKind, string>> = {
   preVoteGranted: 'Pre-vote granted',
   preVoteRefused: 'Pre-vote refused',
   timeoutNow: 'Call to lead',
+  readIndexRequest: 'Which readIndex?',
+  readIndexGranted: 'readIndex',
+  readIndexRefused: 'No readIndex',
   clientRequest: 'Client request',
   clientAnswer: 'Answer to the client',
 };

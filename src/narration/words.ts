@@ -38,6 +38,9 @@ const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId) => Pa
   preVoteGranted: (from) => say`The pre-vote from ${S(from)}`,
   preVoteRefused: (from) => say`The refusal from ${S(from)}`,
   timeoutNow: (from) => say`The call to lead from ${S(from)}`,
+  readIndexRequest: (from) => say`The request for a readIndex from ${S(from)}`,
+  readIndexGranted: (from) => say`The readIndex from ${S(from)}`,
+  readIndexRefused: (from) => say`The refusal from ${S(from)}`,
   clientRequest: (_, to) => say`The client's request to ${S(to)}`,
   clientAnswer: (from) => say`The answer from ${S(from)} to the client`,
 };

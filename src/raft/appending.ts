@@ -5,7 +5,7 @@ import { followMembers, restartElectionTimer } from './election-timer.ts';
 import { acted, actedOn, refused } from './fired.ts';
 import { extend, lastIndex, termAt, truncate } from './log.ts';
 import { hearLeader } from './loyalty.ts';
-import { appendEntriesResponse, type AppendEntriesRequest } from './messages.ts';
+import { appendEntriesResponse, type AppendEntriesRequest, inRound } from './messages.ts';
 import { followTerm } from './terms.ts';
 import { changeLeaderId, report, type Turn } from './turn.ts';
 import type { Options, ServerId } from './types.ts';
@@ -78,7 +78,8 @@ function refuse(turn: Turn, to: ServerId, request: AppendEntriesRequest, why: Ap
   const conflictIndex = hint ? rules.conflictIndex(log, prevLogIndex) : 0;
   const old = why === 'old';
   const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, old);
-  sendTerm(turn, to, response, options);
+  // Rounds are counted anew in each term, so one of an old term would pass for one of this (RI-3).
+  sendTerm(turn, to, old ? response : inRound(response, request.round), options);
 }
 
 /** The logs agree up to prevLogIndex: makes them agree up to the request's last entry, and says so (AE-7). */
@@ -90,7 +91,8 @@ function take(turn: Turn, to: ServerId, request: AppendEntriesRequest, options: 
   mergeEntries(turn, request, options);
   learnCommitIndex(turn, request, verified, options);
   const { currentTerm } = turn.server.persistent;
-  sendAcknowledgement(turn, to, appendEntriesResponse(currentTerm, true, verified, prevLogIndex, 0, 0), options);
+  const response = appendEntriesResponse(currentTerm, true, verified, prevLogIndex, 0, 0);
+  sendAcknowledgement(turn, to, inRound(response, request.round), options);
 }
 
 /**

@@ -16,7 +16,7 @@ const REDIRECTED = acted('AE-9');
 export function clientRequest(turn: Turn, request: RequestId, command: Command, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'leader' || !options.rules.takesCommand(role.name)) {
-    redirect(turn, request);
+    redirect(turn, request, 'LR-1');
     return;
   }
   const { transferee } = extrasIn(role);
@@ -28,7 +28,7 @@ export function clientRequest(turn: Turn, request: RequestId, command: Command, 
   const { currentTerm, log } = turn.server.persistent;
   const before = lastIndex(log);
   report(turn, APPENDED);
-  changeLog(turn, append(log, currentTerm, { kind: 'command', command }));
+  changeLog(turn, append(log, currentTerm, { kind: 'command', command: options.rules.logged(command) }));
   const pending = role.pending.concat({ index: before + 1, request });
   changeRole(turn, leaderOf(role.nextIndex, role.matchIndex, role.sentIndex, pending, role.extras));
   replicate(turn, before, options);
@@ -38,9 +38,9 @@ export function clientRequest(turn: Turn, request: RequestId, command: Command, 
 }
 
 /** Not the leader. The hint may be wrong, or nobody (EL-8); redirects are all that leaderId is good for (AE-9). */
-function redirect(turn: Turn, request: RequestId): void {
+export function redirect(turn: Turn, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
   const { leaderId } = turn.server.volatile;
-  report(turn, refused('LR-1', { leaderId }));
+  report(turn, refused(rule, { leaderId }));
   if (leaderId !== NOBODY) report(turn, REDIRECTED);
   emit(turn, answer(request, { status: 'notLeader', leaderId }));
 }

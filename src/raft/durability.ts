@@ -35,9 +35,13 @@ function issueWrite(turn: Turn): WriteId {
 }
 
 function changePersistent(turn: Turn, persistent: Persistent, term: WriteId, log: WriteId): void {
-  const { commitIndex, lastApplied, leaderId, role, writes } = turn.server.volatile;
+  const { commitIndex, lastApplied, leaderId, role, writes, reads } = turn.server.volatile;
   const issued = writesOf(turn.write, writes.written, term, log);
-  turn.server = serverOf(turn.server.id, persistent, volatileOf(commitIndex, lastApplied, leaderId, role, issued));
+  turn.server = serverOf(
+    turn.server.id,
+    persistent,
+    volatileOf(commitIndex, lastApplied, leaderId, role, issued, reads),
+  );
 }
 
 /** Ends the step. Its write comes first among the effects, because messages of the same step may wait for it. */

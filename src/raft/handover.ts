@@ -2,6 +2,7 @@
 import { sendTerm } from './durability.ts';
 import { acted } from './fired.ts';
 import { timeoutNowRequest } from './messages.ts';
+import { giveUpLease } from './rounds.ts';
 import { extrasIn } from './state.ts';
 import { report, type Turn } from './turn.ts';
 import type { Options, ServerId } from './types.ts';
@@ -15,5 +16,6 @@ export function handOver(turn: Turn, follower: ServerId, options: Options): void
   if (volatile.role.name !== 'leader' || extrasIn(volatile.role).transferee !== follower) return;
   report(turn, LEVEL);
   report(turn, TOLD);
+  if (options.leases === true) giveUpLease(turn);
   sendTerm(turn, follower, timeoutNowRequest(persistent.currentTerm), options);
 }

@@ -24,5 +24,14 @@ export { defaultOptions } from './options.ts';
 export { bootNewcomer, bootServer } from './recovery.ts';
 export { RULES, type RuleBox, type RuleEntry, type RuleId } from './rule-ids.ts';
 export { type Rules, rules } from './rules.ts';
+export {
+  executeOnce,
+  registerClient,
+  type Serial,
+  serialOf,
+  type Session,
+  type Sessions,
+  type SessionStep,
+} from './sessions.ts';
 export { step } from './step.ts';
 export * from './types.ts';

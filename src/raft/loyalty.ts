@@ -7,6 +7,7 @@ import { changeRole, emit, report, type Turn } from './turn.ts';
 import type { Options, Server } from './types.ts';
 
 const FREE_TO_VOTE = acted('CQ-3');
+const HONOURS_LEASE = acted('LL-2');
 const FREE_TO_SAY_YES = acted('PV-2');
 
 /** A follower has heard from the leader of its term: for a minimum election timeout it will remember that. */
@@ -16,6 +17,13 @@ export function hearLeader(turn: Turn, options: Options): void {
   if (role.name !== 'follower') return;
   emit(turn, SET_SILENCE_TIMER);
   if (role.hearsLeader !== true) changeRole(turn, followerOf(true, role.receiving ?? null));
+}
+
+/** LL-2: a lease may rest on what this server has heard and no longer knows. So it acts as if it had just heard a leader. */
+export function honourLease(turn: Turn, options: Options): void {
+  if (options.leases !== true || options.stickiness !== true) return;
+  report(turn, HONOURS_LEASE);
+  hearLeader(turn, options);
 }
 
 /** What a follower has heard, and was sent in parts, counts no more; nor does the silence after it. */

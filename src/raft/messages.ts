@@ -1,6 +1,6 @@
 /** What servers say to each other (Figures 2 and 13, and what lies beyond), with one maker per kind: one shape for the engine. */
 import type { Entry, Snapshot } from './log.ts';
-import type { Configuration, Index, ServerId, Term } from './types.ts';
+import type { Configuration, Index, RequestId, ServerId, Term } from './types.ts';
 
 /** A message between servers; who sends to whom stands on the envelope (`send` effect, `message` input). */
 export type Message =
@@ -12,7 +12,9 @@ export type Message =
   | InstallSnapshotResponse
   | PreVoteRequest
   | PreVoteResponse
-  | TimeoutNowRequest;
+  | TimeoutNowRequest
+  | ReadIndexRequest
+  | ReadIndexResponse;
 
 export interface RequestVoteRequest {
   readonly type: 'RequestVoteRequest';
@@ -36,6 +38,8 @@ export interface AppendEntriesRequest {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
   readonly leaderCommit: Index;
+  /** RI-3: the leader's last round of heartbeats; absent while it counts none. */
+  readonly round?: number;
 }
 export interface AppendEntriesResponse {
   readonly type: 'AppendEntriesResponse';
@@ -51,6 +55,8 @@ export interface AppendEntriesResponse {
   readonly conflictIndex: Index;
   /** Refusal because the request's term is over (AE-1), not for its log. A leader learns that from `term`. */
   readonly oldTerm: boolean;
+  /** RI-3: the request's round, if it had one and its term is not over. */
+  readonly round?: number;
 }
 
 /** Figure 13: a part of a snapshot. Text stands for the bytes of the figure; `offset` counts its characters. */
@@ -99,6 +105,21 @@ export interface PreVoteResponse {
 export interface TimeoutNowRequest {
   readonly type: 'TimeoutNowRequest';
   readonly term: Term;
+}
+
+/** RI-5: a follower asks its leader how far it must have applied the log to answer a read. */
+export interface ReadIndexRequest {
+  readonly type: 'ReadIndexRequest';
+  readonly term: Term;
+  readonly request: RequestId;
+}
+export interface ReadIndexResponse {
+  readonly type: 'ReadIndexResponse';
+  readonly term: Term;
+  readonly request: RequestId;
+  /** False: the server that was asked cannot say, as it does not lead. */
+  readonly success: boolean;
+  readonly readIndex: Index;
 }
 
 export function requestVoteRequest(
@@ -175,4 +196,22 @@ export function preVoteResponse(term: Term, voteGranted: boolean): PreVoteRespon
 
 export function timeoutNowRequest(term: Term): TimeoutNowRequest {
   return { type: 'TimeoutNowRequest', term };
+}
+
+export function readIndexRequest(term: Term, request: RequestId): ReadIndexRequest {
+  return { type: 'ReadIndexRequest', term, request };
+}
+
+export function readIndexResponse(
+  term: Term,
+  request: RequestId,
+  success: boolean,
+  readIndex: Index,
+): ReadIndexResponse {
+  return { type: 'ReadIndexResponse', term, request, success, readIndex };
+}
+
+/** RI-3: the message with its round, where there is one. */
+export function inRound<M extends AppendEntriesRequest | AppendEntriesResponse>(message: M, round?: number): M {
+  return round === undefined ? message : { ...message, round };
 }

@@ -3,12 +3,13 @@
  * `mutants/`: menus, commands, links, scenario files and tests take it from there.
  */
 import { BEYOND_FIGURE_2 } from './mutants/beyond-figure-2.ts';
+import { CLIENTS } from './mutants/clients.ts';
 import type { Mutant } from './mutants/define.ts';
 import { FIGURE_2 } from './mutants/figure-2.ts';
 import { type Rules, rules } from './rules.ts';
 
 /** In the order of the rules' boxes: a list of them is always sorted so. */
-export const MUTANTS = { ...FIGURE_2, ...BEYOND_FIGURE_2 } as const satisfies Record<string, Mutant>;
+export const MUTANTS = { ...FIGURE_2, ...BEYOND_FIGURE_2, ...CLIENTS } as const satisfies Record<string, Mutant>;
 
 export type MutantId = keyof typeof MUTANTS;
 

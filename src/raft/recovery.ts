@@ -3,6 +3,7 @@ import { commitTo } from './commitment.ts';
 import { restartElectionTimer } from './election-timer.ts';
 import { acted } from './fired.ts';
 import { lastIndex, newcomersLog, snapshotOf } from './log.ts';
+import { honourLease } from './loyalty.ts';
 import { freshPersistent, freshVolatile, persistentOf, serverOf, writesOf } from './state.ts';
 import { emit, report, type Turn } from './turn.ts';
 import { NOBODY, type Options, type Persistent, type Server, type ServerId, type WriteId } from './types.ts';
@@ -26,6 +27,7 @@ export const bootNewcomer = (id: ServerId): Server => bootServer(id, persistentO
 export function restart(turn: Turn, options: Options): void {
   report(turn, FORGOT);
   start(turn, options);
+  if (options.rules.waitsAfterRestart()) honourLease(turn, options);
 }
 
 /**

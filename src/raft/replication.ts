@@ -7,7 +7,8 @@ import { sendTerm } from './durability.ts';
 import { acted, refused } from './fired.ts';
 import { handOver } from './handover.ts';
 import { entriesFrom, lastIndex, termAt } from './log.ts';
-import { appendEntriesRequest, type AppendEntriesRequest, type AppendEntriesResponse } from './messages.ts';
+import { appendEntriesRequest, type AppendEntriesRequest, type AppendEntriesResponse, inRound } from './messages.ts';
+import { beginRound, noteRound } from './rounds.ts';
 import { extrasIn, leaderOf, withSlot } from './state.ts';
 import { dropStaleResponse } from './terms.ts';
 import { SET_HEARTBEAT_TIMER } from './timers.ts';
@@ -24,6 +25,7 @@ const TERM_BACK = acted('LR-6');
 export function heartbeat(turn: Turn, options: Options): void {
   report(turn, HEARTBEAT);
   emit(turn, SET_HEARTBEAT_TIMER);
+  if (options.leases === true || turn.server.volatile.reads !== undefined) beginRound(turn, options);
   replicate(turn, 0, options);
 }
 
@@ -48,7 +50,7 @@ export function replicate(turn: Turn, sentBefore: Index, options: Options): void
     }
     // Servers with the same nextIndex are sent the same value.
     if (request === null || request.prevLogIndex !== nextIndex[server]! - 1) {
-      request = requestFrom(turn.server, nextIndex[server]!, options);
+      request = requestFrom(turn.server, role, nextIndex[server]!, options);
       if (request.entries.length > 0) report(turn, SENT);
     }
     sendTerm(turn, server, request, options);
@@ -66,19 +68,21 @@ export function appendEntries(turn: Turn, leader: Leader, to: ServerId, options:
     sendPart(turn, leader, to, options);
     return;
   }
-  const request = requestFrom(turn.server, nextIndex[to]!, options);
+  const request = requestFrom(turn.server, leader, nextIndex[to]!, options);
   if (request.entries.length > 0) report(turn, SENT);
   sendTerm(turn, to, request, options);
   const last = request.prevLogIndex + request.entries.length;
   changeRole(turn, leaderOf(nextIndex, matchIndex, withSlot(sentIndex, to, last), pending, extras));
 }
 
-function requestFrom(server: Server, nextIndex: Index, options: Options): AppendEntriesRequest {
+function requestFrom(server: Server, leader: Leader, nextIndex: Index, options: Options): AppendEntriesRequest {
   const { currentTerm, log } = server.persistent;
   const { commitIndex } = server.volatile;
   const prevLogIndex = nextIndex - 1;
   const entries = entriesFrom(log, nextIndex, options.maxEntries);
-  return appendEntriesRequest(currentTerm, server.id, prevLogIndex, termAt(log, prevLogIndex), entries, commitIndex);
+  const prevLogTerm = termAt(log, prevLogIndex);
+  const request = appendEntriesRequest(currentTerm, server.id, prevLogIndex, prevLogTerm, entries, commitIndex);
+  return inRound(request, extrasIn(leader).rounds?.round);
 }
 
 export function handleAppendEntriesResponse(
@@ -91,6 +95,7 @@ export function handleAppendEntriesResponse(
   if (leader === null) return;
   if (response.success) acknowledged(turn, leader, from, response.matchIndex, options);
   else backtrack(turn, leader, from, response, options);
+  if (response.round !== undefined) noteRound(turn, from, response.round, options);
 }
 
 /** What this leader was when an answer to its term came; null where nobody waits for it any more (TM-3, MC-8). */

@@ -10,6 +10,7 @@ import { agreedIndex, type Slots } from './quorum.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, Message } from './messages.ts';
 import {
   NOBODY,
+  type Command,
   type Configuration,
   type Index,
   type Persistent,
@@ -164,6 +165,19 @@ export interface Rules {
   readonly mayCommit: (log: Log, index: Index, currentTerm: Term, commitIndex: Index) => boolean;
   /** LR-2: whether the client that waits for `index` is answered now: once the entry is applied. */
   readonly mayAnswer: (index: Index, lastApplied: Index) => boolean;
+
+  // Clients and reads
+
+  /** CL-3: what the log keeps of a command: all of it, its session and its number too. */
+  readonly logged: (command: Command) => Command;
+  /** RI-1, LL-3: whether a leader's commitIndex will do for reads: once it has committed an entry of its own term. */
+  readonly mayReadIn: (currentTerm: Term, committedTerm: Term) => boolean;
+  /** RI-3: whether a leader can be sure of leading when so many have answered since a read came, itself included. */
+  readonly stillLeads: (heard: number, needed: number) => boolean;
+  /** LL-2: whether a leader may rely on a lease: only where voters are loyal. */
+  readonly mayLease: (stickiness: boolean) => boolean;
+  /** LL-2: whether, where there are leases, a restarted server lets a minimum election timeout pass before it votes. */
+  readonly waitsAfterRestart: () => boolean;
 }
 
 /** How AppendEntries fared: its term is over, or its prevLogIndex does not fit, or it was taken. */
@@ -245,4 +259,10 @@ export const rules: Rules = {
   agreedIndex,
   mayCommit: (log, index, currentTerm) => termAt(log, index) === currentTerm,
   mayAnswer: (index, lastApplied) => index <= lastApplied,
+
+  logged: (command) => command,
+  mayReadIn: (currentTerm, committedTerm) => committedTerm === currentTerm,
+  stillLeads: (heard, needed) => heard >= needed,
+  mayLease: (stickiness) => stickiness,
+  waitsAfterRestart: () => true,
 };

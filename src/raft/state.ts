@@ -19,6 +19,7 @@ import {
   type ServerId,
   type Term,
   type Volatile,
+  type WaitingRead,
   type WriteId,
   type Writes,
 } from './types.ts';
@@ -36,9 +37,9 @@ export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending:
 /** The extras with some of them changed. */
 export function extrasWith(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
   const now = { ...extras, ...changed };
-  const { heard, transferee, sending, changes, catchUp } = now;
+  const { heard, transferee, sending, changes, catchUp, rounds } = now;
   const isIdle = heard.length === 0 && transferee === NOBODY && sending.length === 0;
-  return isIdle && changes.length === 0 && catchUp === null ? NO_EXTRAS : now;
+  return isIdle && changes.length === 0 && catchUp === null && rounds === undefined ? NO_EXTRAS : now;
 }
 
 export function serverOf(id: ServerId, persistent: Persistent, volatile: Volatile): Server {
@@ -55,8 +56,9 @@ export function volatileOf(
   leaderId: ServerId,
   role: Role,
   writes: Writes,
+  reads?: readonly WaitingRead[],
 ): Volatile {
-  return { commitIndex, lastApplied, leaderId, role, writes };
+  return { commitIndex, lastApplied, leaderId, role, writes, reads };
 }
 
 export function writesOf(issued: WriteId, written: WriteId, term: WriteId, log: WriteId): Writes {

@@ -4,10 +4,13 @@ import { clientRequest } from './clients.ts';
 import { compact } from './compaction.ts';
 import { finish } from './durability.ts';
 import { handleRequestVoteResponse } from './elections.ts';
+import { handleReadIndexRequest, handleReadIndexResponse } from './follower-reads.ts';
 import { handleInstallSnapshotRequest } from './installing.ts';
 import { ignoresRequest } from './loyalty.ts';
 import { changeMembers, continueChange } from './membership.ts';
 import { handlePreVoteRequest, handlePreVoteResponse } from './prevote.ts';
+import { continueReads } from './read-index.ts';
+import { read } from './reads.ts';
 import { restart, start } from './recovery.ts';
 import { handleAppendEntriesResponse } from './replication.ts';
 import { handleInstallSnapshotResponse } from './snapshots.ts';
@@ -16,13 +19,13 @@ import { timeout } from './timeouts.ts';
 import { handleTimeoutNowRequest, transfer } from './transfer.ts';
 import { type Turn, turnOf } from './turn.ts';
 import type { Message } from './messages.ts';
-import type { Input, Options, Server, ServerId, Step } from './types.ts';
+import type { Clock, Input, Options, Server, ServerId, Step } from './types.ts';
 import { handleRequestVoteRequest } from './voting.ts';
 import { written } from './written.ts';
 
 /** One input at one server. Pure: the same arguments give the same result, and nothing given is changed. */
-export function step(server: Server, input: Input, options: Options): Step {
-  const turn = turnOf(server);
+export function step(server: Server, input: Input, options: Options, clock?: Clock): Step {
+  const turn = turnOf(server, clock);
   switch (input.type) {
     case 'message':
       receive(turn, input.from, input.message, options);
@@ -32,6 +35,9 @@ export function step(server: Server, input: Input, options: Options): Step {
       break;
     case 'clientRequest':
       clientRequest(turn, input.request, input.command, options);
+      break;
+    case 'read':
+      read(turn, input.request, input.way, input.seen ?? 0, options);
       break;
     case 'compact':
       compact(turn, input.index, input.data, options);
@@ -53,6 +59,7 @@ export function step(server: Server, input: Input, options: Options): Step {
       break;
   }
   if (turn.server.volatile.role.name === 'leader') continueChange(turn, options);
+  if (turn.server.volatile.reads !== undefined) continueReads(turn, options);
   return finish(turn);
 }
 
@@ -87,6 +94,12 @@ function receive(turn: Turn, from: ServerId, message: Message, options: Options)
       break;
     case 'TimeoutNowRequest':
       handleTimeoutNowRequest(turn, message, options);
+      break;
+    case 'ReadIndexRequest':
+      handleReadIndexRequest(turn, from, message, options);
+      break;
+    case 'ReadIndexResponse':
+      handleReadIndexResponse(turn, message, options);
       break;
   }
 }

@@ -3,7 +3,7 @@ import { answerUnknown } from './answers.ts';
 import { changeTerm } from './durability.ts';
 import { restartElectionTimer } from './election-timer.ts';
 import { acted, refused } from './fired.ts';
-import { forgetHeard } from './loyalty.ts';
+import { forgetHeard, honourLease } from './loyalty.ts';
 import type { Message } from './messages.ts';
 import { extrasIn, FOLLOWER } from './state.ts';
 import { CLEAR_HEARTBEAT_TIMER, CLEAR_SILENCE_TIMER } from './timers.ts';
@@ -20,6 +20,9 @@ export function updateTerm(turn: Turn, message: Message, options: Options): void
   if (!options.rules.adoptsTerm(message, persistent.currentTerm, volatile.role.name) || isConditional(message)) return;
   report(turn, ADOPTED);
   followTerm(turn, message.term, options);
+  // A late answer can bring a new term to a loyal voter, and its leader would not know that the lease has lost a voter.
+  const wasLoyal = volatile.role.name === 'follower' && volatile.role.hearsLeader === true;
+  if (wasLoyal && !('leaderId' in message)) honourLease(turn, options);
 }
 
 /** PV-3: the question whether one would vote in a term, and a yes to it, name a term that nobody has begun. */

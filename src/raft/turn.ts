@@ -4,7 +4,7 @@
  */
 import type { Fired } from './fired.ts';
 import { serverOf, volatileOf } from './state.ts';
-import type { Effect, Index, Role, Server, ServerId, Step, Volatile, WriteId } from './types.ts';
+import type { Clock, Effect, Index, Role, Server, ServerId, Step, Volatile, WaitingRead, WriteId } from './types.ts';
 
 export interface Turn extends Step {
   server: Server;
@@ -12,12 +12,19 @@ export interface Turn extends Step {
   fired: readonly Fired[];
   /** The disk write that this step issues, 0 while it has changed nothing that must survive. */
   write: WriteId;
+  readonly clock: Clock | undefined;
 }
 
 const NO_EFFECTS: readonly Effect[] = [];
 const NO_FIRED: readonly Fired[] = [];
 
-export const turnOf = (server: Server): Turn => ({ server, effects: NO_EFFECTS, fired: NO_FIRED, write: 0 });
+export const turnOf = (server: Server, clock?: Clock): Turn => ({
+  server,
+  effects: NO_EFFECTS,
+  fired: NO_FIRED,
+  write: 0,
+  clock,
+});
 
 export function emit(turn: Turn, effect: Effect): void {
   turn.effects = added(turn.effects, effect);
@@ -37,19 +44,25 @@ export function changeVolatile(turn: Turn, volatile: Volatile): void {
 }
 
 export function changeRole(turn: Turn, role: Role): void {
-  const { commitIndex, lastApplied, leaderId, role: before, writes } = turn.server.volatile;
+  const { commitIndex, lastApplied, leaderId, role: before, writes, reads } = turn.server.volatile;
   if (role === before) return;
-  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes));
+  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes, reads));
 }
 
 export function changeLeaderId(turn: Turn, leaderId: ServerId): void {
-  const { commitIndex, lastApplied, role, writes } = turn.server.volatile;
-  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes));
+  const { commitIndex, lastApplied, role, writes, reads } = turn.server.volatile;
+  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes, reads));
 }
 
 export function changeCommitment(turn: Turn, commitIndex: Index, lastApplied: Index): void {
-  const { leaderId, role, writes } = turn.server.volatile;
-  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes));
+  const { leaderId, role, writes, reads } = turn.server.volatile;
+  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes, reads));
+}
+
+export function changeReads(turn: Turn, waiting: readonly WaitingRead[]): void {
+  const { commitIndex, lastApplied, leaderId, role, writes } = turn.server.volatile;
+  const reads = waiting.length === 0 ? undefined : waiting;
+  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, writes, reads));
 }
 
 /**

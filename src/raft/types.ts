@@ -49,6 +49,26 @@ export interface Volatile {
   readonly leaderId: ServerId;
   readonly role: Role;
   readonly writes: Writes;
+  /** Reads that cannot be answered yet, oldest first; undefined while there are none. */
+  readonly reads?: readonly WaitingRead[] | undefined;
+}
+
+/**
+ * How a read gets by without an entry (diss. §6.4). `any` and `leader` are answered at once from the server's own state,
+ * by any server or by one that thinks it leads: both can be stale. `follower` is ReadIndex on behalf of any server.
+ */
+export type ReadWay = 'any' | 'leader' | 'readIndex' | 'lease' | 'follower';
+
+export interface WaitingRead {
+  readonly request: RequestId;
+  /** RI-5: the follower that wants the readIndex; NOBODY where a client of this server wants the answer. */
+  readonly follower: ServerId;
+  /** A commit in the leader's term (RI-1), a majority (RI-3), the leader's readIndex (RI-5), or entries (RI-4, RI-6). */
+  readonly waitsFor: 'commit' | 'round' | 'leader' | 'apply';
+  /** The answer must reflect the log at least up to here. */
+  readonly readIndex: Index;
+  /** The round that a majority must answer; 0 while it has none. */
+  readonly round: number;
 }
 
 /** Which disk writes are under way. A disk completes its writes in order. */
@@ -112,6 +132,30 @@ export interface LeaderExtras {
   readonly changes: readonly Configuration[];
   /** MC-7: future voters that are not level yet; null while nobody has to catch up. */
   readonly catchUp: CatchUp | null;
+  /** Absent until a read or a lease needs them. */
+  readonly rounds?: Rounds;
+}
+
+/** RI-3, LL-1: a leader numbers its heartbeats, so that an answer shows how lately it was still followed. */
+export interface Rounds {
+  /** The last round begun, counted from 1 in each term. */
+  readonly round: number;
+  /** By server id: the last round that each has answered. */
+  readonly answered: readonly number[];
+  /** How long the lease will last once a majority has answered each of these rounds, oldest first. */
+  readonly renewals: readonly { readonly round: number; readonly until: number }[];
+  /** When the lease ends by the leader's own clock; 0 without one. */
+  readonly leaseUntil: number;
+  /** LT-5: it has told another server to take over. */
+  readonly hasHandedOver: boolean;
+}
+
+/** A server's own clock, in any unit. Only leases look at it. */
+export interface Clock {
+  /** Not below 0, and it never goes back. */
+  readonly now: number;
+  /** LL-1: the shortest election timeout, divided by how much faster another server's clock may run. */
+  readonly leaseDuration: number;
 }
 
 /** MC-7: a round lasts until its servers hold what the leader held when it began. */
@@ -169,6 +213,8 @@ export type Input =
   | { readonly type: 'message'; readonly from: ServerId; readonly message: Message }
   | { readonly type: 'timeout'; readonly timer: TimerKind }
   | { readonly type: 'clientRequest'; readonly request: RequestId; readonly command: Command }
+  /** A client wants to read without an entry. `seen`: the highest index that an answer has shown it (RI-6). */
+  | { readonly type: 'read'; readonly request: RequestId; readonly way: ReadWay; readonly seen?: Index }
   /** The state machine gives what it was after entry `index`, for the entries up to there to be dropped (SN-1). */
   | { readonly type: 'compact'; readonly index: Index; readonly data: string }
   /** The leader is to hand over to server `to` (LT-1). */
@@ -194,6 +240,8 @@ export type Effect =
 /** What a client is told. `unknown`: the leader stepped down before the entry was applied; it may still commit (trap 28). */
 export type Answer =
   | { readonly status: 'applied'; readonly index: Index }
+  /** The state machine may be read now. It has applied the log up to `index`. */
+  | { readonly status: 'read'; readonly index: Index }
   | { readonly status: 'notLeader'; readonly leaderId: ServerId }
   | { readonly status: 'unknown' };
 
@@ -217,6 +265,8 @@ export interface Options {
   readonly stickiness?: boolean;
   /** A change of members is in force once it is applied, as in etcd, and not when it is in the log. Off unless said. */
   readonly membersAtApply?: boolean;
+  /** LL-1: answered heartbeats give a leader a lease. It needs `stickiness`, and a clock at each step. Off unless said. */
+  readonly leases?: boolean;
   /** SN-5: a snapshot travels in so many parts; 4 unless said. */
   readonly snapshotParts?: number;
   /** Every decision of the protocol, each replaceable by itself. */

@@ -7,10 +7,10 @@ import type { Index, Options, WriteId } from './types.ts';
 
 /** `write` and all before it are durable; the log was `lastIndex` long when it was issued. */
 export function written(turn: Turn, write: WriteId, lastIndex: Index, options: Options): void {
-  const { commitIndex, lastApplied, leaderId, role, writes } = turn.server.volatile;
+  const { commitIndex, lastApplied, leaderId, role, writes, reads } = turn.server.volatile;
   if (write <= writes.written) return;
   const reached = writesOf(writes.issued, write, writes.term, writes.log);
-  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, reached));
+  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, reached, reads));
   countOwnVote(turn, options);
   countOwnCopy(turn, lastIndex, options);
 }

@@ -56,6 +56,8 @@ export interface MessageRef {
     | 'PreVote'
     | 'PreVoteResponse'
     | 'TimeoutNow'
+    | 'ReadIndex'
+    | 'ReadIndexResponse'
     | 'ClientRequest'
     | 'ClientAnswer';
   readonly from: ServerId;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PATIENCE } from './clients/client.ts';
+import { DEFAULT_DIALS } from './dials.ts';
 import {
   act,
   advanceTo,
@@ -130,14 +130,14 @@ describe('the clock runs again', () => {
     const world = settledWorld(runWith({ loss: 1000 }));
     write(world, 'x', '1', 1);
     take(world);
-    advanceTo(world, world.now + 10 * PATIENCE);
+    advanceTo(world, world.now + 10 * DEFAULT_DIALS.clientTimeout);
     expect(world.clients.open[0]!.outcome).toBe('pending');
     act(world, 'drop', { message: messagesInFlight(world).find(({ from }) => from === 0)!.id });
     const { now } = world;
     letRun(world);
-    advanceTo(world, now + PATIENCE - 1);
+    advanceTo(world, now + DEFAULT_DIALS.clientTimeout - 1);
     expect(world.clients.open.length).toBe(1);
-    advanceTo(world, now + PATIENCE);
+    advanceTo(world, now + DEFAULT_DIALS.clientTimeout);
     expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['unknown']);
   });
 

@@ -3,7 +3,7 @@
  * hands in the middle of a run, so that a class runs to the interesting moment and goes on by hand.
  */
 import { awaitAnswer, retryNow } from './clients/client.ts';
-import { keepWriting } from './clients/writing.ts';
+import { keepAllWorking } from './clients/workload.ts';
 import { resumeWrites } from './disk.ts';
 import { holdAll, sendAllHeld } from './network.ts';
 import { Due, removeWhere } from './queue.ts';
@@ -12,14 +12,7 @@ import type { Micros } from './types.ts';
 import type { World } from './world.ts';
 
 /** What happens by itself when its time comes, and under the manual clock never does. */
-const BY_ITSELF: readonly number[] = [
-  Due.election,
-  Due.heartbeat,
-  Due.silence,
-  Due.write,
-  Due.clientTimeout,
-  Due.writing,
-];
+const BY_ITSELF: readonly number[] = [Due.election, Due.heartbeat, Due.silence, Due.write, Due.clientTimeout, Due.work];
 
 /**
  * auto to manual: what is on its way waits, lost or not; timers and writes keep the times at which they would be due,
@@ -55,6 +48,6 @@ export function letClockRun(world: World): void {
     }
   }
   due.sort((a, b) => a.at - b.at || a.seq - b.seq).forEach(({ start }) => start());
-  for (const { request } of world.clients.open) awaitAnswer(world, request);
-  keepWriting(world, world.events);
+  for (const operation of world.clients.open) awaitAnswer(world, operation);
+  keepAllWorking(world, world.events);
 }

@@ -1,17 +1,17 @@
 /** How a world begins: from a run, everything else follows. */
 import { append, bootServer, defaultOptions, emptyLog, type Log, type Server } from '../raft/index.ts';
 import type { Rules } from '../raft/rules.ts';
-import { type Configuration, NOBODY, type Options, type ServerId } from '../raft/types.ts';
+import { type Configuration, NOBODY, type ServerId } from '../raft/types.ts';
 import { inOrder, type MutantId, rulesWith } from '../raft/mutants.ts';
 import { createGhost } from './checks/ghost.ts';
 import { watchStart } from './checks/watch.ts';
-import { createClients } from './clients/operation.ts';
-import { keepWriting } from './clients/writing.ts';
+import { createClients } from './clients/state.ts';
+import { keepAllWorking } from './clients/workload.ts';
 import { DEFAULT_DIALS, runDials } from './dials.ts';
 import { createDraft } from './draft.ts';
 import { createMemo } from './machine.ts';
 import { createNode } from './node.ts';
-import { OPTION_IDS, type PresetId, presetNamed, runSwitches } from './options.ts';
+import { PRESET_OPTIONS, type PresetId, presetNamed, runSwitches } from './options.ts';
 import { createQueue, Due, push } from './queue.ts';
 import { emptyTail } from './tail.ts';
 import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERSION } from './types.ts';
@@ -27,7 +27,7 @@ export interface WorldOptions {
 /** Raft as it comes: `servers` of them, every dial at its default, nothing done yet. */
 export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'): Run {
   const { switches } = presetNamed(preset);
-  const on = OPTION_IDS.filter((id) => switches[id]);
+  const on = PRESET_OPTIONS.map(({ id }) => id).filter((id) => switches[id]);
   return {
     simulatorVersion: SIMULATOR_VERSION,
     seed: seed >>> 0,
@@ -64,9 +64,10 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
     queue,
     nodes: ids.map((id) => createNode(initialServer(id, run.initial ?? [], members))),
     cut: new Uint8Array(links),
+    poorLinks: [],
     sentOn: new Int32Array(links),
     held: [],
-    clients: createClients(),
+    clients: createClients(run.options.reads),
     memo: createMemo(),
     ghost: checks ? createGhost(servers) : null,
     violations: emptyTail(),
@@ -75,19 +76,35 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
     firstResult: 0,
     results: [],
   };
-  keepWriting(world, NO_EVENT);
+  keepAllWorking(world, NO_EVENT);
   if (world.ghost !== null) watchStart(world, world.ghost);
   return world;
 }
 
 /** What servers ask for at every step, hence made without a detour: in one shape for the engine. */
-function optionsOf(given: RunOptions, voters: readonly ServerId[], rules: Rules): Options {
+function optionsOf(given: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
   const { noop, fastBacktrack, maxEntries, snapshotParts } = given;
   const preVote = given.preVote === true;
   const checkQuorum = given.checkQuorum === true;
   const stickiness = given.stickiness === true;
   const membersAtApply = given.membersAtApply === true;
-  const options = { voters, noop, fastBacktrack, maxEntries, preVote, checkQuorum, stickiness, membersAtApply, rules };
+  const sessions = given.sessions === true;
+  const leases = given.leases === true;
+  const monotonicReads = given.monotonicReads === true;
+  const options = {
+    voters,
+    noop,
+    fastBacktrack,
+    maxEntries,
+    preVote,
+    checkQuorum,
+    stickiness,
+    membersAtApply,
+    sessions,
+    leases,
+    monotonicReads,
+    rules,
+  };
   return snapshotParts === undefined ? options : { ...options, snapshotParts };
 }
 

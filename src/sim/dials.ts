@@ -6,7 +6,7 @@ interface Definition {
   readonly label: string;
   /**
    * ms: values are stored in microseconds and shown in milliseconds; perMille: parts per thousand, shown in %;
-   * perSecond and entries: as they are.
+   * the others: as they are.
    */
   readonly unit: DialUnit;
   /** In stored units, both ends included. */
@@ -18,8 +18,12 @@ interface Definition {
   readonly words: string;
   /** Came later than the first runs: it enters the digest only where it is turned, so that they keep theirs. */
   readonly later?: true;
+  /** It concerns the clients as a whole, or each of them: then one client can have a value of its own. */
+  readonly of?: 'clients' | 'eachClient';
 }
-type DialUnit = 'ms' | 'perMille' | 'perSecond' | 'entries';
+type DialUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';
+
+export const MOST_CLIENTS = 20;
 
 const MS = 1000;
 
@@ -124,8 +128,9 @@ export const DIALS = [
     max: 100,
     step: 1,
     default: 0,
-    words: 'A client writes so often by itself.',
+    words: 'Each client writes so often by itself.',
     later: true,
+    of: 'eachClient',
   },
   {
     id: 'compactAfter',
@@ -138,10 +143,84 @@ export const DIALS = [
     words: 'Each server takes a snapshot whenever it has applied so many entries since the last one; 0 for never.',
     later: true,
   },
+  {
+    id: 'clients',
+    label: 'Clients',
+    unit: 'count',
+    min: 1,
+    max: MOST_CLIENTS,
+    step: 1,
+    default: 1,
+    words: 'So many clients work with the cluster.',
+    later: true,
+    of: 'clients',
+  },
+  {
+    id: 'readRate',
+    label: 'Client reads',
+    unit: 'perSecond',
+    min: 0,
+    max: 100,
+    step: 1,
+    default: 0,
+    words: 'Each client reads so often by itself, as far as the answers keep up.',
+    later: true,
+    of: 'eachClient',
+  },
+  {
+    id: 'clientTimeout',
+    label: 'Client timeout',
+    unit: 'ms',
+    min: 10 * MS,
+    max: 10_000 * MS,
+    step: 10 * MS,
+    default: 1000 * MS,
+    words: 'A client waits so long for an answer.',
+    later: true,
+    of: 'eachClient',
+  },
+  {
+    id: 'retries',
+    label: 'Retries',
+    unit: 'count',
+    min: 0,
+    max: 10,
+    step: 1,
+    default: 0,
+    words: 'A client sends a write again so often if its outcome is unknown. That is safe only with sessions.',
+    later: true,
+    of: 'eachClient',
+  },
+  {
+    id: 'mostSessions',
+    label: 'Sessions kept',
+    unit: 'count',
+    min: 1,
+    max: 100,
+    step: 1,
+    default: 50,
+    words: 'Servers keep so many sessions. One more lets the least recently used expire.',
+    later: true,
+    of: 'clients',
+  },
+  {
+    id: 'driftBound',
+    label: 'Drift allowed for',
+    unit: 'perMille',
+    min: 0,
+    max: 4000,
+    step: 10,
+    default: 100,
+    words: 'A lease is shortened so that it is safe while no clock runs more than so much faster than the leader’s.',
+    later: true,
+    of: 'clients',
+  },
 ] as const satisfies readonly Definition[];
 
 export type DialId = (typeof DIALS)[number]['id'];
 export type LaterDialId = Extract<(typeof DIALS)[number], { readonly later: true }>['id'];
+
+export type ClientDialId = Extract<(typeof DIALS)[number], { readonly of: 'eachClient' }>['id'];
 
 export interface Dial extends Definition {
   readonly id: DialId;
@@ -161,6 +240,7 @@ const SHOWN: Readonly<Record<DialUnit, (value: number) => string>> = {
   ms: (value) => `${value / MS} ms`,
   perMille: (value) => `${value / 10} %`,
   perSecond: (value) => `${value} a second`,
+  count: String,
   entries: (value) => (value === 1 ? '1 entry' : `${value} entries`),
 };
 

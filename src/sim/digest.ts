@@ -6,12 +6,14 @@ import { lastIndex, lastTerm, snapshotOf } from '../raft/log.ts';
 import { NO_EXTRAS } from '../raft/state.ts';
 import type { Persistent, Role, Server } from '../raft/types.ts';
 import type { Operation } from './clients/operation.ts';
+import type { Client } from './clients/state.ts';
+import { DEFAULT_WAY } from './clients/ways.ts';
 import { type Dial, DIALS } from './dials.ts';
 import type { Envelope } from './envelope.ts';
 import { messageTerm } from './message-kind.ts';
 import { messagesInFlight } from './network.ts';
 import { OPTIONS } from './options.ts';
-import type { Node, Timer } from './node.ts';
+import { type Node, RIGHT_CLOCK, type Timer } from './node.ts';
 import { mix } from './random.ts';
 import type { World } from './world.ts';
 
@@ -36,8 +38,11 @@ export function digest(world: World): number {
   world.sentOn.forEach(add);
   world.nodes.forEach((node) => addNode(add, node));
   messagesInFlight(world).forEach((envelope) => addEnvelope(add, envelope));
-  const { open, closed, nextRequest, leader, draws } = world.clients;
-  for (const value of [closed.length, nextRequest, leader, draws]) add(value);
+  world.poorLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
+  const { all, reads, open, closed, nextRequest } = world.clients;
+  if (reads !== DEFAULT_WAY) add(reads);
+  for (const value of [closed.length, nextRequest]) add(value);
+  all.forEach((client) => addClient(add, client));
   open.forEach((operation) => addOperation(add, operation));
   return hash >>> 0;
 }
@@ -65,6 +70,9 @@ function addNode(add: Add, node: Node): void {
   add(node.machine.applied);
   node.machine.keys.forEach(add);
   node.machine.values.forEach(add);
+  node.machine.sessions.forEach(({ clientId, firstUnanswered }) => [clientId, firstUnanswered].forEach(add));
+  if (node.clock.rate !== RIGHT_CLOCK.rate) add(node.clock.rate);
+  if (node.stalled) add('stalled');
 }
 
 function addServer(add: Add, { persistent, volatile }: Server): void {
@@ -73,6 +81,7 @@ function addServer(add: Add, { persistent, volatile }: Server): void {
   for (const value of [commitIndex, lastApplied, leaderId, writes.issued, writes.written, writes.term, writes.log])
     add(value);
   addRole(add, role);
+  volatile.reads?.forEach(({ request, waitsFor, readIndex }) => [request, waitsFor, readIndex].forEach(add));
 }
 
 function addPersistent(add: Add, { currentTerm, votedFor, log }: Persistent): void {
@@ -91,12 +100,13 @@ function addRole(add: Add, role: Role): void {
   for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) slots.forEach(add);
   role.pending.forEach(({ index, request }) => [index, request].forEach(add));
   if (role.extras === NO_EXTRAS) return;
-  const { heard, transferee, sending, changes, catchUp } = role.extras;
+  const { heard, transferee, sending, changes, catchUp, rounds } = role.extras;
   add(transferee);
   heard.forEach(add);
   sending.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
   changes.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
   if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.had].forEach(add);
+  if (rounds !== undefined) [rounds.round, rounds.leaseUntil, ...rounds.answered].forEach(add);
 }
 
 function addTimer(add: Add, { deadline, seq, setAt, remaining }: Timer): void {
@@ -105,6 +115,11 @@ function addTimer(add: Add, { deadline, seq, setAt, remaining }: Timer): void {
 
 function addEnvelope(add: Add, envelope: Envelope): void {
   for (const value of [envelope.id, envelope.from, envelope.to, envelope.deliverAt, messageTerm(envelope)]) add(value);
+}
+
+function addClient(add: Add, { leader, draws, cutFrom, dials, clientId, sequenceNum }: Client): void {
+  [leader, draws, ...cutFrom, ...Object.entries(dials).flat()].forEach(add);
+  if (clientId !== 0) [clientId, sequenceNum].forEach(add);
 }
 
 function addOperation(add: Add, { id, asked, request, attempts }: Operation): void {

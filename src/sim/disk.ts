@@ -4,9 +4,8 @@
  * write waits until that write is durable (PS-1, PS-3, RV-4); a crash takes the writes under way and what waits.
  */
 import type { Message } from '../raft/messages.ts';
-import type { Answer, Effect, RequestId, ServerId, WriteId } from '../raft/types.ts';
+import type { Effect, ServerId, WriteId } from '../raft/types.ts';
 import { noteAcknowledgement } from './checks/watch.ts';
-import { ONLY_CLIENT } from './clients/operation.ts';
 import { transmit } from './network.ts';
 import type { DiskWrite, Node } from './node.ts';
 import { Due, push } from './queue.ts';
@@ -54,9 +53,9 @@ export function releaseHeld(world: World, node: Node): void {
   const ready = node.held.filter((send) => send.after <= node.durableWrite);
   if (ready.length === 0) return;
   node.held = node.held.filter((send) => send.after > node.durableWrite);
-  for (const { to, message, request, answer, result } of ready) {
+  for (const { to, message, answer } of ready) {
     if (message !== null) sendMessage(world, node, to, message);
-    else if (answer !== null) sendAnswer(world, node, request, answer, result);
+    else if (answer !== null) transmit(world, node.id, CLIENT, answer);
   }
 }
 
@@ -65,10 +64,6 @@ export function sendMessage(world: World, node: Node, to: ServerId, message: Mes
   if (world.ghost !== null && message.type === 'AppendEntriesResponse' && message.success) {
     noteAcknowledgement(world.ghost, node, to, message);
   }
-}
-
-export function sendAnswer(world: World, node: Node, request: RequestId, answer: Answer, result: string): void {
-  transmit(world, node.id, CLIENT, { type: 'ClientAnswer', client: ONLY_CLIENT, request, answer, result });
 }
 
 /** The clock runs again: what should have been written by now is written at once. */

@@ -1,6 +1,7 @@
 /** A message on its way: Raft's message with both ends and the fate that was drawn when it was sent. */
 import type { Message } from '../raft/messages.ts';
-import type { Command, RequestId, ServerId, Answer } from '../raft/types.ts';
+import type { Command, Index, ReadWay, RequestId, ServerId, Answer } from '../raft/types.ts';
+import type { Remark } from './machine.ts';
 import type { EventId, MessageId, Micros } from './types.ts';
 
 export interface Envelope {
@@ -25,6 +26,10 @@ export interface ClientRequest {
   readonly client: number;
   readonly request: RequestId;
   readonly command: Command;
+  /** Of a read that is to get by without an entry. */
+  readonly way?: ReadWay;
+  /** RI-6: the highest index that the client has seen; only with monotonic reads. */
+  readonly seen?: Index;
 }
 export interface ClientAnswer {
   readonly type: 'ClientAnswer';
@@ -33,4 +38,9 @@ export interface ClientAnswer {
   readonly answer: Answer;
   /** What the state machine returned, '' when nothing. */
   readonly result: string;
+  /** Absent where the result says all. */
+  readonly remark?: Remark;
 }
+
+/** The number of the client at one end of a message; 0 between servers. */
+export const clientOn = ({ body }: Pick<Envelope, 'body'>): number => ('client' in body ? body.client : 0);

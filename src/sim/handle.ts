@@ -1,23 +1,26 @@
 /** One input to one server: asks Raft what it does, then does it: sends, sets timers, writes, applies, answers. */
+import type { Fired } from '../raft/fired.ts';
 import { step } from '../raft/index.ts';
 import type { Effect, Input } from '../raft/types.ts';
 import { watch } from './checks/watch.ts';
-import { issueWrite, sendAnswer, sendMessage } from './disk.ts';
+import { closeRequest } from './clients/connections.ts';
+import { issueWrite, sendMessage } from './disk.ts';
 import { applyShared, type Machine, machineFrom, machineText } from './machine.ts';
 import { transmit } from './network.ts';
 import type { DiskWrite, Node } from './node.ts';
+import { leaseClock } from './own-clock.ts';
 import { askDelay, clearTimer, setTimer } from './timers.ts';
 import { CLIENT } from './types.ts';
 import type { World } from './world.ts';
 
+/** For so many entries of one event it is told what sessions made of them. */
+const MOST_REPORTED = 16;
+
 export function handle(world: World, node: Node, input: Input): void {
-  const { server, effects, fired } = step(node.server, input, world.options);
+  const { server, effects, fired } = step(node.server, input, world.options, leaseClock(world, node));
   node.server = server;
   if (world.ghost !== null && server.persistent.log.change) watch(world, world.ghost, node);
-  if (fired.length > 0) {
-    const { draft } = world;
-    draft.fired = draft.fired.length === 0 ? fired : [...draft.fired, ...fired];
-  }
+  report(world, fired);
   const { applied } = node.machine;
   let durable: DiskWrite | null = null;
   for (const effect of effects) {
@@ -27,6 +30,10 @@ export function handle(world: World, node: Node, input: Input): void {
   // A disk without latency: the write is durable within the event, and Raft hears of it at once.
   if (durable !== null) handle(world, node, { type: 'written', write: durable.write, lastIndex: durable.lastIndex });
   if (node.machine.applied !== applied && isLong(world, node)) compact(world, node, node.machine);
+}
+
+function report({ draft }: World, fired: readonly Fired[]): void {
+  if (fired.length > 0) draft.fired = draft.fired.length === 0 ? fired : [...draft.fired, ...fired];
 }
 
 /** The state machine keeps the log short (diss. §5.1.2): it takes a snapshot whenever so many entries have been applied. */
@@ -50,7 +57,7 @@ function perform(world: World, node: Node, effect: Exclude<Effect, { type: 'pers
       const { askWithin } = world.run.options;
       if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
         transmit(world, node.id, to, message, askDelay(world, node, askWithin));
-      else node.held.push({ after, to, message, request: 0, answer: null, result: '' });
+      else node.held.push({ after, to, message, answer: null });
       return;
     }
     case 'setTimer':
@@ -62,17 +69,18 @@ function perform(world: World, node: Node, effect: Exclude<Effect, { type: 'pers
       node.machine = applyShared(world.memo, node.machine, effect.entry);
       world.ghost?.applications.push({ entry: effect.entry, content: node.machine.content, expected });
       if (world.results.length === 0) world.firstResult = effect.index;
-      world.results.push(node.machine.result);
+      world.results.push(node.machine);
+      // A restarted server applies its whole log in one event.
+      if (world.results.length <= MOST_REPORTED) report(world, node.machine.fired);
       return;
     }
     case 'restore':
       node.machine = machineFrom(effect.snapshot);
       return;
     case 'answer': {
-      const { request, answer, after } = effect;
-      const result = answer.status === 'applied' ? (world.results[answer.index - world.firstResult] ?? '') : '';
-      if (after <= node.durableWrite) sendAnswer(world, node, request, answer, result);
-      else node.held.push({ after, to: CLIENT, message: null, request, answer, result });
+      const answer = closeRequest(world, node, effect.request, effect.answer);
+      if (effect.after <= node.durableWrite) transmit(world, node.id, CLIENT, answer);
+      else node.held.push({ after: effect.after, to: CLIENT, message: null, answer });
     }
   }
 }

@@ -32,6 +32,7 @@ export {
 export { messageInFlight, messagesInFlight, sidesOf } from './network.ts';
 export { type ClientKnows, knowledgeOf } from './clients/knowledge.ts';
 export type { Operation, Outcome } from './clients/operation.ts';
+export { type Way, type WayId, WAYS } from './clients/ways.ts';
 export { commandText, type Machine, machineFrom } from './machine.ts';
 export {
   configurationNow,

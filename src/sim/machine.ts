@@ -2,9 +2,12 @@
  * The state machine that the log feeds: a small key-value store. Its value depends on the applied entries alone
  * (AP-2), so what one server computed serves all that apply the same entry to the same value.
  */
+import type { Fired } from '../raft/fired.ts';
 import { type Entry, entryAt, type Log, type Snapshot, snapshotOf } from '../raft/log.ts';
+import { executeOnce, registerClient, serialOf, type Sessions, type SessionStep } from '../raft/sessions.ts';
 import type { Command, Index } from '../raft/types.ts';
 import { mix, textHash } from './random.ts';
+import { alike } from './tail.ts';
 
 export interface Machine {
   /** Index of the last entry applied. */
@@ -16,24 +19,48 @@ export interface Machine {
   readonly content: number;
   /** What the last entry returned to its client. */
   readonly result: string;
+  readonly remark: Remark;
+  /** The rules of sessions that the last entry met. */
+  readonly fired: readonly Fired[];
+  readonly sessions: Sessions;
 }
 
-export const EMPTY_MACHINE: Machine = { applied: 0, keys: [], values: [], content: 0, result: '' };
+/** What a result does not say: the key had no value, it is a stored answer (CL-3), or nothing was executed (CL-4). */
+export type Remark = '' | 'noValue' | 'repeated' | 'expired';
+export type Reply = Pick<Machine, 'result' | 'remark'>;
 
-/** SN-1: the store as text. */
-export const machineText = ({ keys, values }: Machine): string =>
-  JSON.stringify(keys.map((key, i) => [key, values[i]]));
+const NO_FIRED: readonly Fired[] = [];
+
+export const EMPTY_MACHINE: Machine = machineOf(0, [], [], 0, '', []);
+
+/** One shape for the engine. */
+function machineOf(
+  applied: Index,
+  keys: readonly string[],
+  values: readonly string[],
+  content: number,
+  result: string,
+  sessions: Sessions,
+): Machine {
+  return { applied, keys, values, content, result, remark: '', fired: NO_FIRED, sessions };
+}
+
+type Pairs = [key: string, value: string][];
+
+/** SN-1, CL-6: the store as text, with the sessions if there are any. */
+export function machineText({ keys, values, sessions }: Machine): string {
+  const store = keys.map((key, i) => [key, values[i]]);
+  return JSON.stringify(sessions.length === 0 ? store : { store, sessions });
+}
 
 /** SN-8: the store that a snapshot describes. */
 export function machineFrom({ index, data }: Snapshot): Machine {
-  const store = JSON.parse(data) as readonly (readonly [string, string])[];
-  return {
-    applied: index,
-    keys: store.map(([key]) => key),
-    values: store.map(([, value]) => value),
-    content: store.reduce((content, [key, value]) => content ^ pairHash(key, value), 0),
-    result: '',
-  };
+  const parsed = JSON.parse(data) as Pairs | { store: Pairs; sessions: Sessions };
+  const { store, sessions } = Array.isArray(parsed) ? { store: parsed, sessions: [] } : parsed;
+  const keys = store.map(([key]) => key);
+  const values = store.map(([, value]) => value);
+  const content = store.reduce((hash, [key, value]) => hash ^ pairHash(key, value), 0);
+  return machineOf(index, keys, values, content, '', sessions);
 }
 
 /** Of 30 bits, which the engine keeps without a box. */
@@ -71,36 +98,60 @@ export function applyShared(memo: Memo, machine: Machine, entry: Entry): Machine
   return after;
 }
 
-export function applyEntry(machine: Machine, entry: Entry): Machine {
-  const { keys, values, content } = machine;
-  const { payload, index: applied } = entry;
-  if (payload.kind !== 'command') return { applied, keys, values, content, result: '' };
-  const { op, key, value } = payload.command;
+export function applyEntry(machine: Machine, { payload, index }: Entry): Machine {
+  if (payload.kind !== 'command') return unchanged(machine, index, '');
+  const { command } = payload;
+  const serial = serialOf(command);
+  if (serial === null) return execute(machine, index, command);
+  let after = unchanged(machine, index, '');
+  const step = executeOnce(machine.sessions, serial, () => {
+    after = execute(machine, index, command);
+    return after.result;
+  });
+  return withSessions(after, step);
+}
+
+/** What a read of this key returns. */
+export function valueIn({ keys, values }: Machine, key: string): Reply {
+  const value = values[keys.indexOf(key)];
+  return { result: value ?? '', remark: value === undefined ? 'noValue' : '' };
+}
+
+function execute(machine: Machine, applied: Index, command: Command): Machine {
+  const { keys, values, content, sessions } = machine;
+  const { op, key, value } = command;
   const position = keys.indexOf(String(key));
   const current = position < 0 ? '' : values[position]!;
   switch (op) {
     case 'set':
-      return withValue(machine, applied, position, String(key), String(value), String(value));
+      return withValue(machine, applied, position, String(key), String(value));
     case 'increment': {
       const next = incremented(position < 0 ? '0' : current);
-      if (next === null) return { applied, keys, values, content, result: 'not a number' };
-      return withValue(machine, applied, position, String(key), next, next);
+      if (next === null) return unchanged(machine, applied, 'not a number');
+      return withValue(machine, applied, position, String(key), next);
     }
-    case 'delete':
-      if (position < 0) return { applied, keys, values, content, result: '' };
-      return {
-        applied,
-        keys: without(keys, position),
-        values: without(values, position),
-        content: content ^ pairHash(String(key), current),
-        result: current,
-      };
+    case 'delete': {
+      if (position < 0) return unchanged(machine, applied, '');
+      const rest = content ^ pairHash(String(key), current);
+      return machineOf(applied, without(keys, position), without(values, position), rest, current, sessions);
+    }
+    case 'get':
+      return { ...unchanged(machine, applied, ''), ...valueIn(machine, String(key)) };
+    case 'register':
+      return withSessions(unchanged(machine, applied, ''), registerClient(sessions, applied, Number(command['most'])));
     default:
-      return { applied, keys, values, content, result: 'unknown operation' };
+      return unchanged(machine, applied, 'unknown operation');
   }
 }
 
-/** A command as people write it: `x=1`, `del x`, `x+1`; '' for what is no command of this store. */
+const unchanged = ({ keys, values, content, sessions }: Machine, applied: Index, result: string): Machine =>
+  machineOf(applied, keys, values, content, result, sessions);
+
+function withSessions(machine: Machine, { sessions, outcome, response, fired }: SessionStep): Machine {
+  return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, fired, sessions };
+}
+
+/** A command as people write it: `x=1`, `del x`, `x+1`, `get x`; '' for what is no command of this store. */
 export function commandText(command: Command): string {
   const { op, key, value } = command;
   switch (op) {
@@ -110,30 +161,27 @@ export function commandText(command: Command): string {
       return `del ${key}`;
     case 'increment':
       return `${key}+1`;
+    case 'get':
+      return `get ${key}`;
+    case 'register':
+      return 'register';
     default:
       return '';
   }
 }
 
-function withValue(
-  machine: Machine,
-  applied: Index,
-  position: number,
-  key: string,
-  value: string,
-  result: string,
-): Machine {
+function withValue(machine: Machine, applied: Index, position: number, key: string, value: string): Machine {
   if (position >= 0) {
     const values = machine.values.slice();
     const content = machine.content ^ pairHash(key, values[position]!) ^ pairHash(key, value);
     values[position] = value;
-    return { applied, keys: machine.keys, values, content, result };
+    return machineOf(applied, machine.keys, values, content, value, machine.sessions);
   }
   const next = machine.keys.findIndex((other) => other > key);
   const place = next < 0 ? machine.keys.length : next;
   const keys = [...machine.keys.slice(0, place), key, ...machine.keys.slice(place)];
   const values = [...machine.values.slice(0, place), value, ...machine.values.slice(place)];
-  return { applied, keys, values, content: machine.content ^ pairHash(key, value), result };
+  return machineOf(applied, keys, values, machine.content ^ pairHash(key, value), value, machine.sessions);
 }
 
 /** The next whole number, null where there is none that a double holds exactly. */
@@ -146,7 +194,8 @@ function incremented(value: string): string | null {
 const without = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);
 
 function sameContent(a: Machine, b: Machine): boolean {
-  return a.applied === b.applied && a.result === b.result && sameList(a.keys, b.keys) && sameList(a.values, b.values);
+  if (a.applied !== b.applied || a.result !== b.result || a.remark !== b.remark) return false;
+  return sameList(a.keys, b.keys) && sameList(a.values, b.values) && alike(a.sessions, b.sessions);
 }
 const sameList = (a: readonly string[], b: readonly string[]): boolean =>
   a === b || (a.length === b.length && a.every((item, i) => item === b[i]));

@@ -25,6 +25,10 @@ export function messageKind({ body }: Envelope): MessageKind {
       return body.voteGranted ? 'preVoteGranted' : 'preVoteRefused';
     case 'TimeoutNowRequest':
       return 'timeoutNow';
+    case 'ReadIndexRequest':
+      return 'readIndexRequest';
+    case 'ReadIndexResponse':
+      return body.success ? 'readIndexGranted' : 'readIndexRefused';
     case 'ClientRequest':
       return 'clientRequest';
     case 'ClientAnswer':

@@ -1,7 +1,9 @@
 /** The network: draws a message's fate when it is sent, and carries it. */
 import type { ServerId } from '../raft/types.ts';
-import type { Envelope, Fate } from './envelope.ts';
+import type { Client } from './clients/state.ts';
+import { clientOn, type Envelope, type Fate } from './envelope.ts';
 import type { Node } from './node.ts';
+import { changeLink, poorLink } from './poor-links.ts';
 import { Due, FROM_INBOX, push, type Queue, removeWhere } from './queue.ts';
 import { draw, Purpose, spread, streamOf } from './random.ts';
 import { CLIENT, type MessageId, type Micros } from './types.ts';
@@ -9,13 +11,13 @@ import { linkOf, type World } from './world.ts';
 
 /**
  * Sends `body` now. One counter per directed link serves all its streams, so moving one dial changes what that dial
- * means for each message and nothing else. Clients hold connections: theirs are never cut and nothing is duplicated.
+ * means for each message and nothing else. Clients hold connections, on which nothing is duplicated.
  * `later`: what its sender takes before it is on its way.
  */
 export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], later = 0): void {
   const link = linkOf(world, from, to);
   const counter = world.sentOn[link]!++;
-  if (world.cut[link] === 1) {
+  if (world.cut[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
     const envelope = createEnvelope(world, from, to, world.now, 'lose', 0, body);
     push(world.queue, world.now, world.seq++, Due.cut, world.events, envelope);
     return;
@@ -24,8 +26,8 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     world.held.push(createEnvelope(world, from, to, Infinity, 'held', 0, body));
     return;
   }
-  const { loss, duplication } = world.dials;
-  const fate: Fate = loss > 0 && chance(world, Purpose.loss, from, to, counter, loss) ? 'lose' : 'arrive';
+  const { duplication } = world.dials;
+  const fate: Fate = isLost(world, from, to, counter) ? 'lose' : 'arrive';
   const envelope = createEnvelope(
     world,
     from,
@@ -45,6 +47,18 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     const arrival = world.now + later + latency(world, Purpose.duplicateLatency, from, to, counter);
     carry(world, createEnvelope(world, from, to, arrival, 'arrive', envelope.id, body));
   }
+}
+
+function isLost(world: World, from: ServerId, to: ServerId, counter: number): boolean {
+  const { loss } = world.dials;
+  if (loss > 0 && chance(world, Purpose.loss, from, to, counter, loss)) return true;
+  const poor = poorLink(world, from, to);
+  return poor !== undefined && chance(world, Purpose.flakyLink, from, to, counter, poor.loss * 10);
+}
+
+function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' | 'body'>): boolean {
+  const server = envelope.from === CLIENT ? envelope.to : envelope.from;
+  return clients.all[clientOn(envelope) - 1]?.cutFrom.includes(server) === true;
 }
 
 function carry(world: World, envelope: Envelope): void {
@@ -96,8 +110,17 @@ export function sendCopy(world: World, original: Envelope): void {
 /** Cuts a directed link: what is under way on it stops now, each message as an event of its own. */
 export function cutLink(world: World, from: ServerId, to: ServerId): void {
   world.cut[linkOf(world, from, to)] = 1;
-  const stopped = messagesInFlight(world).filter((envelope) => envelope.from === from && envelope.to === to);
-  for (const envelope of stopped) {
+  stopMessages(world, (envelope) => envelope.from === from && envelope.to === to);
+}
+
+/** Cuts a client's links to these servers, both ways, and opens its others. */
+export function cutClientFrom(world: World, client: Client, servers: readonly ServerId[]): void {
+  client.cutFrom = servers;
+  stopMessages(world, (envelope) => isClientCut(world, envelope));
+}
+
+function stopMessages(world: World, isStopped: (envelope: Envelope) => boolean): void {
+  for (const envelope of messagesInFlight(world).filter(isStopped)) {
     takeFromFlight(world, envelope.id);
     push(world.queue, world.now, world.seq++, Due.cut, world.events, envelope);
   }
@@ -105,6 +128,12 @@ export function cutLink(world: World, from: ServerId, to: ServerId): void {
 
 export function openLink(world: World, from: ServerId, to: ServerId): void {
   world.cut[linkOf(world, from, to)] = 0;
+}
+
+/** Open, and neither flaky nor slow. */
+export function mendLink(world: World, from: ServerId, to: ServerId): void {
+  openLink(world, from, to);
+  changeLink(world, from, to, { loss: 0, delay: 0 });
 }
 
 /** What is on its way or held, by id. A message that waits at a paused server has arrived and is not among them. */
@@ -172,8 +201,9 @@ function createEnvelope(
 
 function latency(world: World, purpose: Purpose, from: ServerId, to: ServerId, counter: number): Micros {
   const { latency, jitter } = world.dials;
-  if (jitter === 0) return latency;
-  return latency + spread(draw(world.run.seed, streamOf(purpose, from, to), counter), jitter);
+  const least = latency + (poorLink(world, from, to)?.delay ?? 0);
+  if (jitter === 0) return least;
+  return least + spread(draw(world.run.seed, streamOf(purpose, from, to), counter), jitter);
 }
 
 /** True in `perMille` of a thousand draws. */

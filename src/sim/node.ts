@@ -1,7 +1,7 @@
 /** A server's place in the world: Raft's own state plus everything around it that the protocol cannot see. */
 import type { Message } from '../raft/messages.ts';
-import type { Answer, Index, Persistent, RequestId, Server, ServerId, WriteId } from '../raft/types.ts';
-import type { Envelope } from './envelope.ts';
+import type { Index, Persistent, Server, ServerId, WriteId } from '../raft/types.ts';
+import type { ClientAnswer, ClientRequest, Envelope } from './envelope.ts';
 import { EMPTY_MACHINE, type Machine } from './machine.ts';
 import { type EventId, type Micros, NO_EVENT } from './types.ts';
 
@@ -28,6 +28,11 @@ export interface Node {
   inbox: Waiting[];
   /** Finished writes that a resume has put back into the queue. */
   reports: Report[];
+  /** What clients have asked and not been answered, oldest first: its open connections. */
+  requests: ClientRequest[];
+  clock: OwnClock;
+  /** While paused: only the process stands still, and its clock runs on. */
+  stalled: boolean;
   readonly election: Timer;
   readonly heartbeat: Timer;
   readonly silence: Timer;
@@ -41,6 +46,14 @@ export interface Node {
   /** Last event here. */
   previous: EventId;
 }
+
+/** A server's own clock: it showed `showed` at the time `at`, and runs at `rate` per cent of the right speed. */
+export interface OwnClock {
+  readonly rate: number;
+  readonly at: Micros;
+  readonly showed: Micros;
+}
+export const RIGHT_CLOCK: OwnClock = { rate: 100, at: 0, showed: 0 };
 
 export interface Timer {
   /** Infinity while it does not run. */
@@ -70,9 +83,7 @@ interface HeldSend {
   readonly after: WriteId;
   readonly to: ServerId;
   readonly message: Message | null;
-  readonly request: RequestId;
-  readonly answer: Answer | null;
-  readonly result: string;
+  readonly answer: ClientAnswer | null;
 }
 
 /** A message or a finished write: exactly one is set. */
@@ -99,6 +110,9 @@ export function createNode(server: Server): Node {
     held: [],
     inbox: [],
     reports: [],
+    requests: [],
+    clock: RIGHT_CLOCK,
+    stalled: false,
     election: createTimer(),
     heartbeat: createTimer(),
     silence: createTimer(),
@@ -130,6 +144,7 @@ export function forkNode(node: Node): Node {
     held: node.held.slice(),
     inbox: node.inbox.slice(),
     reports: node.reports.slice(),
+    requests: node.requests.slice(),
     election: { ...node.election },
     heartbeat: { ...node.heartbeat },
     silence: { ...node.silence },

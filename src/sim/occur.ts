@@ -1,6 +1,7 @@
 /** What can happen in an event, each filling in the draft: used by the queue and by the user's commands alike. */
 import type { TimerKind } from '../raft/types.ts';
 import { connectionRefused, receive } from './clients/client.ts';
+import { acceptRequest } from './clients/connections.ts';
 import { completeOldest, releaseHeld } from './disk.ts';
 import { happensAt } from './draft.ts';
 import type { Envelope } from './envelope.ts';
@@ -33,7 +34,7 @@ export function arrive(world: World, envelope: Envelope): void {
     const { body } = envelope;
     if (body.type !== 'ClientRequest') return;
     world.draft.marks |= Mark.client;
-    handle(world, node, { type: 'clientRequest', request: body.request, command: body.command });
+    handle(world, node, acceptRequest(node, body));
   } else {
     world.deliveries++;
     handle(world, node, { type: 'message', from, message: envelope.body as ServerMessage });

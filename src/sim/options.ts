@@ -1,4 +1,4 @@
-/** What servers do beyond Figure 2, or may leave out of it: each a switch, with its words. Safety never depends on them. */
+/** What servers do beyond Figure 2, or may leave out of it: each a switch, with its words. The five safety properties never depend on them. */
 import type { RuleId } from '../raft/rule-ids.ts';
 import type { RunOptions } from './types.ts';
 
@@ -11,6 +11,8 @@ interface Definition {
   readonly words: string;
   /** On in a new cluster: what the paper describes. */
   readonly default: boolean;
+  /** It concerns what clients can rely on, and presets leave it as it is. */
+  readonly of?: 'clients';
 }
 
 /** In the order in which they are shown. */
@@ -57,6 +59,30 @@ export const OPTIONS = [
     words: 'A change of the members counts when it is committed and applied, not when it is in the log.',
     default: false,
   },
+  {
+    id: 'sessions',
+    rule: 'CL-3',
+    label: 'Sessions',
+    words: 'Clients number their writes, and each number is executed once.',
+    default: false,
+    of: 'clients',
+  },
+  {
+    id: 'leases',
+    rule: 'LL-1',
+    label: 'Leases',
+    words: 'Answered heartbeats give the leader a lease, if voters are loyal.',
+    default: false,
+    of: 'clients',
+  },
+  {
+    id: 'monotonicReads',
+    rule: 'RI-6',
+    label: 'Monotonic reads',
+    words: 'No server shows a client an older state than it has seen.',
+    default: false,
+    of: 'clients',
+  },
 ] as const satisfies readonly Definition[];
 
 export type OptionId = (typeof OPTIONS)[number]['id'];
@@ -69,6 +95,12 @@ export interface Option extends Definition {
 
 /** What is on, of all options. */
 export type Switches = Readonly<Record<OptionId, boolean>>;
+
+type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly of: 'clients' }>;
+type PresetSwitches = Pick<Switches, PresetOption['id']>;
+
+/** Those that presets set: what servers do among themselves. */
+export const PRESET_OPTIONS = OPTIONS.filter((option): option is PresetOption => !('of' in option));
 
 /** In a new cluster. */
 export const DEFAULT_OPTIONS = Object.fromEntries(OPTIONS.map((option) => [option.id, option.default])) as Switches;
@@ -97,7 +129,7 @@ export const PRESETS = [
     label: 'As in the paper',
     short: 'Paper',
     words: 'Figure 2. The no-op of §8 and the fast back-off of §5.3 may be on or off.',
-    switches: DEFAULT_OPTIONS,
+    switches: Object.fromEntries(PRESET_OPTIONS.map((option) => [option.id, option.default])) as PresetSwitches,
   },
   {
     id: 'etcd',
@@ -134,7 +166,7 @@ export const PRESETS = [
   /** Among others of its kind. */
   readonly short: string;
   readonly words: string;
-  readonly switches: Switches;
+  readonly switches: PresetSwitches;
 }[];
 
 export type PresetId = (typeof PRESETS)[number]['id'];
@@ -142,14 +174,14 @@ export type Preset = (typeof PRESETS)[number];
 
 export const presetNamed = (id: PresetId): Preset => PRESETS.find((preset) => preset.id === id)!;
 
-export const isSetTo = (switches: Switches, preset: Preset): boolean =>
-  OPTION_IDS.every((id) => preset.switches[id] === switches[id]);
+export const isSetTo = (switches: PresetSwitches, preset: Preset): boolean =>
+  PRESET_OPTIONS.every(({ id }) => preset.switches[id] === switches[id]);
 
 /**
  * The preset that a choice is; undefined for one's own. No-op and fast back-off are options in the paper, too: without
  * them it is as in the paper all the same.
  */
-export const presetOf = (switches: Switches): Preset | undefined =>
-  OPTIONS.some((option) => !option.default && switches[option.id])
+export const presetOf = (switches: PresetSwitches): Preset | undefined =>
+  PRESET_OPTIONS.some((option) => !option.default && switches[option.id])
     ? PRESETS.find((preset) => isSetTo(switches, preset))
     : PRESETS[0];

@@ -1,10 +1,12 @@
 /** A stored run, from anywhere, becomes a valid `Run`, or a sentence that says what is wrong with it. */
+import { DEFAULT_WAY, isWayId, WAY_IDS } from './clients/ways.ts';
 import { LAST_SERVER } from './commands/define.ts';
 import { isInteger, isRecord, parseCommand, type Parsed, show } from './commands/parse.ts';
 import { inOrder, isMutantId, MUTANT_IDS, type MutantId, rivalOf } from '../raft/mutants.ts';
 import { DIALS, dialProblem, dialsProblem, runDials } from './dials.ts';
 import { LATEST } from './history/moment.ts';
 import { mismatchOf } from './logs/possible.ts';
+import { OPTION_IDS } from './options.ts';
 import { allowedFor } from './spelling.ts';
 import {
   type Dials,
@@ -79,11 +81,15 @@ function readOptions(raw: unknown): RunOptions {
       throw new Problem(`The option ${name} must be a whole number from ${min} to ${max}.`);
     options[name] = value;
   }
-  for (const name of ['preVote', 'checkQuorum', 'stickiness', 'membersAtApply'] as const) {
+  for (const name of OPTION_IDS) {
     const value = raw[name] ?? false;
     if (typeof value !== 'boolean') throw new Problem(`The option ${name} must be true or false.`);
     if (value) options[name] = value;
   }
+  const reads = raw['reads'] ?? DEFAULT_WAY;
+  if (!isWayId(reads))
+    throw new Problem(`The option reads does not know “${show(reads)}”. It may be ${allowedFor(reads, WAY_IDS)}.`);
+  if (reads !== DEFAULT_WAY) options.reads = reads;
   const unsafe = readUnsafe(raw['unsafe'] ?? []);
   return unsafe.length === 0 ? options : { ...options, unsafe };
 }

@@ -25,8 +25,8 @@ export const Due = {
   clientRetry: 8,
   /** data: server. */
   silence: 9,
-  /** The client that writes by itself has its next command; data: the event that made it so. */
-  writing: 10,
+  /** A client that works by itself has its next operation; data: client. */
+  work: 10,
 } as const;
 export type Due = (typeof Due)[keyof typeof Due];
 

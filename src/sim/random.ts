@@ -18,6 +18,7 @@ export const Purpose = {
   write: 10,
   asking: 11,
   silenceJitter: 12,
+  flakyLink: 13,
 } as const;
 export type Purpose = (typeof Purpose)[keyof typeof Purpose];
 

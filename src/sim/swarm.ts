@@ -322,7 +322,7 @@ export function randomArgs(
     return { ...args, upTo: dice(applied + 1) };
   }
   if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, dice) };
-  if (definition.id !== 'setDial') return args;
+  if (!('dial' in args)) return args;
   // The range of a dial is its own; extremes that let nothing happen for minutes are left to their tests.
   const dial = dialOf(String(args['dial']))!;
   const most = Math.min(dial.max, dial.min + 4 * Math.max(dial.default, dial.step));
@@ -346,6 +346,8 @@ function randomValue(world: World, param: Param, dice: Dice): CommandArgs[string
       return 1 + dice(servers - 1);
     case 'target':
       return dice(servers);
+    case 'client':
+      return 1 + dice(2);
     case 'message': {
       const flying = messagesInFlight(world);
       return flying[dice(flying.length - 1)]?.id ?? 1 + dice(world.nextMessage);

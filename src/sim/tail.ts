@@ -31,7 +31,7 @@ export function toArray<T>(tail: Tail<T>): T[] {
 }
 
 /** Equal plain data, numbers in typed arrays included. */
-function alike(a: unknown, b: unknown): boolean {
+export function alike(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   const keys = Object.keys(a) as (keyof typeof a)[];

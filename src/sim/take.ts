@@ -1,6 +1,6 @@
 /** Takes the next event: the clock jumps to it, somebody handles it, and what happened is returned as data. */
-import { losePatience, openRequest, retry } from './clients/client.ts';
-import { isNextWrite, writeNext } from './clients/writing.ts';
+import { losePatience, openRequest, retry, work } from './clients/client.ts';
+import { clientOf } from './clients/state.ts';
 import { takeCommand } from './commands/take-command.ts';
 import { begin } from './draft.ts';
 import type { Envelope } from './envelope.ts';
@@ -81,8 +81,8 @@ function occur(world: World, kind: Due, data: number, envelope: Envelope): Event
     case Due.clientRetry:
       retry(world, openRequest(world, data)!);
       return 'client';
-    case Due.writing:
-      writeNext(world, data);
+    case Due.work:
+      work(world, clientOf(world.clients, data));
       return 'client';
   }
 }
@@ -157,8 +157,8 @@ function dropStale(world: World): void {
       case Due.clientRetry:
         if (openRequest(world, data) !== undefined) return;
         break;
-      case Due.writing:
-        if (isNextWrite(world, seq)) return;
+      case Due.work:
+        if (clientOf(world.clients, data).nextWork === seq) return;
         break;
       case Due.cut:
         return;

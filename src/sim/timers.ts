@@ -4,6 +4,7 @@
  */
 import type { TimerKind } from '../raft/types.ts';
 import type { Node, Timer } from './node.ts';
+import { realDuration } from './own-clock.ts';
 import { Due, push } from './queue.ts';
 import { draw, Purpose, spread, streamOf } from './random.ts';
 import type { Micros } from './types.ts';
@@ -23,7 +24,7 @@ export function setTimer(world: World, node: Node, kind: TimerKind): void {
   const timer = timerOf(node, kind);
   timer.setAt = world.now;
   timer.setBy = world.events;
-  start(world, node, kind, world.now + durationOf(world, node, kind));
+  start(world, node, kind, world.now + realDuration(node, durationOf(world, node, kind)));
 }
 
 function durationOf(world: World, node: Node, kind: TimerKind): Micros {
@@ -56,10 +57,11 @@ export function freezeTimers(world: World, node: Node): void {
   }
 }
 
-export function thawTimers(world: World, node: Node): void {
+/** `change` says what is left of a timer now, given what was left when it stopped. */
+export function thawTimers(world: World, node: Node, change: (remaining: Micros) => Micros): void {
   for (const kind of TIMERS) {
     const { remaining } = timerOf(node, kind);
-    if (remaining !== Infinity) start(world, node, kind, world.now + remaining);
+    if (remaining !== Infinity) start(world, node, kind, world.now + change(remaining));
     timerOf(node, kind).remaining = Infinity;
   }
 }

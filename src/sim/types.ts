@@ -3,6 +3,7 @@
  * and what is told about it. Times are integer microseconds of simulated time since the start of the run.
  */
 import type { Operation } from './clients/operation.ts';
+import type { WayId } from './clients/ways.ts';
 import type { CheckId } from './checks/index.ts';
 import type { DialId, LaterDialId } from './dials.ts';
 import type { Envelope } from './envelope.ts';
@@ -19,6 +20,9 @@ export const NO_EVENT: EventId = -1;
 export type MessageId = number;
 /** Clients stand outside the cluster: an envelope from or to a client has this end. */
 export const CLIENT: ServerId = 0;
+
+/** Clients are numbered from 1. What names none means the first. */
+export const FIRST_CLIENT = 1;
 
 export const SIMULATOR_VERSION = 1;
 
@@ -46,6 +50,11 @@ export interface RunOptions {
   readonly checkQuorum?: boolean;
   readonly stickiness?: boolean;
   readonly membersAtApply?: boolean;
+  readonly sessions?: boolean;
+  readonly leases?: boolean;
+  readonly monotonicReads?: boolean;
+  /** How clients read; absent for ReadIndex. */
+  readonly reads?: WayId;
   /** A snapshot travels in so many parts; absent for as many as Raft's own default. */
   readonly snapshotParts?: number;
   /** Where the dials stand at the start; later moves are commands. */
@@ -154,7 +163,7 @@ export const Mark = {
   lost: 2048,
   /** It reached a server that is paused and waits there; it is handled, as an event of its own, on resume. */
   waits: 4096,
-  /** The reader did it, or tried to: any command but a client's write. */
+  /** The reader did it, or tried to: any command but a client's write or read. */
   act: 8192,
 } as const;
 /** Marks of a key event: what the Events list shows first and `next key event` stops at. */
@@ -173,6 +182,15 @@ export interface Violation {
   readonly index: Index;
   readonly term: Term;
   readonly facts: Facts;
+}
+
+/** One direction of a link that is flaky, slow, or both. */
+export interface PoorLink {
+  readonly from: ServerId;
+  readonly to: ServerId;
+  /** Per cent of its messages, on top of what the whole network loses. */
+  readonly loss: number;
+  readonly delay: Micros;
 }
 
 export type LostWhy = 'loss' | 'cut' | 'down' | 'dropped';
@@ -201,6 +219,10 @@ export type MessageKind =
   | 'preVoteGranted'
   | 'preVoteRefused'
   | 'timeoutNow'
+  /** RI-5: a follower's question, and the leader's answer with or without a readIndex. */
+  | 'readIndexRequest'
+  | 'readIndexGranted'
+  | 'readIndexRefused'
   | 'clientRequest'
   | 'clientAnswer';
 

@@ -5,20 +5,20 @@
 import type { MutantId } from '../raft/mutants.ts';
 import type { Options, ServerId } from '../raft/types.ts';
 import { forkGhost, type Ghost } from './checks/ghost.ts';
-import type { Clients } from './clients/operation.ts';
+import { type Clients, forkClients } from './clients/state.ts';
 import { createDraft, type Draft } from './draft.ts';
 import type { Envelope } from './envelope.ts';
-import type { Memo } from './machine.ts';
+import type { Memo, Reply } from './machine.ts';
 import { forkNode, type Node } from './node.ts';
 import { forkQueue, type Queue } from './queue.ts';
 import type { Tail } from './tail.ts';
-import type { Dials, MessageId, Micros, Run, Violation } from './types.ts';
+import type { Dials, MessageId, Micros, PoorLink, Run, Switches, Violation } from './types.ts';
 
 export interface World {
   /** The run so far; its commands from `nextCommand` on are still to come. */
   run: Run;
   nextCommand: number;
-  options: Options;
+  options: Options & Partial<Switches>;
   /** The rules that are off, in the order of their registry; `options.rules` follows from them. */
   unsafe: readonly MutantId[];
   /** A rule has been off, or a disk has lost something: from then on nothing is sure that Raft promises. */
@@ -41,6 +41,8 @@ export interface World {
   readonly nodes: Node[];
   /** By directed link (`linkOf`): 1 where it is cut. */
   cut: Uint8Array;
+  /** Links that lose or delay more than the dials say. */
+  poorLinks: readonly PoorLink[];
   /** By directed link: messages sent so far, the counter of its random streams. */
   sentOn: Int32Array;
   /** Messages that wait for the user. */
@@ -57,7 +59,7 @@ export interface World {
   draft: Draft;
   /** Results of the entries applied in it, from index `firstResult` on. */
   firstResult: number;
-  results: string[];
+  results: Reply[];
 }
 
 export function nodeOf(world: World, server: ServerId): Node {
@@ -77,7 +79,7 @@ export function forkWorld(world: World): World {
     cut: world.cut.slice(),
     sentOn: world.sentOn.slice(),
     held: world.held.slice(),
-    clients: { ...world.clients, open: world.clients.open.slice() },
+    clients: forkClients(world.clients),
     memo: { ...world.memo },
     ghost: world.ghost === null ? null : forkGhost(world.ghost),
     draft: createDraft(world.events, world.now, world.nextMessage, world.options),

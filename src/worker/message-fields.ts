@@ -50,6 +50,9 @@ export function messageFields({ body }: Envelope): readonly MessageField[] {
     }
     case 'PreVoteResponse':
       return Object.entries({ term: body.term, voteGranted: body.voteGranted });
+    case 'ReadIndexResponse':
+      return Object.entries({ term: body.term, success: body.success, readIndex: body.readIndex });
+    case 'ReadIndexRequest':
     case 'TimeoutNowRequest':
       return Object.entries({ term: body.term });
     case 'ClientRequest':

@@ -21,6 +21,9 @@ const TYPES: Kinds = {
   preVoteGranted: 'PreVoteResponse',
   preVoteRefused: 'PreVoteResponse',
   timeoutNow: 'TimeoutNow',
+  readIndexRequest: 'ReadIndex',
+  readIndexGranted: 'ReadIndexResponse',
+  readIndexRefused: 'ReadIndexResponse',
   clientRequest: 'ClientRequest',
   clientAnswer: 'ClientAnswer',
 };

@@ -14,6 +14,8 @@ const MESSAGES: Readonly<Record<MessageRef['type'], string>> = {
   PreVote: 'pre-vote request',
   PreVoteResponse: 'pre-vote answer',
   TimeoutNow: 'call to lead',
+  ReadIndex: 'request for a readIndex',
+  ReadIndexResponse: 'readIndex',
   ClientRequest: "client's request",
   ClientAnswer: 'answer to the client',
 };

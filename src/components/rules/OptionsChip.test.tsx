@@ -5,8 +5,8 @@ import { scene } from '../testing/scene.ts';
 import { show } from '../testing/show.ts';
 import { OptionsChip } from './OptionsChip.tsx';
 
-const chipWith = (options: State['network']['options']): string => {
-  show({ network: { ...scene.network, options } });
+const chipWith = (options: Partial<State['network']['options']>): string => {
+  show({ network: { ...scene.network, options: { ...scene.network.options, ...options } } });
   return renderToStaticMarkup(<OptionsChip />);
 };
 

@@ -2,6 +2,7 @@
  * A moment to draw without a simulation: the leader S1 is cut off with S2, S4 runs in term 4 and S3's vote is on its
  * way to it. Tests and sketches start here and change what they are about.
  */
+import { DEFAULT_DIALS } from '../../sim/dials.ts';
 import type { ClientOperation, Live, LogCell, LogWindow, MessageState, ServerState, State } from '../../store/index.ts';
 import { DEFAULT_OPTIONS } from '../../sim/options.ts';
 import type { Dials, EventRow } from '../../sim/types.ts';
@@ -11,6 +12,7 @@ const MS = 1000;
 const SCENE_NOW = 1288 * MS;
 
 export const dials: Dials = {
+  ...DEFAULT_DIALS,
   latency: 13 * MS,
   jitter: 11 * MS,
   loss: 0,

@@ -20,6 +20,9 @@ export type MessageGlyphKind =
   | 'preVoteGranted'
   | 'preVoteRefused'
   | 'timeoutNow'
+  | 'readIndexRequest'
+  | 'readIndexGranted'
+  | 'readIndexRefused'
   | 'clientRequest'
   | 'clientAnswer';
 
@@ -161,8 +164,11 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
           <InkTick u={u} />
         </>
       );
+    case 'readIndexRequest':
     case 'clientRequest':
       return <path className={styles.inkFill} d={triangle(u)} />;
+    case 'readIndexGranted':
+    case 'readIndexRefused':
     case 'clientAnswer':
       return (
         <>

@@ -6,7 +6,8 @@ export type RuleBox =
   | 'Rules for servers'
   | 'InstallSnapshot'
   | 'Staying available'
-  | 'Changing the members';
+  | 'Changing the members'
+  | 'Clients and reads';
 
 export interface RuleEntry {
   /** The box of Figure 2 that the rule stands in, or comes closest to; Figure 13; or what lies beyond both. */
@@ -34,6 +35,8 @@ export const availability = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: s
   entry('Staying available', section, line, byConstruction);
 export const members = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
   entry('Changing the members', section, line, byConstruction);
+export const clients = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
+  entry('Clients and reads', section, line, byConstruction);
 
 function entry(box: RuleBox, section: string, line: string, byConstruction?: string): RuleEntry {
   return byConstruction === undefined ? { box, section, line } : { box, section, line, byConstruction };

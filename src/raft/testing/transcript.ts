@@ -17,6 +17,8 @@ export const transcript = (history: readonly Happened[], names: readonly string[
         return [`${name}: ${input.timer} timeout   | ${rules}`];
       case 'clientRequest':
         return [`${name}: client request   | ${rules}`];
+      case 'read':
+        return [`${name}: read, ${input.way}   | ${rules}`];
       case 'compact':
         return [`${name}: snapshot up to ${input.index}   | ${rules}`];
       case 'transfer':
@@ -56,6 +58,10 @@ function describeMessage(message: Message): string {
       return `PreVote T${message.term}, last ${message.lastLogIndex}:${message.lastLogTerm}`;
     case 'PreVoteResponse':
       return `${message.voteGranted ? 'would' : 'would not'} T${message.term}`;
+    case 'ReadIndexRequest':
+      return `ReadIndex T${message.term}`;
+    case 'ReadIndexResponse':
+      return `readIndex ${message.success ? message.readIndex : 'refused'} T${message.term}`;
     case 'TimeoutNowRequest':
       return `TimeoutNow T${message.term}`;
   }

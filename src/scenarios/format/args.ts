@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { LAST_SERVER } from '../../sim/commands/define.ts';
 import { show } from '../../sim/commands/parse.ts';
-import { CLIENT, dialOf, DIALS, type Micros } from '../../sim/index.ts';
+import { MOST_CLIENTS } from '../../sim/dials.ts';
+import { CLIENT, dialOf, DIALS, FIRST_CLIENT, type Micros } from '../../sim/index.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import type { ActArgs, ActValue, MessageRef } from '../types.ts';
 import { servers } from './servers.ts';
@@ -36,6 +37,8 @@ const MESSAGE_TYPES = [
   'PreVote',
   'PreVoteResponse',
   'TimeoutNow',
+  'ReadIndex',
+  'ReadIndexResponse',
   'ClientRequest',
   'ClientAnswer',
 ] as const satisfies readonly MessageRef['type'][];
@@ -75,7 +78,8 @@ export function argEntries({ id, params }: Declared): v.ObjectEntries {
 
 /** Of what `argEntries` has let pass. */
 export function readArgs({ id, params }: Declared, args: FileArgs): ActArgs {
-  const read = Object.fromEntries(params.map((param) => [param.name, readValue(param, args[param.name])]));
+  const given = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
+  const read = Object.fromEntries(given.map((param) => [param.name, readValue(param, args[param.name])]));
   if (id !== 'setDial' || !countsMillis(read['dial'])) return read;
   return { ...read, value: micros(read['value'] as number) };
 }
@@ -110,6 +114,8 @@ function paramSchema(param: VerbParam): v.GenericSchema {
     case 'server':
     case 'target':
       return server(name);
+    case 'client':
+      return whole(name, FIRST_CLIENT, MOST_CLIENTS);
     case 'message':
       return messageSchema;
     case 'duration':
@@ -138,6 +144,7 @@ function hintOf(param: VerbParam): string {
 }
 
 function defaultOf(param: VerbParam): ActValue | undefined {
+  if (param.type === 'client') return FIRST_CLIENT;
   if (param.type === 'target' || param.type === 'index') return 0;
   if (param.type === 'servers' && param.mayBeEmpty === true) return [];
   if (param.type === 'servers' && 'mayBeEmpty' in param) return [];

@@ -149,7 +149,8 @@ export const stepSchema = readAs(
 const IN_UNITS = {
   ms: ' In milliseconds.',
   perMille: ' In parts per thousand.',
-  perSecond: ' Writes a second.',
+  perSecond: ' Times a second.',
+  count: '',
   entries: '',
 } as const satisfies Record<Dial['unit'], string>;
 

@@ -69,6 +69,10 @@ function body({ body }: Envelope): string {
       return `PreVote T${body.term} last ${body.lastLogIndex}:${body.lastLogTerm}`;
     case 'PreVoteResponse':
       return `${body.voteGranted ? 'would' : 'would not'} T${body.term}`;
+    case 'ReadIndexRequest':
+      return `ReadIndex T${body.term}`;
+    case 'ReadIndexResponse':
+      return `readIndex ${body.success ? body.readIndex : 'refused'} T${body.term}`;
     case 'TimeoutNowRequest':
       return `TimeoutNow T${body.term}`;
     case 'ClientRequest':

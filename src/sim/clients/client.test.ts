@@ -12,7 +12,8 @@ import {
 } from '../index.ts';
 import { at } from '../tail.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
-import { MOST_ATTEMPTS, PATIENCE } from './client.ts';
+import { DEFAULT_DIALS } from '../dials.ts';
+import { MOST_ATTEMPTS } from './client.ts';
 import { knowledgeOf } from './knowledge.ts';
 
 const only = (world: World): Operation => at(world.clients.closed, 0) ?? world.clients.open[0]!;
@@ -104,9 +105,9 @@ describe('a client', () => {
     while (!messagesInFlight(world).some(({ body }) => body.type === 'ClientAnswer')) advanceTo(world, world.now + MS);
     const answer = messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!;
     act(world, 'drop', { message: answer.id });
-    advanceTo(world, world.now + PATIENCE);
+    advanceTo(world, world.now + DEFAULT_DIALS.clientTimeout);
     expect(only(world)).toMatchObject({ outcome: 'unknown', result: '', attempts: 1 });
-    expect(only(world).returnedAt - only(world).askedAt).toBe(PATIENCE);
+    expect(only(world).returnedAt - only(world).askedAt).toBe(DEFAULT_DIALS.clientTimeout);
     expect(world.nodes[0]!.machine.values).toEqual(['1']);
   });
 
@@ -129,7 +130,7 @@ describe('a client', () => {
     const server = leaderOf(world);
     act(world, 'partition', { sides: [[server]] });
     write(world, 'x', '2');
-    advanceTo(world, world.now + PATIENCE + 500 * MS);
+    advanceTo(world, world.now + DEFAULT_DIALS.clientTimeout + 500 * MS);
     write(world, 'x', '3');
     advanceTo(world, world.now + 500 * MS);
     expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);

@@ -1,38 +1,44 @@
 /**
- * A client outside the cluster: it asks the server it believes to lead, follows redirects, and tries others. It asks
- * again only when the one it asked has certainly not taken the command: a repeated command could be executed twice,
- * since servers do not remember sessions (§8). Where it cannot know, the outcome is *unknown*.
+ * A client outside the cluster: it asks the server it believes to lead, follows redirects, and tries others (CL-1). A write
+ * that may have been taken is sent again only as often as its retries allow: without a session it could be executed twice
+ * (§8). Where it cannot know, the outcome is *unknown*.
  */
-import type { Command, RequestId, ServerId } from '../../raft/types.ts';
-import type { Envelope } from '../envelope.ts';
+import type { Command, Index, RequestId, ServerId } from '../../raft/types.ts';
+import type { ClientAnswer, Envelope } from '../envelope.ts';
 import { transmit } from '../network.ts';
 import { Due, push, removeWhere } from '../queue.ts';
-import { draw, Purpose, spread, streamOf } from '../random.ts';
 import { append } from '../tail.ts';
-import { CLIENT, Mark, type Micros } from '../types.ts';
+import { CLIENT, type EventId, Mark, type Micros, NO_EVENT } from '../types.ts';
 import type { World } from '../world.ts';
-import { ONLY_CLIENT, type Operation, type Outcome, type Search } from './operation.ts';
+import { anotherServer, firstServer, needsLeader } from './choosing.ts';
+import type { Operation, Outcome, Search } from './operation.ts';
+import { numbered, requestFor } from './requests.ts';
+import { type Client, clientOf, dialFor } from './state.ts';
+import type { WayId } from './ways.ts';
+import { keepsBeat, nextCommand, planWork } from './workload.ts';
 
-/** How long an answer may take before the client stops waiting for it. */
-export const PATIENCE: Micros = 1_000_000;
 /** Pause before another server is tried where nobody named a leader: an election takes about that long. */
 const RETRY_PAUSE: Micros = 50_000;
-/** After so many refusals the client gives up. */
+/** After so many requests for one operation the client gives up. */
 export const MOST_ATTEMPTS = 20;
 
-/** The user's command: `target` is a server, or 0 for whoever the client thinks leads: that one may be down by now. */
-export function invoke(world: World, command: Command, target: ServerId): void {
-  const { clients } = world;
+/** `target` is a server, or 0 for the client's own choice: that one may be down by now. `way`: null for a write. */
+export function invoke(world: World, client: Client, command: Command, target: ServerId, way: WayId | null): void {
   const operation: Operation = {
-    id: clients.nextOperation++,
-    client: ONLY_CLIENT,
+    id: world.clients.nextOperation++,
+    client: client.id,
     command,
+    way,
     target,
     invokedAt: world.now,
     invokedBy: world.events,
     returnedAt: -1,
+    returnedBy: NO_EVENT,
     outcome: 'pending',
     result: '',
+    remark: '',
+    answeredBy: NO_EVENT,
+    index: 0,
     attempts: 0,
     asked: 0,
     search: 'asks',
@@ -40,14 +46,26 @@ export function invoke(world: World, command: Command, target: ServerId): void {
     askedAt: world.now,
     askedBy: world.events,
     doubtful: false,
+    retries: 0,
+    registers: way === null && world.options.sessions === true,
+    clientId: 0,
+    sequenceNum: 0,
   };
-  clients.open.push(operation);
-  ask(world, operation, target || clients.leader || anotherServer(world, 0), 'asks');
+  world.clients.open.push(operation);
+  ask(world, operation, target || firstServer(world, client, way), 'asks');
+}
+
+/** Its next operation is due that nobody has asked for by hand. */
+export function work(world: World, client: Client): void {
+  const command = nextCommand(world, client);
+  world.draft.cause = client.worksSince;
+  if (!keepsBeat(world, client)) client.busyWith = world.clients.nextOperation;
+  invoke(world, client, command, 0, command['op'] === 'get' ? world.clients.reads : null);
+  planWork(world, client, world.now);
 }
 
 /** An answer has arrived. One to a request that is no longer waited for changes nothing. */
-export function receive(world: World, envelope: Envelope): void {
-  const { body, from } = envelope;
+export function receive(world: World, { body, from, sentBy }: Envelope): void {
   if (body.type !== 'ClientAnswer') return;
   const operation = openRequest(world, body.request);
   if (operation === undefined) {
@@ -56,14 +74,35 @@ export function receive(world: World, envelope: Envelope): void {
   }
   switch (body.answer.status) {
     case 'applied':
-      world.clients.leader = from;
-      return end(world, operation, 'done', body.result);
+    case 'read':
+      return hearResult(world, operation, body, body.answer.index, sentBy);
     case 'unknown':
-      forgetLeader(world, from);
-      return end(world, operation, 'unknown', '');
+      return repeatOrEnd(world, operation);
     case 'notLeader':
       return tryElsewhere(world, operation, from, body.answer.leaderId);
   }
+}
+
+function hearResult(world: World, operation: Operation, body: ClientAnswer, index: Index, answeredBy: EventId): void {
+  const client = clientOf(world.clients, operation.client);
+  const { result, remark = '' } = body;
+  if (needsLeader(operation.way)) client.leader = operation.asked;
+  client.seen = Math.max(client.seen, index);
+  if (operation.registers) {
+    client.clientId ||= index;
+    ask(world, operation, operation.asked, 'asks');
+  } else if (remark === 'expired') loseSession(world, client, operation);
+  else end(world, { ...operation, result, remark, index, answeredBy }, 'done');
+}
+
+/** CL-4: this request was not executed. If an earlier one may have been, a new session would not know of it. */
+function loseSession(world: World, client: Client, operation: Operation): void {
+  if (client.clientId === operation.clientId) {
+    client.clientId = 0;
+    client.sequenceNum = 0;
+  }
+  if (operation.doubtful || operation.attempts >= MOST_ATTEMPTS) giveUp(world, { ...operation, remark: 'expired' });
+  else ask(world, { ...operation, registers: true, clientId: 0, sequenceNum: 0 }, operation.asked, 'asks');
 }
 
 /** The server asked is down: like a refused connection, this is known at once and certain. */
@@ -77,25 +116,34 @@ export function connectionRefused(world: World, envelope: Envelope): void {
 export function losePatience(world: World, operation: Operation): void {
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
-  forgetLeader(world, operation.asked);
-  end(world, operation, 'unknown', '');
+  repeatOrEnd(world, operation);
 }
 
-/** CL-1: whoever stays silent or has stepped down is not asked first again: it may be cut off, or stand still. */
-function forgetLeader({ clients }: World, server: ServerId): void {
-  if (clients.leader === server) clients.leader = 0;
+/** To read or to register once more does no harm, so that needs no retries. */
+function repeatOrEnd(world: World, operation: Operation): void {
+  const { way, registers, retries, attempts, asked, target } = operation;
+  const client = clientOf(world.clients, operation.client);
+  // CL-1: whoever stays silent or has stepped down is not asked first again: it may be cut off, or stand still.
+  if (client.leader === asked) client.leader = 0;
+  const mayRepeat = way !== null || registers || retries < dialFor(world.dials, client, 'retries');
+  if (!mayRepeat || attempts >= MOST_ATTEMPTS) return end(world, operation, 'unknown');
+  // Whoever sends a read to one server wants to know what that server says.
+  const server = way !== null && asked === target ? target : client.leader || anotherServer(world, client, asked);
+  ask(world, registers ? operation : { ...operation, doubtful: true, retries: retries + 1 }, server, 'repeats');
 }
 
 /** The pause after a refusal is over. */
 export function retry(world: World, operation: Operation): void {
+  const client = clientOf(world.clients, operation.client);
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
-  ask(world, operation, world.clients.leader || anotherServer(world, operation.asked), 'tries');
+  ask(world, operation, client.leader || anotherServer(world, client, operation.asked), 'tries');
 }
 
 /** The patience with a request begins. */
-export function awaitAnswer(world: World, request: RequestId): void {
-  push(world.queue, world.now + PATIENCE, world.seq++, Due.clientTimeout, request, null);
+export function awaitAnswer(world: World, { client, request }: Operation): void {
+  const timeout = dialFor(world.dials, clientOf(world.clients, client), 'clientTimeout');
+  push(world.queue, world.now + timeout, world.seq++, Due.clientTimeout, request, null);
 }
 
 /** Every pause after a refusal is over: under the manual clock none is made. */
@@ -123,59 +171,56 @@ function endedRequest(world: World, request: RequestId): Operation | null {
 /** The user has made a copy of a request: from now on a refusal of one does not speak for the other. */
 export function doubt(world: World, request: RequestId): void {
   const operation = openRequest(world, request);
-  if (operation !== undefined) replace(world, operation, { ...operation, doubtful: true });
+  if (operation !== undefined) update(world, { ...operation, doubtful: true });
 }
 
 function ask(world: World, operation: Operation, server: ServerId, search: Search): void {
   const { clients } = world;
-  const request = clients.nextRequest++;
-  replace(world, operation, {
-    ...operation,
+  const asking: Operation = {
+    ...numbered(clientOf(clients, operation.client), operation),
     attempts: operation.attempts + 1,
     asked: server,
     search,
-    request,
+    request: clients.nextRequest++,
     askedAt: world.now,
     askedBy: world.events,
-  });
+  };
+  update(world, asking);
   world.draft.marks |= Mark.client;
-  const { client, command } = operation;
-  transmit(world, CLIENT, server, { type: 'ClientRequest', client, request, command });
-  if (!world.manual) awaitAnswer(world, request);
+  transmit(world, CLIENT, server, requestFor(world, asking));
+  if (!world.manual) awaitAnswer(world, asking);
 }
 
 function tryElsewhere(world: World, operation: Operation, refusedBy: ServerId, hint: ServerId): void {
-  const { clients } = world;
-  clients.leader = hint === refusedBy ? 0 : hint;
-  if (operation.attempts >= MOST_ATTEMPTS) return end(world, operation, operation.doubtful ? 'unknown' : 'gaveUp', '');
-  if (clients.leader !== 0) return ask(world, operation, clients.leader, 'sentOn');
-  if (world.manual) return ask(world, operation, anotherServer(world, refusedBy), 'tries');
+  const client = clientOf(world.clients, operation.client);
+  client.leader = hint === refusedBy ? 0 : hint;
+  if (operation.attempts >= MOST_ATTEMPTS) return giveUp(world, operation);
+  if (client.leader !== 0) return ask(world, operation, client.leader, 'sentOn');
+  if (world.manual) return ask(world, operation, anotherServer(world, client, refusedBy), 'tries');
   // A new number for the attempt to come, so that the patience with the refused one runs out unnoticed.
-  const request = clients.nextRequest++;
-  replace(world, operation, { ...operation, search: 'looks', request, askedAt: world.now, askedBy: world.events });
+  const request = world.clients.nextRequest++;
+  update(world, { ...operation, search: 'looks', request, askedAt: world.now, askedBy: world.events });
   push(world.queue, world.now + RETRY_PAUSE, world.seq++, Due.clientRetry, request, null);
 }
 
-function end(world: World, operation: Operation, outcome: Outcome, result: string): void {
+const giveUp = (world: World, operation: Operation): void =>
+  end(world, operation, operation.doubtful ? 'unknown' : 'gaveUp');
+
+function end(world: World, operation: Operation, outcome: Outcome): void {
   const { clients } = world;
+  const client = clientOf(clients, operation.client);
   world.draft.marks |= Mark.client;
-  clients.open = clients.open.filter((other) => other !== operation);
-  const ended = { ...operation, outcome, result, returnedAt: world.now };
+  clients.open = clients.open.filter(({ id }) => id !== operation.id);
+  const ended = { ...operation, outcome, returnedAt: world.now, returnedBy: world.events };
   clients.closed = append(clients.closed, ended);
   world.draft.operation = ended;
+  if (client.busyWith !== operation.id) return;
+  client.busyWith = 0;
+  planWork(world, client, operation.invokedAt);
 }
 
-function replace(world: World, operation: Operation, changed: Operation): void {
+function update(world: World, operation: Operation): void {
   const { open } = world.clients;
-  open[open.indexOf(operation)] = changed;
-  world.draft.operation = changed;
-}
-
-/** Any server but `not`, that one only when it is alone. */
-function anotherServer(world: World, not: ServerId): ServerId {
-  const { nodes, clients, run } = world;
-  const others = not === 0 ? nodes.length : nodes.length - 1;
-  if (others === 0) return not;
-  const choice = 1 + spread(draw(run.seed, streamOf(Purpose.clientChoice, 0, 0), clients.draws++), others - 1);
-  return not !== 0 && choice >= not ? choice + 1 : choice;
+  open[open.findLastIndex(({ id }) => id === operation.id)] = operation;
+  world.draft.operation = operation;
 }

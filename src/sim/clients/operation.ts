@@ -1,7 +1,8 @@
 /** What clients asked for and what became of it: invocations and returns, the material of linearizability checks. */
-import type { Command, RequestId, ServerId } from '../../raft/types.ts';
-import { emptyTail, type Tail } from '../tail.ts';
+import type { Command, Index, RequestId, ServerId } from '../../raft/types.ts';
+import type { Remark } from '../machine.ts';
 import type { EventId, Micros } from '../types.ts';
+import type { WayId } from './ways.ts';
 
 /**
  * unknown: it may have been executed, or may yet be. gaveUp: certainly not executed, every server asked had refused.
@@ -10,26 +11,31 @@ export type Outcome = 'pending' | 'done' | 'unknown' | 'gaveUp';
 
 /**
  * What a client does about a pending operation. sentOn: it asks the server that another one named; tries: another one,
- * since nobody named a leader; looks: it waits for a moment before it tries the next.
+ * since nobody named a leader; looks: it waits for a moment before it tries the next; repeats: it sends
+ * the same again, since it does not know what became of it.
  */
-export type Search = 'asks' | 'sentOn' | 'tries' | 'looks';
-
-/** All operations are one client's: as far as anybody can tell, it issues each without waiting for the others. */
-export const ONLY_CLIENT = 1;
+export type Search = 'asks' | 'sentOn' | 'tries' | 'looks' | 'repeats';
 
 export interface Operation {
   /** Numbered from 1 in the order of invocation. */
   readonly id: number;
   readonly client: number;
   readonly command: Command;
+  /** How a read is served; null for a write. */
+  readonly way: WayId | null;
   /** The server the user chose; 0 for whoever the client thinks leads. */
   readonly target: ServerId;
   readonly invokedAt: Micros;
   readonly invokedBy: EventId;
   /** -1 while pending. */
   readonly returnedAt: Micros;
+  readonly returnedBy: EventId;
   readonly outcome: Outcome;
   readonly result: string;
+  readonly remark: Remark;
+  /** When done: the event at a server that gave the answer, and the index of the log that the answer rests on. */
+  readonly answeredBy: EventId;
+  readonly index: Index;
   /** Servers asked so far, repetitions counted. */
   readonly attempts: number;
   /** The server asked last. */
@@ -39,25 +45,13 @@ export interface Operation {
   readonly request: RequestId;
   readonly askedAt: Micros;
   readonly askedBy: EventId;
-  /** The user duplicated a request of it: a copy may be executed although another was refused. */
+  /** A request of it went unanswered or was duplicated: that one may be executed although another was refused. */
   readonly doubtful: boolean;
-}
-
-export interface Clients {
-  /** Operations without an outcome, in the order of invocation. */
-  open: Operation[];
-  /** Those with one, in the order of their return. */
-  closed: Tail<Operation>;
-  nextOperation: number;
-  nextRequest: RequestId;
-  /** Who is believed to lead; 0 when nobody is. */
-  leader: ServerId;
-  /** Draws made so far from the stream of choices. */
-  draws: number;
-  /** Sequence number of the next write that it makes by itself; -1 for none. */
-  nextWrite: number;
-}
-
-export function createClients(): Clients {
-  return { open: [], closed: emptyTail(), nextOperation: 1, nextRequest: 1, leader: 0, draws: 0, nextWrite: -1 };
+  /** How often it was sent again because its outcome was unknown. */
+  readonly retries: number;
+  /** CL-2: it needs a session, and what is asked for now is that. */
+  readonly registers: boolean;
+  /** CL-3: its session, and its number there; 0 without one. */
+  readonly clientId: Index;
+  readonly sequenceNum: number;
 }

@@ -33,6 +33,8 @@ export const crash = defineCommand({
     node.held = [];
     node.inbox = [];
     node.reports = [];
+    node.requests = [];
+    node.stalled = false;
     dropTimers(node);
   },
 });

@@ -43,8 +43,8 @@ export interface Thing {
     /** Its place in the cluster; absent for a voter. */
     readonly standing?: Exclude<Standing, 'voter'>;
   };
-  /** Cut in the direction that is asked about, and in the other. */
-  readonly link?: { readonly there: boolean; readonly back: boolean };
+  /** Cut in the direction that is asked about, and in the other. `poor`: flaky or slow in either. */
+  readonly link?: { readonly there: boolean; readonly back: boolean; readonly poor?: boolean };
   readonly message?: { readonly fate: 'arrive' | 'lose' | 'held' };
 }
 
@@ -53,6 +53,8 @@ export type Param =
   | { readonly name: string; readonly type: 'server'; readonly label: string }
   /** A server's id, or 0 for what `zero` says. */
   | { readonly name: string; readonly type: 'target'; readonly label: string; readonly zero: string }
+  /** A client's number. It is absent for C1, as in all runs from before there were several. */
+  | { readonly name: string; readonly type: 'client'; readonly label: string }
   | { readonly name: string; readonly type: 'message'; readonly label: string }
   /** Microseconds. */
   | {
@@ -106,8 +108,8 @@ type ValueOf<P extends Param> = P['type'] extends 'choice' | 'text'
 
 /** The arguments that a list of parameters describes. */
 export type ArgsOf<Params extends readonly Param[]> = {
-  readonly [P in Params[number] as P['name']]: ValueOf<P>;
-};
+  readonly [P in Exclude<Params[number], { type: 'client' }> as P['name']]: ValueOf<P>;
+} & { readonly [P in Extract<Params[number], { type: 'client' }> as P['name']]?: number };
 
 export interface Definition<Id extends string, Params extends readonly Param[]> {
   readonly id: Id;

@@ -1,4 +1,4 @@
-import { openLink } from '../network.ts';
+import { mendLink } from '../network.ts';
 import { defineCommand } from './define.ts';
 import { refuse } from './refusals.ts';
 
@@ -14,8 +14,12 @@ export const healAll = defineCommand({
   short: () => 'Healed',
   then: 'What was lost stays lost.',
   glyph: 'heal',
-  possible: (world) => (world.cut.includes(1) ? null : refuse('nothingIsCut')),
+  possible: ({ cut, poorLinks, clients }) =>
+    cut.includes(1) || poorLinks.length > 0 || clients.all.some(({ cutFrom }) => cutFrom.length > 0)
+      ? null
+      : refuse('nothingIsCut'),
   apply: (world) => {
-    for (const { id: from } of world.nodes) for (const { id: to } of world.nodes) openLink(world, from, to);
+    for (const { id: from } of world.nodes) for (const { id: to } of world.nodes) mendLink(world, from, to);
+    for (const client of world.clients.all) client.cutFrom = [];
   },
 });

@@ -1,6 +1,6 @@
-import { openLink } from '../network.ts';
+import { mendLink } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { isCut, refuse, unknownLink } from './refusals.ts';
+import { isFaulty, refuse, unknownLink } from './refusals.ts';
 
 export const healLink = defineCommand({
   id: 'healLink',
@@ -17,12 +17,12 @@ export const healLink = defineCommand({
   short: ({ a, b }) => `S${a}–S${b} healed`,
   then: 'Messages pass again, both ways.',
   glyph: 'heal',
-  suits: ({ link }) => link?.there === true || link?.back === true,
+  suits: ({ link }) => link?.there === true || link?.back === true || link?.poor === true,
   possible: (world, { a, b }) =>
     unknownLink(world, a, b) ??
-    (isCut(world, a, b) || isCut(world, b, a) ? null : refuse('linkIsOpen', { from: a, to: b })),
+    (isFaulty(world, a, b) || isFaulty(world, b, a) ? null : refuse('linkIsOpen', { from: a, to: b })),
   apply: (world, { a, b }) => {
-    openLink(world, a, b);
-    openLink(world, b, a);
+    mendLink(world, a, b);
+    mendLink(world, b, a);
   },
 });

@@ -5,6 +5,7 @@ import { checkQuorum } from './check-quorum.ts';
 import { compact } from './compact.ts';
 import { completeWrite } from './complete-write.ts';
 import { crash } from './crash.ts';
+import { cutClient } from './cut-client.ts';
 import { cut } from './cut.ts';
 import { cutOneWay } from './cut-one-way.ts';
 import type { CommandArgs } from '../types.ts';
@@ -12,8 +13,10 @@ import type { CommandDefinition } from './define.ts';
 import { demote } from './demote.ts';
 import { delay } from './delay.ts';
 import { deliver } from './deliver.ts';
+import { drift } from './drift.ts';
 import { drop } from './drop.ts';
 import { duplicate } from './duplicate.ts';
+import { flakyLink } from './flaky-link.ts';
 import { healAll } from './heal-all.ts';
 import { healLink } from './heal-link.ts';
 import { healOneWay } from './heal-one-way.ts';
@@ -22,17 +25,22 @@ import { hold } from './hold.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 import { promote } from './promote.ts';
+import { read } from './read.ts';
 import { release } from './release.ts';
 import { removeServer } from './remove-server.ts';
 import { replaceServer } from './replace-server.ts';
 import { restart } from './restart.ts';
 import { resume } from './resume.ts';
+import { setClientDial } from './set-client-dial.ts';
 import { setClock } from './set-clock.ts';
 import { setDial } from './set-dial.ts';
 import { setOption } from './set-option.ts';
 import { setPreset } from './set-preset.ts';
+import { setReads } from './set-reads.ts';
 import { setRule } from './set-rule.ts';
 import { silence } from './silence.ts';
+import { slowLink } from './slow-link.ts';
+import { stall } from './stall.ts';
 import { timeout } from './timeout.ts';
 import { transfer } from './transfer.ts';
 import { write } from './write.ts';
@@ -49,6 +57,8 @@ export const COMMANDS = [
   transfer,
   checkQuorum,
   silence,
+  stall,
+  drift,
   promote,
   demote,
   replaceServer,
@@ -56,8 +66,12 @@ export const COMMANDS = [
   addServer,
   changeMembers,
   write,
+  read,
+  cutClient,
   cut,
   cutOneWay,
+  flakyLink,
+  slowLink,
   healLink,
   healOneWay,
   partition,
@@ -69,9 +83,11 @@ export const COMMANDS = [
   hold,
   release,
   setDial,
+  setClientDial,
   setClock,
   setOption,
   setPreset,
+  setReads,
   setRule,
 ] as const satisfies readonly CommandDefinition[];
 
@@ -88,6 +104,9 @@ export function isFault(name: string, args: CommandArgs): boolean {
     false
   );
 }
+
+/** Writes and reads are a client's doing; all other commands are the reader's. */
+export const isOperation = (name: string): boolean => name === 'write' || name === 'read';
 
 export function commandNamed(name: string): CommandDefinition | undefined {
   return BY_NAME.get(name);

@@ -17,6 +17,9 @@ const NOUNS: Readonly<Record<MessageKind, string>> = {
   preVoteGranted: 'pre-vote',
   preVoteRefused: 'refusal',
   timeoutNow: 'call to lead',
+  readIndexRequest: 'readIndex request',
+  readIndexGranted: 'readIndex',
+  readIndexRefused: 'refusal',
   clientRequest: 'request',
   clientAnswer: 'answer',
 };

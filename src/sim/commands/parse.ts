@@ -1,6 +1,7 @@
 /** Unknown input becomes a command, or a sentence that says what is wrong with it, where, and what would be right. */
+import { MOST_CLIENTS } from '../dials.ts';
 import { allowedFor } from '../spelling.ts';
-import type { ArgValue, CommandArgs } from '../types.ts';
+import { type ArgValue, type CommandArgs, FIRST_CLIENT } from '../types.ts';
 import { LAST_SERVER, type Param } from './define.ts';
 import { COMMANDS, commandNamed } from './index.ts';
 
@@ -40,7 +41,7 @@ export function parseArgs(definition: Declared, where: string, raw: unknown): Pa
     const value = raw[param.name] ?? defaultOf(param);
     const problem = paramProblem(param, value);
     if (problem !== null) return { ok: false, problem: `${where}: ${problem}` };
-    args[param.name] = value as ArgValue;
+    if (param.type !== 'client' || value !== FIRST_CLIENT) args[param.name] = value as ArgValue;
   }
   const stranger = Object.keys(raw).find((name) => !definition.params.some((param) => param.name === name));
   if (stranger !== undefined) return { ok: false, problem: `${where}: it has no argument “${show(stranger)}”.` };
@@ -57,6 +58,8 @@ export function paramProblem(param: Param, value: unknown): string | null {
       return isInteger(value, 0, LAST_SERVER)
         ? null
         : `${param.label} must be the number of a server, or 0 for ${param.zero}.`;
+    case 'client':
+      return isInteger(value, 1, MOST_CLIENTS) ? null : `${param.label} must be one of C1 to C${MOST_CLIENTS}.`;
     case 'message':
       return isInteger(value, 1, Number.MAX_SAFE_INTEGER)
         ? null
@@ -109,6 +112,7 @@ function sidesProblem(label: string, value: unknown): string | null {
 }
 
 function defaultOf(param: Param): ArgValue | undefined {
+  if (param.type === 'client') return FIRST_CLIENT;
   if (param.type === 'target') return 0;
   if (param.type === 'servers' && param.mayBeEmpty === true) return [];
   return 'default' in param ? param.default : undefined;

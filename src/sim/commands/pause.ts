@@ -11,7 +11,7 @@ export const pause = defineCommand({
   key: 'P',
   fault: true,
   params: [{ name: 'server', type: 'server', label: 'Server' }],
-  help: 'The server stands still, as in a long garbage collection. It loses nothing; what arrives waits for it.',
+  help: 'The server stands still with its clock, like a suspended virtual machine. It loses nothing; what arrives waits for it.',
   sentence: ({ server }) => `You pause S${server}.`,
   name: ({ server }) => `S${server} pauses`,
   short: ({ server }) => `S${server} paused`,

@@ -1,6 +1,7 @@
 /** Why a command cannot be carried out, as data. */
 import type { ServerId } from '../../raft/types.ts';
 import { messageInFlight } from '../network.ts';
+import { poorLink } from '../poor-links.ts';
 import type { MessageId, Refusal } from '../types.ts';
 import { linkOf, nodeOf, type World } from '../world.ts';
 import type { Reason } from './refusal-words.ts';
@@ -10,6 +11,10 @@ export function refuse(reason: Reason, facts: Refusal['facts'] = {}): Refusal {
 }
 
 export const isCut = (world: World, from: ServerId, to: ServerId): boolean => world.cut[linkOf(world, from, to)] === 1;
+
+/** Cut, flaky or slow. */
+export const isFaulty = (world: World, from: ServerId, to: ServerId): boolean =>
+  isCut(world, from, to) || poorLink(world, from, to) !== undefined;
 
 export function unknownServer(world: World, server: ServerId): Refusal | null {
   const servers = world.nodes.length;

@@ -1,4 +1,5 @@
 import { happensAt } from '../draft.ts';
+import { runClockAt } from '../own-clock.ts';
 import { Due, FROM_INBOX, push } from '../queue.ts';
 import { thawTimers } from '../timers.ts';
 import { nodeOf } from '../world.ts';
@@ -23,6 +24,9 @@ export const resume = defineCommand({
   apply: (world, { server }) => {
     const node = nodeOf(world, server);
     happensAt(world, node);
+    const { stalled, since } = node;
+    runClockAt(world, node, node.clock.rate);
+    node.stalled = false;
     node.status = 'up';
     node.since = world.now;
     // What waited comes before a timer that has nothing left: the world did not know that the server stood still.
@@ -35,6 +39,6 @@ export const resume = defineCommand({
       }
     }
     node.inbox = [];
-    thawTimers(world, node);
+    thawTimers(world, node, (remaining) => (stalled ? Math.max(0, remaining - (world.now - since)) : remaining));
   },
 });

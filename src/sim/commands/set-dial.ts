@@ -1,4 +1,4 @@
-import { keepWriting } from '../clients/writing.ts';
+import { followDial } from '../clients/workload.ts';
 import { DIALS, dialOf, dialProblem, dialsProblem, dialText } from '../dials.ts';
 import { defineCommand } from './define.ts';
 import { refuse } from './refusals.ts';
@@ -31,6 +31,6 @@ export const setDial = defineCommand({
   },
   apply: (world, { dial, value }) => {
     world.dials = { ...world.dials, [dial]: value };
-    if (dial === 'writeRate') keepWriting(world, world.events);
+    followDial(world, dialOf(dial)!.id);
   },
 });

@@ -17,7 +17,7 @@ export const setOption = defineCommand({
     { name: 'option', type: 'choice', label: 'Option', choices: OPTION_IDS, default: OPTION_IDS[0]! },
     { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on' },
   ],
-  help: 'All servers follow it from now on. Safety never depends on it; whether the cluster stays available may.',
+  help: 'All servers follow it from now on. The five safety properties never depend on it; whether the cluster stays available, and what clients can rely on, may.',
   sentence: ({ option, state }) => `You switch ${labelOf(option)} ${state}.`,
   name: ({ option, state }) => `${labelOf(option)} ${state}`,
   then: '',

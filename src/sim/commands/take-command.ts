@@ -3,7 +3,7 @@ import { begin } from '../draft.ts';
 import { conclude } from '../event.ts';
 import { type CommandArgs, Mark, type Refusal, type RunCommand, type SimEvent } from '../types.ts';
 import type { World } from '../world.ts';
-import { commandNamed, isFault } from './index.ts';
+import { commandNamed, isFault, isOperation } from './index.ts';
 import { parseCommand } from './parse.ts';
 
 export function takeCommand(world: World): void {
@@ -15,9 +15,9 @@ export function takeCommand(world: World): void {
   conclude(world, 'command');
 }
 
-/** A write is the client's. What was refused has broken nothing. */
+/** What was refused has broken nothing. */
 function marksOf({ name, args }: RunCommand, refusal: Refusal | null): number {
-  if (name === 'write') return 0;
+  if (isOperation(name)) return 0;
   return refusal === null && isFault(name, args) ? Mark.act | Mark.fault : Mark.act;
 }
 

@@ -1,11 +1,23 @@
 import { invoke } from '../clients/client.ts';
+import { clientNamed } from '../clients/workload.ts';
 import { commandText } from '../machine.ts';
+import { FIRST_CLIENT } from '../types.ts';
 import { defineCommand } from './define.ts';
 import { unknownServer } from './refusals.ts';
 
 /** At most so many characters in a key and in a value: they are drawn in a log cell. */
 const LONGEST_KEY = 8;
 const LONGEST_VALUE = 16;
+
+export const KEY = {
+  name: 'key',
+  type: 'text',
+  label: 'Key',
+  minLength: 1,
+  maxLength: LONGEST_KEY,
+  alphabet: 'word',
+  default: 'x',
+} as const;
 
 export const write = defineCommand({
   id: 'write',
@@ -14,15 +26,7 @@ export const write = defineCommand({
   key: 'W',
   params: [
     { name: 'op', type: 'choice', label: 'Operation', choices: ['set', 'delete', 'increment'], default: 'set' },
-    {
-      name: 'key',
-      type: 'text',
-      label: 'Key',
-      minLength: 1,
-      maxLength: LONGEST_KEY,
-      alphabet: 'word',
-      default: 'x',
-    },
+    KEY,
     {
       name: 'value',
       type: 'text',
@@ -33,18 +37,19 @@ export const write = defineCommand({
       default: '',
     },
     { name: 'target', type: 'target', label: 'Sent to', zero: 'whoever the client thinks leads' },
+    { name: 'client', type: 'client', label: 'Client' },
   ],
   help: 'A client changes the key-value store, through the server you choose or whoever it thinks leads. It cannot see who leads: it goes by its last answer, or guesses.',
   sentence: (args) => {
     const to = args.target === 0 ? 'whoever it thinks leads' : `S${args.target}`;
-    return `A client sends ${commandText(commandOf(args))} to ${to}.`;
+    return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${commandText(commandOf(args))} to ${to}.`;
   },
   name: () => 'Client write',
   short: ({ op, key, value }) => (op === 'delete' ? `del ${key}` : op === 'increment' ? `${key}+1` : `${key}=${value}`),
   then: 'It waits for an answer.',
   possible: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
   apply: (world, args) => {
-    invoke(world, commandOf(args), args.target);
+    invoke(world, clientNamed(world, args.client ?? FIRST_CLIENT), commandOf(args), args.target, null);
   },
 });
 

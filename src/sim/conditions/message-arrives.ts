@@ -22,6 +22,9 @@ const KINDS = {
   preVoteGranted: 'a pre-vote',
   preVoteRefused: 'a refused pre-vote',
   timeoutNow: 'the word to start an election',
+  readIndexRequest: 'a request for a readIndex',
+  readIndexGranted: 'a readIndex',
+  readIndexRefused: 'the refusal of a readIndex',
   clientRequest: 'a client’s request',
 } as const satisfies Partial<Record<MessageKind, string>>;
 

@@ -1,7 +1,7 @@
 /** What followed in the same event, read off the states before and after: roles, terms, commitment, answers. */
 import { type Entry, entryAt, termAt } from '../../raft/log.ts';
 import type { Index, PendingRequest, Role, Server } from '../../raft/types.ts';
-import { ONLY_CLIENT } from '../clients/operation.ts';
+import { FIRST_CLIENT } from '../types.ts';
 import { commandText } from '../machine.ts';
 import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../types.ts';
@@ -117,7 +117,7 @@ function answers(before: Server, after: Server): Happening[] {
   const { role, lastApplied } = after.volatile;
   return ended.map(({ index }) => ({
     what: 'answersClient',
-    client: ONLY_CLIENT,
+    client: FIRST_CLIENT,
     command: textOf(entryAt(before.persistent.log, index)),
     status: role.name === 'leader' || index <= lastApplied ? 'applied' : 'unknown',
     result: '',

@@ -44,6 +44,8 @@ export function messageHappenings(
       return refusalOf(here, 'LT-3') === null ? [] : ignored(here);
     case 'ClientRequest':
       return ofClientRequest(here, body);
+    case 'ReadIndexRequest':
+    case 'ReadIndexResponse':
     case 'ClientAnswer':
       return [];
   }

@@ -19,7 +19,7 @@ function life() {
   advance(history, 1_000_000);
   issue(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
   advance(history, 1_500_000);
-  issue(history, 'crash', { server: history.world.clients.leader || 1 });
+  issue(history, 'crash', { server: history.world.clients.all[0]!.leader || 1 });
   advance(history, 3_000_000);
   const hash = digest(history.end).toString(16).padStart(8, '0');
   const shared = {

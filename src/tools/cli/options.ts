@@ -1,7 +1,7 @@
 /** What stands behind a command, read and checked; whatever is wrong with it is said in a sentence. */
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { isMutantId, MUTANT_IDS, type MutantId } from '../../raft/mutants.ts';
-import { LATEST, type Micros, type OptionId, OPTIONS, PRESETS } from '../../sim/index.ts';
+import { LATEST, type Micros, type OptionId, OPTIONS, PRESETS, switchesOf } from '../../sim/index.ts';
 import { isOptionId } from '../../sim/options.ts';
 import { unknownWord } from '../../scenarios/format/nearest.ts';
 
@@ -74,7 +74,7 @@ export function readSwitches(option: string, text: string): readonly OptionId[] 
   const ids = OPTIONS.map(({ id }) => id);
   return text.split(',').flatMap((name): readonly OptionId[] => {
     const preset = PRESETS.find(({ id }) => id === name);
-    if (preset !== undefined) return ids.filter((id) => preset.switches[id]);
+    if (preset !== undefined) return ids.filter((id) => switchesOf({ options: preset.switches })[id]);
     if (isOptionId(name)) return [name];
     throw new BadInput(unknownWord(`${option}: there is no option`, name, [...ids, ...PRESETS.map(({ id }) => id)]));
   });

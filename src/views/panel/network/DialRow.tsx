@@ -98,6 +98,7 @@ const UNITS = {
   ms: { shown: 'ms', size: 1000 },
   perMille: { shown: '%', size: 10 },
   perSecond: { shown: 'a second', size: 1 },
+  count: { shown: '', size: 1 },
   entries: { shown: 'entries', size: 1 },
 } as const satisfies Record<Dial['unit'], object>;
 const perShown = ({ unit }: Dial): number => UNITS[unit].size;

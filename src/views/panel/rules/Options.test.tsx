@@ -6,8 +6,8 @@ import { catalog, type State } from '../../../store/index.ts';
 import { Options } from './Options.tsx';
 
 const [paper, etcd] = catalog.presets;
-const draw = (options: State['network']['options']): string => {
-  show({ network: { ...scene.network, options } });
+const draw = (options: Partial<State['network']['options']>): string => {
+  show({ network: { ...scene.network, options: { ...scene.network.options, ...options } } });
   return renderToStaticMarkup(<Options />);
 };
 

@@ -29,6 +29,7 @@ const words = {
     InstallSnapshot: 'InstallSnapshot',
     'Staying available': 'Staying available',
     'Changing the members': 'Changing the members',
+    'Clients and reads': 'Clients and reads',
   } satisfies Record<RuleBox, string>,
 } as const;
 const BOXES = rulesByBox();

@@ -1,0 +1,69 @@
+/**
+ * Numbered rounds of heartbeats (diss. §6.4). A majority that answers a round proves that no newer leader had been elected
+ * when it began. ReadIndex asks for that proof after each read; a lease trusts the last one for a while.
+ */
+import { configurationOf } from './configuration.ts';
+import { acted, actedOn } from './fired.ts';
+import { type Count, countOf, isEnough } from './quorum.ts';
+import { extrasIn, withExtras, withSlots } from './state.ts';
+import { changeRole, report, type Turn } from './turn.ts';
+import type { Options, Rounds, Server, ServerId } from './types.ts';
+
+const LEASE_GIVEN_UP = acted('LT-5');
+const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0, hasHandedOver: false };
+
+export function roundsOf({ volatile: { role } }: Server): Rounds {
+  return (role.name === 'leader' ? extrasIn(role).rounds : undefined) ?? NO_ROUNDS;
+}
+
+/** LL-2: whether leaders hold leases. */
+export const usesLeases = ({ leases, stickiness, rules }: Options): boolean =>
+  leases === true && rules.mayLease(stickiness === true);
+
+/**
+ * Every AppendEntries from here on belongs to a new round. LL-1: its lease counts from now, not from the answers. A voter's
+ * loyalty begins when the heartbeat arrives, and its answer may take any time.
+ */
+export function beginRound(turn: Turn, options: Options): void {
+  const { clock, server } = turn;
+  const before = roundsOf(server);
+  const round = before.round + 1;
+  changeRounds(turn, { round });
+  if (clock !== undefined && usesLeases(options) && !before.hasHandedOver) {
+    const useful = before.renewals.filter(({ until }) => until > clock.now);
+    changeRounds(turn, { renewals: [...useful, { round, until: clock.now + clock.leaseDuration }] });
+  }
+  noteRound(turn, server.id, round, options);
+}
+
+/** A refusal for the log counts as well: it accepts the leader's term. */
+export function noteRound(turn: Turn, from: ServerId, round: number, options: Options): void {
+  const { answered, renewals } = roundsOf(turn.server);
+  if (round <= (answered[from] ?? 0)) return;
+  changeRounds(turn, { answered: withSlots(answered, [from], round) });
+  const renewal = renewals.findLast((one) => isEnough(countRound(turn.server, one.round, options)));
+  if (renewal === undefined) return;
+  report(turn, actedOn('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
+  changeRounds(turn, { leaseUntil: renewal.until, renewals: renewals.filter((one) => one.round > renewal.round) });
+}
+
+/** How many have answered this round or a later one, and how many must. */
+export function countRound(server: Server, round: number, options: Options): Count {
+  const { rules } = options;
+  return countOf(roundsOf(server).answered, round, rules.groups(configurationOf(server, options)), server.id, rules);
+}
+
+/**
+ * LT-5: loyal voters do vote for a successor. TimeoutNow may arrive long after the transfer was given up, so there is no
+ * lease for the rest of the term.
+ */
+export function giveUpLease(turn: Turn): void {
+  if (roundsOf(turn.server).hasHandedOver) return;
+  report(turn, LEASE_GIVEN_UP);
+  changeRounds(turn, { renewals: [], leaseUntil: 0, hasHandedOver: true });
+}
+
+function changeRounds(turn: Turn, changed: Partial<Rounds>): void {
+  const { role } = turn.server.volatile;
+  if (role.name === 'leader') changeRole(turn, withExtras(role, { rounds: { ...roundsOf(turn.server), ...changed } }));
+}

@@ -1,0 +1,29 @@
+/** What a client sends for an operation (diss. Figure 6.1). */
+import type { Command } from '../../raft/types.ts';
+import type { ClientRequest } from '../envelope.ts';
+import type { World } from '../world.ts';
+import type { Operation } from './operation.ts';
+import { type Client, clientOf } from './state.ts';
+
+/** CL-3: a write gets its number as soon as its client has a session, and keeps it however often it is sent. */
+export function numbered(client: Client, operation: Operation): Operation {
+  if (!operation.registers || client.clientId === 0) return operation;
+  return { ...operation, registers: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
+}
+
+export function requestFor(world: World, operation: Operation): ClientRequest {
+  const { client, request, way } = operation;
+  const body: ClientRequest = { type: 'ClientRequest', client, request, command: commandFor(world, operation) };
+  if (way === null || way === 'log') return body;
+  return world.options.monotonicReads === true
+    ? { ...body, way, seen: clientOf(world.clients, client).seen }
+    : { ...body, way };
+}
+
+function commandFor({ clients, dials }: World, { command, registers, clientId, sequenceNum }: Operation): Command {
+  // CL-5, AP-2: the limit stands in the entry, so that all servers go by the same one, whenever they apply it.
+  if (registers) return { op: 'register', most: dials.mostSessions };
+  if (clientId === 0) return command;
+  const unanswered = clients.open.filter((other) => other.clientId === clientId).map((other) => other.sequenceNum);
+  return { ...command, clientId, sequenceNum, firstUnanswered: Math.min(...unanswered) };
+}

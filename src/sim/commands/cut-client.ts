@@ -1,0 +1,33 @@
+import { differing } from '../../raft/configuration.ts';
+import { clientNamed } from '../clients/workload.ts';
+import { serverNames } from '../english.ts';
+import { cutClientFrom } from '../network.ts';
+import { FIRST_CLIENT } from '../types.ts';
+import { defineCommand } from './define.ts';
+import { refuse, unknownServer } from './refusals.ts';
+
+export const cutClient = defineCommand({
+  id: 'cutClient',
+  label: 'Cut a client’s links',
+  subject: 'client',
+  key: '',
+  fault: true,
+  params: [
+    { name: 'client', type: 'client', label: 'Client' },
+    { name: 'servers', type: 'servers', label: 'Cut off from', mayBeEmpty: true },
+  ],
+  help: 'The client neither reaches nor hears these servers. Its links to all others work.',
+  sentence: ({ client = FIRST_CLIENT, servers }) =>
+    servers.length === 0 ? `You heal the links of C${client}.` : `You cut C${client} off from ${serverNames(servers)}.`,
+  name: ({ client = FIRST_CLIENT, servers }) => `C${client} ${servers.length === 0 ? 'healed' : 'cut off'}`,
+  then: 'The client is not told.',
+  glyph: 'cut',
+  possible: (world, { client = FIRST_CLIENT, servers }) => {
+    const before = world.clients.all[client - 1]?.cutFrom ?? [];
+    if (differing(before, servers) === 0) return refuse('clientLinksAreSo', { client });
+    return unknownServer(world, Math.max(1, ...servers));
+  },
+  apply: (world, { client = FIRST_CLIENT, servers }) => {
+    cutClientFrom(world, clientNamed(world, client), servers);
+  },
+});

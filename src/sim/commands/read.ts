@@ -1,0 +1,31 @@
+import { invoke } from '../clients/client.ts';
+import { isWayId, WAY_IDS, wayOf } from '../clients/ways.ts';
+import { clientNamed } from '../clients/workload.ts';
+import { FIRST_CLIENT } from '../types.ts';
+import { defineCommand } from './define.ts';
+import { unknownServer } from './refusals.ts';
+import { KEY } from './write.ts';
+
+export const read = defineCommand({
+  id: 'read',
+  label: 'Read',
+  subject: 'client',
+  key: '',
+  params: [
+    KEY,
+    // usual: as all clients read at that moment (`setReads`).
+    { name: 'way', type: 'choice', label: 'Way', choices: ['usual', ...WAY_IDS], default: 'usual' },
+    { name: 'target', type: 'target', label: 'Sent to', zero: 'whoever the client chooses' },
+    { name: 'client', type: 'client', label: 'Client' },
+  ],
+  help: 'A client asks for the value of a key. The way in which it reads decides whether the answer can be stale.',
+  sentence: ({ key, way, target, client = FIRST_CLIENT }) =>
+    `C${client} reads ${key}${target === 0 ? '' : ` at S${target}`}${isWayId(way) ? `, ${wayOf(way).how}` : ''}.`,
+  name: () => 'Client read',
+  short: ({ key }) => `get ${key}`,
+  then: 'It waits for an answer.',
+  possible: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
+  apply: (world, { key, way, target, client = FIRST_CLIENT }) => {
+    invoke(world, clientNamed(world, client), { op: 'get', key }, target, isWayId(way) ? way : world.clients.reads);
+  },
+});

@@ -1,0 +1,25 @@
+import { DEFAULT_WAY, WAY_IDS, type WayId, wayOf } from '../clients/ways.ts';
+import { defineCommand } from './define.ts';
+import { refuse } from './refusals.ts';
+import { switchOptions } from './set-option.ts';
+
+export const setReads = defineCommand({
+  id: 'setReads',
+  label: 'Choose how clients read',
+  subject: 'option',
+  key: '',
+  params: [{ name: 'way', type: 'choice', label: 'Way', choices: WAY_IDS, default: DEFAULT_WAY }],
+  help: 'All clients read so from now on. Reading by lease switches on what it needs: leases, loyal voters and CheckQuorum.',
+  sentence: ({ way }) =>
+    `You let clients read ${howOf(way)}${way === 'lease' ? ', with loyal voters and CheckQuorum' : ''}.`,
+  name: ({ way }) => `Reads: ${wayOf(way as WayId).label}`,
+  then: '',
+  possible: ({ clients }, { way }) => (clients.reads === way ? refuse('readsAreSo', { how: howOf(way) }) : null),
+  apply: (world, { way }) => {
+    world.clients.reads = way as WayId;
+    // A lease needs loyal voters (LL-2), and they can block the cluster without CheckQuorum (CQ-4).
+    if (way === 'lease') switchOptions(world, { leases: true, stickiness: true, checkQuorum: true });
+  },
+});
+
+const howOf = (way: string): string => wayOf(way as WayId).how;
