@@ -135,9 +135,11 @@ describe('every source', () => {
     expect([...rooms].filter((room) => floors[room] === undefined)).toEqual([]);
   });
 
-  test('is deterministic in raft and sim', () =>
+  test('is deterministic in raft, linearizability and sim', () =>
     expect(
-      own.filter(({ path }) => /^(raft|sim)\//.test(path)).flatMap(({ path, source }) => impurities(path, source)),
+      own
+        .filter(({ path }) => /^(raft|linearizability|sim)\//.test(path))
+        .flatMap(({ path, source }) => impurities(path, source)),
     ).toEqual([]));
 
   test('holds no colour outside design', () =>

@@ -1,0 +1,82 @@
+/** Names what went wrong in a conflict. Each name is tested: the history is mended that way, and searched again. */
+import { type Bar, byReturn, precedes } from './bars.ts';
+import type { Budget } from './budget.ts';
+import { ANYTHING, holds } from './conditions.ts';
+import { decide } from './decide.ts';
+import { onlyReads, valueWritten } from './model.ts';
+import { createRegister, type Register } from './register.ts';
+import type { Anomaly, Operation } from './types.ts';
+
+/** So many writes are tried as the one that was executed twice. */
+const MOST_REPEATED = 4;
+const STEPS_PER_OPERATION = 20;
+
+/** `conflict`: sorted by return. */
+export function anomalyOf(register: Register, conflict: readonly Bar[], budget: Budget): Anomaly {
+  const last = conflict.at(-1)!;
+  const read = last.index;
+  const past = register.bars.filter((bar) => !precedes(last, bar));
+  const operations = past.map(({ operation }) => operation);
+
+  /** Whether the answers up to the wrong one have an order, once the history is `mended`. */
+  const explains = (mended: readonly Operation[]): boolean => {
+    if (budget.left <= 0) return false;
+    budget.spend(STEPS_PER_OPERATION * mended.length);
+    const other = createRegister(mended, [...mended.keys()], register.initial);
+    const trusted = other.answered.filter(({ index }) => index < past.length && byReturn(past[index]!, last) <= 0);
+    return decide(other, trusted, budget.part(budget.left / 2)).outcome === 'possible';
+  };
+
+  const done = conflict.filter((bar) => precedes(bar, last));
+  if (last.request.op === 'get' && done.length > 0) {
+    // A value is old if it would have been right for a read that was called earlier.
+    const isOld = explains(operations.with(past.indexOf(last), { ...last.operation, call: -Infinity }));
+    const missed = done.findLast((bar) => !wrote(register, bar, last) && !sawTheSame(bar, last));
+    if (
+      isOld &&
+      missed !== undefined &&
+      conflict.every((bar) => bar === last || bar === missed || precedes(bar, missed))
+    ) {
+      if (missed.request.op === 'get') return { kind: 'backInTime', read, earlier: missed.index };
+      if (!onlyReads(missed.answer)) return { kind: 'staleRead', read, write: missed.index };
+    }
+    if (isOld) return { kind: 'other' };
+  }
+  const repeated = repeatable(past, last).find(({ operation }) => explains([...operations, operation]));
+  if (repeated !== undefined) return { kind: 'executedTwice', read, write: repeated.index };
+  return conflict.length === 1 ? { kind: 'neverWritten', read } : { kind: 'other' };
+}
+
+const sawTheSame = (a: Bar, b: Bar): boolean => a.answer === b.answer;
+
+/** The writes whose repetition could show in the answer of `last`: itself first, then the latest. */
+function repeatable(past: readonly Bar[], last: Bar): Bar[] {
+  const seen = last.answer.op === 'get' ? (last.answer.result ?? '') : '';
+  const couldShow = ({ request }: Bar): boolean =>
+    request.op === 'increment' ||
+    (request.op === 'append' && seen.indexOf(request.value) !== seen.lastIndexOf(request.value));
+  return [...new Set([last, ...past])].filter(couldShow).slice(0, MOST_REPEATED);
+}
+
+/** Whether `write` names the value that `read` saw, or its end. */
+function wrote({ precondition }: Register, write: Bar, read: Bar): boolean {
+  const seen = precondition(read.answer, ANYTHING);
+  const { answer } = write;
+  if (seen.rule !== null || precedes(read, write)) return false;
+  if (answer.op === 'append') return seen.listed.some((value) => value?.endsWith(answer.value));
+  const value = valueWritten(answer);
+  return value !== undefined && holds(seen, value);
+}
+
+/** For each value that was seen in the conflict, the latest write of it. */
+export function backgroundOf(register: Register, conflict: readonly Bar[], budget: Budget): number[] {
+  const { all } = register.writes.all;
+  const background = new Set<number>();
+  for (const read of conflict) {
+    if (read.answer === read.request || budget.left <= 0) continue;
+    budget.spend(all.length);
+    const source = all.find((write) => wrote(register, write, read));
+    if (source !== undefined && !conflict.includes(source)) background.add(source.index);
+  }
+  return [...background];
+}

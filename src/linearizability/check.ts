@@ -1,0 +1,89 @@
+/** A history is linearizable exactly if the history of each key is (Herlihy and Wing call this locality). */
+import { anomalyOf, backgroundOf } from './anomaly.ts';
+import { type Bar, Bars } from './bars.ts';
+import { Budget, defaultBudget } from './budget.ts';
+import { addTo } from './collections.ts';
+import { type Failure, firstFailure, orderDespite, shrink } from './conflict.ts';
+import { decide, type Decision } from './decide.ts';
+import { timesOf } from './points.ts';
+import { createRegister, type Register } from './register.ts';
+import type { CheckOptions, Conflict, Operation, Value, Verdict } from './types.ts';
+
+export function checkHistory(history: readonly Operation[], options: CheckOptions = {}): Verdict {
+  const { initial = null, budget = defaultBudget(history.length) } = options;
+  const decisions = decideAll(registersOf(history, initial), new Budget(budget));
+  const orders: (readonly Bar[])[] = [];
+  const refuted: [Register, readonly Bar[]][] = [];
+  for (const [register, decision] of decisions) {
+    if (decision.outcome === 'possible') orders.push(decision.order);
+    if (decision.outcome === 'impossible') refuted.push([register, decision.suspects]);
+  }
+
+  if (refuted.length > 0) {
+    const share = budget / refuted.length;
+    const failures = refuted.map(([register, suspects]) => firstFailure(register, suspects, new Budget(share / 3)));
+    const first = failures.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a));
+    const conflict = conflictOf(first, new Budget(budget / 2));
+    for (const failure of failures) orders.push(orderDespite(failure, new Budget(share / 6)));
+    const points = pointsOf(history, orders);
+    for (const index of conflict.operations) points[index] = null;
+    return { kind: 'notLinearizable', conflict, points };
+  }
+
+  const points = pointsOf(history, orders);
+  for (const [{ bars }, decision] of decisions) {
+    if (decision.outcome !== 'unknown') continue;
+    const { operation, index, closes } = decision.at;
+    const open = new Bars(bars).openAt(closes, () => true).length;
+    return { kind: 'undecided', key: operation.key, at: index, open, points };
+  }
+  const order = orders.flat().map(({ index }) => index);
+  return { kind: 'linearizable', order: order.sort((a, b) => points[a]! - points[b]!), points };
+}
+
+function registersOf(history: readonly Operation[], initial: Value): Register[] {
+  const byKey = new Map<string, number[]>();
+  for (const [index, operation] of history.entries()) {
+    // A get without an answer changes nothing and shows nothing.
+    if (operation.op === 'get' && (operation.result === undefined || operation.return === undefined)) continue;
+    addTo(byKey, operation.key, index);
+  }
+  return [...byKey.values()].map((indexes) => createRegister(history, indexes, initial));
+}
+
+/** Each key gets its share first, so that a hard one cannot hide a plain failure. Hard ones then get what is left. */
+function decideAll(registers: readonly Register[], budget: Budget): Map<Register, Decision> {
+  const decisions = new Map<Register, Decision>();
+  const perBar = budget.left / registers.reduce((sum, { bars }) => sum + bars.length, 0);
+  for (const register of registers) {
+    decisions.set(register, decide(register, register.answered, budget.part(perBar * register.bars.length)));
+  }
+  if ([...decisions.values()].some(({ outcome }) => outcome === 'impossible')) return decisions;
+  for (const [register, { outcome }] of decisions) {
+    if (outcome !== 'unknown' || budget.left <= perBar * register.bars.length) continue;
+    decisions.set(register, decide(register, register.answered, budget));
+  }
+  return decisions;
+}
+
+const timeOf = ({ suspects }: Failure): number => suspects.at(-1)!.operation.return!;
+
+function conflictOf(failure: Failure, budget: Budget): Conflict {
+  const { bars, minimal } = shrink(failure, budget.part(budget.left / 2));
+  return {
+    key: bars[0]!.operation.key,
+    operations: bars.map(({ index }) => index),
+    background: backgroundOf(failure.register, bars, budget.part(budget.left / 8)),
+    minimal,
+    ...anomalyOf(failure.register, bars, budget),
+  };
+}
+
+function pointsOf(history: readonly Operation[], orders: readonly (readonly Bar[])[]): (number | null)[] {
+  const points = history.map((): number | null => null);
+  for (const order of orders) {
+    const times = timesOf(order.map(({ operation }) => operation));
+    for (const [i, { index }] of order.entries()) points[index] = times[i]!;
+  }
+  return points;
+}

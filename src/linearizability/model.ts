@@ -1,0 +1,60 @@
+/** The sequential specification: what one key does when operations come one at a time. */
+import type { Action, Value } from './types.ts';
+
+export const NOT_A_NUMBER = 'not a number';
+export const MOST_DIGITS = 16;
+const WHOLE_NUMBER = new RegExp(`^-?[0-9]{1,${MOST_DIGITS}}$`);
+
+/** The next whole number, counting from 0 for no value; null where there is none that a double holds exactly. */
+export function incremented(value: Value): string | null {
+  if (value !== null && !WHOLE_NUMBER.test(value)) return null;
+  const next = Number(value) + 1;
+  return Number.isSafeInteger(next) ? String(next) : null;
+}
+
+export function valueAfter(action: Action, value: Value): Value {
+  switch (action.op) {
+    case 'get':
+      return value;
+    case 'put':
+      return action.value;
+    case 'append':
+      return (value ?? '') + action.value;
+    case 'cas':
+      return value === action.from ? action.to : value;
+    case 'delete':
+      return null;
+    case 'increment':
+      return incremented(value) ?? value;
+  }
+}
+
+export const resultOf = (action: Action): Value | boolean | undefined =>
+  action.op === 'put' || action.op === 'append' ? undefined : action.result;
+
+/** Whether the action gives its recorded result when it finds `value`. An unknown result always fits. */
+export function resultFits(action: Action, value: Value): boolean {
+  const result = resultOf(action);
+  if (result === undefined) return true;
+  if (action.op === 'cas') return result === (value === action.from);
+  if (action.op === 'increment') return result === (incremented(value) ?? NOT_A_NUMBER);
+  return result === value || (action.op === 'delete' && result === (value ?? ''));
+}
+
+/** Whether it is known to have left the value alone. */
+export const onlyReads = (action: Action): boolean =>
+  action.op === 'get' || resultOf(action) === (action.op === 'increment' ? NOT_A_NUMBER : false);
+
+/** The value that the action names as the one it writes; undefined if it names none. */
+export function valueWritten(action: Action): Value | undefined {
+  if (onlyReads(action) || action.op === 'append') return undefined;
+  if (action.op === 'increment') return action.result;
+  return action.op === 'cas' ? action.to : valueAfter(action, null);
+}
+
+/** What was asked, without the answer. */
+export function requestOf(action: Action): Action {
+  if (action.op === 'put') return { op: 'put', value: action.value };
+  if (action.op === 'append') return { op: 'append', value: action.value };
+  return action.op === 'cas' ? { op: 'cas', from: action.from, to: action.to } : { op: action.op };
+}

@@ -1,0 +1,168 @@
+/** The states of the search and the moves between them. An order is built from its last operation to its first. */
+import { type Bar, Bars, byClosing, isAnswered } from './bars.ts';
+import type { Budget } from './budget.ts';
+import { firstWhere } from './collections.ts';
+import { ANYTHING, type Condition, holds, IMPOSSIBLE } from './conditions.ts';
+import { onlyReads, resultFits } from './model.ts';
+import { type Reader, readersOf } from './readers.ts';
+import type { Register } from './register.ts';
+import type { Action } from './types.ts';
+
+export interface State {
+  /** Every bar that closes before this position is dealt with. */
+  readonly position: number;
+  /** The open bars that have their place in the order, sorted by closing. */
+  readonly taken: readonly Bar[];
+  /** What the key must hold for the order so far to give its results. */
+  readonly condition: Condition;
+  /** The latest position at which the value did not matter. A write that was open then can go there unseen. */
+  readonly unseenAt: number;
+  /** How often the order so far relies on something unlikely, such as an operation that was never answered. */
+  readonly guesses: number;
+  readonly parent: State | null;
+  /** What the move from `parent` put in front of the order. */
+  readonly placed: Bar | null;
+}
+
+/** A step is a look at one bar. Making a state costs about as much as this many. */
+const STEPS_PER_STATE = 20;
+
+export const isTaken = ({ taken }: State, bar: Bar): boolean => taken[placeAmong(taken, bar)] === bar;
+const placeAmong = (bars: readonly Bar[], { closes }: Bar): number =>
+  firstWhere(bars.length, (i) => bars[i]!.closes >= closes);
+
+/** The trusted operations must take effect and give their results. The others may take effect, with any result. */
+export class StateSpace {
+  readonly start: State;
+  readonly trusted: Bars;
+  readonly #isTrusted: ReadonlySet<Bar>;
+  readonly #reads: Bars;
+  readonly #readers: ReadonlyMap<Bar, readonly Reader[]>;
+  readonly #register: Register;
+  readonly #budget: Budget;
+
+  constructor(register: Register, trusted: readonly Bar[], budget: Budget) {
+    this.trusted = new Bars(trusted.toSorted(byClosing));
+    this.#isTrusted = new Set(this.trusted.all);
+    this.#reads = new Bars(this.trusted.all.filter(({ answer }) => onlyReads(answer)));
+    this.#readers = readersOf(register, this.#isTrusted);
+    this.#register = register;
+    this.#budget = budget;
+    budget.spend(STEPS_PER_STATE * (1 + trusted.length + this.#readers.size));
+    const position = trusted.reduce((first, { opens }) => Math.min(first, opens), register.bars.length);
+    this.start = {
+      position,
+      taken: [],
+      condition: ANYTHING,
+      unseenAt: position,
+      guesses: 0,
+      parent: null,
+      placed: null,
+    };
+  }
+
+  isGoal({ position, condition }: State): boolean {
+    return position > (this.trusted.all.at(-1)?.closes ?? -1) && holds(condition, this.#register.initial);
+  }
+
+  /** Whether the bar has a result that counts. */
+  observes(bar: Bar): boolean {
+    return bar.answer !== bar.request && this.#isTrusted.has(bar);
+  }
+
+  /** Whether the bar must be taken before it closes. */
+  isOwed(state: State, bar: Bar): boolean {
+    return (bar.answer !== bar.request || bar.opens > state.unseenAt) && this.#isTrusted.has(bar);
+  }
+
+  /** A read that asks no more than the condition does can be placed at once: no other move is better. */
+  freeMove(state: State): State | null {
+    const { condition } = state;
+    if (condition === ANYTHING) return null;
+    const isImplied = ({ answer }: Bar): boolean =>
+      condition.rule === null
+        ? condition.listed.every((value) => resultFits(answer, value))
+        : answer.op !== 'get' && this.#register.precondition(answer, condition) === condition;
+    const [read] = this.#available(state, this.#reads, isImplied, 1);
+    return read === undefined ? null : this.#next(state, read, condition, 0);
+  }
+
+  /** Deals with the bar that closes next. This is usually all it takes. The more promising move comes first. */
+  plainMoves(state: State): (State | null)[] {
+    const bar = this.#register.bars[state.position];
+    if (bar === undefined) return [];
+    const taking = this.#take(state, bar);
+    return this.isOwed(state, bar) ? [taking] : [taking, this.#next(state, null, state.condition, 0)];
+  }
+
+  /** Takes a bar before it has to be taken. Of bars that do the same, only the one that closes first is tried. */
+  otherMoves(state: State): (State | null)[] {
+    const owed = this.#available(state, this.trusted, (bar) => this.isOwed(state, bar));
+    const tried = new Set<Action>();
+    const settled = new Set<Action>();
+    const moves: (State | null)[] = [];
+    for (const bar of [...owed, ...this.#spareWrites(state)].sort(byClosing)) {
+      const action = this.#actionOf(bar);
+      const isOwed = this.isOwed(state, bar);
+      if ((isOwed ? settled : tried).has(action)) continue;
+      tried.add(action);
+      // A spare write does not stand in for one that is owed, unless it hides that one.
+      if (isOwed || action.op === 'put') settled.add(action);
+      if (bar.closes > state.position) moves.push(this.#take(state, bar));
+    }
+    return moves;
+  }
+
+  /** Writes that need not be taken, but might make the condition true. */
+  #spareWrites(state: State): Bar[] {
+    const { writes } = this.#register;
+    const isSpare = (bar: Bar): boolean => !this.isOwed(state, bar);
+    if (state.condition === ANYTHING) return [];
+    if (state.condition.rule !== null) return this.#available(state, writes.all, isSpare);
+    return writes.sourcesOf(state.condition).flatMap((alike) => this.#available(state, alike, isSpare, 1));
+  }
+
+  #available(state: State, bars: Bars, test: (bar: Bar) => boolean, most?: number): Bar[] {
+    let steps = 1;
+    const passes = (bar: Bar): boolean => {
+      steps++;
+      return !isTaken(state, bar) && test(bar);
+    };
+    const found = bars.openAt(state.position, passes, most);
+    this.#budget.spend(steps);
+    return found;
+  }
+
+  #actionOf(bar: Bar): Action {
+    return this.observes(bar) ? bar.answer : bar.request;
+  }
+
+  #take(state: State, bar: Bar): State | null {
+    const condition = this.#register.precondition(this.#actionOf(bar), state.condition);
+    this.#budget.spend(2 + condition.listed.length * state.condition.listed.length);
+    if (condition === IMPOSSIBLE || (condition === state.condition && !this.isOwed(state, bar))) return null;
+    const readers = this.#readers.get(bar) ?? [];
+    let guesses = isAnswered(bar) || readers.length > 0 ? 0 : 1;
+    this.#budget.spend(readers.length);
+    for (const reader of readers) {
+      if (reader.bar.closes < state.position || isTaken(state, reader.bar)) continue;
+      if (reader.certain) return null;
+      guesses = 2;
+    }
+    return this.#next(state, bar, condition, guesses);
+  }
+
+  /** Places a bar, or with null lets the next one close. Null if that leads nowhere. */
+  #next(parent: State, placed: Bar | null, condition: Condition, guesses: number): State | null {
+    this.#budget.spend(STEPS_PER_STATE + parent.taken.length);
+    let { position, taken } = parent;
+    if (placed === null || placed.closes === position) {
+      let closed = 0;
+      for (position++; taken[closed]?.closes === position; position++) closed++;
+      if (closed > 0) taken = taken.slice(closed);
+    } else taken = taken.toSpliced(placeAmong(taken, placed), 0, placed);
+    if (!this.#register.writes.canReach(condition, position, taken)) return null;
+    const unseenAt = condition === ANYTHING ? position : parent.unseenAt;
+    return { position, taken, condition, unseenAt, guesses: parent.guesses + guesses, parent, placed };
+  }
+}

@@ -1,0 +1,72 @@
+/** The definition of linearizability, tried order by order. It shares no code with the checker. */
+import type { Operation, Value, Verdict } from '../types.ts';
+
+/** The value afterwards, and the results that are right. */
+function execute(operation: Operation, value: Value): [Value, ...unknown[]] {
+  switch (operation.op) {
+    case 'get':
+      return [value, value];
+    case 'put':
+      return [operation.value];
+    case 'append':
+      return [`${value ?? ''}${operation.value}`];
+    case 'cas':
+      return value === operation.from ? [operation.to, true] : [value, false];
+    case 'delete':
+      return [null, value, value ?? ''];
+    case 'increment': {
+      const next = /^-?\d{1,16}$/.test(value ?? '0') ? Number(value) + 1 : NaN;
+      return Number.isSafeInteger(next) ? [`${next}`, `${next}`] : [value, 'not a number'];
+    }
+  }
+}
+
+const fits = (operation: Operation, results: readonly unknown[]): boolean =>
+  !('result' in operation) || results.includes(operation.result);
+const isAnswered = (operation: Operation): boolean =>
+  operation.return !== undefined && (operation.op !== 'get' || 'result' in operation);
+const endOf = (operation: Operation): number => operation.return ?? Infinity;
+
+/** For one key. Operations that are not `trusted` may be left out, and their results do not count. */
+export function hasOrder(history: readonly Operation[], value: Value, trusted = history.filter(isAnswered)): boolean {
+  if (trusted.length === 0) return true;
+  return history.some((first) => {
+    if (trusted.some((other) => endOf(other) < first.call)) return false;
+    const [after, ...results] = execute(first, value);
+    if (trusted.includes(first) ? !fits(first, results) : after === value) return false;
+    const isLeft = (other: Operation): boolean => other !== first && endOf(other) >= first.call;
+    return hasOrder(history.filter(isLeft), after, trusted.filter(isLeft));
+  });
+}
+
+/** What is wrong with a verdict or its evidence; null if nothing is. Conflicts must be of small histories of one key. */
+export function faultOf(history: readonly Operation[], initial: Value, verdict: Verdict): string | null {
+  const { points } = verdict;
+  const isWithin = (point: number | null, i: number): boolean =>
+    point === null || (point >= history[i]!.call && point <= endOf(history[i]!));
+  if (!points.every(isWithin)) return 'a point lies outside its bar';
+  if (verdict.kind === 'undecided') return 'undecided';
+  if (verdict.kind === 'notLinearizable') {
+    const conflict = verdict.conflict.operations.map((i) => history[i]!);
+    if (hasOrder(history, initial)) return 'there is an order';
+    if (hasOrder(history, initial, conflict)) return 'the conflict has an order';
+    if (conflict.some((_, i) => !hasOrder(history, initial, conflict.toSpliced(i, 1)))) return 'not minimal';
+    const earlier = history.filter((operation) => isAnswered(operation) && endOf(operation) < endOf(conflict.at(-1)!));
+    return hasOrder(history, initial, earlier) ? null : 'there is an earlier conflict';
+  }
+  const placed = new Set(verdict.order);
+  if (placed.size < verdict.order.length) return 'an operation comes twice';
+  if (history.some((operation, i) => isAnswered(operation) && !placed.has(i))) return 'an operation is missing';
+  if (points.some((point, i) => (point !== null) !== placed.has(i))) return 'points and order differ';
+  const store = new Map<string, Value>();
+  let now = -Infinity;
+  for (const i of verdict.order) {
+    const operation = history[i]!;
+    const [after, ...results] = execute(operation, store.has(operation.key) ? store.get(operation.key)! : initial);
+    if (isAnswered(operation) && !fits(operation, results)) return 'the order gives another result';
+    if (points[i]! < now) return 'the points go back in time';
+    store.set(operation.key, after);
+    now = points[i]!;
+  }
+  return null;
+}

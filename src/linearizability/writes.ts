@@ -1,0 +1,70 @@
+/** The writes to one key, found by the values that they can lead to. */
+import { type Bar, Bars } from './bars.ts';
+import { addTo, firstWhere, remembered } from './collections.ts';
+import { type Condition, holds } from './conditions.ts';
+import { valueWritten } from './model.ts';
+import type { Action, Value } from './types.ts';
+
+export class Writes {
+  readonly all: Bars;
+  readonly increments: Bars = new Bars([]);
+  readonly #initial: Value;
+  readonly #byValue = new Map<Value, Bars[]>();
+  readonly #bySuffix = new Map<string, Bars>();
+  readonly #suffixLengths = new Set<number>();
+  /** The numbers from which increments can start, ascending. */
+  readonly #bases: readonly number[];
+  readonly #sources = new Map<Condition, readonly Bars[]>();
+
+  constructor(bars: readonly Bar[], initial: Value) {
+    this.all = new Bars(bars.filter(({ request }) => request.op !== 'get'));
+    this.#initial = initial;
+    const byRequest = new Map<Action, Bar[]>();
+    for (const bar of this.all.all) addTo(byRequest, bar.request, bar);
+    for (const [request, alike] of byRequest) {
+      const group = new Bars(alike);
+      if (request.op === 'increment') this.increments = group;
+      else if (request.op === 'append') {
+        this.#bySuffix.set(request.value, group);
+        this.#suffixLengths.add(request.value.length);
+      } else addTo(this.#byValue, valueWritten(request), group);
+    }
+    this.#bases = [initial, ...this.#byValue.keys()]
+      .map(Number)
+      .filter(Number.isInteger)
+      .sort((a, b) => a - b);
+  }
+
+  /** The writes that can make a condition without a rule come true, in groups of equal requests. */
+  sourcesOf(condition: Condition): readonly Bars[] {
+    return remembered(this.#sources, condition, () => {
+      const groups = new Set<Bars>();
+      for (const value of condition.listed) {
+        for (const group of this.#byValue.get(value) ?? []) groups.add(group);
+        if (value === null) continue;
+        if (this.increments.all.length > 0 && Number.isInteger(Number(value))) groups.add(this.increments);
+        for (const length of this.#suffixLengths) {
+          const group = this.#bySuffix.get(value.slice(value.length - length));
+          if (group !== undefined) groups.add(group);
+        }
+      }
+      return [...groups];
+    });
+  }
+
+  /** False only if the writes from `position` on, without those `taken`, cannot make the condition true. */
+  canReach(condition: Condition, position: number, taken: readonly Bar[]): boolean {
+    if (condition.rule !== null || holds(condition, this.#initial)) return true;
+    return this.sourcesOf(condition).some((group) => {
+      let left = group.all.length - group.closedAt(position);
+      for (const { request } of taken) if (request === group.all[0]!.request) left--;
+      if (group !== this.increments || this.#bySuffix.size > 0) return left > 0;
+      return condition.listed.some((value) => this.#incrementsTo(Number(value)) <= left);
+    });
+  }
+
+  #incrementsTo(number: number): number {
+    const above = firstWhere(this.#bases.length, (i) => this.#bases[i]! >= number);
+    return number - (this.#bases[above - 1] ?? -Infinity);
+  }
+}
