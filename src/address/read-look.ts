@@ -26,7 +26,7 @@ export const PARTS: Readonly<Record<keyof Look, Part>> = {
     read: inSmallLetters(/^[a-z][a-z-]{1,19}$/),
   },
   selection: {
-    allowed: 'a server, a message, a link, an entry, an event or the client: S3, m7, S1-S2, S1:4, e120, C1',
+    allowed: 'a server, a message, a link, an entry, an event or a client: S3, m7, S1-S2, S1:4, e120, C1',
     read: matching(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
   },
   as: {

@@ -8,7 +8,7 @@ const targets: Targets = {
     { id: 2, at: at(400, 100) },
   ],
   radius: 33,
-  client: { left: 0, right: 84, top: 200, bottom: 238 },
+  clients: [{ id: 2, left: 0, right: 84, top: 200, bottom: 238 }],
   messages: [
     { id: 7, at: at(250, 100), deliverAt: 20 },
     { id: 8, at: at(256, 100), deliverAt: 10 },
@@ -36,7 +36,7 @@ test('a token is hit 24 pixels beyond its drawing, and not farther', () => {
 });
 
 test('the client is hit where it is drawn', () => {
-  expect(thingsAt(at(80, 210), targets)).toEqual([{ kind: 'client' }]);
+  expect(thingsAt(at(80, 210), targets)).toEqual([{ kind: 'client', client: 2 }]);
   expect(thingsAt(at(110, 230), targets)).toEqual([]);
 });
 

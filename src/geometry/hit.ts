@@ -4,15 +4,14 @@ import { distance, distanceToBox, distanceToSegment, type Box, type Point } from
 
 export type Thing =
   | { readonly kind: 'server'; readonly server: number }
-  | { readonly kind: 'client' }
+  | { readonly kind: 'client'; readonly client: number }
   | { readonly kind: 'message'; readonly message: number }
   | { readonly kind: 'link'; readonly from: number; readonly to: number };
 
 export interface Targets {
   readonly servers: readonly { readonly id: number; readonly at: Point }[];
   readonly radius: number;
-  /** Null while there is none. */
-  readonly client: Box | null;
+  readonly clients: readonly (Box & { readonly id: number })[];
   readonly messages: readonly { readonly id: number; readonly at: Point; readonly deliverAt: number }[];
   readonly links: readonly { readonly from: number; readonly to: number; readonly a: Point; readonly b: Point }[];
   /** How far beyond the drawing a hit counts: 24, by touch 46. */
@@ -20,13 +19,12 @@ export interface Targets {
 }
 
 const GLYPH_RADIUS = 14;
-const CLIENT: Thing = { kind: 'client' };
 
 /**
  * All things meant by a pointer at p, the most meant first: the glyph or token under it, then those near it, then a
  * link. Of overlapping messages the nearest to its arrival comes first.
  */
-export function thingsAt(p: Point, { servers, radius, client, messages, links, slack }: Targets): Thing[] {
+export function thingsAt(p: Point, { servers, radius, clients, messages, links, slack }: Targets): Thing[] {
   const glyphs = messages
     .map((message) => ({ message, away: distance(p, message.at) - GLYPH_RADIUS }))
     .filter(({ away }) => away <= slack)
@@ -35,7 +33,10 @@ export function thingsAt(p: Point, { servers, radius, client, messages, links, s
     .map((server) => ({ server, away: distance(p, server.at) - radius * 1.3 }))
     .filter(({ away }) => away <= slack)
     .sort((a, b) => a.away - b.away);
-  const clients = (client ? [{ away: distanceToBox(p, client) }] : []).filter(({ away }) => away <= slack / 2);
+  const boxes = clients
+    .map((box) => ({ id: box.id, away: distanceToBox(p, box) }))
+    .filter(({ away }) => away <= slack / 2)
+    .sort((a, b) => a.away - b.away);
   const lines = links
     .map((link) => ({ link, away: distanceToSegment(p, link.a, link.b) }))
     .filter(({ away }) => away <= slack / 2)
@@ -43,15 +44,16 @@ export function thingsAt(p: Point, { servers, radius, client, messages, links, s
 
   const message = ({ message: { id } }: (typeof glyphs)[number]): Thing => ({ kind: 'message', message: id });
   const server = ({ server: { id } }: (typeof tokens)[number]): Thing => ({ kind: 'server', server: id });
+  const client = ({ id }: (typeof boxes)[number]): Thing => ({ kind: 'client', client: id });
   const under = <T extends { away: number }>(things: readonly T[]) => things.filter(({ away }) => away <= 0);
   const near = <T extends { away: number }>(things: readonly T[]) => things.filter(({ away }) => away > 0);
   return [
     ...under(glyphs).map(message),
     ...under(tokens).map(server),
-    ...under(clients).map((): Thing => CLIENT),
+    ...under(boxes).map(client),
     ...near(glyphs).map(message),
     ...near(tokens).map(server),
-    ...near(clients).map((): Thing => CLIENT),
+    ...near(boxes).map(client),
     ...lines.map(({ link: { from, to } }): Thing => ({ kind: 'link', from, to })),
   ];
 }

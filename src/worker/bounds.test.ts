@@ -21,7 +21,11 @@ const cases = [
 const evenOf = (servers: number) => Array.from({ length: servers >> 1 }, (_, i) => 2 * i + 2);
 
 describe.each(cases)('a frame of $servers servers is at most $bytes bytes', ({ servers, bytes, frames }) => {
-  test.each([1, 100])('at %dx, under writes and faults', (speed) => {
+  test.each([
+    [1, 1],
+    [100, 1],
+    [3, 20],
+  ])('at %dx with %d clients, under writes and faults', (speed, clients) => {
     let n = 0;
     const handle = createHandler(() => 0);
     let largest = { bytes: 0, what: '' };
@@ -36,9 +40,15 @@ describe.each(cases)('a frame of $servers servers is at most $bytes bytes', ({ s
     handle({ type: 'open', n: n++, run: defaultRun(7, servers), at: 0 });
     const command = (name: string, args: CommandArgs) =>
       weigh(name, handle({ type: 'command', n: n++, name, args, view: VIEW }));
+    if (clients > 1) {
+      for (const [dial, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
+        command('setDial', { dial, value });
+      command('setOption', { option: 'sessions', state: 'on' });
+      command('setReads', { way: 'follower' });
+    }
     let now = 0;
     const view = { ...VIEW, inspected: 1 };
-    for (let i = 0; i < frames; i++) {
+    for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
       now += Math.floor((speed * 1_000_000) / 60);
       const frame = handle({ type: 'frame', n: n++, to: now, budgetMs: 1, stopOnKey: false, view });
       weigh('frame', frame);

@@ -2,14 +2,25 @@
 import { knowledgeOf, type Operation, type World } from '../sim/index.ts';
 import type { ClientOperation } from './protocol.ts';
 
-const MOST = 8;
+const NEWEST = 8;
+/** A client's last outcome is looked for among so many: a frame must not cost more as the run grows. */
+const SEARCHED = 400;
 
-/** Oldest first. */
+/** The last one of each client, and the newest others as far as there is room; oldest first. */
 export function newestOperations({ clients }: World): readonly Operation[] {
-  const { open, closed } = clients;
-  const ended = closed.items.slice(Math.max(0, closed.length - MOST), closed.length);
-  return [...ended, ...open].sort((a, b) => a.id - b.id).slice(-MOST);
+  const { open, closed, all } = clients;
+  const last = new Map(open.map((operation) => [operation.client, operation]));
+  for (let i = closed.length - 1; i >= Math.max(0, closed.length - SEARCHED) && last.size < all.length; i--) {
+    const operation = closed.items[i]!;
+    if (!last.has(operation.client)) last.set(operation.client, operation);
+  }
+  const told = new Set(last.values());
+  const others = [...closed.items.slice(Math.max(0, closed.length - NEWEST), closed.length), ...open].sort(byAge);
+  while (told.size < NEWEST && others.length > 0) told.add(others.pop()!);
+  return [...told].sort(byAge);
 }
+
+const byAge = (a: Operation, b: Operation): number => a.id - b.id;
 
 export function clientOperation(operation: Operation): ClientOperation {
   const { client, id, invokedAt, askedAt, returnedAt, outcome, result, attempts } = operation;

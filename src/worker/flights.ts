@@ -27,8 +27,15 @@ function messageState(envelope: Envelope): MessageState {
     count: countOf(body),
     fate,
     duplicate: duplicateOf !== 0,
+    ...('client' in body && { client: body.client }),
+    ...(body.type === 'ClientRequest' && ASKS[String(body.command['op'])]),
   };
 }
+
+const ASKS: Readonly<Record<string, Pick<MessageState, 'asks'>>> = {
+  get: { asks: 'read' },
+  register: { asks: 'session' },
+};
 
 /** Entries that it carries, or the index that it acknowledges. */
 function countOf(body: Envelope['body']): number {

@@ -24,9 +24,10 @@ import { clientOperation, newestOperations } from './client-state.ts';
 import { flightsOf } from './flights.ts';
 import { logWindow } from './log-window.ts';
 import { membersParts, membersState, membersTold } from './members-state.ts';
-import { networkState } from './network-state.ts';
+import { networkParts, networkState } from './network-state.ts';
 import type { Frame, ViewPort } from './protocol.ts';
 import { persistentOf, serverState, snapshotAt } from './server-state.ts';
+import { servingState, sessionsAt } from './serving-state.ts';
 import { storesOf } from './stores.ts';
 import { changedNodes, sameList, type Told } from './told.ts';
 
@@ -133,8 +134,8 @@ function newServers(told: Told, world: World, { inspected }: ViewPort, revision:
   const store = storesOf(nodes, inspected);
   const members = membersTold(world);
   return nodes.map((node) => {
-    const state = serverState(node, world.options, members, revision, store(node));
-    return node.id === inspected ? { ...state, ...snapshotAt(node) } : state;
+    const state = { ...serverState(node, world.options, members, revision, store(node)), ...servingState(world, node) };
+    return node.id === inspected ? { ...state, ...snapshotAt(node), ...sessionsAt(world, node) } : state;
   });
 }
 
@@ -161,7 +162,7 @@ function timersOf({ nodes, now }: World): Float64Array {
 }
 
 function newNetwork(told: Told, world: World, revision: number): Frame['network'] {
-  const parts = [world.dials, world.options, ...world.cut];
+  const parts = networkParts(world);
   if (sameList(told.networkParts, parts)) return null;
   told.networkParts = parts;
   return networkState(world, revision);

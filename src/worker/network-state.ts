@@ -1,4 +1,4 @@
-/** The network as the page sees it: which links are cut, whether that makes a partition, and what all servers follow. */
+/** The network as the page sees it: which links are cut, whether that makes a partition, and what servers and clients follow. */
 import { linkOf, sidesOf, switchesOf, type World } from '../sim/index.ts';
 import type { ServerId } from '../raft/index.ts';
 import type { NetworkState } from './protocol.ts';
@@ -9,5 +9,24 @@ export function networkState(world: World, revision: number): NetworkState {
   const cuts = ids.flatMap((from) =>
     ids.filter((to) => to !== from && isCut(from, to)).map((to) => [from, to] as const),
   );
-  return { revision, cuts, sides: sidesOf(world), dials: world.dials, options: switchesOf(world) };
+  const clients = world.clients.all.map(({ cutFrom, dials }) => ({
+    ...(cutFrom.length > 0 && { cutFrom }),
+    ...(Object.keys(dials).length > 0 && { dials }),
+  }));
+  return {
+    revision,
+    cuts,
+    sides: sidesOf(world),
+    dials: world.dials,
+    options: switchesOf(world),
+    poor: world.poorLinks,
+    reads: world.clients.reads,
+    clients,
+  };
+}
+
+/** What it is made from: two worlds that agree in all of it have the same. */
+export function networkParts({ dials, options, cut, poorLinks, clients }: World): readonly unknown[] {
+  const parts = [dials, options, poorLinks, clients.reads, ...cut];
+  return [...parts, ...clients.all.flatMap((client) => [client.cutFrom, client.dials])];
 }

@@ -19,8 +19,10 @@ import type {
   Standing,
   Timeline,
   Undoable,
+  WayId,
 } from '../sim/index.ts';
 import type { MembersState } from './members-state.ts';
+import type { ServingState } from './serving-state.ts';
 import type { About } from '../scenarios/about.ts';
 import type { Performance, TextProblem } from '../scenarios/index.ts';
 import type {
@@ -31,6 +33,7 @@ import type {
   MessageId,
   MessageKind,
   Micros,
+  PoorLink,
   Refusal,
   Run,
   RunCommand,
@@ -186,7 +189,7 @@ export interface Frame {
   readonly canRedo: Undoable | null;
 }
 
-export interface ServerState {
+export interface ServerState extends ServingState {
   readonly id: ServerId;
   readonly revision: number;
   readonly status: 'up' | 'down' | 'paused';
@@ -278,6 +281,8 @@ export interface LogCell {
   readonly majority: boolean;
   /** It will be removed: another entry is committed there, or before it. */
   readonly doomed: boolean;
+  /** CL-3: the earlier entry with the same session and number; absent where none is found. */
+  readonly repeats?: Index;
 }
 
 export interface NetworkState {
@@ -289,6 +294,18 @@ export interface NetworkState {
   readonly dials: Dials;
   /** What is on beyond Figure 2. */
   readonly options: Switches;
+  /** Directions that are flaky or slow. */
+  readonly poor: readonly PoorLink[];
+  /** How clients read unless they are told another way. */
+  readonly reads: WayId;
+  /** Client i at position i - 1: all that have been there so far. The first `dials.clients` are at work. */
+  readonly clients: readonly ClientSettings[];
+}
+
+/** What sets one client apart; each is absent where nothing does. */
+export interface ClientSettings {
+  readonly cutFrom?: readonly ServerId[];
+  readonly dials?: Partial<Dials>;
 }
 
 export interface ClientOperation extends ClientKnows {
@@ -317,4 +334,8 @@ export interface MessageState {
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
   readonly duplicate: boolean;
+  /** The client at the end that is 0; absent between servers. */
+  readonly client?: number;
+  /** What a client asks for; absent for a write. */
+  readonly asks?: 'read' | 'session';
 }

@@ -113,7 +113,7 @@ export function persistentOf({ status, durable, server }: Node) {
 }
 
 /** What of a node the page can see; two nodes that agree in all of it look the same. */
-export function visibleParts(node: Node, { checkQuorum }: Options, members: Configuration): readonly unknown[] {
+export function visibleParts(node: Node, options: Options, members: Configuration): readonly unknown[] {
   const { server, durable, machine, status, since, writes, inbox } = node;
   return [
     server,
@@ -123,7 +123,9 @@ export function visibleParts(node: Node, { checkQuorum }: Options, members: Conf
     since,
     writes.length,
     inbox.length,
-    checkQuorum,
+    node.clock,
+    node.stalled,
+    options,
     standingIn(members, node.id),
   ];
 }

@@ -237,6 +237,9 @@ export const scene: State = {
   messagesLeftOut: 0,
   network: {
     revision: 1,
+    poor: [],
+    reads: 'readIndex',
+    clients: [{}],
     cuts: [1, 2].flatMap((a) =>
       [3, 4, 5].flatMap(
         (b) =>

@@ -293,7 +293,7 @@ describe('an address that cannot be read', () => {
 describe('back and forward', () => {
   test('show what was looked at in each run', async () => {
     const { environment, actions, state } = await pausedWithLeader();
-    actions.select({ kind: 'client' });
+    actions.select({ kind: 'client', client: 1 });
     await environment.pass(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     const first = environment.hash;
@@ -302,7 +302,7 @@ describe('back and forward', () => {
     await until(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
     expect(state()).toMatchObject({ dock: 'spaceTime', panelTab: 'rules', viewAs: 2 });
     environment.back();
-    await until(() => expect(state().selection).toEqual({ kind: 'client' }));
+    await until(() => expect(state().selection).toEqual({ kind: 'client', client: 1 }));
     expect(state()).toMatchObject({ dock: 'timeline', panelTab: 'why', viewAs: 0 });
     await environment.pass(1000);
     expect(environment.hash).toBe(first);

@@ -31,9 +31,6 @@ export function lookAt(look: Look, state: State): Partial<State> {
   };
 }
 
-/** There is one. */
-const CLIENT = 'C1';
-
 /** Undefined where nothing is. */
 function selectionText(selection: Selection): string | undefined {
   switch (selection.kind) {
@@ -42,7 +39,7 @@ function selectionText(selection: Selection): string | undefined {
     case 'server':
       return `S${selection.server}`;
     case 'client':
-      return CLIENT;
+      return `C${selection.client}`;
     case 'message':
       return `m${selection.message}`;
     case 'link':
@@ -55,8 +52,9 @@ function selectionText(selection: Selection): string | undefined {
 }
 
 /** Null for what this run has nothing of. An entry is the one that lies at its place now. */
-function readSelection(text: string, { size, logs, end }: Pick<State, 'size' | 'logs' | 'end'>): Selection | null {
-  if (text.toUpperCase() === CLIENT) return { kind: 'client' };
+function readSelection(text: string, { size, logs, end, network }: State): Selection | null {
+  const client = Number(/^C(\d+)$/i.exec(text)?.[1]);
+  if (client >= 1 && client <= network.clients.length) return { kind: 'client', client };
   const [, server, other, index] = /^S(\d+)(?:-S(\d+)|:(\d+))?$/i.exec(text) ?? [];
   const [, letter, number] = /^([me])(\d+)$/i.exec(text) ?? [];
   if (letter?.toLowerCase() === 'm') return { kind: 'message', message: Number(number) };

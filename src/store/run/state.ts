@@ -1,6 +1,7 @@
 /** The run as the page knows it, at human pace: a dozen times a second at most while playing. `live` has the same at once. */
 import type { MutantId } from '../../raft/mutants.ts';
 import type { ServerId } from '../../raft/types.ts';
+import { DEFAULT_WAY } from '../../sim/clients/ways.ts';
 import { type BranchId, type BranchInfo, DEFAULT_DIALS, DEFAULT_OPTIONS, type Moment } from '../../sim/index.ts';
 import type { EventRow, Micros, Run, Violation } from '../../sim/types.ts';
 import type {
@@ -87,7 +88,16 @@ export const initialRun: RunState = {
   size: 0,
   messages: [],
   messagesLeftOut: 0,
-  network: { revision: 0, cuts: [], sides: [], dials: DEFAULT_DIALS, options: DEFAULT_OPTIONS },
+  network: {
+    revision: 0,
+    cuts: [],
+    sides: [],
+    poor: [],
+    dials: DEFAULT_DIALS,
+    options: DEFAULT_OPTIONS,
+    reads: DEFAULT_WAY,
+    clients: [{}],
+  },
   members: { now: { voters: [], outgoing: [], learners: [] }, goesBy: [], known: [], change: null, step: null },
   logs: { revision: 0, first: 1, last: 0, longest: 0, entries: [], rows: [] },
   clients: [],

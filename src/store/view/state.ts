@@ -52,7 +52,7 @@ export interface ViewState {
 export type Selection =
   | { readonly kind: 'none' }
   | { readonly kind: 'server'; readonly server: ServerId }
-  | { readonly kind: 'client' }
+  | { readonly kind: 'client'; readonly client: number }
   | { readonly kind: 'message'; readonly message: MessageId }
   | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'entry'; readonly server: ServerId; readonly index: number; readonly term: Term }

@@ -106,7 +106,8 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
   );
 });
 
-const selectionOf = (row: number): Selection => (row === CLIENT ? { kind: 'client' } : { kind: 'server', server: row });
+const selectionOf = (row: number): Selection =>
+  row === CLIENT ? { kind: 'client', client: 1 } : { kind: 'server', server: row };
 
 type Rows = ReadonlyMap<number, readonly Dot[]>;
 

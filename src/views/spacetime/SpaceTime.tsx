@@ -95,7 +95,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       const { event, message, server, onRow } = under(point);
       if (event !== undefined) actions.select({ kind: 'event', event });
       else if (message) actions.select({ kind: 'message', message: message.id });
-      else if (onRow && server === CLIENT) actions.select({ kind: 'client' });
+      else if (onRow && server === CLIENT) actions.select({ kind: 'client', client: 1 });
       else if (onRow && ids.includes(server)) actions.select({ kind: 'server', server });
       else actions.select({ kind: 'none' });
     },

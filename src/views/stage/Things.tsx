@@ -131,7 +131,7 @@ function useNamedThings(props: ThingsProps): readonly NamedThing[] {
     if (client) {
       const { left, right, top, bottom } = client;
       things.push({
-        thing: { kind: 'client' },
+        thing: { kind: 'client', client: 1 },
         name: clientName,
         at: middleOf(client),
         width: right - left,

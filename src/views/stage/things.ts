@@ -11,7 +11,7 @@ export type { Thing };
 export function thingKey(thing: Thing): string {
   switch (thing.kind) {
     case 'client':
-      return 'client';
+      return `client ${thing.client}`;
     case 'server':
       return `server ${thing.server}`;
     case 'message':
@@ -23,7 +23,7 @@ export function thingKey(thing: Thing): string {
 
 export function thingFromKey(key: string | undefined): Thing | null {
   const [kind, first, second] = (key ?? '').split(' ');
-  if (kind === 'client') return { kind };
+  if (kind === 'client') return { kind, client: Number(first) };
   if (kind === 'server') return { kind, server: Number(first) };
   if (kind === 'message') return { kind, message: Number(first) };
   return kind === 'link' ? { kind, from: Number(first), to: Number(second) } : null;
