@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isJoint } from '../raft/configuration.ts';
 import { MUTANT_IDS, type MutantId } from '../raft/mutants.ts';
+import { CLIENTS } from '../raft/mutants/clients.ts';
 import { cases } from '../testing/cases.ts';
 import type { Row } from './checks/ghost.ts';
 import { toArray } from './index.ts';
@@ -77,7 +78,8 @@ function caught(off: MutantId): boolean {
 }
 
 describe('a broken rule is caught', () => {
-  test.each(MUTANT_IDS.filter((name) => !RARE.includes(name)))('%s', (name) => {
+  // What only a client notices is for `client-swarm.test.ts`.
+  test.each(MUTANT_IDS.filter((name) => !RARE.includes(name) && !(name in CLIENTS)))('%s', (name) => {
     expect(caught(name)).toBe(true);
   });
 });

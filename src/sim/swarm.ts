@@ -29,6 +29,7 @@ import {
   toArray,
 } from './index.ts';
 import { configurationNow, newestLeader } from './members.ts';
+import { RIGHT_CLOCK } from './node.ts';
 import { OPTION_IDS, runSwitches } from './options.ts';
 import { draw, spread } from './random.ts';
 import { agree, belonging, isDisturbed, isSettled, spared } from './whole.ts';
@@ -45,9 +46,10 @@ export interface Swarmed {
 
 /**
  * What was demanded after healing and did not come; '' when everything came. stability: the leader did not stay; copies:
- * not every member within its reach has applied what is committed; members: a change of them has not come to its end.
+ * not every member within its reach has applied what is committed; members: a change of them has not come to its end;
+ * read: one was not answered.
  */
-export type Missing = '' | 'leader' | 'commit' | 'stability' | 'copies' | 'members';
+export type Missing = '' | 'leader' | 'commit' | 'stability' | 'copies' | 'members' | 'read';
 
 export interface SwarmOptions {
   /** Faults and writes, one after the other. */
@@ -70,14 +72,14 @@ export function createDice(seed: number): Dice {
 }
 
 /** L1 allows twenty election timeouts. */
-const TIME_TO_ELECT = 20 * DEFAULT_DIALS.electionTimeoutMax;
+export const TIME_TO_ELECT = 20 * DEFAULT_DIALS.electionTimeoutMax;
 const TIME_TO_COMMIT = 5_000_000;
 
 export function swarm(seed: number, { steps = 60, servers, unsafe = [], on, watch }: SwarmOptions = {}): Swarmed {
   const dice = createDice(seed);
   const run = randomRun(seed, dice, servers, on);
   const world = createWorld(unsafe.length === 0 ? run : { ...run, options: { ...run.options, unsafe } });
-  const possible = on === undefined ? FAULTS : FAULTS.filter(({ id }) => id !== 'setOption');
+  const possible = on === undefined ? FAULTS : FAULTS.filter(({ id }) => id !== 'setOption' && id !== 'setReads');
   const changesMembers = dice(1) === 0;
   for (let step = 0; step < steps; step++) {
     advanceTo(world, world.now + dice(1 << dice(18)));
@@ -195,9 +197,10 @@ export function heal(world: World, doNow: (name: string, args: CommandArgs) => v
   // What the manual clock held sets out.
   doNow('setClock', { clock: 'auto' });
   doNow('healAll', {});
-  for (const { id, status } of world.nodes) {
+  for (const { id, status, clock } of world.nodes) {
     if (status === 'down') doNow('restart', { server: id });
     if (status === 'paused') doNow('resume', { server: id });
+    if (clock.rate !== RIGHT_CLOCK.rate) doNow('drift', { server: id, rate: RIGHT_CLOCK.rate });
   }
   for (const { id, fate } of messagesInFlight(world)) if (fate === 'held') doNow('release', { message: id });
 }
@@ -215,7 +218,7 @@ export function goOn(world: World, dice: Dice, doNow: (name: string, args: Comma
 /** Each option by a throw of its own, so that all combinations occur. */
 const randomOptions = (dice: Dice): readonly OptionId[] => OPTION_IDS.filter((id) => dice(id === 'noop' ? 3 : 1) > 0);
 
-function randomRun(seed: number, dice: Dice, servers = 1 + dice(6), on = randomOptions(dice)): Run {
+export function randomRun(seed: number, dice: Dice, servers = 1 + dice(6), on = randomOptions(dice)): Run {
   const run = defaultRun(seed, servers);
   const dials = runDials({
     jitter: dice(1) * dice(30_000),
@@ -286,8 +289,8 @@ function removeEachOther(world: World, dice: Dice): void {
 }
 
 /** Asked of whoever leads: also of a leader that is cut off and does not know that there is another. */
-function changeSomeMembers(world: World, dice: Dice): void {
-  if (dice(7) === 0) return removeEachOther(world, dice);
+export function changeSomeMembers(world: World, dice: Dice, mayForceTimeouts = true): void {
+  if (mayForceTimeouts && dice(7) === 0) return removeEachOther(world, dice);
   const name = MEMBERSHIP[dice(MEMBERSHIP.length - 1)]!;
   const args = randomArgs(world, commandNamed(name)!, dice);
   const leading = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
@@ -295,7 +298,7 @@ function changeSomeMembers(world: World, dice: Dice): void {
   act(world, name, { ...args, leader });
 }
 
-function actRandomly(world: World, name: string, dice: Dice): void {
+export function actRandomly(world: World, name: string, dice: Dice): void {
   act(world, name, randomArgs(world, commandNamed(name)!, dice));
 }
 

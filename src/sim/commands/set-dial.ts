@@ -23,7 +23,8 @@ export const setDial = defineCommand({
   then: 'It holds for what comes from now on.',
   possible: (world, { dial, value }) => {
     const { label } = dialOf(dial)!;
-    if (world.dials[dial as keyof typeof world.dials] === value) {
+    const holdsForAll = !world.clients.all.some(({ dials }) => dial in dials);
+    if (holdsForAll && world.dials[dial as keyof typeof world.dials] === value) {
       return refuse('dialStandsThere', { dial: label, value: dialText(dialOf(dial)!, value) });
     }
     const problem = dialsProblem({ ...world.dials, [dial]: value });

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { CLIENTS } from '../raft/mutants/clients.ts';
+import { cases } from '../testing/cases.ts';
+import { clientSwarm, type ClientSwarmOptions, SAFE_WAYS } from './client-swarm.ts';
+
+const BATCH = 50;
+
+test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
+  'with safe ways of reading and retrying every history is linearizable, and reads are answered: seeds from %i',
+  (from) => {
+    const seen = new Set<string | null>();
+    for (let seed = from; seed < from + BATCH; seed++) {
+      const { violations, missing, verdict, operations } = clientSwarm(seed);
+      // `npm run raftarium -- swarm --reads safe --seeds <seed>` gives a link that opens the run.
+      expect([seed, violations, missing, verdict.kind]).toEqual([seed, [], '', 'linearizable']);
+      for (const { way, remark, outcome } of operations) seen.add(way).add(remark).add(outcome);
+    }
+    expect([...seen]).toEqual(expect.arrayContaining([...SAFE_WAYS, 'repeated', 'expired', 'unknown']));
+  },
+);
+
+const UNSAFE: [string, ClientSwarmOptions][] = [
+  ['reads from any server', { reads: ['any'] }],
+  ['reads from whoever thinks it leads', { reads: ['leader'] }],
+  ['leases under bad clocks', { reads: ['lease'], badClocks: true }],
+  ['retries without sessions', { retrying: 'blind' }],
+];
+for (const off of Object.keys(CLIENTS) as (keyof typeof CLIENTS)[])
+  UNSAFE.push([off, { unsafe: [off], reads: ['lease'] }]);
+
+test.each(UNSAFE)('a client is misled somewhere, though all five properties hold: %s', (_, options) => {
+  let life = clientSwarm(1, options);
+  for (let seed = 2; seed <= 300 && life.verdict.kind === 'linearizable'; seed++) life = clientSwarm(seed, options);
+  expect([life.verdict.kind, life.violations]).toEqual(['notLinearizable', []]);
+});

@@ -1,0 +1,204 @@
+/**
+ * Random lives as clients see them: several write and read through every fault, and their history is checked. A life keeps
+ * to what its ways of reading and retrying assume, so that the safe ones must pass.
+ */
+import { checkHistory, type Verdict } from '../linearizability/index.ts';
+import type { ServerId } from '../raft/types.ts';
+import { clientHistory } from './clients/history.ts';
+import type { Operation } from './clients/operation.ts';
+import { type WayId, WAYS } from './clients/ways.ts';
+import {
+  act,
+  advanceTo,
+  createWorld,
+  messagesInFlight,
+  newestLeader,
+  parseRun,
+  type Run,
+  runDials,
+  toArray,
+  type World,
+} from './index.ts';
+import { RIGHT_CLOCK } from './node.ts';
+import {
+  actRandomly,
+  changeSomeMembers,
+  createDice,
+  type Dice,
+  heal,
+  randomRun,
+  type Swarmed,
+  type SwarmOptions,
+  TIME_TO_ELECT,
+} from './swarm.ts';
+
+/** What a client does about a write whose outcome is unknown: nothing, or it sends it again, with a session or without. */
+export const RETRYING = ['none', 'sessions', 'blind'] as const;
+export type Retrying = (typeof RETRYING)[number];
+
+export const SAFE_WAYS: readonly WayId[] = WAYS.filter(({ isSafe }) => isSafe).map(({ id }) => id);
+
+export interface ClientSwarmOptions extends SwarmOptions {
+  /** Each life mixes some of these; all safe ways unless said. */
+  readonly reads?: readonly WayId[];
+  /** Without it each life draws one of the two that are safe. */
+  readonly retrying?: Retrying;
+  /** Clocks drift, stop and jump even where there are leases. */
+  readonly badClocks?: boolean;
+}
+
+export interface ClientsSwarmed extends Swarmed {
+  readonly operations: readonly Operation[];
+  readonly verdict: Verdict;
+}
+
+export function clientSwarm(seed: number, options: ClientSwarmOptions = {}): ClientsSwarmed {
+  const { steps = 60, reads = SAFE_WAYS, badClocks = false, watch } = options;
+  const dice = createDice(seed);
+  const ways = [oneOf(reads, dice), oneOf(reads, dice)];
+  const world = createWorld(runWithClients(seed, dice, ways, options));
+  const breaksClocks = badClocks || !ways.includes('lease');
+  const faults = breaksClocks ? [...FAULTS, ...FAULTS_OF_CLOCKS] : FAULTS;
+  const changesMembers = dice(3) === 0;
+  for (let step = 0; step < steps; step++) {
+    advanceTo(world, world.now + dice(1 << (12 + dice(7))));
+    if (changesMembers && dice(5) === 0) changeSomeMembers(world, dice, breaksClocks);
+    else if (dice(9) === 0) replaceLeader(world, dice, oneOf(ways, dice), breaksClocks);
+    else disturb(world, dice, faults);
+    // Left to themselves, clients soon stop asking a leader that is cut off.
+    for (const { id, server } of world.nodes) {
+      if (server.volatile.role.name === 'leader')
+        act(world, 'read', { key: 'xyz'[dice(2)]!, way: oneOf(ways, dice), target: id });
+    }
+    watch?.(world);
+  }
+  heal(world, (name, args) => {
+    act(world, name, args);
+  });
+  // Removed servers may go on disturbing (MC-12), and then no answer is promised.
+  const missing = answersReads(world, ways) || changesMembers ? '' : 'read';
+  const { operations, recorded } = clientHistory(world);
+  const { run, violations, events, now } = world;
+  return { run, violations: toArray(violations), missing, events, now, operations, verdict: checkHistory(recorded) };
+}
+
+const oneOf = <T>(list: readonly T[], dice: Dice): T => list[dice(list.length - 1)]!;
+
+function runWithClients(seed: number, dice: Dice, ways: readonly WayId[], wanted: ClientSwarmOptions): Run {
+  const { servers, on, unsafe = [], retrying = dice(2) === 0 ? 'none' : 'sessions' } = wanted;
+  const run = randomRun(seed, dice, servers, on);
+  const dials = runDials({
+    ...run.options.dials,
+    clients: 2 + dice(4),
+    writeRate: 5 + dice(20),
+    readRate: 5 + dice(40),
+    clientTimeout: 50_000 + dice(300_000),
+    retries: retrying === 'none' ? 0 : 1 + dice(4),
+    mostSessions: 2 + dice(10),
+  });
+  const clients = { reads: ways[0]!, sessions: retrying === 'sessions', leases: ways.includes('lease') };
+  const parsed = parseRun({ ...run, options: { ...run.options, ...clients, dials, unsafe } });
+  if (!parsed.ok) throw new Error(parsed.problem);
+  return parsed.run;
+}
+
+const FAULTS = [
+  'crash',
+  'stall',
+  'partition',
+  'cut',
+  'cutOneWay',
+  'flakyLink',
+  'slowLink',
+  'cutClient',
+  'drop',
+  'delay',
+  'compact',
+];
+/** A lease assumes that none of these happens (LL-2). A timer that is made to run out is a clock that jumps. */
+const FAULTS_OF_CLOCKS = ['drift', 'pause', 'timeout', 'silence'];
+
+function disturb(world: World, dice: Dice, faults: readonly string[]): void {
+  const server = 1 + dice(world.nodes.length - 1);
+  const leader = newestLeader(world)?.id ?? server;
+  switch (dice(11)) {
+    case 0:
+    case 1:
+      return mend(world);
+    case 2:
+      act(world, 'partition', { sides: [[leader]] });
+      return;
+    case 3:
+      return bounce(world, server);
+    case 4:
+      act(world, 'transfer', { server: leader, to: server });
+      return;
+    case 5:
+      // Within the drift that a lease allows for.
+      act(world, 'drift', { server, rate: RIGHT_CLOCK.rate + dice(world.dials.driftBound / 10) });
+      return;
+    case 6:
+      return duplicateSome(world, dice);
+    default:
+      return actRandomly(world, oneOf(faults, dice), dice);
+  }
+}
+
+/**
+ * A rival stands for election while the others have just answered the leader. As soon as a new leader has answered a write,
+ * the old one is asked for that key. Chance alone hardly fits all that into one lease.
+ */
+function replaceLeader(world: World, dice: Dice, way: WayId, breaksClocks: boolean): void {
+  mend(world);
+  const old = newestLeader(world);
+  const rival = oneOf(world.nodes, dice);
+  if (old === null || old === rival) return;
+  act(world, 'cut', { a: old.id, b: rival.id });
+  awaitThat(world, () => rival.server.volatile.role.name !== 'follower');
+  act(world, 'partition', { sides: [[old.id]] });
+  if (breaksClocks) act(world, 'drift', { server: old.id, rate: 10 + dice(90) });
+  if (dice(1) === 0) for (const node of world.nodes) if (node !== old && node !== rival) bounce(world, node.id);
+  awaitThat(world, () => (newestLeader(world) ?? old) !== old);
+  const id = world.clients.nextOperation;
+  act(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
+  awaitThat(world, () => world.clients.open.every((operation) => operation.id !== id));
+  act(world, 'read', { key: 'x', way, target: old.id });
+}
+
+/** For one election timeout at most. */
+function awaitThat(world: World, holds: () => boolean): void {
+  const end = world.now + world.dials.electionTimeoutMax;
+  while (world.now < end && !holds()) advanceTo(world, end, 1);
+}
+
+function bounce(world: World, server: ServerId): void {
+  act(world, 'crash', { server });
+  act(world, 'restart', { server });
+}
+
+function mend(world: World): void {
+  act(world, 'healAll', {});
+  for (const { id, status } of world.nodes)
+    if (status !== 'up') act(world, status === 'down' ? 'restart' : 'resume', { server: id });
+}
+
+/** The copy of a client's request is as good as a retry, so it needs a session. */
+function duplicateSome(world: World, dice: Dice): void {
+  const flying = messagesInFlight(world).filter(
+    ({ body }) => body.type !== 'ClientRequest' || world.options.sessions === true,
+  );
+  if (flying.length > 0) act(world, 'duplicate', { message: oneOf(flying, dice).id });
+}
+
+/** Without a no-op a new leader's reads wait for a write (RI-1), so there is one. */
+function answersReads(world: World, ways: readonly WayId[]): boolean {
+  advanceTo(world, world.now + TIME_TO_ELECT / 2);
+  const first = world.clients.nextOperation;
+  for (const way of ways) act(world, 'read', { key: 'n', way });
+  act(world, 'write', { key: 'last', value: 'word' });
+  advanceTo(world, world.now + TIME_TO_ELECT / 2);
+  const answered = toArray(world.clients.closed).filter(
+    ({ id, way, outcome }) => id >= first && way !== null && outcome === 'done',
+  );
+  return answered.length === ways.length;
+}
