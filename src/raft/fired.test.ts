@@ -2,9 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Fired } from './fired.ts';
 import { type RuleEntry, type RuleId, RULES } from './rule-ids.ts';
-import type { Cluster } from './testing/cluster.ts';
-import { anyOptions, choicesOfMembers, randomRun } from './testing/randomRun.ts';
+import { executeOnce, registerClient } from './sessions.ts';
+import { anyOptions, choicesOfMembers, randomRun, randomRunWithReads } from './testing/randomRun.ts';
 
 const ids = Object.keys(RULES) as RuleId[];
 const catalogue: Record<RuleId, RuleEntry> = RULES;
@@ -15,14 +16,21 @@ const reported = runAll();
 
 function runAll(): ReadonlySet<string> {
   const found = new Set<string>();
-  const collect = (cluster: Cluster) => {
-    for (const { fired } of cluster.history) {
+  const collect = (steps: readonly { fired: readonly Fired[] }[]) => {
+    for (const { fired } of steps) {
       for (const { rule, verdict } of fired) found.add(verdict === 'acted' ? rule : `${rule}!`);
     }
   };
   fc.sample(fc.tuple(choicesOfMembers, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {
-    collect(randomRun(steps, 3, options, 2));
+    collect(randomRun(steps, 3, options, 2).history);
+    collect(randomRunWithReads(steps, options).history);
   });
+  // The rules of sessions are met in the state machine.
+  let last = registerClient(registerClient([], 1, 1).sessions, 2, 1);
+  for (const [clientId, sequenceNum] of fc.sample(fc.tuple(fc.nat(2), fc.nat(3)), { numRuns: 50, seed: 1 })) {
+    collect([last]);
+    last = executeOnce(last.sessions, { clientId, sequenceNum, firstUnanswered: sequenceNum }, () => '');
+  }
   return found;
 }
 
@@ -44,6 +52,13 @@ test('the verdicts that runs report', () => {
       "AE-8",
       "AE-9",
       "AP-1",
+      "CL-1!",
+      "CL-2",
+      "CL-3",
+      "CL-3!",
+      "CL-4!",
+      "CL-5",
+      "CL-7!",
       "CM-1",
       "CM-1!",
       "CM-2",
@@ -62,6 +77,12 @@ test('the verdicts that runs report', () => {
       "EL-8",
       "JC-1",
       "JC-2",
+      "LL-1",
+      "LL-1!",
+      "LL-2",
+      "LL-2!",
+      "LL-3",
+      "LL-3!",
       "LN-1!",
       "LR-1",
       "LR-1!",
@@ -77,6 +98,7 @@ test('the verdicts that runs report', () => {
       "LT-3",
       "LT-3!",
       "LT-4",
+      "LT-5",
       "MC-1",
       "MC-4!",
       "MC-5!",
@@ -95,6 +117,14 @@ test('the verdicts that runs report', () => {
       "PV-2!",
       "PV-4",
       "PV-4!",
+      "RI-1!",
+      "RI-2",
+      "RI-3",
+      "RI-4",
+      "RI-4!",
+      "RI-5",
+      "RI-5!",
+      "RI-6!",
       "RO-1",
       "RO-2",
       "RV-1!",

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import * as clients from './testing/clients.ts';
 import * as example from './testing/example.ts';
 import * as extensions from './testing/extensions.ts';
 import * as members from './testing/members.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-test.each(['testing/example.ts', 'testing/extensions.ts', 'testing/members.ts'])(
+test.each(['testing/example.ts', 'testing/extensions.ts', 'testing/members.ts', 'testing/clients.ts'])(
   'the README shows %s as it runs',
   (path) => {
     const [, after] = read('README.md').split(`<!-- ${path} -->\n\n\`\`\`ts\n`);
@@ -23,6 +24,12 @@ test('and says what they come to', () => {
     told: 'TimeoutNowRequest',
     refused: 1,
     taken: ['persist', 'send'],
+  });
+  expect(clients).toMatchObject({
+    waitsFor: 'round',
+    answer: { status: 'read', index: 1 },
+    outcome: 'repeated',
+    response: '1',
   });
   expect(members).toMatchObject({
     meanwhile: [1, 2, 3],

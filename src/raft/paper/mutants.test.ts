@@ -4,6 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants.ts';
+import { CLIENTS } from '../mutants/clients.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { EXPOSING, write } from '../testing/exposing.ts';
 import { EXPOSING_MEMBERS } from '../testing/exposing-members.ts';
@@ -72,9 +73,9 @@ test(`${titleOf('lowersCommitIndex')}: below lastApplied, and nothing else falls
   expect([...run(['lowersCommitIndex']).oracle.broken]).toEqual([]);
 });
 
-test('every rule that can be switched off has its run: here, in Figure 8, or among the traps', () => {
+test('every rule that can be switched off has its run: here, in Figure 8, among the traps, or in §8', () => {
   const here = [...exposing, ...STALLING].map(({ off }) => off);
   const harmless = ['fixedTimeouts', 'ignoresTermOfReplies', 'lowersCommitIndex'];
-  const elsewhere = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals'];
+  const elsewhere = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENTS)];
   expect([...here, ...harmless, ...elsewhere].sort()).toEqual([...MUTANT_IDS].sort());
 });

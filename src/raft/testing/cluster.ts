@@ -10,7 +10,18 @@ import { step } from '../step.ts';
 import type { Entry } from '../log.ts';
 import type { Fired } from '../fired.ts';
 import type { Message } from '../messages.ts';
-import type { Answer, Command, Effect, Input, Options, Persistent, RequestId, Server, ServerId } from '../types.ts';
+import type {
+  Answer,
+  Command,
+  Effect,
+  Input,
+  Options,
+  Persistent,
+  ReadWay,
+  RequestId,
+  Server,
+  ServerId,
+} from '../types.ts';
 import { logOf, membersText, termsOf } from './logs.ts';
 import { Oracle } from './oracles.ts';
 
@@ -51,6 +62,8 @@ export interface Setup {
   readonly newcomers?: number;
 }
 
+export const LEASE = 100;
+
 export class Cluster {
   readonly options: Options;
   readonly oracle = new Oracle();
@@ -61,6 +74,8 @@ export class Cluster {
   /** By server id; what each has applied since it started. */
   readonly applied: Entry[][] = [];
   readonly slowDisks: boolean;
+  /** What every server's clock shows: only leases look at it. */
+  now = 0;
   private readonly nodes: Server[] = [];
   private readonly disks: Disk[] = [];
   private readonly up: boolean[] = [];
@@ -137,6 +152,11 @@ export class Cluster {
   client(id: ServerId, command: Command = { name: `request ${this.lastRequest + 1}` }): RequestId {
     this.lastRequest++;
     this.feed(id, { type: 'clientRequest', request: this.lastRequest, command });
+    return this.lastRequest;
+  }
+
+  read(id: ServerId, way: ReadWay, seen = 0): RequestId {
+    this.feed(id, { type: 'read', request: ++this.lastRequest, way, seen });
     return this.lastRequest;
   }
 
@@ -238,7 +258,7 @@ export class Cluster {
 
   private feed(id: ServerId, input: Input): void {
     const before = this.server(id);
-    const { server, effects, fired } = step(before, input, this.options);
+    const { server, effects, fired } = step(before, input, this.options, { now: this.now, leaseDuration: LEASE });
     this.nodes[id] = server;
     this.history.push({ server: id, input, effects, fired, before, after: server });
     this.oracle.observe(before, server, this.all);

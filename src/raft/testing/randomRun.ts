@@ -3,7 +3,7 @@
  * transfers of leadership, changes of the members.
  */
 import * as fc from 'fast-check';
-import type { Options } from '../types.ts';
+import type { Options, ReadWay } from '../types.ts';
 import { Cluster } from './cluster.ts';
 
 export interface Choice {
@@ -44,6 +44,18 @@ export function randomRun(
   for (const choice of steps) happen(cluster, choice);
   return cluster;
 }
+
+/** The same with a read now and then, in any way and at any server, while time passes. */
+export function randomRunWithReads(steps: readonly Choice[], options: Partial<Options>): Cluster {
+  const cluster = new Cluster({ servers: 3, options: { ...options, leases: true } });
+  steps.forEach((choice, i) => {
+    happen(cluster, choice);
+    cluster.now += 2;
+    if (i % 8 === 0) cluster.read(1 + (choice.who % 3), WAYS[choice.who % WAYS.length]!, choice.what % 2);
+  });
+  return cluster;
+}
+const WAYS: readonly ReadWay[] = ['any', 'leader', 'readIndex', 'lease', 'follower'];
 
 function happen(cluster: Cluster, { what, who }: Choice): void {
   const { ids } = cluster;

@@ -1,0 +1,88 @@
+/** Each command once (§8, diss. §6.3), with a counter as the state machine. */
+import { expect, test } from 'vitest';
+import { type MutantId, rulesWith } from '../mutants.ts';
+import { executeOnce, registerClient, serialOf, type Sessions } from '../sessions.ts';
+import { Cluster } from '../testing/cluster.ts';
+
+function counter(sessions: Sessions = registerClient([], 1, 2).sessions) {
+  return {
+    value: 0,
+    sessions,
+    register(index: number) {
+      this.sessions = registerClient(this.sessions, index, 2).sessions;
+    },
+    increment(clientId: number, sequenceNum: number, firstUnanswered = sequenceNum) {
+      const step = executeOnce(this.sessions, { clientId, sequenceNum, firstUnanswered }, () => String(++this.value));
+      this.sessions = step.sessions;
+      return `${step.outcome} ${step.response}`.trim();
+    },
+  };
+}
+
+test('CL-2: the index of its entry is the id of a client', () => {
+  expect(registerClient([], 7, 2)).toMatchObject({ response: '7', sessions: [{ clientId: 7 }] });
+});
+
+test('CL-3: a repeat gets the first answer, whatever others have done since', () => {
+  const state = counter();
+  state.register(2);
+  expect([state.increment(1, 1), state.increment(2, 1), state.increment(1, 1)]).toEqual([
+    'executed 1',
+    'executed 2',
+    'repeated 1',
+  ]);
+  expect(state.value).toBe(2);
+});
+
+test('CL-3: two leaders each log a copy, and one is executed; M28 executes both (trap 29)', () => {
+  const run = (...off: MutantId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(off) } });
+    for (const leader of [1, 2]) {
+      cluster.elect(leader, 3);
+      cluster.client(leader, { op: 'increment', clientId: 1, sequenceNum: 1, firstUnanswered: 1 });
+      cluster.settle();
+    }
+    const state = counter();
+    for (const { payload } of cluster.applied[2]!) {
+      const serial = payload.kind === 'command' ? serialOf(payload.command) : null;
+      if (serial === null) state.value++;
+      else state.increment(serial.clientId, serial.sequenceNum);
+    }
+    return [cluster.log(2), state.value];
+  };
+  expect([run(), run('executesRepeats')]).toEqual([
+    ['1 2', 1],
+    ['1 2', 2],
+  ]);
+});
+
+test('CL-4: a command of an unknown session is not executed, and opens none', () => {
+  const state = counter([]);
+  expect([state.increment(1, 1), state.value, state.sessions]).toEqual(['expired', 0, []]);
+});
+
+test('CL-5: the session that was used longest ago expires, not the oldest (trap 31)', () => {
+  const state = counter();
+  state.register(2);
+  state.increment(1, 1);
+  state.register(4);
+  expect([state.increment(1, 2), state.increment(2, 1)]).toEqual(['executed 2', 'expired']);
+});
+
+test('CL-6: sessions are plain data, which a snapshot can hold (trap 30)', () => {
+  const state = counter();
+  state.increment(1, 1);
+  expect(counter(JSON.parse(JSON.stringify(state.sessions))).increment(1, 1)).toBe('repeated 1');
+});
+
+test('CL-7: commands may overtake each other, and their answers are kept until the client has them', () => {
+  const state = counter();
+  expect([state.increment(1, 2, 1), state.increment(1, 1, 1), state.increment(1, 2, 1)]).toEqual([
+    'executed 1',
+    'executed 2',
+    'repeated 1',
+  ]);
+  state.increment(1, 3);
+  expect([state.increment(1, 2, 1), state.value]).toEqual(['expired', 3]);
+  expect(state.sessions[0]!.responses).toHaveLength(1);
+});

@@ -1,0 +1,22 @@
+import { defaultOptions, executeOnce, registerClient, serverGiven, step } from '../index.ts';
+
+const options = defaultOptions(3);
+
+// S1 leads and has committed an entry of its term. A read sets off round 1 of heartbeats, and waits.
+const s1 = serverGiven({ id: 1, role: 'leader', currentTerm: 1, log: [1], commitIndex: 1 }, options);
+const asked = step(s1, { type: 'read', request: 7, way: 'readIndex' }, options);
+export const waitsFor = asked.server.volatile.reads![0]!.waitsFor; // 'round'
+
+// S2 answers that round, which makes a majority.
+const s2 = serverGiven({ id: 2, currentTerm: 1, log: [1] }, options);
+const heartbeat = asked.effects.find((effect) => effect.type === 'send')!.message;
+const heard = step(s2, { type: 'message', from: 1, message: heartbeat }, options);
+const reply = heard.effects.find((effect) => effect.type === 'send')!.message;
+const { effects } = step(asked.server, { type: 'message', from: 2, message: reply }, options);
+export const { answer } = effects.find((effect) => effect.type === 'answer')!; // { status: 'read', index: 1 }
+
+// In a state machine: entry 2 opens a session, and two later entries hold the same increment.
+let x = 0;
+const serial = { clientId: 2, sequenceNum: 1, firstUnanswered: 1 };
+const first = executeOnce(registerClient([], 2, 50).sessions, serial, () => String(++x));
+export const { outcome, response } = executeOnce(first.sessions, serial, () => String(++x)); // 'repeated', '1'
