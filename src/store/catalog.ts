@@ -40,6 +40,7 @@ export interface Catalog {
 }
 
 export { LAST_SERVER } from '../sim/commands/define.ts';
+export { MOST_CLIENTS } from '../sim/dials.ts';
 export { isFault, presetOf, protectsLeader } from '../sim/index.ts';
 
 export const catalog: Catalog = {

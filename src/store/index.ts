@@ -25,6 +25,7 @@ export {
   type CatalogCondition,
   isFault,
   LAST_SERVER,
+  MOST_CLIENTS,
   presetOf,
   protectsLeader,
 } from './catalog.ts';

@@ -14,6 +14,7 @@ import {
   takeEvent,
   type World,
 } from '../index.ts';
+import { clientLife } from '../testing/client-lives.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
 import { createDice, randomArgs, swarm } from '../swarm.ts';
 import { configurationNow, configurationText } from '../members.ts';
@@ -25,7 +26,8 @@ import { parseCondition } from './parse.ts';
 function live(look: (world: World, event: SimEvent) => void, isEnough: () => boolean): void {
   for (let seed = 1; seed <= 300 && !isEnough(); seed++) {
     const changed = seed % 2 === 0 ? { unsafe: ['votesForAnyLog'] as const } : {};
-    const world = createWorld(swarm(seed, changed).run, changed);
+    const world =
+      seed % 3 === 0 ? createWorld(clientLife(seed / 3).end.run) : createWorld(swarm(seed, changed).run, changed);
     const last = world.run.commands.at(-1)!.at;
     for (let event = takeEvent(world); event !== null && event.at <= last; event = takeEvent(world)) {
       look(world, event);
@@ -38,7 +40,7 @@ function argsOf({ params }: ConditionDefinition): CommandArgs[] {
   return params.reduce<CommandArgs[]>(
     (all, param) =>
       all.flatMap((args) => {
-        const values = param.type === 'choice' ? param.choices : param.type === 'integer' ? [2] : [0];
+        const values = param.type === 'choice' ? param.choices : /integer|client/.test(param.type) ? [2] : [0];
         return values.map((value) => ({ ...args, [param.name]: value }));
       }),
     [{}],

@@ -1,7 +1,10 @@
 /** All conditions, in the order in which menus show them. */
 import { applies } from './applies.ts';
 import { asksFirst } from './asks-first.ts';
+import { clientFinishes } from './client-finishes.ts';
 import { clientHears } from './client-hears.ts';
+import { clientReads } from './client-reads.ts';
+import { clientRetries } from './client-retries.ts';
 import { clientWrites } from './client-writes.ts';
 import { commits } from './commits.ts';
 import { becomesVoter } from './becomes-voter.ts';
@@ -9,13 +12,16 @@ import type { ConditionDefinition } from './define.ts';
 import { entryRemoved } from './entry-removed.ts';
 import { leaderElected } from './leader-elected.ts';
 import { leaderResigns } from './leader-resigns.ts';
+import { leaseRenewed } from './lease-renewed.ts';
 import { logsAgree } from './logs-agree.ts';
 import { membersChange } from './members-change.ts';
 import { messageArrives } from './message-arrives.ts';
 import { networkHeals } from './network-heals.ts';
 import { networkParts } from './network-parts.ts';
+import { readWaits } from './read-waits.ts';
 import { serverCrashes } from './server-crashes.ts';
 import { serverRestarts } from './server-restarts.ts';
+import { session } from './session.ts';
 import { snapshotInstalled } from './snapshot-installed.ts';
 import { splitVote } from './split-vote.ts';
 import { startsElection } from './starts-election.ts';
@@ -46,7 +52,13 @@ export const CONDITIONS = [
   becomesVoter,
   messageArrives,
   clientWrites,
+  clientReads,
   clientHears,
+  clientFinishes,
+  clientRetries,
+  readWaits,
+  leaseRenewed,
+  session,
   serverCrashes,
   serverRestarts,
   networkParts,

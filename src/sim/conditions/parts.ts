@@ -1,4 +1,5 @@
 /** What several conditions ask of an event, and the parameters they share. */
+import type { Fired } from '../../raft/fired.ts';
 import type { Param } from '../commands/define.ts';
 import type { CommandName } from '../commands/index.ts';
 import { configurationAt } from '../../raft/configuration.ts';
@@ -30,6 +31,9 @@ export const isAt = ({ server }: SimEvent, wanted: ServerId): boolean => wanted 
 /** One of these commands was carried out. */
 export const does = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>
   command !== null && refusal === null && (names as readonly string[]).includes(command.name);
+
+export const reports = ({ fired }: SimEvent, rule: Fired['rule'], verdict: Fired['verdict']): boolean =>
+  fired.some((report) => report.rule === rule && report.verdict === verdict);
 
 export const leads = (server: Server | null): boolean => server?.volatile.role.name === 'leader';
 

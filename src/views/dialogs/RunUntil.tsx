@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react';
 import { takesFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button, Dialog } from '../../design/controls/index.ts';
 import type { CommandArgs } from '../../sim/types.ts';
-import { actions, catalog, type CatalogCondition, useStore } from '../../store/index.ts';
+import { actions, catalog, type CatalogCondition, MOST_CLIENTS, useStore } from '../../store/index.ts';
 import { Field } from './Field.tsx';
 import { words } from './words.ts';
 import styles from './dialogs.module.css';
@@ -115,6 +115,8 @@ function optionsOf(param: Params[number], size: number): readonly (readonly [str
       return servers;
     case 'target':
       return [['0', param.zero], ...servers];
+    case 'client':
+      return Array.from({ length: MOST_CLIENTS }, (_, i) => [String(i + 1), `C${i + 1}`] as const);
     case 'choice':
       return param.choices.map((choice) => [choice, nameOfChoice(choice)] as const);
     default:
@@ -123,7 +125,7 @@ function optionsOf(param: Params[number], size: number): readonly (readonly [str
 }
 
 function initialOf(param: Params[number]): string {
-  if (param.type === 'server') return '1';
+  if (param.type === 'server' || param.type === 'client') return '1';
   if (param.type === 'integer') return String(Math.max(1, param.min));
   if (param.type === 'choice' || param.type === 'text') return param.default;
   return param.type === 'duration' ? String(param.default / 1000) : '0';

@@ -1,0 +1,46 @@
+/** Lives in which several clients read, write and retry among faults. */
+import type { MutantId } from '../../raft/mutants.ts';
+import { WAY_IDS } from '../clients/ways.ts';
+import { advance, commandNamed, createHistory, type History, issue, type SimEvent } from '../index.ts';
+import { eventNumbered } from '../history/past.ts';
+import { createDice, randomArgs } from '../swarm.ts';
+import { leaderOf, MS, runWith } from './lives.ts';
+
+const ACTS = [
+  ...['read', 'read', 'write', 'crash', 'restart', 'restart', 'stall', 'resume', 'resume', 'drift', 'duplicate'],
+  ...['partition', 'cutOneWay', 'cutClient', 'flakyLink', 'slowLink', 'healAll', 'healAll', 'healAll', 'transfer'],
+];
+
+interface Life {
+  readonly unsafe?: readonly MutantId[];
+  /** Called before every act. */
+  readonly watch?: (history: History) => void;
+}
+
+/** Six seeds in a row go through the six ways to read. */
+export function clientLife(seed: number, { unsafe = [], watch }: Life = {}): History {
+  const dice = createDice(seed);
+  const reads = WAY_IDS[seed % WAY_IDS.length]!;
+  const leases = reads === 'lease';
+  const clients = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * dice(1) };
+  const dials = { ...clients, mostSessions: 2 + dice(1), loss: dice(80), diskLatency: dice(1) * 3 * MS };
+  const run = runWith(dials, seed % 7 === 0 ? 1 : 3 + 2 * dice(1), seed);
+  const drawn = { sessions: dice(2) > 0, monotonicReads: dice(1) === 0, preVote: dice(2) === 0 };
+  const options = { ...run.options, ...drawn, reads, leases, stickiness: leases, unsafe };
+  const history = createHistory({ ...run, options });
+  for (let i = 0; i < 30; i++) {
+    advance(history, history.world.now + dice(200 * MS));
+    watch?.(history);
+    const definition = commandNamed(ACTS[dice(ACTS.length - 1)]!)!;
+    const args = randomArgs(history.world, definition, dice);
+    issue(
+      history,
+      definition.id,
+      definition.id === 'transfer' ? { ...args, server: leaderOf(history.world) || 1 } : args,
+    );
+  }
+  return history;
+}
+
+export const allEvents = (history: History): SimEvent[] =>
+  Array.from({ length: history.end.events }, (_, id) => eventNumbered(history, id)!);
