@@ -62,6 +62,8 @@ export interface MessageRef {
     | 'ClientAnswer';
   readonly from: ServerId;
   readonly to: ServerId;
+  /** Which client is at one end; without it any. */
+  readonly client?: number;
 }
 
 /** To be answered before one goes on; at least one answer is right. */

@@ -1,6 +1,9 @@
+/** What clients have been told. */
 import * as v from 'valibot';
-import { toArray } from '../../sim/index.ts';
-import { listOf, word } from '../format/values.ts';
+import type { Operation, Outcome } from '../../sim/clients/operation.ts';
+import { toArray, type World } from '../../sim/index.ts';
+import { client, clientId, clientName, clients as someClients } from '../format/clients.ts';
+import { listOf, table, text, word } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
 import { differs } from './parts.ts';
 
@@ -11,12 +14,55 @@ export const clients = defineExpectation({
   id: 'clients',
   schema: v.pipe(
     listOf('“clients”', word('An outcome', OUTCOMES), MOST),
-    v.description('What clients know of their writes, in the order in which they were made.'),
+    v.description('What clients know of their writes and reads, in the order in which they were made.'),
   ),
-  check({ world: { clients } }, wanted) {
-    const all = [...toArray(clients.closed), ...clients.open].sort((a, b) => a.id - b.id);
-    return differs('What clients know', list(wanted), list(all.map(({ outcome }) => outcome)));
-  },
+  check: ({ world }, wanted) =>
+    differs('What clients know', list(wanted), list(operationsOf(world).map(({ outcome }) => outcome))),
 });
 
+export const answer = defineExpectation({
+  id: 'answer',
+  schema: v.pipe(
+    table('“answer”', client('Each name in “answer”'), v.nullable(text('An answer')), '{ "C1": "2" }'),
+    v.description('What each client was told for its last operation; null for a read of a key without a value.'),
+  ),
+  check: ({ world }, wanted) =>
+    Object.entries(wanted)
+      .map(([name, value]) => {
+        const last = operationsOf(world).findLast((operation) => operation.client === clientId(name));
+        return differs(`The answer to ${name}`, valueText(value), answerText(last));
+      })
+      .filter((sentence) => sentence !== '')
+      .join(' '),
+});
+
+export const waiting = defineExpectation({
+  id: 'waiting',
+  schema: v.pipe(someClients('“waiting”'), v.description('These clients, and no others, wait for an answer.')),
+  check: ({ world }, wanted) =>
+    differs('Who waits', namesText(wanted.map(clientId)), namesText(world.clients.open.map((one) => one.client))),
+});
+
+/** In the order of asking. */
+const operationsOf = ({ clients: { closed, open } }: World): Operation[] =>
+  [...toArray(closed), ...open].sort((a, b) => a.id - b.id);
+
+const NO_ANSWER: Readonly<Record<Exclude<Outcome, 'done'>, string>> = {
+  pending: 'missing: it still waits',
+  unknown: 'missing: the outcome is unknown',
+  gaveUp: 'missing: it has given up',
+};
+
+function answerText(operation: Operation | undefined): string {
+  if (operation === undefined) return 'missing: it has asked nothing';
+  const { outcome, remark, result } = operation;
+  return outcome === 'done' ? valueText(remark === 'noValue' ? null : result) : NO_ANSWER[outcome];
+}
+
+const valueText = (value: string | null): string => (value === null ? 'no value' : `“${value}”`);
 const list = (outcomes: readonly string[]): string => outcomes.join(', ') || 'nothing';
+const namesText = (ids: readonly number[]): string =>
+  [...new Set(ids)]
+    .sort((a, b) => a - b)
+    .map(clientName)
+    .join(' ') || 'nobody';

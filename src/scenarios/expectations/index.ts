@@ -1,8 +1,9 @@
 /** All kinds of expectation, in the order in which the README explains them. */
 import { breaks, holds } from './checks.ts';
-import { clients } from './clients.ts';
+import { answer, clients, waiting } from './clients.ts';
 import { committed } from './committed.ts';
 import type { AnyExpectation } from './define.ts';
+import { executed } from './executed.ts';
 import { goesBy } from './goes-by.ts';
 import { leader } from './leader.ts';
 import { matchIndex, nextIndex } from './leader-slots.ts';
@@ -34,6 +35,9 @@ export const EXPECTATIONS = [
   committed,
   store,
   clients,
+  answer,
+  waiting,
+  executed,
   fires,
   refuses,
   mismatches,

@@ -15,4 +15,6 @@ export const RULE_NAMES = [
   ...(['MC-1', 'MC-2', 'MC-3', 'MC-4', 'MC-5', 'MC-6', 'MC-7'] as const),
   ...(['MC-8', 'MC-9', 'MC-10', 'MC-11', 'MC-12', 'MC-13', 'MC-14'] as const),
   ...(['JC-1', 'JC-2', 'JC-3', 'JC-4', 'JC-5', 'LN-1', 'LN-2', 'LN-3', 'LN-4'] as const),
+  ...(['CL-1', 'CL-2', 'CL-3', 'CL-4', 'CL-5', 'CL-6', 'CL-7'] as const),
+  ...(['RI-1', 'RI-2', 'RI-3', 'RI-4', 'RI-5', 'RI-6', 'LL-1', 'LL-2', 'LL-3', 'LT-5'] as const),
 ] as const satisfies readonly RuleId[];

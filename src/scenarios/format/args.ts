@@ -1,63 +1,26 @@
 /** Arguments of commands, verbs and conditions: what a file may say for a parameter, there and back. */
 import * as v from 'valibot';
 import { LAST_SERVER } from '../../sim/commands/define.ts';
-import { show } from '../../sim/commands/parse.ts';
-import { MOST_CLIENTS } from '../../sim/dials.ts';
-import { CLIENT, dialOf, DIALS, FIRST_CLIENT, type Micros } from '../../sim/index.ts';
+import { dialOf, DIALS, FIRST_CLIENT, type Micros } from '../../sim/index.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import type { ActArgs, ActValue, MessageRef } from '../types.ts';
+import { client, clientId, clientName } from './clients.ts';
+import { type FileMessage, MESSAGE_FORM, messageSchema, readMessage, writeMessage } from './messages.ts';
 import { servers } from './servers.ts';
 import {
-  count,
-  isBare,
   LARGEST,
   listOf,
   micros,
   milli,
   milliseconds,
   onOff,
-  readAs,
   server,
   serverId,
-  withShortServers,
   serverName,
-  shape,
   text,
   whole,
   word,
 } from './values.ts';
-
-const MESSAGE_TYPES = [
-  'RequestVote',
-  'RequestVoteResponse',
-  'AppendEntries',
-  'AppendEntriesResponse',
-  'InstallSnapshot',
-  'InstallSnapshotResponse',
-  'PreVote',
-  'PreVoteResponse',
-  'TimeoutNow',
-  'ReadIndex',
-  'ReadIndexResponse',
-  'ClientRequest',
-  'ClientAnswer',
-] as const satisfies readonly MessageRef['type'][];
-
-const MESSAGE_FORM = `"m7", or { "type": "RequestVote", "from": "S1", "to": "S3" }`;
-const messageProblem = ({ input }: { readonly input: unknown }): string =>
-  `A message is ${MESSAGE_FORM} with a type of ${MESSAGE_TYPES.join(', ')}, not “${show(input)}”.`;
-
-const end = withShortServers(
-  v.pipe(v.string(messageProblem), v.regex(/^(S([1-9]|[1-4]\d|5[01])|client)$/, messageProblem)),
-);
-const messageRef = shape('A message', { type: word('The type of a message', MESSAGE_TYPES), from: end, to: end });
-const messageNumber = v.pipe(v.string(messageProblem), v.regex(/^m[1-9]\d{0,8}$/, messageProblem));
-const SHORT_MESSAGE = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
-const messageSchema = readAs(
-  v.union([messageNumber, messageRef], messageProblem),
-  (value) => (isBare(value) ? String(value).replace(SHORT_MESSAGE, 'm$1') : value),
-  v.union([v.pipe(v.string(), v.regex(SHORT_MESSAGE)), count(1, 999_999_999)]),
-);
 
 /** Whatever takes arguments: a command, a verb, a condition. */
 export interface Declared {
@@ -80,7 +43,7 @@ export function argEntries({ id, params }: Declared): v.ObjectEntries {
 export function readArgs({ id, params }: Declared, args: FileArgs): ActArgs {
   const given = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
   const read = Object.fromEntries(given.map((param) => [param.name, readValue(param, args[param.name])]));
-  if (id !== 'setDial' || !countsMillis(read['dial'])) return read;
+  if (!turnsDial(id) || !countsMillis(read['dial'])) return read;
   return { ...read, value: micros(read['value'] as number) };
 }
 
@@ -88,7 +51,7 @@ export function readArgs({ id, params }: Declared, args: FileArgs): ActArgs {
 export function writeArgs({ id, params }: Declared, args: ActArgs): FileArgs {
   const told = params.filter((param) => defaultOf(param) === undefined || !isNothing(args[param.name]));
   const file = Object.fromEntries(told.map((param) => [param.name, writeValue(param, args[param.name]!)]));
-  if (id !== 'setDial' || !countsMillis(args['dial'])) return file;
+  if (!turnsDial(id) || !countsMillis(args['dial'])) return file;
   return { ...file, value: milliseconds(args['value'] as Micros) };
 }
 const isNothing = (value: ActValue | undefined): boolean =>
@@ -98,13 +61,14 @@ const isNothing = (value: ActValue | undefined): boolean =>
   (typeof value === 'object' && 'length' in value && value.length === 0) ||
   value === '';
 
+const turnsDial = (id: string): boolean => id === 'setDial' || id === 'setClientDial';
 /** A dial is turned in its own unit: milliseconds, or parts per thousand. */
-const isDialValue = (id: string, param: VerbParam): boolean => id === 'setDial' && param.name === 'value';
+const isDialValue = (id: string, param: VerbParam): boolean => turnsDial(id) && param.name === 'value';
 const countsMillis = (dial: unknown): boolean => dialOf(String(dial))?.unit === 'ms';
 const dialValue = v.pipe(
   milli('Value', 0, milliseconds(Math.max(...DIALS.map(({ max }) => max)))),
   v.description(
-    'Milliseconds, except for those that count something else: parts per thousand, writes a second, entries.',
+    'Milliseconds, except for those that count something else: parts per thousand, times a second, entries, clients, retries, sessions.',
   ),
 );
 
@@ -115,7 +79,7 @@ function paramSchema(param: VerbParam): v.GenericSchema {
     case 'target':
       return server(name);
     case 'client':
-      return whole(name, FIRST_CLIENT, MOST_CLIENTS);
+      return client(name);
     case 'message':
       return messageSchema;
     case 'duration':
@@ -137,6 +101,7 @@ function paramSchema(param: VerbParam): v.GenericSchema {
 
 function hintOf(param: VerbParam): string {
   if (param.type === 'target') return `${param.label}: a server; left out, ${param.zero}.`;
+  if (param.type === 'client') return `${param.label}, such as "C2"; left out, C1.`;
   if (param.type === 'message') return `${param.label}: ${MESSAGE_FORM}.`;
   if (param.type === 'duration') return `${param.label}, in milliseconds.`;
   if (param.type === 'index') return `${param.label}: an index of the log; may be left out.`;
@@ -147,7 +112,6 @@ function defaultOf(param: VerbParam): ActValue | undefined {
   if (param.type === 'client') return FIRST_CLIENT;
   if (param.type === 'target' || param.type === 'index') return 0;
   if (param.type === 'servers' && param.mayBeEmpty === true) return [];
-  if (param.type === 'servers' && 'mayBeEmpty' in param) return [];
   return 'default' in param ? param.default : undefined;
 }
 
@@ -158,7 +122,9 @@ function readValue(param: VerbParam, value: unknown): ActValue {
     case 'target':
       return serverId(value as string);
     case 'message':
-      return typeof value === 'string' ? serverId(value) : readRef(value as FileRef);
+      return readMessage(value as FileMessage);
+    case 'client':
+      return clientId(value as string);
     case 'duration':
       return micros(value as number);
     case 'sides':
@@ -176,7 +142,9 @@ function writeValue(param: VerbParam, value: ActValue): unknown {
     case 'target':
       return serverName(value as number);
     case 'message':
-      return typeof value === 'number' ? `m${value}` : writeRef(value as MessageRef);
+      return writeMessage(value as number | MessageRef);
+    case 'client':
+      return clientName(value as number);
     case 'duration':
       return milliseconds(value as Micros);
     case 'sides':
@@ -187,9 +155,3 @@ function writeValue(param: VerbParam, value: ActValue): unknown {
       return value;
   }
 }
-
-type FileRef = v.InferOutput<typeof messageRef>;
-const readEnd = (end: string): number => (end === 'client' ? CLIENT : serverId(end));
-const writeEnd = (end: number): string => (end === CLIENT ? 'client' : serverName(end));
-const readRef = ({ type, from, to }: FileRef): MessageRef => ({ type, from: readEnd(from), to: readEnd(to) });
-const writeRef = ({ type, from, to }: MessageRef): FileRef => ({ type, from: writeEnd(from), to: writeEnd(to) });

@@ -1,4 +1,5 @@
 /** The cluster of a file as the run that has no commands yet, and back. Files leave out what stands at its default. */
+import { DEFAULT_WAY, switchesFor } from '../../sim/clients/ways.ts';
 import {
   defaultRun,
   DIALS,
@@ -34,7 +35,7 @@ export function readCluster(cluster: FileCluster, report: Report): Run | null {
     ...fresh,
     simulatorVersion: simulatorVersion ?? fresh.simulatorVersion,
     clock: clock ?? fresh.clock,
-    options: { ...fresh.options, ...options },
+    options: { ...fresh.options, ...switchesFor(options.reads ?? DEFAULT_WAY), ...options },
   };
   const ruled = unsafe === undefined || unsafe.length === 0 ? bare : withOptions(bare, { unsafe });
   const dialled = withOptions(ruled, { dials: runDials(readDials(dials ?? {})) });
@@ -65,13 +66,15 @@ export function writeCluster({ simulatorVersion, seed, clock, options, initial }
   const { servers, dials, unsafe, ...others } = options;
   const fresh = defaultRun(seed, servers);
   const changed = Object.entries(others).filter(([name, value]) => fresh.options[name as 'noop'] !== value);
+  // What the way of reading would switch on must be said even where it is off.
+  const implied = Object.keys(switchesFor(options.reads ?? DEFAULT_WAY)).map((id) => [id, false] as const);
   const turned = DIALS.filter(({ id, default: usual }) => (dials[id] ?? usual) !== usual);
   return {
     simulatorVersion,
     servers,
     seed,
     ...(clock === fresh.clock ? {} : { clock }),
-    ...Object.fromEntries(changed),
+    ...Object.fromEntries([...implied, ...changed]),
     ...(unsafe === undefined || unsafe.length === 0 ? {} : { unsafe }),
     ...(turned.length === 0
       ? {}

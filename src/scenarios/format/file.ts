@@ -1,5 +1,6 @@
 /** A file whose shape is right: what `schema.ts` has let pass, before the registries had their final word. */
-import type { PresetId } from '../../sim/index.ts';
+import type { WayId } from '../../sim/clients/ways.ts';
+import type { OptionId, PresetId } from '../../sim/index.ts';
 import type { FileAbout } from '../about.ts';
 import type { FileArgs } from './args.ts';
 
@@ -9,23 +10,19 @@ export interface File extends FileAbout {
   readonly expect?: FileExpect;
 }
 
-export interface FileCluster {
+export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>> {
   readonly simulatorVersion?: number;
   readonly servers?: number;
   readonly seed?: number;
   readonly clock?: 'auto' | 'manual';
   readonly preset?: PresetId;
-  readonly noop?: boolean;
-  readonly fastBacktrack?: boolean;
-  readonly preVote?: boolean;
-  readonly checkQuorum?: boolean;
-  readonly stickiness?: boolean;
+  readonly reads?: WayId;
   readonly maxEntries?: number;
   /** Microseconds. */
   readonly writeJitter?: number;
   readonly askWithin?: number;
   readonly unsafe?: readonly string[];
-  /** Milliseconds, parts per thousand, or a number of writes or entries. */
+  /** Milliseconds, parts per thousand, or a count. */
   readonly dials?: Readonly<Record<string, number>>;
   readonly initial?: Readonly<Record<string, FileServer>>;
 }

@@ -1,6 +1,7 @@
 /** What a scenario file may say. Steps come from the registries: a new command, verb or expectation is here at once. */
 import * as v from 'valibot';
 import { MUTANT_IDS } from '../../raft/mutants.ts';
+import { DEFAULT_WAY, WAY_IDS } from '../../sim/clients/ways.ts';
 import { show } from '../../sim/commands/parse.ts';
 import { CONDITIONS } from '../../sim/conditions/index.ts';
 import { COMMANDS, type Dial, DIALS, OPTIONS, PRESETS } from '../../sim/index.ts';
@@ -200,6 +201,12 @@ export const clusterSchema = shape('“cluster”', {
     ),
   ),
   ...optionEntries,
+  reads: optional(
+    described(
+      `How clients read; ${DEFAULT_WAY} where not said. With lease, the options leases, stickiness and checkQuorum are true where not said.`,
+      word('“reads”', WAY_IDS),
+    ),
+  ),
   maxEntries: optional(
     described('Entries in one message at most; 64 where not said.', whole('“maxEntries”', 1, 10_000)),
   ),

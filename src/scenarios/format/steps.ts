@@ -116,7 +116,8 @@ function checkedArgs(
 ): ActArgs | null {
   const args = readArgs(declared, file);
   const problems = declared.params.flatMap((param) => {
-    const problem = argProblem(param, args[param.name]!, servers);
+    const value = args[param.name];
+    const problem = value === undefined ? null : argProblem(param, value, servers);
     return problem === null ? [] : [{ param, problem }];
   });
   for (const { param, problem } of problems) report([...path, param.name], problem);

@@ -172,11 +172,7 @@ const SHORT_SERVER = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
 /** Also `s1`, `S 1` and 1. */
 export function server(label: string) {
   const problem = ({ input }: { input: unknown }) => `${label} must be a server such as "S3", not “${show(input)}”.`;
-  return withShortServers(v.pipe(v.string(problem), v.regex(SERVER, problem)));
-}
-
-/** `schema` takes "S1", maybe among others. */
-export function withShortServers<Schema extends v.GenericSchema>(schema: Schema): Schema {
+  const schema = v.pipe(v.string(problem), v.regex(SERVER, problem));
   const read = (value: unknown) => (isBare(value) ? String(value).replace(SHORT_SERVER, 'S$1') : value);
   return readAs(schema, read, v.union([v.pipe(v.string(), v.regex(SHORT_SERVER)), count(1, 51)]));
 }

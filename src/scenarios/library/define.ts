@@ -23,5 +23,6 @@ export const PACKS = [
   { id: 'availability', title: 'Staying available' },
   { id: 'snapshots', title: 'Snapshots' },
   { id: 'members', title: 'Changing the members' },
+  { id: 'clients', title: 'What clients can rely on' },
 ] as const;
 export type PackId = (typeof PACKS)[number]['id'];

@@ -67,6 +67,7 @@ import slowFollower from './slow-follower.json?raw';
 import snapshotKeepsSuffix from './snapshot-keeps-suffix.json?raw';
 import snapshotReplacesLog from './snapshot-replaces-log.json?raw';
 import splitVote from './split-vote.json?raw';
+import staleRead from './stale-read.json?raw';
 import threeInARow from './three-in-a-row.json?raw';
 import threeServers from './three-servers.json?raw';
 import transferIgnored from './transfer-ignored.json?raw';
@@ -303,6 +304,7 @@ export const LIBRARY: readonly Entry[] = [
   { name: 'removed-server', number: 16, pack: 'members', text: removedServer },
   { name: 'removed-server-ignored', number: 16, pack: 'members', text: removedServerIgnored },
   { name: 'removed-server-prevote', number: 16, pack: 'members', text: removedServerPrevote },
+  { name: 'stale-read', number: 12, pack: 'clients', text: staleRead, claims: ['two-leaders-at-once'] },
 ];
 
 export function entryNamed(name: string): Entry | undefined {

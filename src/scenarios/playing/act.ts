@@ -1,6 +1,14 @@
 /** What a step does: a command of the registry, or a verb that stands for several. */
-import { type ArgValue, issue, messagesInFlight, parseCommand, refusalSentence, type World } from '../../sim/index.ts';
-import type { Envelope } from '../../sim/envelope.ts';
+import {
+  type ArgValue,
+  CLIENT,
+  issue,
+  messagesInFlight,
+  parseCommand,
+  refusalSentence,
+  type World,
+} from '../../sim/index.ts';
+import { clientOn, type Envelope } from '../../sim/envelope.ts';
 import type { Act, ActArgs, ActValue, MessageRef } from '../types.ts';
 import type { Stage } from '../verbs/define.ts';
 import { verbNamed } from '../verbs/index.ts';
@@ -43,7 +51,8 @@ function resolved(world: World, args: ActArgs): Record<string, ArgValue> | strin
       continue;
     }
     const message = messagesInFlight(world).find((envelope) => isMeant(value, envelope));
-    if (message === undefined) return `No ${value.type} from ${end(value.from)} to ${end(value.to)} is on its way.`;
+    if (message === undefined)
+      return `No ${value.type} from ${end(value.from, value)} to ${end(value.to, value)} is on its way.`;
     found[name] = message.id;
   }
   return found;
@@ -54,7 +63,11 @@ const isRef = (value: ActValue): value is MessageRef =>
 
 /** Requests between servers carry the kind of message in full. */
 function isMeant(ref: MessageRef, { from, to, body }: Envelope): boolean {
+  if (ref.client !== undefined && ref.client !== clientOn({ body })) return false;
   return from === ref.from && to === ref.to && (body.type === ref.type || body.type === `${ref.type}Request`);
 }
 
-const end = (id: number): string => (id === 0 ? 'the client' : `S${id}`);
+function end(id: number, { client }: MessageRef): string {
+  if (id !== CLIENT) return `S${id}`;
+  return client === undefined ? 'the client' : `C${client}`;
+}

@@ -2,7 +2,7 @@
 import type { Server } from '../../raft/index.ts';
 import type { Fired } from '../../raft/fired.ts';
 import type { Entry } from '../../raft/log.ts';
-import type { Envelope } from '../../sim/envelope.ts';
+import { clientOn, type Envelope } from '../../sim/envelope.ts';
 import { type ArgValue, eventsFrom, type History, type SimEvent, toArray } from '../../sim/index.ts';
 import { configurationText } from '../../sim/members.ts';
 import { termsIn } from '../expectations/parts.ts';
@@ -49,7 +49,11 @@ const text = (value: ArgValue): string =>
   typeof value === 'object'
     ? value.map((side) => (typeof side === 'object' ? side.join(',') : side)).join('|')
     : String(value);
-const route = ({ from, to }: Envelope): string => `${named(from)}->${named(to)}`;
+
+function route(envelope: Envelope): string {
+  const client = clientOn(envelope);
+  return [envelope.from, envelope.to].map((end) => (end === 0 && client > 1 ? `C${client}` : named(end))).join('->');
+}
 
 function body({ body }: Envelope): string {
   switch (body.type) {
@@ -78,7 +82,7 @@ function body({ body }: Envelope): string {
     case 'ClientRequest':
       return Object.values(body.command).join(' ');
     case 'ClientAnswer':
-      return body.answer.status;
+      return [body.answer.status, body.answer.status === 'read' && body.result, body.remark].filter(Boolean).join(' ');
   }
 }
 

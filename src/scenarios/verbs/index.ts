@@ -1,6 +1,6 @@
 /** All verbs, in the order in which the README explains them. */
 import { campaign } from './campaign.ts';
-import { client } from './client.ts';
+import { client, clientRead } from './client.ts';
 import type { Verb } from './define.ts';
 import { deliverAll } from './deliver-all.ts';
 import { elect } from './elect.ts';
@@ -12,6 +12,7 @@ export const VERBS = [
   elect,
   campaign,
   client,
+  clientRead,
   replicate,
   snapshot,
   deliverAll,

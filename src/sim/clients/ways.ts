@@ -43,6 +43,10 @@ export const WAYS: readonly Way[] = [
   },
 ];
 
+/** What is switched on with a way. A lease needs loyal voters (LL-2), who can block the cluster without CheckQuorum (CQ-4). */
+export const switchesFor = (way: WayId): Partial<Record<'leases' | 'stickiness' | 'checkQuorum', true>> =>
+  way === 'lease' ? { leases: true, stickiness: true, checkQuorum: true } : {};
+
 export const DEFAULT_WAY: WayId = 'readIndex';
 export const WAY_IDS: readonly WayId[] = WAYS.map(({ id }) => id);
 export const isWayId = (id: unknown): id is WayId => WAY_IDS.some((way) => way === id);

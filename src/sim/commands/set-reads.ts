@@ -1,4 +1,4 @@
-import { DEFAULT_WAY, WAY_IDS, type WayId, wayOf } from '../clients/ways.ts';
+import { DEFAULT_WAY, switchesFor, WAY_IDS, type WayId, wayOf } from '../clients/ways.ts';
 import { defineCommand } from './define.ts';
 import { refuse } from './refusals.ts';
 import { switchOptions } from './set-option.ts';
@@ -17,8 +17,7 @@ export const setReads = defineCommand({
   possible: ({ clients }, { way }) => (clients.reads === way ? refuse('readsAreSo', { how: howOf(way) }) : null),
   apply: (world, { way }) => {
     world.clients.reads = way as WayId;
-    // A lease needs loyal voters (LL-2), and they can block the cluster without CheckQuorum (CQ-4).
-    if (way === 'lease') switchOptions(world, { leases: true, stickiness: true, checkQuorum: true });
+    switchOptions(world, switchesFor(world.clients.reads));
   },
 });
 

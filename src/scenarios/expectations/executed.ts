@@ -1,0 +1,47 @@
+import * as v from 'valibot';
+import { toArray, type World } from '../../sim/index.ts';
+import { applyEntry, commandText, EMPTY_MACHINE } from '../../sim/machine.ts';
+import { LARGEST, readAs, table, whole } from '../format/values.ts';
+import { defineExpectation } from './define.ts';
+
+/** A write as a log shows it. Blanks around its sign do not count. */
+const write = readAs(
+  v.pipe(
+    v.string(),
+    v.regex(/^(\S+=.*|\S+\+1|del \S+)$/, ({ input }) => `A write is "x=1", "x+1" or "del x", not “${input}”.`),
+  ),
+  (value) => tidy(String(value)),
+);
+const tidy = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
+
+export const executed = defineExpectation({
+  id: 'executed',
+  schema: v.pipe(
+    table('“executed”', write, whole('How often', 0, LARGEST), '{ "x+1": 1 }'),
+    v.description('How often the committed entries execute each of these writes, whichever client has sent it.'),
+  ),
+  check({ world }, wanted) {
+    const all = executedCommands(world);
+    return Object.entries(wanted)
+      .flatMap(([text, expected]) => {
+        const actual = all.filter((one) => one === text).length;
+        return actual === expected
+          ? []
+          : `${text} should be executed ${times(expected)}, and is executed ${times(actual)}.`;
+      })
+      .join(' ');
+  },
+});
+
+/** A repeat (CL-3) and a command without its session (CL-4) stand in the log, but are not executed. */
+function executedCommands({ ghost }: World): string[] {
+  const texts: string[] = [];
+  let machine = EMPTY_MACHINE;
+  for (const { entry } of ghost === null ? [] : toArray(ghost.ledger)) {
+    machine = applyEntry(machine, entry);
+    if (entry.payload.kind === 'command' && machine.remark === '') texts.push(tidy(commandText(entry.payload.command)));
+  }
+  return texts;
+}
+
+const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
