@@ -153,6 +153,10 @@ function replaceLeader(world: World, dice: Dice, way: WayId, breaksClocks: boole
   const old = newestLeader(world);
   const rival = oneOf(world.nodes, dice);
   if (old === null || old === rival) return;
+  // A rival that has missed a write cannot win.
+  const { writeRate } = world.dials;
+  act(world, 'setDial', { dial: 'writeRate', value: 0 });
+  advanceTo(world, world.now + world.dials.electionTimeoutMin);
   act(world, 'cut', { a: old.id, b: rival.id });
   awaitThat(world, () => rival.server.volatile.role.name !== 'follower');
   act(world, 'partition', { sides: [[old.id]] });
@@ -163,6 +167,7 @@ function replaceLeader(world: World, dice: Dice, way: WayId, breaksClocks: boole
   act(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
   awaitThat(world, () => world.clients.open.every((operation) => operation.id !== id));
   act(world, 'read', { key: 'x', way, target: old.id });
+  act(world, 'setDial', { dial: 'writeRate', value: writeRate });
 }
 
 /** For one election timeout at most. */
@@ -193,6 +198,8 @@ function duplicateSome(world: World, dice: Dice): void {
 /** Without a no-op a new leader's reads wait for a write (RI-1), so there is one. */
 function answersReads(world: World, ways: readonly WayId[]): boolean {
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
+  // Retries can leave hundreds of entries, which may be repaired and sent one at a time.
+  for (let i = 0; i < 10 && world.clients.open.length > 0; i++) advanceTo(world, world.now + TIME_TO_ELECT);
   const first = world.clients.nextOperation;
   for (const way of ways) act(world, 'read', { key: 'n', way });
   act(world, 'write', { key: 'last', value: 'word' });

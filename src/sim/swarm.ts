@@ -17,6 +17,7 @@ import {
   defaultRun,
   DIALS,
   dialOf,
+  FIRST_CLIENT,
   type Micros,
   type OptionId,
   type Param,
@@ -319,6 +320,7 @@ export function randomArgs(
   dice: Dice,
 ): CommandArgs {
   const args = Object.fromEntries(definition.params.map((param) => [param.name, randomValue(world, param, dice)]));
+  if (args['client'] === FIRST_CLIENT) delete args['client'];
   if (definition.id === 'compact') {
     // Now and then more than has been applied.
     const applied = world.nodes[Number(args['server']) - 1]!.machine.applied;

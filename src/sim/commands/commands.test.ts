@@ -27,7 +27,7 @@ describe.each<CommandDefinition>(COMMANDS)('the command $id', (definition) => {
     const { id, label } = definition;
     expect(label).toMatch(/^[A-Z][a-z ]+$/);
     expect(definition.help).toMatch(/^[A-Z].*\.$/);
-    expect(commandSentence(id, randomArgs(settledWorld(), definition, dice))).toMatch(/^(You|A client) .*\.$/);
+    expect(commandSentence(id, randomArgs(settledWorld(), definition, dice))).toMatch(/^(You|A client|C\d+) .*\.$/);
     expect(new Set(definition.params.map(({ name }) => name)).size).toBe(definition.params.length);
   });
 

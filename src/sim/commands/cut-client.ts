@@ -8,7 +8,7 @@ import { refuse, unknownServer } from './refusals.ts';
 
 export const cutClient = defineCommand({
   id: 'cutClient',
-  label: 'Cut a client’s links',
+  label: 'Cut a client off',
   subject: 'client',
   key: '',
   fault: true,

@@ -53,9 +53,9 @@ test('every entry, role, message and server can be asked for, also when there is
   for (let seed = 1; seed <= 10; seed++) {
     const history = busyHistory(seed, 30);
     const { world } = history;
-    for (const { id, server, previous } of world.nodes) {
+    for (const { id, server, previous, booted } of world.nodes) {
       const role = explain(history, { about: 'role', server: id });
-      expect(role.event?.server).toBe(id);
+      expect(role.event?.server).toBe(booted ? id : undefined);
       for (const entry of server.persistent.log.entries.slice(0, server.persistent.log.length)) {
         const { index, term } = entry;
         const answer = explain(history, { about: 'entry', server: id, index, term });

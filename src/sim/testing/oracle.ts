@@ -206,12 +206,16 @@ export function createOracle(world: World): Oracle & { observe(event: SimEvent):
       machines.set(server, snapshot === null ? EMPTY_MACHINE : machineFrom(snapshot));
     }
     if (after.volatile.commitIndex > before.volatile.commitIndex) {
+      let isFirst = true;
       for (let index = 1; index <= after.volatile.commitIndex; index++) {
         const row = ledger[index - 1];
         const entry = log[index - 1];
         if (entry === 'covered' || (row !== undefined && holds(entry, row.entry))) continue;
-        report('stateMachineSafety', id, index, entry?.term ?? term, [server]);
-        break;
+        // A leader that needs nobody commits the changes that it makes in one event each by itself.
+        const isOwnChange =
+          leads && entry?.payload.kind === 'configuration' && index > placesOf(before.persistent.log).length;
+        if (isFirst || isOwnChange) report('stateMachineSafety', id, index, entry?.term ?? term, [server]);
+        isFirst = false;
       }
       while (ledger.length < after.volatile.commitIndex && log[ledger.length] !== undefined) {
         write(id, log[ledger.length] as Entry, term, true);

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { act, advanceTo, messagesInFlight, takeEvent, type World } from '../index.ts';
+import { leaderOf, MS, runWith, settledWorld } from '../testing/lives.ts';
+import { clientHistory } from './history.ts';
+
+/** An increment is executed and its answer lost. Returns what the client is told in the end, and what x is everywhere. */
+function retried(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
+  const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
+  act(world, 'setOption', { option: 'sessions', state: sessions });
+  act(world, 'write', { op: 'increment', target: leaderOf(world) });
+  while (world.nodes.every(({ machine }) => machine.keys.length === 0)) takeEvent(world);
+  act(world, 'drop', { message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id });
+  advanceTo(world, world.now + 200 * MS);
+  meanwhile(world);
+  advanceTo(world, world.now + 3000 * MS);
+  const { outcome, result, remark } = clientHistory(world).operations[0]!;
+  return [outcome, result, remark, world.nodes.map(({ machine }) => machine.values[0]).join()];
+}
+
+test('without a session a retry increments twice', () => {
+  expect(retried('off')).toEqual(['done', '2', '', '2,2,2']);
+});
+
+test('CL-3: with one it gets the stored answer', () => {
+  expect(retried('on')).toEqual(['done', '1', 'repeated', '1,1,1']);
+});
+
+test('CL-6: also from servers that have nothing but a snapshot', () => {
+  const fromSnapshots = (world: World) => {
+    for (const { id } of world.nodes)
+      for (const name of ['compact', 'crash', 'restart']) act(world, name, { server: id });
+    expect(world.nodes.map(({ server }) => server.persistent.log.length)).toEqual([0, 0, 0]);
+  };
+  expect(retried('on', fromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);
+});
+
+test('CL-4: when its session has expired, the outcome stays unknown', () => {
+  expect(retried('on', (world) => void act(world, 'write', { key: 'y', client: 2 }))).toEqual([
+    'unknown',
+    '',
+    'expired',
+    '1,1,1',
+  ]);
+});
+
+test('a write that was sent only once goes on in a new session', () => {
+  const world = settledWorld(runWith({ mostSessions: 1 }));
+  act(world, 'setOption', { option: 'sessions' });
+  for (const client of [1, 2, 1]) {
+    act(world, 'write', { op: 'increment', client });
+    advanceTo(world, world.now + 300 * MS);
+  }
+  const { operations } = clientHistory(world);
+  expect(operations.map(({ result }) => result)).toEqual(['1', '2', '3']);
+  expect(new Set(operations.map(({ clientId }) => clientId)).size).toBe(3);
+});
