@@ -41,6 +41,7 @@ const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, prob
   answer: [{}, { C1: '2' }, 'The answer to C1 should be “2”, and is missing: it still waits.'],
   waiting: ['c1', [], 'Who waits should be nobody, and is C1.'],
   executed: [{ 'x = 1': 1, 'y=2': 0 }, { 'x=1': 2 }, 'x=1 should be executed 2 times, and is executed once.'],
+  linearizable: [true, false, 'The history should not be linearizable, and it is.'],
   fires: [['EL-3', 'CM-1'], ['AE-3'], 'AE-3 should have acted by now, and has not.'],
   refuses: [['EL-3', 'CM-1'], ['RV-3'], 'RV-3 should have refused by now, and has not.'],
   mismatches: [{ S2: 0, S3: 0 }, { S2: 1 }, 'Entries that S2 refused should be 1, and is 0.'],
@@ -64,7 +65,8 @@ describe.each(EXPECTATIONS)('$id', ({ id, schema }) => {
 
   test('its schema says what it is, and lets no nonsense pass', () => {
     expect(v.getDescription(schema)).toMatch(/\.$/);
-    for (const value of [77, true, 'S', ['S'], { S0: 1 }, { S1: [true] }]) expect(v.is(schema, value)).toBe(false);
+    for (const value of [77, true, 'S', ['S'], { S0: 1 }, { S1: [true] }])
+      expect(v.is(schema, value)).toBe(value === is);
   });
 });
 

@@ -8,6 +8,7 @@ import { goesBy } from './goes-by.ts';
 import { leader } from './leader.ts';
 import { matchIndex, nextIndex } from './leader-slots.ts';
 import { leaders } from './leaders.ts';
+import { linearizable } from './linearizable.ts';
 import { log } from './log.ts';
 import { learners, members } from './members.ts';
 import { mismatches } from './mismatches.ts';
@@ -38,6 +39,7 @@ export const EXPECTATIONS = [
   answer,
   waiting,
   executed,
+  linearizable,
   fires,
   refuses,
   mismatches,

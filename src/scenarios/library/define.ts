@@ -23,6 +23,8 @@ export const PACKS = [
   { id: 'availability', title: 'Staying available' },
   { id: 'snapshots', title: 'Snapshots' },
   { id: 'members', title: 'Changing the members' },
-  { id: 'clients', title: 'What clients can rely on' },
+  { id: 'reads', title: 'Reads' },
+  { id: 'retries', title: 'Retries and sessions' },
+  { id: 'leases', title: 'Leases and clocks' },
 ] as const;
 export type PackId = (typeof PACKS)[number]['id'];

@@ -30,6 +30,7 @@ import figure8OwnTerm from './figure-8-own-term.json?raw';
 import figure8ThreeServers from './figure-8-three-servers.json?raw';
 import figure8WithRule from './figure-8-with-rule.json?raw';
 import figure8 from './figure-8.json?raw';
+import followerRead from './follower-read.json?raw';
 import forgottenEntry from './forgotten-entry.json?raw';
 import forgottenVote from './forgotten-vote.json?raw';
 import fourServers from './four-servers.json?raw';
@@ -43,8 +44,17 @@ import leaderIsolated from './leader-isolated.json?raw';
 import leadershipTransfer from './leadership-transfer.json?raw';
 import learnerVotes from './learner-votes.json?raw';
 import learner from './learner.json?raw';
+import leasePaused from './lease-paused.json?raw';
+import leaseRead from './lease-read.json?raw';
+import leaseRestartedVoter from './lease-restarted-voter.json?raw';
+import leaseSlowClock from './lease-slow-clock.json?raw';
+import leaseStalled from './lease-stalled.json?raw';
+import leaseWithoutLoyalty from './lease-without-loyalty.json?raw';
 import logReplication from './log-replication.json?raw';
 import minorityPartition from './minority-partition.json?raw';
+import monotonicReads from './monotonic-reads.json?raw';
+import newLeaderReadsEarly from './new-leader-reads-early.json?raw';
+import newLeaderWaits from './new-leader-waits.json?raw';
 import normalElection from './normal-election.json?raw';
 import oldNameEmptyDisk from './old-name-empty-disk.json?raw';
 import oneByOne from './one-by-one.json?raw';
@@ -53,6 +63,10 @@ import ownSnapshots from './own-snapshots.json?raw';
 import prevoteAlone from './prevote-alone.json?raw';
 import prevoteCheckQuorum from './prevote-check-quorum.json?raw';
 import randomTimeouts from './random-timeouts.json?raw';
+import readIndex from './read-index.json?raw';
+import readsGoBack from './reads-go-back.json?raw';
+import readThroughLog from './read-through-log.json?raw';
+import readUnconfirmed from './read-unconfirmed.json?raw';
 import removeBeforeAdd from './remove-before-add.json?raw';
 import removeLeaderOfTwo from './remove-leader-of-two.json?raw';
 import removeLeaderTooEarly from './remove-leader-too-early.json?raw';
@@ -62,7 +76,12 @@ import removedServerIgnored from './removed-server-ignored.json?raw';
 import removedServerPrevote from './removed-server-prevote.json?raw';
 import removedServer from './removed-server.json?raw';
 import replaceServer from './replace-server.json?raw';
+import retryAfterSnapshot from './retry-after-snapshot.json?raw';
+import retryTwice from './retry-twice.json?raw';
+import retryWithSession from './retry-with-session.json?raw';
 import secondChangeTooEarly from './second-change-too-early.json?raw';
+import sessionExpired from './session-expired.json?raw';
+import sessionsIgnored from './sessions-ignored.json?raw';
 import slowFollower from './slow-follower.json?raw';
 import snapshotKeepsSuffix from './snapshot-keeps-suffix.json?raw';
 import snapshotReplacesLog from './snapshot-replaces-log.json?raw';
@@ -72,6 +91,7 @@ import threeInARow from './three-in-a-row.json?raw';
 import threeServers from './three-servers.json?raw';
 import transferIgnored from './transfer-ignored.json?raw';
 import transferTargetCrashes from './transfer-target-crashes.json?raw';
+import twoCopies from './two-copies.json?raw';
 import twoServers from './two-servers.json?raw';
 import wholeClusterRestart from './whole-cluster-restart.json?raw';
 
@@ -304,7 +324,27 @@ export const LIBRARY: readonly Entry[] = [
   { name: 'removed-server', number: 16, pack: 'members', text: removedServer },
   { name: 'removed-server-ignored', number: 16, pack: 'members', text: removedServerIgnored },
   { name: 'removed-server-prevote', number: 16, pack: 'members', text: removedServerPrevote },
-  { name: 'stale-read', number: 12, pack: 'clients', text: staleRead, claims: ['two-leaders-at-once'] },
+  { name: 'stale-read', number: 12, pack: 'reads', text: staleRead, claims: ['two-leaders-at-once'] },
+  { name: 'read-through-log', number: 13, pack: 'reads', text: readThroughLog },
+  { name: 'read-index', number: 13, pack: 'reads', text: readIndex },
+  { name: 'read-unconfirmed', number: 13, pack: 'reads', text: readUnconfirmed },
+  { name: 'follower-read', number: 13, pack: 'reads', text: followerRead },
+  { name: 'new-leader-waits', number: 13, pack: 'reads', text: newLeaderWaits, claims: ['later-leaders-hold-it'] },
+  { name: 'new-leader-reads-early', number: 13, pack: 'reads', text: newLeaderReadsEarly },
+  { name: 'reads-go-back', number: 12, pack: 'reads', text: readsGoBack },
+  { name: 'monotonic-reads', number: 12, pack: 'reads', text: monotonicReads },
+  { name: 'retry-twice', number: 26, pack: 'retries', text: retryTwice },
+  { name: 'retry-with-session', number: 26, pack: 'retries', text: retryWithSession },
+  { name: 'sessions-ignored', number: 26, pack: 'retries', text: sessionsIgnored },
+  { name: 'two-copies', number: 26, pack: 'retries', text: twoCopies, claims: ['leaders-only-append'] },
+  { name: 'retry-after-snapshot', number: 26, pack: 'retries', text: retryAfterSnapshot },
+  { name: 'session-expired', number: 26, pack: 'retries', text: sessionExpired },
+  { name: 'lease-read', number: 14, pack: 'leases', text: leaseRead },
+  { name: 'lease-slow-clock', number: 14, pack: 'leases', text: leaseSlowClock },
+  { name: 'lease-paused', number: 14, pack: 'leases', text: leasePaused },
+  { name: 'lease-stalled', number: 14, pack: 'leases', text: leaseStalled },
+  { name: 'lease-without-loyalty', number: 14, pack: 'leases', text: leaseWithoutLoyalty },
+  { name: 'lease-restarted-voter', number: 14, pack: 'leases', text: leaseRestartedVoter },
 ];
 
 export function entryNamed(name: string): Entry | undefined {

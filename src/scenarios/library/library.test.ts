@@ -85,11 +85,9 @@ describe('the list', () => {
     expect(packs.filter((pack, i) => pack !== packs[i - 1])).toEqual(PACKS.map(({ id }) => id));
   });
 
-  test('01 to 12, 15 to 25 and 27 to 31 are all there', () => {
+  test('01 to 31 are all there', () => {
     const numbers = new Set(LIBRARY.map(({ number }) => number));
-    expect([...numbers].sort((a, b) => a - b)).toEqual([
-      1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 27, 28, 29, 30, 31,
-    ]);
+    expect([...numbers].sort((a, b) => a - b)).toEqual(Array.from({ length: 31 }, (_, i) => i + 1));
   });
 
   test('what it does not have has no name', () => {
