@@ -40,7 +40,10 @@ describe('the words of the textbook lead', () => {
     ['network split', 'Partition', 'lesson/minority-partition'],
     ['odd number', 'Number of servers', 'lesson/sizes'],
     ['higher term', 'Higher term', 'lesson/deposed-leader/s1-steps-down'],
-    ['stale read', 'Stale read', 'lesson/losing-a-leader'],
+    ['stale read', 'Stale read', 'lesson/stale-read'],
+    ['linearizable', 'Linearizability', 'lesson/stale-read'],
+    ['read index', 'Read index', 'lesson/ask-a-majority'],
+    ['lease', 'Lease', 'lesson/leases'],
     ['stale leader', 'Old leader', 'lesson/losing-a-leader'],
     ['split brain', 'Old leader', 'lesson/losing-a-leader'],
     ['leader election', 'Leader election', 'lesson/normal-election'],
@@ -55,7 +58,7 @@ describe('the words of the textbook lead', () => {
     ['committed', 'Committed', 'lesson/log-replication'],
     ['apply', 'Applied', 'lesson/log-replication/who-applied'],
     ['state machine', 'State machine', 'lesson/an-ordered-log'],
-    ['exactly once', 'Exactly once', 'question/q14'],
+    ['exactly once', 'Exactly once', 'lesson/send-it-again'],
     ['duplicate', 'Duplicate', 'question/q14'],
     ['fail-stop', 'Crash', 'lesson/heals-itself'],
     ['CAP', 'CAP', 'lesson/minority-partition'],
@@ -72,8 +75,6 @@ describe('the words of the textbook lead', () => {
   });
 
   test.each([
-    ['read index', '§8, diss. §6.4'],
-    ['lease', '§8, diss. §6.4.1'],
     ['Byzantine', '§2, diss. §11.1'],
     ['Paxos', '§3, diss. §11.1'],
     ['Zab', '§10, diss. §11.1'],

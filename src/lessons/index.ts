@@ -3,6 +3,7 @@ import { PARTS } from './parts.ts';
 import { playlistsOf } from './playlists.ts';
 import { QUIZ } from './quiz/index.ts';
 import { availability } from './syllabus/availability/index.ts';
+import { clients } from './syllabus/clients/index.ts';
 import { elections } from './syllabus/elections/index.ts';
 import { firstSteps, tour } from './syllabus/first-steps/index.ts';
 import { loss } from './syllabus/loss/index.ts';
@@ -33,6 +34,7 @@ export const LESSONS: readonly Lesson[] = [
   ...availability,
   ...snapshots,
   ...members,
+  ...clients,
 ];
 
 export const PLAYLISTS = playlistsOf(LESSONS);

@@ -31,4 +31,9 @@ export const PARTS: readonly Part[] = [
     title: 'Changing the members',
     goal: 'How a cluster grows, shrinks and replaces a server while it runs, and which rule was missing for a year.',
   },
+  {
+    id: 'clients',
+    title: 'What clients can rely on',
+    goal: 'When a read is up to date, when a retry is safe, and where clocks begin to matter.',
+  },
 ];

@@ -37,6 +37,13 @@ const CLASSES: readonly Playlist[] = [
     ],
   },
   {
+    id: 'fourth-class',
+    title: 'A fourth class of 50 minutes',
+    goal: 'What clients can rely on: the stale read and its cures, a retry that counts twice, and leases.',
+    minutes: 50,
+    lessons: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
+  },
+  {
     id: 'two-minutes',
     title: 'New members in two minutes',
     goal: 'Three servers become five in two ways, a leader leaves, and a term has two leaders.',
@@ -50,7 +57,7 @@ export const playlistsOf = (lessons: readonly Lesson[]): readonly Playlist[] => 
   {
     id: 'self-study',
     title: 'On your own',
-    goal: 'The whole syllabus, from the first copy to the size of a cluster.',
+    goal: 'The whole syllabus, from the first copy to what clients can rely on.',
     minutes: lessons.reduce((sum, { minutes }) => sum + minutes, 0),
     lessons: lessons.map(({ id }) => id),
   },

@@ -19,7 +19,8 @@ export type PartId =
   | 'loss'
   | 'availability'
   | 'snapshots'
-  | 'members';
+  | 'members'
+  | 'clients';
 
 export interface Part {
   readonly id: PartId;

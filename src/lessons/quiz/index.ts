@@ -2,11 +2,14 @@
 import type { QuizItem } from '../types.ts';
 import { availability } from './availability.ts';
 import { elections } from './elections.ts';
+import { leases } from './leases.ts';
 import { loss } from './loss.ts';
 import { members } from './members.ts';
 import { partitions } from './partitions.ts';
+import { reads } from './reads.ts';
 import { replication } from './replication.ts';
 import { safety } from './safety.ts';
+import { sessions } from './sessions.ts';
 import { snapshots } from './snapshots.ts';
 
 export const QUIZ: readonly QuizItem[] = [
@@ -18,4 +21,7 @@ export const QUIZ: readonly QuizItem[] = [
   ...availability,
   ...snapshots,
   ...members,
+  ...reads,
+  ...sessions,
+  ...leases,
 ];

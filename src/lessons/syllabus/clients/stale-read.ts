@@ -1,0 +1,139 @@
+import type { Lesson } from '../../types.ts';
+
+export const staleRead: Lesson = {
+  id: 'stale-read',
+  part: 'clients',
+  title: 'Can a leader give a stale answer?',
+  goal: 'Tell from calls and answers alone whether a history is linearizable.',
+  misconception: 'whoever reads from the leader gets the latest value.',
+  minutes: 7,
+  sections: ['§8', 'diss. §6.4'],
+  teacher:
+    'Two reads here miss a write, and one of them is allowed. Draw the bars on the board, and let the class put a point on each. ' +
+    'Collect cures before you go on. 7 minutes. Next: Ask a majority first.',
+  runs: { main: { scenario: 'stale-read' } },
+  steps: [
+    {
+      id: 'bars',
+      run: 'main',
+      at: 'overlap',
+      jump: true,
+      text: 'Clients see no terms and no logs: they ask, and later get an answer. The timeline draws that as a bar. C1 has just sent x=1, and C2 asks for x before C1 has its answer.',
+      highlight: [{ kind: 'server', server: 1 }],
+      question: {
+        ask: 'x had no value before. Which answer to C2 would be correct?',
+        prompt: {
+          kind: 'choice',
+          options: [
+            {
+              text: '1, and nothing else',
+              wrong: {
+                misconception: 'A write takes effect when it is sent.',
+                because:
+                  'It takes effect at some moment before its answer. C1 still waits, so that moment may be yet to come.',
+              },
+            },
+            {
+              text: '“No value”, and nothing else',
+              wrong: {
+                misconception: 'A write takes effect when its answer arrives.',
+                because: 'That is the latest moment. It may take effect earlier, and then a read sees it.',
+              },
+            },
+            { text: 'Either of the two', wrong: null },
+          ],
+        },
+        hint: 'Could the two clients tell who was served first?',
+        until: 'x-is-1',
+        observe: {
+          ask: 'Who had an answer first?',
+          options: [{ text: 'C1, the writer.' }, { text: 'C2, the reader.', right: true }],
+        },
+        because:
+          'Operations that overlap may take effect in either order. Here the read came first, and C2 heard “no value”.',
+      },
+    },
+    {
+      id: 'linearizable',
+      at: 'reads-1',
+      text: 'C2 asks again after the write is done, and must get 1. Each operation has to seem to happen at one point of its bar, on a single copy of the data. If such points exist, the history is linearizable.',
+      speaker: 'The history is all calls and answers with their times. The definition says nothing of servers.',
+    },
+    {
+      id: 'two-leaders',
+      at: 'x-is-2',
+      shows: 'logs',
+      text: 'S1 and S2 are cut off, and C1 got no answer to x=5. S3 leads term 2, and has told C2 that x=2 is done. In this run a leader answers reads straight from its store.',
+      highlight: [
+        { kind: 'server', server: 1 },
+        { kind: 'server', server: 3 },
+      ],
+      claims: ['two-leaders-at-once'],
+      question: {
+        ask: 'C1 now asks S1 for x. Click the entry whose value it will get.',
+        prompt: {
+          kind: 'entry',
+          right: [
+            { server: 1, index: 2 },
+            { server: 2, index: 2 },
+            { server: 3, index: 2 },
+            { server: 4, index: 2 },
+            { server: 5, index: 2 },
+          ],
+          otherwise: {
+            misconception: 'A read returns the newest entry that there is.',
+            because: 'S1’s store holds what S1 has applied. It has not committed x=5, and has not heard of x=2.',
+          },
+        },
+        hint: 'How far has S1 committed?',
+        until: 'stale',
+        observe: {
+          ask: 'Whom did S1 ask before it answered?',
+          options: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'Nobody.', right: true }],
+        },
+        because: 'S1 still believes that it leads, and its store says x=1. That is a stale read.',
+      },
+    },
+    {
+      id: 'no-order',
+      shows: 'timeline',
+      text: 'The bar of x=2 ends before the bar of this read begins. Wherever you put the two points, the read comes later, so it must not return 1. The history is not linearizable.',
+      question: {
+        ask: 'The network will heal. Which of Raft’s five safety properties is broken in this run?',
+        prompt: {
+          kind: 'choice',
+          options: [
+            {
+              text: 'Election safety',
+              wrong: {
+                misconception: 'Two leaders at one time break election safety.',
+                because: 'It allows one leader in each term. S1 leads term 1, and S3 term 2.',
+              },
+            },
+            {
+              text: 'State machine safety',
+              wrong: {
+                misconception: 'All stores must be equal at every moment.',
+                because: 'Servers must apply the same entries in the same order. S1 was merely behind.',
+              },
+            },
+            { text: 'None', wrong: null },
+          ],
+        },
+        hint: 'Has the read changed any log?',
+        until: 'repaired',
+        observe: {
+          ask: 'What does S1’s store say in the end?',
+          options: [{ text: 'x=1.' }, { text: 'x=2.', right: true }, { text: 'x=5.' }],
+        },
+        because:
+          'The five properties speak of leaders and logs. This read has bypassed the log, so they do not protect it.',
+      },
+    },
+    {
+      id: 'summary',
+      text: 'A read must see every write that was done before it began. A server that believes it leads may have a successor already. So its own store is not enough.',
+    },
+  ],
+  quiz: ['q34', 'q35'],
+};
