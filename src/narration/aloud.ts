@@ -3,6 +3,7 @@ import { plural } from '../sim/english.ts';
 import type { ServerId, Term } from '../raft/types.ts';
 import type { Agreement } from '../sim/agreeing.ts';
 import { checkOf } from '../sim/checks/index.ts';
+import { NOT_LINEARIZABLE } from './conflictWords.ts';
 import { formatClock } from './numbers.ts';
 import { type Parts, plain, say } from './parts.ts';
 import { englishState } from './stateWords.ts';
@@ -84,5 +85,6 @@ export function speakState(view: ClusterView, words: AloudWords = englishAloud):
     view.violations.length === 0
       ? words.safe
       : words.unsafe([...new Set(view.violations.map(({ check }) => checkOf(check).label.toLowerCase()))].join(', ')),
+    ...(view.verdict?.kind === 'notLinearizable' ? [NOT_LINEARIZABLE] : []),
   ].join(' ');
 }

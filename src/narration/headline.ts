@@ -8,6 +8,7 @@ import { isEnough } from '../raft/quorum.ts';
 import { type Agreement } from '../sim/agreeing.ts';
 import type { MessageKind } from '../sim/types.ts';
 import { violationSentence } from '../sim/index.ts';
+import { conflictHeadline, conflictSupport } from './conflictWords.ts';
 import { changeOf } from './changing.ts';
 import { heldBackBy, momentOf } from './moments.ts';
 import { plain, type Parts, say } from './parts.ts';
@@ -37,6 +38,7 @@ export function headlineOf(view: ClusterView, words: StateWords = englishState):
   const scene = sceneOf(view);
   const said =
     broken(view, scene, words) ??
+    misled(view, scene) ??
     noMajority(view, scene, words) ??
     election(view, scene, words) ??
     leading(view, scene, words) ??
@@ -157,6 +159,12 @@ function broken({ violations }: ClusterView, { highest }: Scene, words: StateWor
     support: violationSentence(first),
     broken: true,
   };
+}
+
+function misled({ verdict }: ClusterView, { highest }: Scene): Headline | undefined {
+  if (verdict?.kind !== 'notLinearizable') return undefined;
+  const { conflict } = verdict;
+  return { term: highest, text: conflictHeadline(conflict), support: conflictSupport(conflict), broken: true };
 }
 
 /** Too few servers run, or too few can talk to each other, and no vote on its way can change that. */

@@ -1,5 +1,6 @@
 /** What would be taken back, or be had again, on its button. */
 import { isMutantId, MUTANT_RULES } from '../raft/mutants.ts';
+import { isWayId, wayOf } from '../sim/clients/ways.ts';
 import { commandNamed, commandSentence, shortMessageName, type SwitchId, type Undoable } from '../sim/index.ts';
 import { optionOf } from '../sim/options.ts';
 
@@ -23,4 +24,5 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   return `${verb} ${act !== undefined && act.length <= LONGEST_ACT ? act : label.toLowerCase()}`;
 }
 
-const switchName = (id: SwitchId): string => (isMutantId(id) ? MUTANT_RULES[id] : optionOf(id).label);
+const switchName = (id: SwitchId): string =>
+  isMutantId(id) ? MUTANT_RULES[id] : (isWayId(id) ? wayOf(id) : optionOf(id)).label;

@@ -2,6 +2,7 @@
 import { type Configuration, type Index, NOBODY, type RoleName, type ServerId, type Term } from '../raft/types.ts';
 import { type MutantId, rulesWith } from '../raft/mutants.ts';
 import { type Agreement, agreementOf } from '../sim/agreeing.ts';
+import type { ClientVerdict } from '../sim/answers/types.ts';
 import type { MessageId, MessageKind, Micros, Violation } from '../sim/types.ts';
 
 export interface ServerView {
@@ -93,6 +94,7 @@ export interface ClusterView {
   };
   readonly logs: LogView;
   readonly violations: readonly Violation[];
+  readonly verdict?: ClientVerdict;
   /** Rules that are off; left out, servers follow Raft as published. */
   readonly unsafe?: readonly MutantId[];
   readonly clock: Micros;

@@ -41,6 +41,7 @@ interface Occasion {
   readonly refusal: Refusal | null;
   readonly search: Frame['search'];
   readonly came: boolean;
+  readonly verdict: Frame['verdict'];
   readonly canUndo: Undoable | null;
   readonly canRedo: Undoable | null;
 }
@@ -53,7 +54,8 @@ export function buildFrame(history: History, branches: readonly BranchInfo[], to
   const { keyframe } = told;
   told.keyframe = false;
   const revision = ++told.revision;
-  const broke = world.violations.length > told.violations && !keyframe;
+  const misled = rest.verdict?.kind === 'notLinearizable' && rest.verdict.conflict.event >= told.events;
+  const broke = (misled || world.violations.length > told.violations) && !keyframe;
   return {
     ...rest,
     ...newsOf(told, history, news, keyframe),

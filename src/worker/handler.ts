@@ -75,7 +75,9 @@ export function createHandler(wall: () => number, options: HistoryOptions = {}):
 
   function show(branches: Branches, run: Run, n: number, lost: readonly string[]): Response {
     const told = showing === null ? nothingTold() : { ...retold(showing.told), branches: null };
-    showing = { branches, told, epoch: (showing?.epoch ?? 0) + 1, hold: null, watch: null, search: null };
+    const opened = { branches, told, epoch: (showing?.epoch ?? 0) + 1, hold: null, watch: null, search: null };
+    // The same object: an inquiry that waits for its code is answered about the run that is shown by then.
+    showing = Object.assign(showing ?? { check: null }, opened);
     const frame = frameOf(showing, OPENING_VIEW, { news: 'key' });
     return { type: 'frame', n, frame: { ...frame, run, commands: null, lost } };
   }

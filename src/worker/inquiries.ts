@@ -9,6 +9,7 @@ import { compare } from '../sim/branches/compare.ts';
 import { follow } from '../sim/branches/follow.ts';
 import { replayWith } from '../sim/branches/replay-with.ts';
 import { choices, randomChoice } from '../sim/choices/index.ts';
+import { isWayId } from '../sim/clients/ways.ts';
 import { conditionNamed } from '../sim/conditions/index.ts';
 import { parseCondition } from '../sim/conditions/parse.ts';
 import { explain, knowledge } from '../sim/explain/index.ts';
@@ -105,6 +106,10 @@ export async function answerInquiry(showing: Showing, request: Inquiry, within: 
       return { type: 'rows', n, ...answerRows(history, request.from) };
     case 'trace':
       return { type: 'trace', n, ...traceSlice(history, request.from, request.limit) };
+    default: {
+      const { answerAboutClients } = await import('./client-history.ts');
+      return answerAboutClients(showing, request);
+    }
   }
 }
 
@@ -112,7 +117,7 @@ export async function answerInquiry(showing: Showing, request: Inquiry, within: 
 const LONGEST_REPLAY = 4000;
 
 function replay(showing: Showing, id: unknown, exhausted: () => boolean): Done {
-  if (!isMutantId(id) && !isOptionId(id)) {
+  if (!isMutantId(id) && !isOptionId(id) && !isWayId(id)) {
     return problem('badRequest', `There is no rule or option “${String(id)}” to switch.`);
   }
   const replayed = replayWith(showing.branches, id, exhausted);

@@ -12,15 +12,25 @@ import {
   seekTime,
   stepBack,
   stepEvent,
+  truncate,
 } from '../sim/index.ts';
 import type { Target } from './protocol.ts';
 import { type Done, presentOf, problem, type Showing, turn } from './showing.ts';
 import { travel, type Travel } from './travel.ts';
+import { verdictOf } from './verdict.ts';
 
 export function moveOn(showing: Showing, travelling: Travel): Done {
   const history = presentOf(showing);
   const { events } = history.world;
+  const known = history.end.events;
   travel(history, travelling);
+  // Answers are checked together, afterwards. What came after the first wrong one is taken back before anybody sees it.
+  const verdict = verdictOf(showing);
+  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= events) {
+    const wrong = momentAfter(history, verdict.conflict.event);
+    if (wrong.events > known) truncate(history, wrong);
+    else seek(history, wrong);
+  }
   const { stopOnMarks = 0 } = travelling;
   const last = stopOnMarks !== 0 && history.world.events > events && eventNumbered(history, history.world.events - 1);
   return { news: 'key', stoppedOn: last && (last.marks & stopOnMarks) !== 0 ? last.marks : 0 };

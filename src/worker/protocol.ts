@@ -5,6 +5,7 @@
  */
 import type { MutantId } from '../raft/mutants.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../raft/types.ts';
+import type { Bar, ClientVerdict, Finding, OrderEnd } from '../sim/answers/types.ts';
 import type {
   BranchId,
   BranchInfo,
@@ -80,6 +81,12 @@ export type Response =
   | { readonly type: 'digest'; readonly n: number; readonly digest: number }
   /** `next`: the event to go on from; null after the last. */
   | { readonly type: 'rows'; readonly n: number; readonly rows: readonly EventRow[]; readonly next: EventId | null }
+  | { readonly type: 'verdict'; readonly n: number; readonly verdict: Frame['verdict'] }
+  /** Null: too many to draw. */
+  | { readonly type: 'bars'; readonly n: number; readonly bars: readonly Bar[] | null }
+  | { readonly type: 'order'; readonly n: number; readonly order: OrderEnd }
+  | { readonly type: 'finding'; readonly n: number; readonly finding: Finding }
+  | { readonly type: 'historyFile'; readonly n: number; readonly text: string }
   | { readonly type: 'failed'; readonly n: number; readonly problem: Problem };
 
 /** The end of a scenario, as a picture needs it; `end` is the time up to which its timeline reaches. */
@@ -170,9 +177,11 @@ export interface Frame {
   readonly logs: LogWindow | null;
   readonly clients: readonly ClientOperation[] | null;
   readonly violations: readonly Violation[] | null;
+  /** On the clients' answers so far; null = unchanged. */
+  readonly verdict: ClientVerdict | null;
   /** The rules that are off now; null = unchanged. */
   readonly unsafe: readonly MutantId[] | null;
-  /** A property broke on the way to this frame, which is why it may have stopped early. */
+  /** A property or linearizability broke on the way to this frame, which is why it may have stopped early. */
   readonly broke: boolean;
   /**
    * For the narration, newest first: the key events since the last frame, after a step or a command every event; at

@@ -41,6 +41,7 @@ function previewOf({ history }: Rehearsed): Preview {
     epoch: 0,
     hold: null,
     watch: null,
+    check: null,
     search: null,
   };
   const { servers, logs } = frameOf(showing, VIEW, { news: 'key' });

@@ -2,12 +2,14 @@
 import type { RuleId } from '../raft/rule-ids.ts';
 import type { Index, ServerId } from '../raft/types.ts';
 import type { Question as Asked } from '../scenarios/types.ts';
+import type { Stretch } from '../sim/answers/types.ts';
 import type { BranchId, Moment, NamedCommand, Question, SwitchId, TimelineQuery } from '../sim/index.ts';
 import type { CommandArgs, EventId, MessageId, Micros } from '../sim/types.ts';
 
 type RequestNumber = number;
 
 export type Request =
+  | HistoryInquiry
   | (Opening & { readonly type: 'open'; readonly n: RequestNumber })
   /** A run with all its branches, as `keep` told of them; `run` is the one that is shown, had they all been lost. */
   | (Opening & { readonly type: 'restore'; readonly n: RequestNumber; readonly branches: unknown })
@@ -132,6 +134,16 @@ export type Request =
   /** Events of the line from this one on, ahead of the present too, oldest first; the answer is some of them. */
   | { readonly type: 'rows'; readonly n: RequestNumber; readonly from: EventId };
 
+/** About the clients' history up to the present. */
+export type HistoryInquiry =
+  /** Loads the checker: from here on frames carry its verdict. */
+  | { readonly type: 'verdict'; readonly n: RequestNumber }
+  | { readonly type: 'bars'; readonly n: RequestNumber; readonly stretch: Stretch; readonly clients: readonly number[] }
+  | { readonly type: 'order'; readonly n: RequestNumber }
+  | { readonly type: 'finding'; readonly n: RequestNumber; readonly stretch: Stretch }
+  /** As `raftarium history` reads it. The answer is as long as the history. */
+  | { readonly type: 'historyFile'; readonly n: RequestNumber };
+
 export interface Opening {
   readonly run: unknown;
   /** Where the present stands; after so many events of the line, where that is known. */
@@ -163,6 +175,11 @@ const INQUIRIES = [
   'record',
   'trace',
   'digest',
+  'verdict',
+  'bars',
+  'order',
+  'finding',
+  'historyFile',
 ] as const satisfies readonly Request['type'][];
 /** What asks about runs that are not shown; none need be open. */
 export type Rehearsal = Extract<Request, { type: (typeof REHEARSALS)[number] }>;

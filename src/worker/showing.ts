@@ -1,4 +1,5 @@
 /** What one page is shown of a run: its branches, and what it has been told of the one that it looks at. */
+import type { Finding } from '../sim/answers/types.ts';
 import {
   type Branches,
   branchInfos,
@@ -13,12 +14,15 @@ import {
 import { buildFrame } from './frame.ts';
 import type { Frame, Problem, Response, ViewPort } from './protocol.ts';
 import { retold, type Told } from './told.ts';
+import { newVerdict } from './verdict.ts';
 
 export interface Showing {
   /** Under a hold, as much of them as may be known. */
   branches: Branches;
   hold: Hold | null;
   watch: Watch | null;
+  /** Judges the clients' answers. Loaded when the first run has any to judge. */
+  check: ((history: History) => Finding) | null;
   told: Told;
   epoch: number;
   /** The search under way, or the last one. */
@@ -94,6 +98,7 @@ export function frameOf(showing: Showing, view: ViewPort, { news, stoppedOn, ref
     refusal: refusal ?? null,
     search: search ?? null,
     came: watch?.came(history) ?? false,
+    verdict: newVerdict(showing),
     canUndo: canUndo(branches),
     canRedo: canRedo(branches),
   });

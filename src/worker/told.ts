@@ -1,5 +1,6 @@
 /** What the page has been told on this channel, so that a frame can leave out what has not changed. */
 import type { MutantId } from '../raft/mutants.ts';
+import type { ClientVerdict } from '../sim/answers/types.ts';
 import { type BranchInfo, type Node, type RunCommand, type World } from '../sim/index.ts';
 import { membersTold } from './members-state.ts';
 import { visibleParts } from './server-state.ts';
@@ -19,6 +20,7 @@ export interface Told {
   commands: readonly RunCommand[];
   branches: readonly BranchInfo[] | null;
   unsafe: readonly MutantId[] | null;
+  verdict: ClientVerdict | null;
   /** How many; -1 when not even that there are none. */
   violations: number;
   /** Events taken. */
@@ -38,6 +40,7 @@ export function nothingTold(): Told {
     commands: [],
     branches: null,
     unsafe: null,
+    verdict: null,
     violations: -1,
     events: 0,
   };

@@ -1,5 +1,7 @@
-/** What would have become of a line, had a rule or an option been on: the same start and the same acts, with it on. */
+/** What would have become of a line, with a rule or an option on, or another way of reading: the same start, the same acts. */
 import { isMutantId } from '../../raft/mutants.ts';
+import { isWayId } from '../clients/ways.ts';
+import { commandNamed } from '../commands/index.ts';
 import { catchUp } from '../history/catch-up.ts';
 import { forkHistory } from '../history/fork.ts';
 import type { History } from '../history/history.ts';
@@ -9,6 +11,7 @@ import type { RunCommand } from '../types.ts';
 import type { World } from '../world.ts';
 import { MOST_BRANCHES } from './act.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
+import { renameBranch } from './change.ts';
 import type { SwitchId } from './types.ts';
 
 export type Replayed = { readonly ok: true } | { readonly ok: false; readonly problem: 'tooManyBranches' | 'isOn' };
@@ -27,8 +30,8 @@ export function replayWith(branches: Branches, id: SwitchId, exhausted: () => bo
   if (fork === null) return { ok: false, problem: 'isOn' };
   const line = forkHistory(history, fork);
   const isOff = isOffIn(line.world, id);
-  const [name, what] = switchOf(id);
-  const act = isOff ? issue(line, name, { [what]: id, state: 'on' }).command : null;
+  const { name, args } = switchOn(id);
+  const act = isOff ? issue(line, name, args).command : null;
   const { world } = line;
   const rest = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
   world.run = { ...world.run, commands: [...world.run.commands, ...without(id, rest, isOff ? fork.now : -1)] };
@@ -36,6 +39,8 @@ export function replayWith(branches: Branches, id: SwitchId, exhausted: () => bo
   seekTime(line, history.world.now);
   const replay = { turnedOn: id, from: shown.id, at, commands: line.end.run.commands.length };
   openBranch(branches, { fork, act, history: line, replay });
+  // Without an act of its own it would be called “As it was”.
+  if (act === null && isWayId(id)) renameBranch(branches, branches.shown, commandNamed(name)!.name(args, ''));
   return { ok: true };
 }
 
@@ -46,24 +51,32 @@ function partingOf(history: History, id: SwitchId): Moment | null {
   const start = { events: Math.min(world.nodes.length, end.events), now: 0 };
   const switches = commandEvents.flatMap((event, place) => {
     const command = end.run.commands[place]!;
-    return isSwitch(command, id) ? [{ event, off: command.args['state'] === 'off' }] : [];
+    const off = isWayId(id) ? namesOtherWay(command, id) : isSwitch(command, id) && command.args['state'] === 'off';
+    return off || isSwitch(command, id) ? [{ event, off }] : [];
   });
   if (isOffIn(world, id) && switches[0]?.event !== start.events) return start;
   const off = switches.find((one) => one.off);
   return off === undefined ? null : momentBefore(history, off.event);
 }
 
-const isOffIn = ({ unsafe, options }: World, id: SwitchId): boolean =>
-  isMutantId(id) ? unsafe.includes(id) : options[id] !== true;
-
-/** The command that switches it, and which of its arguments names it. */
-const switchOf = (id: SwitchId) =>
-  isMutantId(id) ? (['setRule', 'rule'] as const) : (['setOption', 'option'] as const);
-
-function isSwitch(command: RunCommand, id: SwitchId): boolean {
-  const [name, what] = switchOf(id);
-  return command.name === name && command.args[what] === id;
+function isOffIn({ unsafe, options, clients }: World, id: SwitchId): boolean {
+  if (isWayId(id)) return clients.reads !== id;
+  return isMutantId(id) ? unsafe.includes(id) : options[id] !== true;
 }
+
+function switchOn(id: SwitchId): Pick<RunCommand, 'name' | 'args'> {
+  if (isWayId(id)) return { name: 'setReads', args: { way: id } };
+  return isMutantId(id)
+    ? { name: 'setRule', args: { rule: id, state: 'on' } }
+    : { name: 'setOption', args: { option: id, state: 'on' } };
+}
+
+const isSwitch = ({ name, args }: RunCommand, id: SwitchId): boolean =>
+  name === switchOn(id).name && (isWayId(id) || (args['rule'] ?? args['option']) === id);
+
+/** For all clients, or for a single read. */
+const namesOtherWay = ({ args: { way } }: RunCommand, id: SwitchId): boolean =>
+  isWayId(id) && isWayId(way) && way !== id;
 
 /** All but the switches of this one, each at its place: what went before it at its instant is one more or fewer. */
 function without(id: SwitchId, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
@@ -76,7 +89,12 @@ function without(id: SwitchId, commands: readonly RunCommand[], addedAt: number)
       shift = 0;
     }
     if (isSwitch(command, id)) shift--;
-    else kept.push({ ...command, after: Math.max(0, command.after + shift) });
+    else
+      kept.push({
+        ...command,
+        args: namesOtherWay(command, id) ? { ...command.args, way: id } : command.args,
+        after: Math.max(0, command.after + shift),
+      });
   }
   return kept;
 }

@@ -1,6 +1,7 @@
 /** What is told about the futures of a run that exist side by side. */
 import type { MutantId } from '../../raft/mutants.ts';
 import type { ServerId, Term } from '../../raft/types.ts';
+import type { WayId } from '../clients/ways.ts';
 import type { Moment } from '../history/moment.ts';
 import type { OptionId } from '../options.ts';
 import type { MessageSort, Micros, RunCommand } from '../types.ts';
@@ -9,8 +10,8 @@ import type { MessageSort, Micros, RunCommand } from '../types.ts';
 export type BranchId = number;
 export const NO_BRANCH: BranchId = 0;
 
-/** What a line can be lived again with, on in place of off: no rule is called as an option is. */
-export type SwitchId = MutantId | OptionId;
+/** What a line can be lived again with: a rule or an option on, or a way of reading. No two share a name. */
+export type SwitchId = MutantId | OptionId | WayId;
 
 /** One future: a run of its own that shares everything before `fork` with its parent. */
 export interface BranchInfo {

@@ -40,7 +40,7 @@ function timesOf(operations: readonly Operation[]): ReadonlyMap<EventId, number>
   return times;
 }
 
-function actionOf({ command, outcome, result, remark }: Operation): Action {
+export function actionOf({ command, outcome, result, remark }: Operation): Action {
   const op = command['op'] as 'set' | 'get' | 'delete' | 'increment';
   if (op === 'set') return { op: 'put', value: String(command['value']) };
   if (outcome !== 'done') return { op };
@@ -48,7 +48,7 @@ function actionOf({ command, outcome, result, remark }: Operation): Action {
 }
 
 /** Somebody wrote them before the run began, and nobody knows yet which will be committed. */
-function initialWrites({ initial = [] }: Run): Recorded[] {
+export function initialWrites({ initial = [] }: Run): Recorded[] {
   const length = Math.max(0, ...initial.map(({ log }) => log.length));
   return Array.from({ length }, (_, i) => ({ client: 0, op: 'put', key: 'x', value: String(i + 1), call: 0 }));
 }

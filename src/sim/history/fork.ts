@@ -1,4 +1,5 @@
 /** A line of its own that shares a past with another. */
+import { forkAnswers } from '../answers/record.ts';
 import type { History } from './history.ts';
 import type { Moment } from './moment.ts';
 import { momentOf } from './moving.ts';
@@ -31,6 +32,7 @@ export function forkHistory(history: History, moment: Moment = momentOf(history)
     stretches,
     rows: new Map(),
     timeline: forkTimeline(history.timeline, events, world.nodes.length),
+    answers: forkAnswers(history.answers, events),
     commandEvents: history.commandEvents.slice(0, nextCommand),
   };
 }

@@ -3,6 +3,7 @@
  * and a few others are there as they were, every other is made again by replaying the run from a checkpoint. So every
  * event of a run of millions stays reachable, and checkpoints are a cache: they can be thinned.
  */
+import { type AnswerRecord, createAnswerRecord } from '../answers/record.ts';
 import { createWorld, type WorldOptions } from '../create.ts';
 import { digest } from '../digest.ts';
 import { type EventId, type EventRow, Mark, type Run, type SimEvent } from '../types.ts';
@@ -33,6 +34,8 @@ export interface History {
   /** Rows that were told, ready to be told again. */
   readonly rows: Map<EventId, EventRow>;
   readonly timeline: TimelineRecord;
+  /** Filled only when somebody asks whether the clients' history is linearizable. */
+  readonly answers: AnswerRecord;
   /** The event of each command of the run that has been taken, in the same order. */
   readonly commandEvents: EventId[];
 }
@@ -58,6 +61,7 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     stretches: createStretchCache(),
     rows: new Map(),
     timeline: createTimelineRecord(world),
+    answers: createAnswerRecord(),
     commandEvents: [],
   };
   addCheckpoint(history);

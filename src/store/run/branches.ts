@@ -12,7 +12,7 @@ export interface BranchActions {
   showBranch(branch: BranchId): void;
   renameBranch(branch: BranchId, name: string): void;
   removeBranch(branch: BranchId): void;
-  /** A branch from the same start with this rule or option on and all else the same; `compare`: beside the one left. */
+  /** A branch from the same start with this rule, option or way of reading, all else the same; `compare`: beside the one left. */
   replayWith(on: SwitchId, compare?: boolean): void;
   /** 0 ends the comparison. */
   compareWith(branch: BranchId): void;

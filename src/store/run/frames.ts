@@ -11,6 +11,7 @@ import type { State } from '../state.ts';
 import type { TimeState } from '../time/state.ts';
 import { clusterOf } from '../view/cluster.ts';
 import type { HeadlineText } from '../view/state.ts';
+import { words } from '../words.ts';
 import { emptyPicture, mergeFrame, type Picture } from './picture.ts';
 
 export interface Frames {
@@ -48,6 +49,17 @@ export function createFrames(parts: Parts): Frames {
     // Played over what is known under the manual clock: from here on it stands still.
     else if (free && frame.manual && isStill(getState())) parts.player.pause();
     if (!live.playing) parts.events.moved();
+    if (frame.verdict?.kind === 'checking') void fetchVerdict();
+  }
+
+  /** Has the worker load the checker. Later verdicts come with the frames. */
+  async function fetchVerdict(): Promise<void> {
+    const answer = await parts.session.ask({ type: 'verdict' });
+    if (answer?.type === 'failed') parts.notices.say('problem', words.noChecker);
+    if (answer?.type !== 'verdict' || answer.verdict === null) return;
+    parts.narration.judged(answer.verdict);
+    picture = { ...picture, verdict: answer.verdict };
+    publish(environment.wall());
   }
 
   /** On another line these events are others. */
@@ -93,7 +105,8 @@ export function createFrames(parts: Parts): Frames {
   }
 
   function tick(wall: number): void {
-    const urgent = !live.playing || picture.violations !== published?.violations;
+    const urgent =
+      !live.playing || picture.violations !== published?.violations || picture.verdict !== published.verdict;
     if (picture !== published && (urgent || wall - publishedAt >= BETWEEN_PICTURES) && differs(picture, published))
       publish(wall);
     else if (wall - clockAt >= BETWEEN_CLOCKS) setState(clock(wall));

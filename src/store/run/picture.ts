@@ -4,6 +4,7 @@
  */
 import { undoText } from '../../narration/index.ts';
 import type { Moment } from '../../sim/index.ts';
+import { alike } from '../../sim/tail.ts';
 import type { Micros, Run } from '../../sim/types.ts';
 import type { Frame, LogWindow, MessageState, NetworkState, ServerState } from '../../worker/protocol.ts';
 import { initialRun, type RunState } from './state.ts';
@@ -44,6 +45,7 @@ export function mergeFrame(before: Picture, frame: Frame): Picture {
     logs: frame.logs ?? base.logs,
     clients: frame.clients ?? base.clients,
     violations: frame.violations ?? base.violations,
+    verdict: frame.verdict === null || alike(frame.verdict, before.verdict) ? before.verdict : frame.verdict,
     unsafe: frame.unsafe ?? before.unsafe,
     canUndo: undoText('Undo', frame.canUndo),
     canRedo: undoText('Redo', frame.canRedo),

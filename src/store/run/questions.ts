@@ -1,5 +1,6 @@
 /** Questions about the moment that is shown. An answer about another line of events than the one shown now is none. */
 import type { ServerId } from '../../raft/types.ts';
+import type { Bar, Finding, OrderEnd, Stretch } from '../../sim/answers/types.ts';
 import type {
   BranchId,
   Choice,
@@ -31,6 +32,12 @@ export interface QuestionActions {
   fetchChoices(): Promise<readonly Choice[] | null>;
   fetchKnowledge(server: ServerId): Promise<Knowledge | null>;
   fetchComparison(branch: BranchId): Promise<Comparison | null>;
+  /** What these clients asked and were told in a stretch of time; `bars` is null if they are too many to draw. */
+  fetchBars(stretch: Stretch, clients: readonly number[]): Promise<{ readonly bars: readonly Bar[] | null } | null>;
+  fetchOrder(): Promise<OrderEnd | null>;
+  fetchFinding(stretch: Stretch): Promise<Finding | null>;
+  /** The clients' history as `raftarium history` reads it. */
+  fetchHistoryFile(): Promise<string | null>;
   /** A stretch of the timeline; an empty one where it could not be had. */
   fetchTimeline(from: Micros, to: Micros, maxStrokes: number, maxDots?: number): Promise<Timeline>;
 }
@@ -78,6 +85,10 @@ export function createQuestions(parts: Parts): QuestionActions {
     fetchFirings: async (query) => (await about({ type: 'firings', query }))?.rows ?? null,
     fetchChoices,
     fetchKnowledge: async (server) => (await about({ type: 'knowledge', server }))?.knowledge ?? null,
+    fetchBars: (stretch, clients) => about({ type: 'bars', stretch, clients }),
+    fetchOrder: async () => (await about({ type: 'order' }))?.order ?? null,
+    fetchFinding: async (stretch) => (await about({ type: 'finding', stretch }))?.finding ?? null,
+    fetchHistoryFile: async () => (await about({ type: 'historyFile' }))?.text ?? null,
     fetchTimeline: timelines(parts),
     fetchComparison: async (branch) => (await about({ type: 'compare', with: branch }))?.comparison ?? null,
   };

@@ -2,6 +2,7 @@
 import type { MutantId } from '../../raft/mutants.ts';
 import type { ServerId } from '../../raft/types.ts';
 import { DEFAULT_WAY } from '../../sim/clients/ways.ts';
+import type { ClientVerdict } from '../../sim/answers/types.ts';
 import { type BranchId, type BranchInfo, DEFAULT_DIALS, DEFAULT_OPTIONS, type Moment } from '../../sim/index.ts';
 import type { EventRow, Micros, Run, Violation } from '../../sim/types.ts';
 import type {
@@ -32,6 +33,8 @@ export interface RunState {
   readonly logs: LogWindow;
   readonly clients: readonly ClientOperation[];
   readonly violations: readonly Violation[];
+  /** Whether one order explains what the clients have been told up to the present. */
+  readonly verdict: ClientVerdict;
   /** The rules that are off now; empty for Raft as published. */
   readonly unsafe: readonly MutantId[];
   readonly events: number;
@@ -102,6 +105,7 @@ export const initialRun: RunState = {
   logs: { revision: 0, first: 1, last: 0, longest: 0, entries: [], rows: [] },
   clients: [],
   violations: [],
+  verdict: { kind: 'unchecked', clients: 0 },
   unsafe: [],
   events: 0,
   hold: null,

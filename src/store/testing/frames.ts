@@ -28,6 +28,7 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     logs: null,
     clients: null,
     violations: null,
+    verdict: null,
     unsafe: null,
     broke: false,
     news: [],

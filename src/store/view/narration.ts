@@ -1,5 +1,6 @@
 /** What the live regions say (design §5.4): politely and not too often while playing, each event whole when stepping. */
 import { speakState } from '../../narration/aloud.ts';
+import { conflictAlert } from '../../narration/conflictWords.ts';
 import { alertOf, movedText, newBranchText, politeOf } from '../../narration/index.ts';
 import type { EventRow } from '../../sim/types.ts';
 import type { Frame } from '../../worker/protocol.ts';
@@ -10,6 +11,8 @@ import { clusterOf } from './cluster.ts';
 export interface Narration {
   /** A frame has come; the state has not yet seen it. */
   heard(frame: Frame, wall: number): void;
+  /** Likewise a verdict on the clients' answers. */
+  judged(verdict: Frame['verdict']): void;
   sayState(): void;
 }
 
@@ -35,11 +38,18 @@ export function createNarration({ store: { getState, setState } }: Parts): Narra
     skipped = 0;
     spokenTo = frame.events;
   }
+  function judged(verdict: Frame['verdict']): void {
+    const { narration, verdict: before } = getState();
+    if (verdict?.kind !== 'notLinearizable' || before.kind === 'notLinearizable') return;
+    setState({ narration: { ...narration, alert: conflictAlert(verdict.conflict) } });
+  }
 
   return {
+    judged,
     heard(frame, wall) {
       const { verbosity, playing, violations } = getState();
       if (frame.keyframe) setState({ narration: { polite: '', alert: '' } });
+      judged(frame.verdict);
       const [first] = frame.violations ?? [];
       if (first && violations.length === 0) {
         setState({ narration: { ...getState().narration, alert: alertOf(first) } });

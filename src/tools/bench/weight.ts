@@ -30,7 +30,15 @@ export function liveFor(servers: number, hours: number): Worker {
   const until = hours * 3600 * SECOND;
   const history = createHistory(life(servers, until, FAULTS));
   const branches = createBranches(history);
-  const showing: Showing = { branches, hold: null, watch: null, told: nothingTold(), epoch: 1, search: null };
+  const showing: Showing = {
+    branches,
+    hold: null,
+    watch: null,
+    check: null,
+    told: nothingTold(),
+    epoch: 1,
+    search: null,
+  };
   const line = new Line();
   const seen = new Map<string, number>();
   const pictureEvery = until / PICTURES;

@@ -1,0 +1,32 @@
+/** Answers that no order explains, in a headline and its supporting line. */
+import type { AnswerConflict, Bar } from '../sim/answers/types.ts';
+import { commandText } from '../sim/machine.ts';
+
+/** What was asked: "x=2", "n+1". */
+export const askedText = ({ op, key, value }: Bar): string => commandText({ op, key, value: value ?? '' });
+
+const seen = ({ key, value }: Bar): string => (value === null ? `no ${key}` : `${key}=${value}`);
+
+export function conflictHeadline({ wrong, missed, newer, cause }: AnswerConflict): string {
+  if (cause === null) return `No order explains the answers about ${wrong.key}`;
+  if (cause.kind === 'twice') return `Executed twice: C${cause.write.client}’s ${askedText(cause.write)}`;
+  const stale = `Stale read: C${wrong.client} gets ${seen(wrong)}`;
+  if (newer !== null) return `${stale}, but ${wrong.key} is ${newer}`;
+  if (missed === null) return stale;
+  return `${stale} after ${missed.op === 'get' ? `C${missed.client} got ${seen(missed)}` : askedText(missed)}`;
+}
+
+/** In the past tense, since the run may have gone on. */
+export function conflictSupport({ cause }: AnswerConflict): string {
+  if (cause === null) return 'A single store could not have given them.';
+  if (cause.kind === 'twice') return `It arrived twice, and became entries ${cause.entries.join(' and ')}.`;
+  const { server, successor, lacked, reason } = cause;
+  const how = reason?.kind === 'lease' ? 'trusted its lease' : 'answered from its own store';
+  const why = successor === 0 ? `had not applied entry ${lacked}` : `did not know that S${successor} was elected`;
+  return `S${server} ${how}. It ${why}.`;
+}
+
+export const NOT_LINEARIZABLE = 'The clients’ history is not linearizable.';
+
+export const conflictAlert = (conflict: AnswerConflict): string =>
+  `${conflictHeadline(conflict)}. ${conflictSupport(conflict)} ${NOT_LINEARIZABLE}`;

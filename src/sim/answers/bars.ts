@@ -1,0 +1,79 @@
+/** The operations up to the present as the page draws and lists them, with the order that explains them. */
+import type { Operation } from '../clients/operation.ts';
+import type { History } from '../history/history.ts';
+import { countWhile } from '../history/sorted.ts';
+import type { EventId, Micros } from '../types.ts';
+import { checkStretch, findingOf } from './finding.ts';
+import { barOf, endedOperations, isWrite } from './operations.ts';
+import { checkAnswers } from './ordering.ts';
+import { placedBefore } from './record.ts';
+import type { Bar, OrderEnd, Stretch } from './types.ts';
+
+/** More bars than this the eye cannot part. */
+export const MOST_BARS = 240;
+/** In a history this short the operations after a conflict get points too. That takes a check of the whole. */
+const SHORT = 150;
+const MOST_LISTED = 8;
+
+/** The bars of `clients` that touch the stretch, in the order of their calls; null if there are too many. */
+export function barsIn(history: History, { from, to }: Stretch, clients: readonly number[]): Bar[] | null {
+  const { world } = history;
+  const ended = endedOperations(world, ({ returnedAt }) => returnedAt < from);
+  const all = [...ended, ...world.clients.open].filter(({ invokedAt }) => invokedAt <= to);
+  const shown = all.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
+  if (shown.length > MOST_BARS) return null;
+  if (shown.length === 0) return [];
+  const lastEvent = Math.max(...shown.map((one) => (one.outcome === 'done' ? one.returnedBy : world.events - 1)));
+  const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
+  const timeOf = clockOf(history, all);
+  return shown.map((operation) => {
+    const point = hasEffect(operation) ? points.get(operation.id) : undefined;
+    return { ...barOf(operation), ...(point !== undefined && { point: timeOf(point) }) };
+  });
+}
+
+/** A read that still waits may have a place already, because of an answer that lies ahead. */
+const hasEffect = (operation: Operation): boolean => isWrite(operation) || operation.outcome === 'done';
+
+/** By the id of the operation. */
+function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
+  const { world, answers } = history;
+  if (findingOf(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT) {
+    const { verdict, calls } = checkStretch(world, { from: 0, to: world.now });
+    return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
+  }
+  const placed = [...answers.keys.values()].flatMap(({ order }) =>
+    order.slice(placedBefore(order, first), placedBefore(order, before)),
+  );
+  return new Map(placed.map(({ id, point }) => [id, point]));
+}
+
+/** Turns the checker's clock into time, evenly between calls and ends. So a point stays in its bar and in its order. */
+function clockOf({ world }: History, operations: readonly Operation[]): (point: number) => Micros {
+  const known = operations
+    .flatMap(({ invokedBy, invokedAt, returnedBy, returnedAt, outcome }) => [
+      { event: invokedBy, at: invokedAt },
+      ...(outcome === 'pending' ? [] : [{ event: returnedBy, at: returnedAt }]),
+    ])
+    .concat({ event: world.events, at: world.now })
+    .sort((a, b) => a.event - b.event);
+  return (point) => {
+    const next = countWhile(known, ({ event }) => event <= point);
+    const [a, b] = [known[next - 1]!, known[next]!];
+    return a.at + ((b.at - a.at) * (point - a.event)) / (b.event - a.event);
+  };
+}
+
+export function orderEnd(history: History): OrderEnd {
+  checkAnswers(history);
+  const { world, answers } = history;
+  const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
+  const orders = [...answers.keys.values()].map(({ order }) => ({ order, end: placedBefore(order, world.events) }));
+  const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MOST_LISTED - waiting.size), end));
+  const listed = ends
+    .sort((a, b) => a.point - b.point)
+    .flatMap(({ id, operation }) => waiting.get(id) ?? operation ?? [])
+    .filter(hasEffect);
+  const earlier = orders.reduce((sum, { end }) => sum + end, -ends.length);
+  return { last: listed.slice(-MOST_LISTED).map(barOf), length: earlier + listed.length };
+}

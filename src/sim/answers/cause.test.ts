@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest';
+import { replayWith } from '../branches/replay-with.ts';
+import { restoreBranches } from '../branches/restore.ts';
+import { digest } from '../digest.ts';
+import { createBranches, type History, keepBranches, present, type SwitchId, undo } from '../index.ts';
+import {
+  CUT_OFF,
+  get,
+  INCREMENT_AGAIN,
+  lineOf,
+  live,
+  readAtOldLeader,
+  ruleOff,
+  set,
+  type Step,
+} from '../testing/misled.ts';
+import { clientsToCheck } from './audience.ts';
+import { findingOf } from './finding.ts';
+import type { AnswerConflict } from './types.ts';
+
+function conflictIn(history: History): AnswerConflict | null {
+  const finding = findingOf(history);
+  return finding.kind === 'notLinearizable' ? finding.conflict : null;
+}
+
+const on = (option: string): Step => ['setOption', { option, state: 'on' }];
+const LEASE: Step = ['setReads', { way: 'lease' }];
+const underLease = (before: Step, ...after: Step[]): Step[] => [
+  LEASE,
+  set('1', 1),
+  120,
+  CUT_OFF,
+  before,
+  450,
+  set('2', 3, 2),
+  100,
+  ...after,
+  get('usual', 1),
+  30,
+];
+/** S3 is elected at once, after this was done to each of its voters. */
+const hurried = (...names: string[]): Step[] => [
+  LEASE,
+  set('1', 1),
+  120,
+  CUT_OFF,
+  ...[4, 5].flatMap((server) =>
+    names.map((name): Step => [name, name === 'restart' ? { server, lose: 'none' } : { server }]),
+  ),
+  ['timeout', { server: 3 }],
+  22,
+  set('2', 3, 2),
+  45,
+  get('usual', 1),
+  30,
+];
+
+test.each<[string, readonly Step[], object, SwitchId]>([
+  ['a read that names an unsafe way', readAtOldLeader('leader'), { way: 'leader' }, 'readIndex'],
+  ['an unsafe way for all', [['setReads', { way: 'any' }], ...readAtOldLeader('usual')], { way: 'any' }, 'log'],
+  [
+    'RI-3 off',
+    [ruleOff('readsUnconfirmed'), ...readAtOldLeader('usual')],
+    { rule: 'readsUnconfirmed' },
+    'readsUnconfirmed',
+  ],
+  [
+    'a lease without loyalty',
+    [on('leases'), ruleOff('leasesWithoutLoyalty'), ...hurried().slice(1, -2), get('lease', 1), 30],
+    { rule: 'leasesWithoutLoyalty' },
+    'leasesWithoutLoyalty',
+  ],
+  [
+    'voters that restart',
+    [ruleOff('votesAfterRestart'), ...hurried('crash', 'restart')],
+    { rule: 'votesAfterRestart' },
+    'votesAfterRestart',
+  ],
+  ['a slow clock', underLease(['drift', { server: 1, rate: 10 }]), { act: { name: 'drift' } }, 'readIndex'],
+  [
+    'a stopped clock',
+    underLease(['pause', { server: 1 }], ['resume', { server: 1 }]),
+    { act: { name: 'pause' } },
+    'readIndex',
+  ],
+  ['timers that jump', hurried('silence'), { act: { name: 'timeout' } }, 'readIndex'],
+  ['a retry without a session', INCREMENT_AGAIN, { kind: 'noSession' }, 'sessions'],
+  [
+    'CL-3 off',
+    [on('sessions'), ruleOff('executesRepeats'), ...INCREMENT_AGAIN],
+    { rule: 'executesRepeats' },
+    'executesRepeats',
+  ],
+])('%s: the reason is found, and a replay with its cure has no conflict', (_, steps, reason, cure) => {
+  const branches = createBranches(lineOf(steps));
+  expect(conflictIn(present(branches))?.cause).toMatchObject({ server: 1, reason });
+
+  expect(replayWith(branches, cure, () => false).ok).toBe(true);
+  const cured = present(branches);
+  const restored = restoreBranches(cured.end.run, keepBranches(branches), () => false)!;
+  expect(digest(present(restored.branches).end)).toBe(digest(cured.end));
+  expect(conflictIn(live(cured, [300]))).toBeNull();
+
+  undo(branches);
+  expect(conflictIn(present(branches))).not.toBeNull();
+});
+
+test('a stale read comes with the write that it missed, whose value is told only while the key has it', () => {
+  const history = lineOf(readAtOldLeader('leader'));
+  expect(conflictIn(history)).toMatchObject({
+    operations: [
+      { client: 2, op: 'set', value: '2' },
+      { client: 1, op: 'get', value: '1' },
+    ],
+    newer: '2',
+    cause: { kind: 'stale', successor: 3, applied: 2, lacked: 4 },
+  });
+  expect(conflictIn(live(history, [set('3', 3, 2), 60]))).toMatchObject({ missed: { value: '2' }, newer: null });
+});
+
+test('an old value that a late copy has written again is no stale read', () => {
+  const history = lineOf([set('1', 1)]);
+  const message = history.world.nextMessage;
+  live(history, [['duplicate', { message: message - 1 }], ['hold', { message }], 60]);
+  expect(clientsToCheck(history)).toBe(1);
+  live(history, [set('2', 1), 60, ['release', { message }], 60, get('leader', 1), 60]);
+  expect(conflictIn(history)?.cause).toMatchObject({ kind: 'twice', write: { value: '1' }, entries: [2, 4] });
+});

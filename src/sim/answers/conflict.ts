@@ -1,0 +1,39 @@
+/** The checker's conflict in the terms of the run. */
+import type { Conflict } from '../../linearizability/types.ts';
+import type { Operation } from '../clients/operation.ts';
+import type { History } from '../history/history.ts';
+import { staleRead, secondExecution } from './cause.ts';
+import { barOf } from './operations.ts';
+import type { Call } from './record.ts';
+import type { AnswerConflict } from './types.ts';
+
+export interface Refuted extends Pick<Conflict, 'kind' | 'minimal'> {
+  /** In the order of their answers. */
+  readonly operations: readonly Operation[];
+}
+
+/** A frame stays small, and their numbers have one digit. */
+const MOST_TOLD = 9;
+
+export function refutedBy({ kind, minimal, operations }: Conflict, calls: readonly Call[]): Refuted {
+  return { kind, minimal, operations: operations.map((i) => calls[i]!.operation!) };
+}
+
+export function conflictOf(history: History, { kind, minimal, operations }: Refuted): AnswerConflict {
+  const last = operations.at(-1)!;
+  // What looks stale to clients may be a write that was executed again, so the log says which it is.
+  const stale = staleRead(history, operations);
+  const wrong = stale?.read ?? last;
+  const isOld = wrong === last && (kind === 'staleRead' || kind === 'backInTime');
+  const other = operations.at(-2);
+  return {
+    event: last.returnedBy,
+    operations: operations.slice(-MOST_TOLD).map(barOf),
+    size: operations.length,
+    minimal,
+    wrong: barOf(wrong),
+    missed: isOld && other !== undefined && other.returnedBy < last.invokedBy ? barOf(other) : null,
+    newer: null,
+    cause: stale?.cause ?? secondExecution(history, operations),
+  };
+}

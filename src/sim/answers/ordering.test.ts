@@ -1,0 +1,123 @@
+import { expect, test } from 'vitest';
+import { checkHistory } from '../../linearizability/index.ts';
+import { resultFits, valueAfter } from '../../linearizability/model.ts';
+import type { Value } from '../../linearizability/types.ts';
+import { clientHistory } from '../clients/history.ts';
+import { forkHistory } from '../history/fork.ts';
+import { advance, createHistory, defaultRun, type History, momentAfter, seek, seekTime, toArray } from '../index.ts';
+import { MS } from '../testing/lives.ts';
+import { busy, dial, get, lineOf, live, readAtOldLeader, set } from '../testing/misled.ts';
+import { clientsToCheck } from './audience.ts';
+import { barsIn, orderEnd } from './bars.ts';
+import { findingIn, findingOf } from './finding.ts';
+import { callOf, keyOf } from './operations.ts';
+import { checkAnswers } from './ordering.ts';
+
+const wholeCheck = ({ world }: History): string => checkHistory(clientHistory(world).recorded).kind;
+const ALWAYS = { from: 0, to: Infinity };
+
+/** Each answered operation has one place, within its bar, at which a single store gives its answer. */
+function expectExplained({ end, answers }: History): void {
+  const done = toArray(end.clients.closed).filter((one) => one.outcome === 'done' && one.returnedBy < answers.events);
+  for (const [key, { order }] of answers.keys) {
+    const unplaced = new Map(done.filter((one) => keyOf(one) === key).map((one) => [one.id, callOf(one).recorded]));
+    let value: Value = null;
+    const misplaced = order.filter(({ id, point, recorded }, i) => {
+      const told = unplaced.get(id) ?? recorded;
+      const isInTime = point >= Math.max(told.call, order[i - 1]?.point ?? 0) && point <= (told.return ?? Infinity);
+      const fits = resultFits(told, value);
+      value = valueAfter(told, value);
+      unplaced.delete(id);
+      return !(isInTime && fits);
+    });
+    expect([...misplaced, ...unplaced]).toEqual([]);
+    expect(new Set(order.map(({ id }) => id)).size).toBe(order.length);
+  }
+}
+
+test.each([
+  ['follower', 0, []],
+  ['log', 0, []],
+  ['any', 0, ['stale']],
+  ['log', 3, ['twice']],
+])('busy clients that read by %s, with %i retries, have the verdict of their whole history', (way, retries, causes) => {
+  const found = new Set();
+  for (const seed of [1, 2, 3, 4]) {
+    const atOnce = lineOf(busy(way, retries), seed);
+    const growing = createHistory(atOnce.end.run);
+    for (let to = 0; to <= atOnce.end.now; to += 9 * MS) {
+      advance(growing, to);
+      findingOf(growing);
+    }
+    for (const history of [atOnce, growing]) {
+      expect(findingOf(history).kind).toBe(wholeCheck(history));
+      expectExplained(history);
+      const { conflict } = history.answers;
+      if (conflict === null) continue;
+      found.add(conflict.cause?.kind);
+      seek(history, momentAfter(history, conflict.event));
+      expect([findingOf(history).kind, wholeCheck(history)]).toEqual(['notLinearizable', 'notLinearizable']);
+      seek(history, momentAfter(history, conflict.event - 1));
+      expect([findingOf(history).kind, wholeCheck(history)]).toEqual(['linearizable', 'linearizable']);
+    }
+  }
+  expect([...found]).toEqual(causes);
+});
+
+test('a branch takes over the order of its past, and none of the answers that came later', () => {
+  const history = lineOf(busy('log', 0));
+  findingOf(history);
+  for (let at = 200 * MS; at < 800 * MS; at += 57 * MS) {
+    seekTime(history, at);
+    const branch = forkHistory(history);
+    expect(branch.answers.events).toBe(history.world.events);
+    expect(findingOf(live(branch, [['crash', { server: 1 }], 500])).kind).toBe('linearizable');
+    expectExplained(branch);
+  }
+});
+
+test('a new answer leaves the places of earlier ones alone', () => {
+  const history = lineOf([set('1', 1), 60, get('log', 1), 60]);
+  findingOf(history);
+  const before = [...history.answers.keys.get('x')!.order];
+  findingOf(live(history, [set('2', 1), 60]));
+  expect(history.answers.keys.get('x')!.order.map((placed) => before.includes(placed))).toEqual([true, true, false]);
+});
+
+test('what the budget does not suffice for is undecided', () => {
+  const history = lineOf(busy('log', 0));
+  checkAnswers(history, 1);
+  expect(findingOf(history).kind).toBe('undecided');
+});
+
+test('a value from the logs that the run began with was written by somebody', () => {
+  const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
+  const history = live(createHistory({ ...defaultRun(1, 3), initial }), [500, get('log', 0), 200]);
+  expect(findingOf(history).kind).toBe('linearizable');
+  expect(orderEnd(history)).toMatchObject({ length: 1, last: [{ op: 'get', value: '2' }] });
+});
+
+test('a stretch has a verdict of its own', () => {
+  const history = lineOf(readAtOldLeader('leader'));
+  const from = history.world.now;
+  live(history, [get('log', 3), 60, get('any', 2), 60]);
+  expect(findingIn(history, { from: 0, to: from - 29 * MS }).kind).toBe('linearizable');
+  expect(findingIn(history, { from, to: from + 60 * MS }).kind).toBe('linearizable');
+  expect(findingIn(history, { from, to: Infinity })).toMatchObject({ conflict: { cause: { server: 2 } } });
+});
+
+test('bars stand as they do at the present, each point within its bar', () => {
+  const history = lineOf(busy('log', 0));
+  seekTime(history, 900 * MS);
+  const bars = barsIn(history, ALWAYS, [1, 2, 3])!;
+  expect(new Set(bars.map(({ client }) => client))).toEqual(new Set([1, 2, 3]));
+  expect(bars.filter(({ to }) => to > 900 * MS && to < Infinity)).toEqual([]);
+  const done = bars.filter(({ outcome }) => outcome === 'done');
+  expect(done.length).toBeGreaterThan(10);
+  expect(done.filter(({ from, point, to }) => !(from <= point! && point! <= to))).toEqual([]);
+});
+
+test('a lone writer is not checked, unless it reads or repeats', () => {
+  const lines = [[dial('writeRate', 5), set('1', 1)], [get('log', 1)], [dial('retries', 1)], [set('1', 1, 3)]];
+  expect(lines.map((steps) => clientsToCheck(lineOf(steps)))).toEqual([0, 1, 1, 3]);
+});

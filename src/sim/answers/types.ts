@@ -1,0 +1,87 @@
+/** What is told of the clients' history: its operations, and whether one order explains all their answers. */
+import type { MutantId } from '../../raft/mutants.ts';
+import type { Index, ServerId } from '../../raft/types.ts';
+import type { Outcome } from '../clients/operation.ts';
+import type { WayId } from '../clients/ways.ts';
+import type { EventId, Micros, RunCommand } from '../types.ts';
+
+/** An operation from its call to its end, as it stands at the present. */
+export interface Bar {
+  readonly id: number;
+  readonly client: number;
+  readonly op: 'set' | 'get' | 'delete' | 'increment';
+  readonly key: string;
+  /** What a `set` writes, and what the others were told; null for no value or no answer. */
+  readonly value: string | null;
+  readonly outcome: Outcome;
+  readonly from: Micros;
+  /** Infinity while the client waits. */
+  readonly to: Micros;
+  /** Its end; its call while the client waits. */
+  readonly event: EventId;
+  /** When it can have taken effect; absent if the order has no place for it. */
+  readonly point?: Micros;
+}
+
+export type Finding =
+  | { readonly kind: 'linearizable' }
+  /** The checker's budget ran out on this key, and no other key has a conflict. */
+  | { readonly kind: 'undecided'; readonly key: string }
+  | { readonly kind: 'notLinearizable'; readonly conflict: AnswerConflict };
+
+/**
+ * About the history up to the present. unchecked: one client only writes, and repeats nothing. checking: the checker is
+ * not loaded yet. `clients`: how many take part in the line at any time; 0 if it is unchecked.
+ */
+export type ClientVerdict = { readonly clients: number } & (Finding | { readonly kind: 'unchecked' | 'checking' });
+
+export interface AnswerConflict {
+  /** The answer with which the history went wrong. */
+  readonly event: EventId;
+  /** Those that no order explains, by their answers; the last few of `size`. */
+  readonly operations: readonly Bar[];
+  readonly size: number;
+  /** Whether it is proved that none of them can be left out. */
+  readonly minimal: boolean;
+  /** The stale read if there is one, else the last answer. */
+  readonly wrong: Bar;
+  /** The one that was answered before `wrong` was called, with a newer value. */
+  readonly missed: Bar | null;
+  /** The value of `missed`, as long as the key still has it. */
+  readonly newer: string | null;
+  /** Null if none was found, as where Raft itself has lost an entry. */
+  readonly cause: Cause | null;
+}
+
+/** What happened in Raft. */
+export type Cause = { readonly event: EventId; readonly at: Micros; readonly server: ServerId } & (
+  | {
+      readonly kind: 'stale';
+      /** Its store ended at `applied`, and entry `lacked` had changed the key. */
+      readonly applied: Index;
+      readonly lacked: Index;
+      /** If it took itself for the leader: who had been elected since. Else 0. */
+      readonly successor: ServerId;
+      readonly reason: Reason | null;
+    }
+  | { readonly kind: 'twice'; readonly write: Bar; readonly entries: readonly [Index, Index]; readonly reason: Reason }
+);
+
+/** Why it could happen. */
+export type Reason =
+  | { readonly kind: 'way'; readonly way: WayId }
+  | { readonly kind: 'rule'; readonly rule: MutantId }
+  /** `act` broke what a lease assumes. */
+  | { readonly kind: 'lease'; readonly act: (RunCommand & { readonly event: EventId }) | null }
+  | { readonly kind: 'noSession' };
+
+export interface Stretch {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** The end of the order that explains the answers up to the present. */
+export interface OrderEnd {
+  readonly last: readonly Bar[];
+  readonly length: number;
+}
