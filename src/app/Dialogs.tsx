@@ -3,7 +3,7 @@ import { FoundActs } from './FoundActs.tsx';
 import { keyRows, presentationRows } from './keyRows.ts';
 import { Keys } from '../views/dialogs/Keys.tsx';
 import { NewRun } from '../views/dialogs/NewRun.tsx';
-import { Write } from '../views/dialogs/Write.tsx';
+import { Operation } from '../views/dialogs/Operation.tsx';
 import { GoTo } from '../views/dialogs/GoTo.tsx';
 import { RunUntil } from '../views/dialogs/RunUntil.tsx';
 import { Stops } from '../views/dialogs/Stops.tsx';
@@ -16,7 +16,8 @@ import { ShareDialog } from '../views/share/ShareDialog.tsx';
 const dialogs = {
   search: FoundActs,
   newRun: NewRun,
-  write: Write,
+  write: Operation,
+  read: Operation,
   goTo: GoTo,
   runUntil: RunUntil,
   stops: Stops,

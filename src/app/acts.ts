@@ -1,6 +1,7 @@
 /** What there is to do, for whoever looks for it by a word: it is done, or the place opens where it is done. */
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../store/index.ts';
 import { openOptions } from '../components/rules/optionsShown.ts';
+import { openClients } from '../components/clientSettings.ts';
 import { openDial } from '../components/askedDial.ts';
 import { words as dialogs } from '../views/dialogs/words.ts';
 import { words as editor } from '../views/editor/words.ts';
@@ -22,6 +23,7 @@ const OF_THE_PANEL: readonly Key['does'][] = [
   'inspect',
   'safety',
   'network',
+  'clientSettings',
   'notes',
   'events',
   'panel',
@@ -55,15 +57,22 @@ export function acts(mac: boolean): readonly Act[] {
     key: '',
     run: () => openDial(id),
   }));
-  const options = catalog.options.map(({ id, label, words: help }): Act => ({
+  const options = catalog.options.map(({ id, of, label, words: help }): Act => ({
     // A command may have the same name.
     id: `option/${id}`,
     title: label,
     help,
     key: '',
-    run: openOptions,
+    run: of ? openClients : openOptions,
   }));
-  return [...ofRegistry, ...ofKeys, ...(hasPanel ? [...dials, ...options] : []), ...withoutKeys];
+  const ways = catalog.ways.map(({ id, how, label, words: gives }): Act => ({
+    id: `way/${id}`,
+    title: `Let clients read ${how}`,
+    help: `${label}: ${gives}.`,
+    key: '',
+    run: () => actAs({ run: ({ command }) => command('setReads', { way: id }) }),
+  }));
+  return [...ofRegistry, ...ofKeys, ...ways, ...(hasPanel ? [...dials, ...options] : []), ...withoutKeys];
 }
 
 /** What has neither a key nor a command. */
@@ -93,5 +102,6 @@ function runOf({ id, subject, params }: CatalogCommand, hasPanel: boolean): (() 
   const key = keys.find(({ commands }) => commands?.[0] === (subject === 'members' ? 'changeMembers' : id));
   if (key) return () => actAs(key);
   if (!hasPanel) return null;
+  if (id === 'setReads' || params.some(({ type }) => type === 'client')) return openClients;
   return subject === 'option' ? openOptions : () => actions.openPanel(subject === 'rule' ? 'rules' : 'network');
 }

@@ -54,6 +54,8 @@ export const keyWords = {
     transfer: 'Hand over: then the number of the next leader',
     delay: 'Delay it: then milliseconds and Enter',
     write: 'Client write',
+    read: 'Client read',
+    clientSettings: 'Clients: how many, how they read, retries and sessions',
     cut: 'Cut a link, or heal it: then two server numbers',
     cutOneWay: 'The same, one way',
     members: 'Members: add a server, or choose who belongs to the cluster',

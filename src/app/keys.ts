@@ -4,6 +4,7 @@ import type { CommandArgs, MessageId } from '../sim/types.ts';
 import { actions, catalog, type CatalogCommand, type State } from '../store/index.ts';
 import { causeOf, effectOf, explain, LATEST } from '../views/panel/why/explain.ts';
 import { isFolded, setUnfolded } from '../components/measuring/useScreen.ts';
+import { openClients } from '../components/clientSettings.ts';
 import { questionOf } from '../components/questionOf.ts';
 import type { Chord } from './chord.ts';
 import type { keyWords } from './keyWords.ts';
@@ -121,6 +122,7 @@ const own: readonly Key[] = [
   ]),
   ...inGroup('network', [
     { chords: ['W'], does: 'write', commands: ['write'], run: () => actions.openDialog('write') },
+    { chords: ['R'], does: 'read', commands: ['read'], run: () => actions.openDialog('read') },
     { chords: ['K'], does: 'cut', commands: ['cut', 'healLink'], run: (pressed) => cut(pressed, false) },
     { chords: ['Shift+K'], does: 'cutOneWay', commands: ['cutOneWay'], run: (pressed) => cut(pressed, true) },
     {
@@ -158,6 +160,7 @@ const own: readonly Key[] = [
     { chords: ['I'], does: 'inspect', run: () => actions.openPanel('inspect') },
     { chords: ['V'], does: 'safety', run: () => actions.openPanel('safety') },
     { chords: ['O'], does: 'network', run: () => actions.openPanel('network') },
+    { chords: ['Shift+W'], does: 'clientSettings', run: openClients },
     { chords: ['Q'], does: 'tell', run: () => actions.openPanel('notes') },
     { chords: ['Shift+Y'], does: 'events', run: () => actions.openPanel('events') },
     { chords: ['\\'], does: 'panel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },

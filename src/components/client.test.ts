@@ -32,3 +32,16 @@ test('it waits for those that it has asked and has not heard from', () => {
   expect(awaitedBy(states.map((state, i) => operation({ state, target: i + 1 })))).toEqual([1, 2, 3]);
   expect(awaitedBy([operation({}), operation({})])).toEqual([1]);
 });
+
+test.each([
+  [{ command: 'get x' }, 'C2, reads x at S1, no answer yet.'],
+  [{ command: 'get x', state: 'done', result: '1' }, 'C2, reads x, gets 1.'],
+  [{ command: 'get x', state: 'done', remark: 'noValue' }, 'C2, reads x, gets nothing.'],
+  [{ command: 'get x', state: 'unknown' }, 'C2, reads x, no answer.'],
+  [{ registers: true }, 'C2, opens a session at S1, no answer yet.'],
+  [{ state: 'repeats' }, 'C2, sends x=8 again to S1, no answer yet.'],
+  [{ state: 'done', remark: 'repeated' }, 'C2, done: x=8, stored answer.'],
+  [{ state: 'unknown', remark: 'expired' }, 'C2, unknown: x=8, session expired.'],
+] as const)('reads and sessions: %j', (changes, name) => {
+  expect(nameOfClient(operation(changes), 'C2')).toBe(name);
+});

@@ -1,25 +1,60 @@
-/** What the client knows, in the words that stand beside it on the stage and in the space-time diagram. */
+/** What a client knows, in the words that stand beside it. */
 import { greatest } from 'd3';
 import type { ClientKnows } from '../sim/index.ts';
 import type { ClientOperation, State } from '../store/index.ts';
 import { selectJudges } from './question/look.ts';
 
-/** What it has come to know last; undefined before its first write. */
-export const selectClient = ({ clients }: Pick<State, 'clients'>): ClientOperation | undefined =>
-  greatest(clients, (a, b) => a.since - b.since || a.request - b.request);
+type Knows = ClientKnows & Partial<Pick<ClientOperation, 'result' | 'remark' | 'registers'>>;
+
+/** What it has come to know last; undefined before its first operation. */
+export const selectClient = ({ clients }: Pick<State, 'clients'>, id = 1): ClientOperation | undefined =>
+  greatest(
+    clients.filter(({ client }) => client === id),
+    (a, b) => a.since - b.since || a.request - b.request,
+  );
+
+/** One client that only writes is "the client". Where there are several, or reads, each goes by its number. */
+export const selectNumbered = ({ network, run }: State): boolean =>
+  network.clients.length > 1 ||
+  network.dials.readRate > 0 ||
+  run?.commands.some(({ name }) => name === 'read') === true;
 
 /** For screen readers, no more than these eyes see; a question of a lesson may be about what it knows. */
-export const selectClientName = (state: State): string =>
-  nameOfClient(state.viewAs === 0 && selectJudges(state) ? selectClient(state) : undefined);
+export function selectClientName(state: State, id = 1): string {
+  const knows = state.viewAs === 0 && selectJudges(state) ? selectClient(state, id) : undefined;
+  return nameOfClient(knows, selectNumbered(state) ? `C${id}` : 'Client');
+}
 
 /** The servers from which it waits for an answer. */
 export const awaitedBy = (clients: readonly ClientKnows[]): readonly number[] => [
   ...new Set(clients.filter(({ state }) => WAITS.has(state)).map(({ target }) => target)),
 ];
-const WAITS: ReadonlySet<ClientKnows['state']> = new Set(['asks', 'sentOn', 'tries']);
+const WAITS: ReadonlySet<ClientKnows['state']> = new Set(['asks', 'sentOn', 'tries', 'repeats']);
 
 /** A list of texts, the longest first: the one that fits is shown. */
-export function clientLine({ state, target, command }: ClientKnows): readonly string[] {
+type Line = readonly string[];
+
+export const clientLine = (knows: Knows): Line => sessionLine(knows) ?? readLine(knows) ?? writeLine(knows);
+
+function sessionLine({ state, target, command, registers, remark }: Knows): Line | undefined {
+  if (remark === 'expired')
+    return [`${state === 'unknown' ? state : 'gave up'}: ${command}, session expired`, 'session expired', 'expired'];
+  if (remark === 'repeated') return [`done: ${command}, stored answer`, 'stored answer', 'done'];
+  return registers && WAITS.has(state) ? [`opens a session at S${target}`, 'opens a session', 'registers'] : undefined;
+}
+
+function readLine({ state, target, command, result, remark }: Knows): Line | undefined {
+  const key = /^get (\S+)$/.exec(command)?.[1];
+  if (key === undefined) return undefined;
+  const value = remark === 'noValue' ? 'nothing' : result || '“”';
+  if (state === 'done') return [`reads ${key}, gets ${value}`, `gets ${value}`, 'has read'];
+  if (state === 'unknown' || state === 'gaveUp') return [`reads ${key}, no answer`, 'no answer'];
+  if (state === 'looks') return [`looks for a server to read ${key}`, 'waits to retry', 'waits'];
+  if (state === 'repeats') return [`asks S${target} for ${key} again`, 'asks again'];
+  return [`reads ${key} at S${target}`, `asks S${target}`];
+}
+
+function writeLine({ state, target, command }: Knows): Line {
   switch (state) {
     case 'asks':
       return [`asks S${target} for ${command}`, `asks S${target}`];
@@ -51,5 +86,9 @@ const TOLD: Readonly<Record<ClientKnows['state'], (command: string, target: numb
 };
 
 /** For screen readers: "Client, asks S4 for x=8, no answer yet." */
-export const nameOfClient = (knows: ClientKnows | undefined): string =>
-  knows ? `Client, ${TOLD[knows.state](knows.command, knows.target)}.` : 'Client.';
+export function nameOfClient(knows: Knows | undefined, name = 'Client'): string {
+  if (!knows) return `${name}.`;
+  const [line] = sessionLine(knows) ?? readLine(knows) ?? [];
+  if (line === undefined) return `${name}, ${TOLD[knows.state](knows.command, knows.target)}.`;
+  return `${name}, ${line}${WAITS.has(knows.state) ? ', no answer yet' : ''}.`;
+}

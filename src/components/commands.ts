@@ -3,7 +3,7 @@
  * the simulation can know it refuses with its sentence.
  */
 import type { Param } from '../sim/index.ts';
-import type { CommandArgs } from '../sim/types.ts';
+import type { CommandArgs, PoorLink } from '../sim/types.ts';
 import {
   catalog,
   type CatalogCommand,
@@ -22,12 +22,12 @@ export const commandsAtMessage = (message: MessageState): readonly CatalogComman
   catalog.commands.filter(({ subject, id }) => subject === 'message' && offeredAtMessage(id, message));
 
 /** What a command asks for besides what is selected; undefined where it can be done at once. */
-export const askedBy = ({ params }: CatalogCommand, given: CommandArgs): Param | undefined =>
-  params.find((param) => !(param.name in given) && !('unsafe' in param) && !isLeftAlone(param));
+export const askedBy = ({ params, fault }: CatalogCommand, given: CommandArgs): Param | undefined =>
+  params.find((param) => !(param.name in given) && !('unsafe' in param) && !isLeftAlone(param, fault));
 
-/** Nobody is asked for what says enough where it is not given: a figure with a default, or whoever leads. */
-const isLeftAlone = (param: Param): boolean =>
-  param.type === 'target' || (param.type === 'integer' && param.default !== undefined);
+/** Nobody is asked for what says enough where it is not given: whoever leads, or a default that is no fault's amount. */
+const isLeftAlone = (param: Param, isFault = false): boolean =>
+  param.type === 'target' || (param.type === 'integer' && param.default !== undefined && !isFault);
 
 /** In the order of buttons: more of them fit into a row, and what is done most often has the shortest names. */
 export const shortestFirst = <Named extends { readonly label: string }>(offers: readonly Named[]): readonly Named[] =>
@@ -61,17 +61,29 @@ export function linkActs(network: NetworkState, a: number, b: number): readonly 
     });
 }
 
-/** `Cut one way` reads `Cut S1 to S2` where the way is known. */
+/** `Cut one way` reads `Cut S1 to S2` where the way is known, and `Make it slow one way` `Make S1 to S2 slow`. */
 const way = (label: string, from: number, to: number) => ({
-  label: `${label.replace(/ one way$/, '')} S${from} to S${to}`,
+  label: label.replace(/^(\w+)(?: it)?(.*) one way$/, `$1 S${from} to S${to}$2`),
   args: { from, to },
 });
 
-function offeredAtLink(id: string, { cuts }: NetworkState, ends: Readonly<Record<string, number>>): boolean {
+function offeredAtLink(id: string, network: NetworkState, ends: Readonly<Record<string, number>>): boolean {
   const [from, to] = Object.values(ends) as [number, number];
-  return commandNamed(id)?.suits?.({ link: { there: isCut(cuts, from, to), back: isCut(cuts, to, from) } }) ?? true;
+  const { cuts } = network;
+  const poor = (poorWay(network, from, to) ?? poorWay(network, to, from)) !== undefined;
+  return (
+    commandNamed(id)?.suits?.({ link: { poor, there: isCut(cuts, from, to), back: isCut(cuts, to, from) } }) ?? true
+  );
 }
 
 /** Whether nothing passes from the one to the other; the way back is another question. */
 export const isCut = (cuts: NetworkState['cuts'], from: number, to: number): boolean =>
   cuts.some(([a, b]) => a === from && b === to);
+
+/** Undefined unless this direction is flaky or slow. */
+export const poorWay = ({ poor }: NetworkState, from: number, to: number): PoorLink | undefined =>
+  poor.find((link) => link.from === from && link.to === to);
+
+/** `loses 50 %, +100 ms`. */
+export const poorText = ({ loss, delay }: PoorLink): string =>
+  [loss > 0 && `loses ${loss} %`, delay > 0 && `+${delay / 1000} ms`].filter(Boolean).join(', ');

@@ -5,6 +5,8 @@ interface CellFacts {
   readonly index: Index;
   readonly term: Term;
   readonly command: string;
+  /** The earlier entry of which it is a copy that is not executed. */
+  readonly repeats?: Index;
   /** Left out, a command. */
   readonly kind?: 'noop' | 'command' | 'configuration';
   readonly committed: boolean;
@@ -62,14 +64,15 @@ export function seenColumns(window: WindowFacts, columns: number): { readonly fi
   return { first: Math.max(1, window.first, last - columns + 1), last };
 }
 
-/** A command in a cell: `x=4` is x4, `del x` is −x, `x+1` is x+, a no-op is a dash. */
+/** A command in a cell: `x=4` is x4, `del x` is −x, `x+1` is x+, `get x` is x?, a no-op is a dash. */
 export function shortCommand(command: string): string {
   if (command === '') return '–';
   const set = /^(\w{1,2})=(-?\w{1,2})$/.exec(command);
   if (set) return `${set[1]}${set[2]}`;
   const remove = /^del (\S+)$/.exec(command);
   if (remove) return `−${remove[1]}`;
-  return command.replace(/\+1$/, '+');
+  if (command === 'register') return 'reg';
+  return command.replace(/^get (\S+)$/, '$1?').replace(/\+1$/, '+');
 }
 
 /** Who the members are: `S1–3`, and `both` while old and new ones must agree; a plus stands for learners. */
@@ -78,12 +81,14 @@ export function shortMembers(members: string): string {
   return members.replace(/, learner.*$/, '+').replaceAll(', S', ',');
 }
 
-type Said = Pick<CellFacts, 'command' | 'kind'>;
+type Said = Pick<CellFacts, 'command' | 'kind' | 'repeats'>;
+/** A copy stands in brackets. */
+const marked = (text: string, { repeats }: Said): string => (repeats === undefined ? text : `(${text})`);
 /** What an entry says, where there is room for commands as they are written; members are written in short everywhere. */
-export const wholeText = ({ command, kind }: Said): string =>
-  kind === 'configuration' ? shortMembers(command) : command;
+export const wholeText = (entry: Said): string =>
+  entry.kind === 'configuration' ? shortMembers(entry.command) : marked(entry.command, entry);
 export const shortText = (entry: Said): string =>
-  entry.kind === 'configuration' ? wholeText(entry) : shortCommand(entry.command);
+  entry.kind === 'configuration' ? wholeText(entry) : marked(shortCommand(entry.command), entry);
 
 export type CellState = 'committed' | 'removed' | 'majority' | 'open';
 /** How safe an entry is. `judges`: it may be told that another one is committed in its place. */

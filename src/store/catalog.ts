@@ -12,6 +12,8 @@ import {
   OPTIONS,
   type Preset,
   PRESETS,
+  type Way,
+  WAYS,
 } from '../sim/index.ts';
 
 /** A command as the views need it. */
@@ -34,6 +36,8 @@ export interface Catalog {
   /** What servers do beyond Figure 2, and what is known together. */
   readonly options: readonly Option[];
   readonly presets: readonly Preset[];
+  /** How clients can read. */
+  readonly ways: readonly Way[];
   /** In the order of the safety strip. */
   readonly checks: readonly CatalogCheck[];
   readonly conditions: readonly CatalogCondition[];
@@ -48,6 +52,7 @@ export const catalog: Catalog = {
   dials: DIALS,
   options: OPTIONS,
   presets: PRESETS,
+  ways: WAYS,
   checks: CHECKS,
   conditions: CONDITIONS,
 };

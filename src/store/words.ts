@@ -33,6 +33,7 @@ export const words = {
     `To replay this run up to ${at} s takes long, so it is shown at ${now} s. Press Play to go on from there.`,
   impossibleLogs: (problem: string) =>
     `No run of Raft leads to the logs and terms that this one begins with. ${problem}`,
-  redirected: (asked: number, now: number) => `S${asked} does not take the write. The client asks S${now} now.`,
+  redirected: (asked: number, now: number, what: 'read' | 'write') =>
+    `S${asked} does not take the ${what}. The client asks S${now} now.`,
   undoNewRun: 'Undo new run',
 };

@@ -23,7 +23,7 @@ export function newestOperations({ clients }: World): readonly Operation[] {
 const byAge = (a: Operation, b: Operation): number => a.id - b.id;
 
 export function clientOperation(operation: Operation): ClientOperation {
-  const { client, id, invokedAt, askedAt, returnedAt, outcome, result, attempts } = operation;
+  const { client, id, invokedAt, askedAt, returnedAt, outcome, result, attempts, way, remark, registers } = operation;
   return {
     ...knowledgeOf(operation),
     client,
@@ -34,5 +34,8 @@ export function clientOperation(operation: Operation): ClientOperation {
     outcome,
     result,
     attempts,
+    ...(way !== null && { way }),
+    ...(remark !== '' && { remark }),
+    ...(registers && { registers }),
   };
 }

@@ -1,4 +1,6 @@
 /** Messages in flight as the page sees them, the most interesting ones when there are too many. */
+import { readsOf } from '../raft/read-index.ts';
+import { roundsOf } from '../raft/rounds.ts';
 import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../sim/index.ts';
 import type { MessageState, ViewPort } from './protocol.ts';
 
@@ -11,10 +13,10 @@ export function flightsOf(world: World, { selected, maxMessages }: ViewPort): Fl
   const all = messagesInFlight(world);
   const wanted = selected === 0 ? all : all.filter(({ from, to }) => from === selected || to === selected);
   const shown = wanted.length <= maxMessages ? wanted : mostInteresting(wanted, maxMessages);
-  return { messages: shown.map(messageState), leftOut: all.length - shown.length };
+  return { messages: shown.map((envelope) => messageState(world, envelope)), leftOut: all.length - shown.length };
 }
 
-function messageState(envelope: Envelope): MessageState {
+function messageState(world: World, envelope: Envelope): MessageState {
   const { id, from, to, sentAt, deliverAt, fate, duplicateOf, body } = envelope;
   return {
     id,
@@ -29,6 +31,7 @@ function messageState(envelope: Envelope): MessageState {
     duplicate: duplicateOf !== 0,
     ...('client' in body && { client: body.client }),
     ...(body.type === 'ClientRequest' && ASKS[String(body.command['op'])]),
+    ...(isForRead(world, envelope) && { forRead: true }),
   };
 }
 
@@ -36,6 +39,13 @@ const ASKS: Readonly<Record<string, Pick<MessageState, 'asks'>>> = {
   get: { asks: 'read' },
   register: { asks: 'session' },
 };
+
+function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
+  if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
+  const { server } = nodes[from - 1]!;
+  const [answered = 0, sent] = [roundsOf(server).answered[to], body.round];
+  return readsOf(server).some(({ waitsFor, round }) => waitsFor === 'round' && answered < round && round <= sent);
+}
 
 /** Entries that it carries, or the index that it acknowledges. */
 function countOf(body: Envelope['body']): number {

@@ -1,13 +1,29 @@
 /** What a message in flight says, for the reader who opens it: too much to travel with every frame. */
 import type { Entry } from '../raft/index.ts';
+import { serialOf } from '../raft/sessions.ts';
+import { wayOf } from '../sim/clients/ways.ts';
 import { commandText, configurationText, entryText, type Envelope } from '../sim/index.ts';
 import type { MessageField } from './protocol.ts';
 
 /** Of a long AppendEntries so many entries are told; the page says how many more there are. */
 const MOST_ENTRIES = 12;
 
-/** The fields in the order of Figures 2 and 13; the type and, for what clients send, their numbering are left out. */
+/** The fields in the order of Figures 2 and 13, then what reads add. The type and the numbers of requests are left out. */
 export function messageFields({ body }: Envelope): readonly MessageField[] {
+  return [...ownFields(body), ...given({ round: 'round' in body ? body.round : undefined })];
+}
+
+const given = (fields: Readonly<Record<string, MessageField[1] | undefined>>): readonly MessageField[] =>
+  Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
+
+const REMARKS = {
+  '': undefined,
+  noValue: 'the key has no value',
+  repeated: 'a stored answer: not executed again',
+  expired: 'session expired: not executed',
+} as const;
+
+function ownFields(body: Envelope['body']): readonly MessageField[] {
   switch (body.type) {
     case 'RequestVoteRequest': {
       const { term, candidateId, lastLogIndex, lastLogTerm } = body;
@@ -51,17 +67,17 @@ export function messageFields({ body }: Envelope): readonly MessageField[] {
     case 'PreVoteResponse':
       return Object.entries({ term: body.term, voteGranted: body.voteGranted });
     case 'ReadIndexResponse':
-      return Object.entries({ term: body.term, success: body.success, readIndex: body.readIndex });
+      return given({ term: body.term, success: body.success, readIndex: body.success ? body.readIndex : undefined });
     case 'ReadIndexRequest':
     case 'TimeoutNowRequest':
       return Object.entries({ term: body.term });
-    case 'ClientRequest':
-      return [['command', commandText(body.command)]];
-    case 'ClientAnswer': {
-      const { status } = body.answer;
-      if (status === 'notLeader') return Object.entries({ status, leaderId: body.answer.leaderId });
-      return Object.entries(status === 'applied' ? { status, result: body.result } : { status });
+    case 'ClientRequest': {
+      const { command, way = 'log', seen } = body;
+      const label = command['op'] === 'get' ? wayOf(way).label : undefined;
+      return given({ command: commandText(command), way: label, seen, ...serialOf(command) });
     }
+    case 'ClientAnswer':
+      return given({ ...body.answer, result: body.result || undefined, remark: REMARKS[body.remark ?? ''] });
   }
 }
 

@@ -23,6 +23,7 @@ import type {
   WayId,
 } from '../sim/index.ts';
 import type { MembersState } from './members-state.ts';
+import type { Remark } from '../sim/machine.ts';
 import type { ServingState } from './serving-state.ts';
 import type { About } from '../scenarios/about.ts';
 import type { Performance, TextProblem } from '../scenarios/index.ts';
@@ -327,6 +328,11 @@ export interface ClientOperation extends ClientKnows {
   readonly outcome: 'pending' | 'done' | 'unknown' | 'gaveUp';
   readonly result: string;
   readonly attempts: number;
+  /** How a read is served; absent for a write. */
+  readonly way?: WayId;
+  readonly remark?: Exclude<Remark, ''>;
+  /** CL-2: what it asks for now is a session. */
+  readonly registers?: true;
 }
 
 /** A message in flight as the page sees it. */
@@ -347,4 +353,6 @@ export interface MessageState {
   readonly client?: number;
   /** What a client asks for; absent for a write. */
   readonly asks?: 'read' | 'session';
+  /** RI-3: a heartbeat for whose answer a read waits. */
+  readonly forRead?: true;
 }

@@ -13,7 +13,7 @@ import { EmbedTransport } from './EmbedTransport.tsx';
 import { beginSpan, isOver, togglePlay } from './span.ts';
 import { embedWords as words } from './words.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
-import { Write } from '../../views/dialogs/Write.tsx';
+import { Operation } from '../../views/dialogs/Operation.tsx';
 
 const selectLinked = ({ dock, phoneView }: State): View =>
   dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'stage';
@@ -40,7 +40,7 @@ export function Embed() {
   const [keys] = useState(() => embedKeys(play));
   const loading = useStore((state) => state.phase === 'loading');
   const linked = useStore(selectLinked);
-  const writing = useStore((state) => state.dialog === 'write');
+  const asking = useStore(({ dialog }) => dialog === 'write' || dialog === 'read');
   const [asked, setAsked] = useState(attributes.view);
   const view = asked ?? linked;
 
@@ -69,8 +69,8 @@ export function Embed() {
         passing
         data-view={view}
       />
-      {/* What a client writes is the one thing that an act must ask for. */}
-      {writing && <Write onClose={closeDialog} />}
+      {/* What a client writes or reads is the one thing that an act must ask for. */}
+      {asking && <Operation onClose={closeDialog} />}
     </>
   );
 }

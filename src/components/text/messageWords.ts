@@ -1,6 +1,7 @@
 /** What a message says on the picture: the same words beside it on the stage and in the space-time diagram. */
 import { englishState } from '../../narration/stateWords.ts';
 import type { MessageKind } from '../../sim/types.ts';
+import type { MessageState } from '../../store/index.ts';
 
 /** Its name, or what is shorter. */
 const WORDS: Readonly<Record<MessageKind, string>> = {
@@ -11,10 +12,18 @@ const WORDS: Readonly<Record<MessageKind, string>> = {
   preVoteGranted: 'Pre-vote yes',
   preVoteRefused: 'Pre-vote no',
   snapshot: 'Snapshot',
-  clientRequest: 'Client write',
+  clientRequest: 'Request',
   clientAnswer: 'Answer',
 };
 
 /** `count`: entries of an append. */
 export const messageWords = (kind: MessageKind, count: number): string =>
   kind === 'append' ? `${WORDS.append} +${count}` : WORDS[kind];
+
+const ASKS = { write: 'Client write', read: 'Client read', session: 'Register' } as const;
+
+/** Of a message in flight it is also known what it is for. */
+export function flightWords({ kind, count, asks, forRead }: MessageState): string {
+  if (kind === 'clientRequest') return ASKS[asks ?? 'write'];
+  return forRead ? 'Heartbeat for a read' : messageWords(kind, count);
+}

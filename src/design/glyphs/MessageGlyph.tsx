@@ -164,11 +164,24 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
           <InkTick u={u} />
         </>
       );
+    // Neither votes nor entries: a follower and its leader talk about a read.
     case 'readIndexRequest':
+    case 'readIndexGranted':
+      return (
+        <>
+          <path className={`${styles.termFill} ${styles.keyline}`} d={hexagon(u)} strokeWidth="1.6" />
+          {kind === 'readIndexRequest' ? <Sign text="?" size={1.3 * u} /> : <Tick u={u} />}
+        </>
+      );
+    case 'readIndexRefused':
+      return (
+        <>
+          <path className={`${styles.surface} ${styles.termLine}`} d={hexagon(u)} strokeWidth="1.8" />
+          <Cross u={u} />
+        </>
+      );
     case 'clientRequest':
       return <path className={styles.inkFill} d={triangle(u)} />;
-    case 'readIndexGranted':
-    case 'readIndexRefused':
     case 'clientAnswer':
       return (
         <>
@@ -216,6 +229,8 @@ function diamond(u: number): string {
   const half = 1.32 * u;
   return `M0,${-half}L${half},0 0,${half} ${-half},0Z`;
 }
+const hexagon = (u: number): string =>
+  `M${-1.3 * u},0L${-0.7 * u},${-0.9 * u}H${0.7 * u}L${1.3 * u},0 ${0.7 * u},${0.9 * u}H${-0.7 * u}Z`;
 function triangle(u: number): string {
   return `M${-0.9 * u},${-u}L${0.95 * u},0 ${-0.9 * u},${u}Z`;
 }

@@ -10,7 +10,7 @@ export const read = defineCommand({
   id: 'read',
   label: 'Read',
   subject: 'client',
-  key: '',
+  key: 'R',
   params: [
     KEY,
     // usual: as all clients read at that moment (`setReads`).

@@ -4,7 +4,7 @@ import type { CommandArgs, DialId } from '../../sim/types.ts';
 import { whyNoAct } from '../lessons/refusing.ts';
 import type { Parts } from '../parts.ts';
 import { words } from '../words.ts';
-import { followWrite } from './redirects.ts';
+import { followOperation } from './redirects.ts';
 
 export interface CommandActions {
   /** Carry out a command of the registry now; the answer is a sentence when it is refused, '' when done. */
@@ -27,7 +27,7 @@ export function createCommands(parts: Parts): CommandActions {
     if (answer?.type === 'failed') return answer.problem.message;
     if (answer?.type !== 'frame') return words.workerGone;
     if (answer.frame.refusal !== null) return refusalSentence(answer.frame.refusal);
-    if (name === 'write') followWrite(parts, answer.frame.clients ?? []);
+    if (name === 'write' || name === 'read') followOperation(parts, answer.frame.clients ?? []);
     parts.actions.cancelSearch();
     parts.actions.dismissHint();
     parts.events.refresh();

@@ -79,4 +79,5 @@ function mergeMessages(before: readonly MessageState[], now: readonly MessageSta
 }
 
 /** All else about a message is fixed when it is sent. */
-const sameFlight = (a: MessageState, b: MessageState) => a.deliverAt === b.deliverAt && a.fate === b.fate;
+const sameFlight = (a: MessageState, b: MessageState) =>
+  a.deliverAt === b.deliverAt && a.fate === b.fate && a.forRead === b.forRead;

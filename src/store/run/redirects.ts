@@ -1,13 +1,13 @@
-/** Tells where a write of the reader goes when the server that he chose does not take it. */
+/** Tells where a write or a read by hand goes when the chosen server does not take it. */
 import type { ClientOperation } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
 import { words } from '../words.ts';
 
-/** `operations`: as they are right after the write, which is the newest. */
-export function followWrite({ store, notices }: Parts, operations: readonly ClientOperation[]): void {
-  const written = operations.at(-1);
-  if (!written) return;
-  const { request, target: asked } = written;
+/** `operations`: as they are right after it was sent, so it is the newest. */
+export function followOperation({ store, notices }: Parts, operations: readonly ClientOperation[]): void {
+  const sent = operations.at(-1);
+  if (!sent) return;
+  const { request, target: asked } = sent;
   let seen = false;
   const stop = store.subscribe(({ clients, visits }, before) => {
     const now = visits === before.visits ? clients.find((operation) => operation.request === request) : undefined;
@@ -16,6 +16,8 @@ export function followWrite({ store, notices }: Parts, operations: readonly Clie
     seen = true;
     if (now?.outcome === 'pending' && now.target === asked) return;
     stop();
-    if (now && now.target !== asked) notices.say('info', words.redirected(asked, now.target));
+    // One that is sent again after a silence may well have been taken.
+    if (!now || now.target === asked || now.state === 'repeats') return;
+    notices.say('info', words.redirected(asked, now.target, now.way ? 'read' : 'write'));
   });
 }

@@ -195,7 +195,7 @@ function fresh(run: Run, seed: number, servers: number, network: State['network'
   const options =
     same && seed === run.seed
       ? run.options
-      : { ...run.options, ...network.options, servers, dials: runDials(network.dials) };
+      : { ...run.options, ...network.options, reads: network.reads, servers, dials: runDials(network.dials) };
   // An initial history names servers, so it fits no other size.
   return { ...rest, ...(same && initial ? { initial } : {}), seed, options, commands: [] };
 }

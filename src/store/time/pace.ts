@@ -7,7 +7,7 @@ import { Mark, type MessageKind, type Micros } from '../../sim/types.ts';
 import type { MessageState } from '../../worker/protocol.ts';
 
 export interface Moment {
-  readonly messages: readonly Pick<MessageState, 'kind' | 'sentAt' | 'deliverAt'>[];
+  readonly messages: readonly Pick<MessageState, 'kind' | 'forRead' | 'sentAt' | 'deliverAt'>[];
   /** From the last event to the next one; Infinity when nothing is scheduled. */
   readonly gap: Micros;
   /** Of that, what still lies ahead. */
@@ -40,9 +40,9 @@ const FASTEST = 100;
 
 const ROUTINE: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'stored']);
 
-/** Key messages are votes, entries, refusals and what clients say; heartbeats and the answers to them are routine. */
-export function isKeyMessage(message: Pick<MessageState, 'kind'>): boolean {
-  return !ROUTINE.has(message.kind);
+/** Key messages are votes, entries, refusals and what clients say; heartbeats are routine unless a read waits for them. */
+export function isKeyMessage(message: Pick<MessageState, 'kind' | 'forRead'>): boolean {
+  return !ROUTINE.has(message.kind) || message.forRead === true;
 }
 
 export interface HandStep {

@@ -37,6 +37,7 @@ export interface ViewState {
     | 'keys'
     | 'newRun'
     | 'write'
+    | 'read'
     | 'goTo'
     | 'runUntil'
     | 'stops'

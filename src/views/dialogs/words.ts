@@ -24,6 +24,7 @@ export const words = {
     setLogs: 'Set the logs…',
   },
   write: { title: 'Client write', many: 'Many writes? Let a client write by itself' },
+  read: { title: 'Client read', many: 'Many reads? Let a client read by itself' },
   keep: 'Keep',
   goTo: {
     title: 'Go to time',
@@ -44,7 +45,7 @@ export const words = {
       refusal: 'a refusal',
       commit: 'a commit',
       apply: 'an entry that is applied',
-      client: 'a client’s write and its answer',
+      client: 'a client’s request and its answer',
       fault: 'a fault, or another act of yours',
       violation: 'a broken safety property',
     },

@@ -9,7 +9,7 @@ import { actions, type Selection, useStore, type State } from '../../store/index
 import { isSameRef, mayBeSeveral, messagesToChoose, refOf, withServer } from '../../components/question/answers.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
 import { words as asking } from '../../components/question/words.ts';
-import { messageWords } from '../../components/text/messageWords.ts';
+import { flightWords } from '../../components/text/messageWords.ts';
 import { LogField, NumberPrompt } from './TypedAnswers.tsx';
 import { words } from './words.ts';
 import styles from './Prompt.module.css';
@@ -122,7 +122,7 @@ function Messages() {
             onClick={() => actions.draftAnswer({ kind: 'message', message })}
           >
             <MessageGlyph kind={one.kind} term={one.term} count={one.count} size={24} />
-            {words.flight(messageWords(one.kind, one.count), one.from, one.to)}
+            {words.flight(flightWords(one), one.from, one.to)}
           </Button>
         );
       })}

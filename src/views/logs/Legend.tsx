@@ -13,10 +13,28 @@ import { blockText, Hatching } from './Snapshots.tsx';
 import type { Seen } from './useSeen.ts';
 import { words } from './words.ts';
 
-type Item = CellState | 'known' | 'applied' | 'noop' | 'missing' | 'members' | 'snapshot' | 'arriving';
+type Item =
+  | CellState
+  | 'known'
+  | 'applied'
+  | 'noop'
+  | 'missing'
+  | 'members'
+  | 'snapshot'
+  | 'arriving'
+  | 'read'
+  | 'register'
+  | 'copy';
 
 /** Width of the little picture with the gap behind it, where it is not the usual one. */
-const SWATCH: Readonly<Partial<Record<Item, number>>> = { noop: 0, known: 10, applied: 22, removed: 28 };
+const SWATCH: Readonly<Partial<Record<Item, number>>> = {
+  noop: 0,
+
+  copy: 0,
+  known: 10,
+  applied: 22,
+  removed: 28,
+};
 const USUAL_SWATCH = 24;
 const BETWEEN = 9;
 
@@ -52,7 +70,7 @@ export const Legend = memo(function Legend(props: LegendProps) {
           ))
         : fitting(drawn, width).map((item) => (
             <span key={item}>
-              {item !== 'noop' && (
+              {SWATCH[item] !== 0 && (
                 <i data-item={item} data-term={termSlot(met.get(item) ?? 0)}>
                   {item === 'removed' && <FaultGlyph kind="stop" size={11} />}
                   {item === 'snapshot' && <Hatching />}
@@ -75,7 +93,7 @@ const MembersSwatch = () => (
 
 /** The most telling first. */
 const ORDER: readonly Item[] = [
-  ...(['members', 'arriving', 'majority', 'removed', 'committed', 'open', 'known'] as const),
+  ...(['copy', 'members', 'arriving', 'majority', 'removed', 'committed', 'open', 'known'] as const),
   ...(['snapshot', 'applied', 'noop', 'missing'] as const),
 ];
 
@@ -98,6 +116,7 @@ function metIn({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, n
       const entry = entryAt(window, id, index);
       meet(entry ? cellState(entry, judges) : 'missing', entry?.term ?? 0);
       if (entry?.command === '') meet('noop', entry.term);
+      if (entry?.repeats !== undefined) meet('copy', 0);
       if (entry?.kind === 'configuration') meet('members', 0);
     }
   }

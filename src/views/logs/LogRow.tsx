@@ -164,7 +164,8 @@ function RowName({ id, known, snapshot, durable }: RowNameProps) {
 }
 
 type Entry = Parameters<typeof shortText>[0];
-const saidIn = ({ kind, command }: Entry): string => (kind === 'configuration' ? words.members(command) : command);
+const saidIn = ({ kind, command, repeats }: Entry): string =>
+  kind === 'configuration' ? words.members(command) : repeats === undefined ? command : words.repeats(repeats);
 
 /** As much of a command as the columns have room for. */
 function textOf(entry: Entry, { termsOnly, whole }: LogColumns): string {

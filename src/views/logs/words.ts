@@ -3,6 +3,8 @@ import type { Arriving } from '../../components/arriving.ts';
 import { formatCount, formatUpTo } from '../../narration/index.ts';
 
 const SPOKEN = [
+  { form: /^get (\S+)$/, spoken: 'read $1' },
+  { form: /^register$/, spoken: 'open a session' },
   { form: /^del (.+)$/s, spoken: 'delete $1' },
   { form: /^([^=]+)=(.*)$/s, spoken: 'set $1 to $2' },
   { form: /^(.+)\+1$/s, spoken: 'add one to $1' },
@@ -40,6 +42,7 @@ export const words = {
   later: 'Later entries',
   newest: 'Newest',
   members: (members: string) => `members ${members}`,
+  repeats: (index: number) => `a copy of entry ${index} that is not executed`,
   goesBy: 'goes by',
   goesByMembers: (members: string) => `Goes by the members ${members}.`,
   whatItGoesBy: 'a server goes by its latest members entry',
@@ -69,6 +72,7 @@ export const words = {
     open: 'on fewer servers',
     members: 'members',
     noop: '– no-op',
+    copy: '( ) not executed again',
     missing: 'missing',
     snapshot: 'snapshot',
     arriving: 'snapshot arriving',

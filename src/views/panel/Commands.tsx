@@ -1,11 +1,12 @@
 import { range } from 'd3';
-import { useState } from 'react';
+import { type ComponentProps, useState } from 'react';
+import { AmountForm } from '../../components/AmountForm.tsx';
 import { askedBy, shortestFirst } from '../../components/commands.ts';
 import { Button, NumberField } from '../../design/controls/index.ts';
 import { unsafeWays } from '../../narration/unsafe-ways.ts';
 import type { CommandArgs } from '../../sim/types.ts';
 import { actions, type CatalogCommand, useStore } from '../../store/index.ts';
-import { Problem } from './parts.tsx';
+import { Problem, Quiet } from './parts.tsx';
 import { shared } from './words.ts';
 import styles from './parts.module.css';
 
@@ -27,7 +28,7 @@ interface Other {
 }
 const NO_OTHERS: readonly Other[] = [];
 
-/** Commands as buttons; one that needs a time or another server besides the selection asks for it below. */
+/** Commands as buttons; one that needs a figure or another server besides the selection asks for it below. */
 export function Commands({ label, commands, args, others = NO_OTHERS }: Props) {
   const { run, problem } = useCommand();
   const size = useStore((state) => state.size);
@@ -84,6 +85,9 @@ export function Commands({ label, commands, args, others = NO_OTHERS }: Props) {
           onSend={(ms) => send(opened, { [param.name]: Math.round(ms * 1000) })}
         />
       )}
+      {opened && param?.type === 'integer' && (
+        <Amount key={opened.id} command={opened} args={args} onDone={() => setOpen('')} />
+      )}
       <Problem text={problem} />
     </div>
   );
@@ -112,6 +116,23 @@ export function OneOf({ label, servers, onChoose }: OneOfProps) {
           {shared.server(id)}
         </Button>
       ))}
+    </div>
+  );
+}
+
+const focusField = (element: HTMLElement | null) => element?.querySelector('input')?.focus();
+
+/** How much of a fault, and what that means. When it is done, the focus goes back to the button that opened it. */
+export function Amount({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
+  const [opener] = useState(() => document.activeElement as HTMLElement | null);
+  const done = () => {
+    opener?.focus();
+    onDone();
+  };
+  return (
+    <div ref={focusField} className={styles.asked}>
+      <AmountForm command={command} args={args} onDone={done} />
+      <Quiet size="small">{command.help}</Quiet>
     </div>
   );
 }

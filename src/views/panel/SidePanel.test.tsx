@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Violation } from '../../sim/types.ts';
-import type { State } from '../../store/index.ts';
+import { catalog, type State } from '../../store/index.ts';
 import { scene, server, servers } from '../../components/testing/scene.ts';
 import { show } from '../../components/testing/show.ts';
 import { SidePanel } from './SidePanel.tsx';
@@ -70,7 +70,7 @@ describe('Inspect', () => {
   test('shows a server under the names of Figure 2', () => {
     const read = inspect({ kind: 'server', server: 1 });
     expect(read).toMatch(
-      /S1, Leader.*Crash Pause Cut off Hand over… Write here Take a snapshot Make it a learner Send heartbeats now Remove from the cluster Replace with a new server /,
+      /S1, Leader.*Crash Pause Stall Cut off Hand over… Read here Write here Take a snapshot Make it a learner Send heartbeats now Let its clock drift… Remove from the cluster Replace with a new server /,
     );
     expect(read).toMatch(/currentTerm 3 votedFor S1 log\[\] 7 entries, last of term 3/);
     expect(read).toMatch(/commitIndex 5 lastApplied 5 leaderId S1/);
@@ -82,7 +82,7 @@ describe('Inspect', () => {
   });
   test('counts a candidate’s votes and offers what makes sense', () => {
     expect(inspect({ kind: 'server', server: 4 })).toMatch(
-      /Crash Pause Cut off Write here Time out now .*votes 1 of the 3 it needs/,
+      /Crash Pause Stall Cut off Read here Write here Time out now .*votes 1 of the 3 it needs/,
     );
     const down = servers.map((one, id) => (id === 2 ? server(2, { status: 'down', since: 1_104_000 }) : one));
     const read = inspect({ kind: 'server', server: 2 }, { servers: down });
@@ -209,9 +209,9 @@ describe('Safety', () => {
 });
 
 describe('Network', () => {
-  test('has every dial with its field, and a verdict', () => {
+  test('has every dial but the clients’ with its field, and a verdict', () => {
     const read = html({ panelTab: 'network' });
-    expect(read.match(/type="range"/g)).toHaveLength(11);
+    expect(read.match(/type="range"/g)).toHaveLength(10);
     expect(read).toContain('Worst round trip 48 ms, shortest election timeout 150 ms: elections may have to repeat.');
   });
   test('lists what is cut, and heals it', () => {
@@ -231,5 +231,31 @@ describe('Network', () => {
     const read = text({ panelTab: 'network', size: 1, servers: servers.slice(0, 2) });
     expect(read).not.toContain('Cut into sides');
     expect(read).toMatch(/1 2 3 4 5 6 7 8 9 Seed 4711 Same seed again New seed/);
+  });
+});
+
+describe('a client’s card', () => {
+  const { network } = scene;
+  const card = (changes: Partial<State['network']> = {}) =>
+    inspect({ kind: 'client', client: 1 }, { network: { ...network, ...changes } });
+  const on = (options: Partial<typeof network.options>) => ({ options: { ...network.options, ...options } });
+
+  test('has the six ways, and the dials and options that Network and Rules leave out', () => {
+    const settings = [...catalog.dials, ...catalog.options].filter(({ of }) => of);
+    for (const { words } of [...catalog.ways, ...settings]) expect(card()).toContain(words);
+  });
+  test('warns of retries without sessions, also where one client alone retries', () => {
+    const clients = [{}, { dials: { retries: 2 } }];
+    expect(card()).not.toContain('executed twice');
+    expect(card({ clients })).toContain('can be executed twice. Set apart for C2.');
+    expect(card({ clients, ...on({ sessions: true }) })).not.toContain('executed twice');
+  });
+  test('warns of leases that cannot work', () => {
+    expect(card({ reads: 'lease' })).toContain('Leases are off');
+    expect(card(on({ leases: true }))).toContain('only with loyal voters');
+    expect(card(on({ leases: true, stickiness: true }))).not.toContain('only with loyal voters');
+  });
+  test('says so where the client has not come yet', () => {
+    expect(inspect({ kind: 'client', client: 3 })).toContain('This client is not there');
   });
 });

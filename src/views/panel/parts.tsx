@@ -72,7 +72,7 @@ export const Mark = ({ mark }: { mark: SentenceMark }) => (
 const GONE = {
   none: '',
   server: 'This server does not exist in this run.',
-  client: '',
+  client: 'This client is not there at this moment of the run.',
   message: 'This message has arrived or is lost.',
   link: 'This link does not exist in this run.',
   entry: 'This entry is no longer in any log.',

@@ -5,6 +5,7 @@ const server = (id: number) => `S${id}`;
 
 export const shared = {
   server,
+  client: (id: number) => `C${id}`,
   servers: (ids: readonly number[]) => (ids.length === 0 ? shared.nobody : listed(ids.map(server), 'and')),
   serverOrNobody: (id: number) => (id === 0 ? shared.nobody : server(id)),
   nobody: 'nobody',

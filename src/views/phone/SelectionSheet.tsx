@@ -65,6 +65,7 @@ function Latest({ children }: { readonly children: ReactNode }) {
       </div>
       <div className={styles.acts}>
         <Button onClick={() => actions.openDialog('write')}>{words.write}</Button>
+        <Button onClick={() => actions.openDialog('read')}>{words.read}</Button>
         <Button aria-pressed={changes} onClick={() => actions.setTool(changes ? 'select' : 'members')}>
           {words.members}
         </Button>

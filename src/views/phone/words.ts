@@ -4,6 +4,7 @@ export const words = {
   tabs: { stage: 'Stage', logs: 'Logs', events: 'Events', more: 'More' },
   sheet: 'Selection',
   nothingYet: 'Nothing has happened yet',
+  read: 'Read',
   write: 'Client write',
   members: 'Members',
   why: 'Why?',

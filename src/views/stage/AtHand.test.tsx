@@ -22,7 +22,7 @@ function draw(selection: Selection, state: Partial<State> = {}, width = 1020): s
     say: () => undefined,
     onPlace: () => undefined,
   };
-  return renderToStaticMarkup(<AtHand {...props} />);
+  return renderToStaticMarkup(<AtHand {...props} flaws={[]} />);
 }
 const labels = (html: string) => [...html.matchAll(/<button[^>]*>([^<]*)/g)].map(([, label]) => label);
 const follower: Selection = { kind: 'server', server: 2 };
@@ -30,7 +30,15 @@ const follower: Selection = { kind: 'server', server: 2 };
 test('a server has what can be done to it now, the shortest names first, in a toolbar of its name', () => {
   const html = draw(follower);
   expect(html).toContain('role="toolbar" aria-label="S2"');
-  expect(labels(html)).toEqual(['Crash', 'Pause', 'Cut off', 'Write here', 'Time out now', 'Take a snapshot']);
+  expect(labels(html)).toEqual([
+    'Crash',
+    'Pause',
+    'Cut off',
+    'Read here',
+    'Write here',
+    'Time out now',
+    'Take a snapshot',
+  ]);
   const ofLeader = labels(draw({ kind: 'server', server: 1 }));
   expect(ofLeader).toContain('Hand over…');
   expect(ofLeader).not.toContain('Time out now');

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { useWindow } from '../../components/measuring/useScreen.ts';
 import { type State, useStore, whyNoAct } from '../../store/index.ts';
 import { barriersOf } from './barriers.ts';
+import type { Flaw } from './flaws.ts';
 import { Heals } from './Heals.tsx';
 import { SelectionActs, type SelectionActsProps } from './SelectionActs.tsx';
 
@@ -15,15 +16,18 @@ const HEAL = { width: 54, height: 30 };
 const HEAL_TOUCHED = { width: 56, height: 46 };
 
 /** What can be done where one looks: to the selection, and to what is cut. */
-export function AtHand(props: Omit<SelectionActsProps, 'barriers'>) {
+export function AtHand({
+  flaws,
+  ...props
+}: Omit<SelectionActsProps, 'barriers'> & { readonly flaws: readonly Flaw[] }) {
   const { arrangement, world } = props;
   const canAct = useStore(selectCanAct);
   const embedded = useStore((state) => state.embedded);
   const touched = useWindow(isTouched, false);
   const { network } = world;
   const barriers = useMemo(
-    () => barriersOf(network, arrangement, touched ? HEAL_TOUCHED : HEAL),
-    [network, arrangement, touched],
+    () => barriersOf(network, arrangement, touched ? HEAL_TOUCHED : HEAL, flaws),
+    [network, arrangement, touched, flaws],
   );
   if (!canAct || (embedded && arrangement.frame.right < LEAST_EMBED)) return null;
   return (

@@ -1,5 +1,5 @@
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
-import { messageWords } from '../../components/text/messageWords.ts';
+import { flightWords } from '../../components/text/messageWords.ts';
 import { useFields } from '../../components/useFields.ts';
 import { FaultShape, MessageShape } from '../../design/glyphs/index.ts';
 import { termOfMessage, termSlot } from '../../design/terms.ts';
@@ -54,20 +54,24 @@ export const Flights = memo(function Flights(props: FlightsProps) {
   const withWords = useMemo(() => labelled(messages), [messages]);
   const { stands, counts, folded } = useMemo(() => {
     const waiting = messages.filter(({ deliverAt }) => still || !Number.isFinite(deliverAt));
-    const list = waiting.map((message) => ({ ...message, length: wayOf(message, arrangement)?.length ?? 0 }));
+    const list = waiting.map((message) => {
+      // Each client has ways of its own.
+      const { id, from, to, client = 0 } = message;
+      return { id, from: from || -client, to: to || -client, length: wayOf(message, arrangement)?.length ?? 0 };
+    });
     return queues(list, selected);
   }, [messages, arrangement, still, selected]);
   // While nothing moves the words of all are placed together: none meets a token, a line or other words.
   const resting = useMemo(() => {
     if (Number.isNaN(rest) || !glyphs || !named) return null;
     const list = byInterest(messages).flatMap((message) => {
-      const { id, from, kind, count, sentAt, deliverAt } = message;
+      const { id, from, kind, sentAt, deliverAt } = message;
       const way = wayOf(message, arrangement);
       // Of those that are folded the number alone takes room.
       if (!way || (folded.has(id) && !counts.has(id))) return [];
       const along = way.length * (stands.get(id) ?? progress(sentAt, deliverAt, rest));
       const width =
-        folded.has(id) || isTold(message, snapshots) ? 0 : textWidth(messageWords(kind, count), WORDS_SIZE, true);
+        folded.has(id) || isTold(message, snapshots) ? 0 : textWidth(flightWords(message), WORDS_SIZE, true);
       return [{ id, group: `${from} ${kind}`, way, along, width }];
     });
     const { positions, ring, texts } = arrangement;
@@ -104,13 +108,13 @@ export const Flights = memo(function Flights(props: FlightsProps) {
 const isTold = ({ kind, from, to }: MessageState, snapshots: readonly SnapshotNote[]): boolean =>
   kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
 
-type Ends = Pick<MessageState, 'from' | 'to' | 'fate' | 'duplicate'>;
+type Ends = Pick<MessageState, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
 
-/** From token to token, or to the client; null when one of the two is not there. */
-export function wayOf({ from, to, fate, duplicate }: Ends, arrangement: Arrangement): Route | null {
-  const [a, b] = [placeOf(from, to, arrangement), placeOf(to, from, arrangement)];
+/** From token to token, or to a client; null when one of the two is not there. */
+export function wayOf({ from, to, fate, duplicate, client: number = 1 }: Ends, arrangement: Arrangement): Route | null {
+  const client = arrangement.clients.find(({ id }) => id === number);
+  const [a, b] = [placeOf(from, to, arrangement, client), placeOf(to, from, arrangement, client)];
   if (!a || !b) return null;
-  const { client } = arrangement;
   const aside = duplicate ? ASIDE : 0;
   const [there, here] = [edgeOf(arrangement, from), edgeOf(arrangement, to)];
   const whole = !isClients({ from, to })
@@ -127,6 +131,7 @@ export function wayOf({ from, to, fate, duplicate }: Ends, arrangement: Arrangem
 
 /** How far the client reaches towards a server: below its token stands what it knows. */
 function edgeOfClient({ token, ...whole }: ClientPlace, middle: Point, to: Point): number {
+  if (whole.port) return 0;
   const [dx, dy] = [to.x - middle.x, to.y - middle.y];
   const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? whole : token;
   const along = ((dx > 0 ? right - middle.x : middle.x - left) + CLIENT_GAP) / Math.abs(dx);
@@ -135,9 +140,14 @@ function edgeOfClient({ token, ...whole }: ClientPlace, middle: Point, to: Point
 }
 
 /** Where there is no room for a client its messages come from beside their server, from outside the ring where it can be. */
-function placeOf(id: number, other: number, { positions, ring, frame, client }: Arrangement): Point | undefined {
+function placeOf(
+  id: number,
+  other: number,
+  { positions, ring, frame }: Arrangement,
+  client?: ClientPlace,
+): Point | undefined {
   if (id !== 0) return positions[id];
-  if (client) return middleOf(client.token);
+  if (client) return client.port ?? middleOf(client.token);
   const p = positions[other] ?? ring.centre;
   const away = Math.atan2(p.y - ring.centre.y, p.x - ring.centre.x);
   const reach = ring.radius * 3;
@@ -160,8 +170,11 @@ interface WayProps {
   readonly unknown: boolean;
 }
 
-function useRoute({ arrangement, message: { from, to, fate, duplicate } }: WayProps): Route {
-  return useMemo(() => wayOf({ from, to, fate, duplicate }, arrangement)!, [arrangement, from, to, fate, duplicate]);
+function useRoute({ arrangement, message: { from, to, fate, duplicate, client } }: WayProps): Route {
+  return useMemo(
+    () => wayOf({ from, to, fate, duplicate, client }, arrangement)!,
+    [arrangement, from, to, fate, duplicate, client],
+  );
 }
 
 /** At high speed: which ways are in use. A position would be over before it is seen. */
@@ -199,7 +212,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
   const isFolded = folded !== null;
   const route = useRoute(props);
-  const text = named ? messageWords(kind, count) : '';
+  const text = named ? flightWords(message) : '';
   const width = useMemo(() => textWidth(text, WORDS_SIZE, true), [text]);
   const aside = useMemo(() => {
     if (text === '' || rested) return rested;

@@ -13,7 +13,14 @@ interface Props {
 
 /** On every barrier the button that takes it away. */
 export const Heals = ({ barriers, say }: Props) =>
-  barriers.map((barrier) => <Heal key={barrier.cuts.join(' ')} barrier={barrier} say={say} />);
+  barriers.map((barrier) => <Heal key={`${barrier.kind} ${barrier.cuts.join(' ')}`} barrier={barrier} say={say} />);
+
+const NAMES: Readonly<Record<Barrier['kind'], (a: number, b: number) => string>> = {
+  partition: () => words.healPartition,
+  link: words.healLink,
+  poor: words.healWay,
+  client: words.healClient,
+};
 
 function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props['say'] }) {
   const { kind, only, cuts, box } = barrier;
@@ -26,7 +33,7 @@ function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props
       data-control=""
       className={styles.heal}
       style={{ left: box.left, top: box.top, width: box.right - box.left, height: box.bottom - box.top }}
-      aria-label={kind === 'partition' ? words.healPartition : words.healLink(...cuts[0]!)}
+      aria-label={NAMES[kind](...cuts[0]!)}
       aria-keyshortcuts={only ? 'H' : undefined}
       onClick={() => {
         pressed.current = true;
@@ -39,8 +46,11 @@ function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props
 }
 
 /** What is cut elsewhere stays cut. The last refusal is told. */
-async function heal({ only, cuts }: Barrier): Promise<string> {
+async function heal({ kind, only, cuts }: Barrier): Promise<string> {
   if (only) return actions.command('healAll', {});
+  const [from, to] = cuts[0]!;
+  if (kind === 'poor') return actions.command('healOneWay', { from, to });
+  if (kind === 'client') return actions.command('cutClient', { client: from, servers: [] });
   let refusal = '';
   for (const [a, b] of cuts) refusal = (await actions.command('healLink', { a, b })) || refusal;
   return refusal;

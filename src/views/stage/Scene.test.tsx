@@ -28,6 +28,7 @@ function draw({ state, ...changes }: Changes = {}): string {
     blocked: [],
     unanswered: [],
     snapshots: [],
+    flaws: [],
     roles: (changes.cluster ?? scene).servers.map((one) => one?.role ?? 'follower'),
     selection: { kind: 'none' },
     glyphs: true,
@@ -167,7 +168,7 @@ describe('messages', () => {
 
   test('of the client come from its place outside the cluster, where it says what it knows', () => {
     const asking = { messages: [message(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
-    const html = draw({ ...asking, input: { hasClient: true } });
+    const html = draw({ ...asking, input: { clients: 1 } });
     for (const text of ['Client', 'asks S1 for q=1', 'Client write']) expect(html).toContain(`>${text}<`);
     expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
     // Where it has no place they come all the same.
@@ -178,7 +179,7 @@ describe('messages', () => {
 
   test('of the client tell a server nothing of what it knows', () => {
     const eyes = { viewAs: 3, beliefs: new Map(), elsewhere: new Map() };
-    const html = draw({ eyes, input: { hasClient: true } });
+    const html = draw({ eyes, input: { clients: 1 } });
     expect(html).toContain('>Client<');
     expect(html).not.toContain('asks S1');
   });

@@ -3,11 +3,14 @@ import { useFields } from '../../components/useFields.ts';
 import type { RoleName } from '../../raft/types.ts';
 import type { MessageState, Selection, ServerState, Stroke } from '../../store/index.ts';
 import type { Arrangement, LinkShape } from './arrangement.ts';
-import { Client, Waits } from './Client.tsx';
+import { Clients, Waits } from './Clients.tsx';
+import type { Flaw } from './flaws.ts';
+import { Flaws } from './Flaws.tsx';
 import { Flights } from './Flights.tsx';
 import { Hulls, hullsOf, Numbers } from './Groups.tsx';
 import type { Group } from './groups.ts';
 import { Hint } from './Labels.tsx';
+import { Lease } from './Lease.tsx';
 import { Blocked, Links, Losses } from './Network.tsx';
 import type { Mover } from './movers.ts';
 import { useHeard } from './QuorumRing.tsx';
@@ -41,6 +44,7 @@ export interface SceneProps extends Picture {
   /** Requests that loyal servers do not answer. */
   readonly unanswered: readonly Stroke[];
   readonly snapshots: readonly SnapshotNote[];
+  readonly flaws: readonly Flaw[];
   /** Messages with glyphs; above 20x they are lines. */
   readonly glyphs: boolean;
   /** What the lasso or the cutting stroke holds just now. */
@@ -51,7 +55,7 @@ export interface SceneProps extends Picture {
 /** The picture, in three layers: the network and the timers, the servers with their words, and what flies. */
 export const Scene = memo(function Scene(props: SceneProps) {
   const { arrangement: whole, cluster, roles, messages, inFlight, selection, glyphs, caught, crossed, movers } = props;
-  const { groups, blocked, unanswered, snapshots, eyes } = props;
+  const { groups, blocked, unanswered, snapshots, flaws, eyes } = props;
   const { playing, hint, lesson, presenting } = useFields('playing', 'hint', 'lesson', 'presenting');
   const open = useMemo(() => placeUnanswered(unanswered, whole), [unanswered, whole]);
   const { arrangement } = open;
@@ -84,6 +88,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
         <Hulls hulls={hulls} />
         <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
           <Links arrangement={arrangement} selected={selection.kind === 'link' ? selection : null} crossed={crossed} />
+          <Flaws flaws={flaws} />
           <Blocked blocked={blocked} arrangement={arrangement} />
           <Unanswered notes={open.notes} said={open.said} />
           <Waits arrangement={arrangement} />
@@ -104,6 +109,12 @@ export const Scene = memo(function Scene(props: SceneProps) {
         {servers.map((server) => (
           <Token key={server.id} {...placeOf(server)} term={server.currentTerm} letter={letters[server.id]!} />
         ))}
+        {servers.map(
+          ({ id, lease, status, currentTerm }) =>
+            lease &&
+            status === 'up' &&
+            !unknown(id) && <Lease key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.radius} />,
+        )}
         <ServerLabels
           arrangement={arrangement}
           cluster={cluster}
@@ -114,7 +125,11 @@ export const Scene = memo(function Scene(props: SceneProps) {
           hinted={led?.id ?? 0}
         />
         <Snapshots snapshots={snapshots} cluster={cluster} viewAs={viewAs} />
-        <Client arrangement={arrangement} selected={selection.kind === 'client'} unknown={viewAs !== 0} />
+        <Clients
+          arrangement={arrangement}
+          selected={selection.kind === 'client' ? selection.client : 0}
+          unknown={viewAs !== 0}
+        />
         <Numbers groups={groups} hulls={hulls} arrangement={arrangement} />
         {!playing && <Writes servers={servers} arrangement={arrangement} />}
       </svg>

@@ -44,10 +44,12 @@ export function SelectionActs(props: SelectionActsProps) {
   const reachable = useStore(selectIsReachable);
   const free = useStore(selectIsFree);
   const { kind } = selection;
-  if ((kind !== 'server' && kind !== 'message' && kind !== 'link') || !(wide || embedded) || !reachable || !free)
+  if (kind === 'none' || kind === 'entry' || kind === 'event' || !(wide || embedded) || !reachable || !free)
     return null;
   // What has no key is wanted rarely: the menu and Inspect have it.
-  const offers = shortestFirst(offersAt(selection, world)).filter(({ id }) => commandNamed(id)?.key !== '');
+  const offers = shortestFirst(offersAt(selection, world)).filter(
+    ({ id, key, act }) => (act.kind === 'ask' ? key : commandNamed(id)?.key) !== '',
+  );
   return offers.length > 0 && <Acts key={words.thing(selection)} {...props} thing={selection} offers={offers} />;
 }
 

@@ -1,5 +1,5 @@
 /** What is said beside each server: of itself, or what the server through whose eyes we look believes. */
-import type { ServerState } from '../../store/index.ts';
+import { type ServerState, useStore } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
 import { hasSecondLine, Label } from './Labels.tsx';
 import { isElecting } from './Servers.tsx';
@@ -25,6 +25,7 @@ interface Props {
 export function ServerLabels({ arrangement, cluster, eyes, heard, snapshots, unanswered, hinted }: Props) {
   const { slots, scale } = arrangement;
   const { viewAs, beliefs, elsewhere } = eyes;
+  const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
 
   return cluster.servers.slice(1).map((server) => {
     const { id, role, currentTerm } = server;
@@ -40,7 +41,7 @@ export function ServerLabels({ arrangement, cluster, eyes, heard, snapshots, una
     const lines = hasSecondLine(slot, ballots, there) ? 2 : 1;
     const note = snapshots.find(({ to }) => to === id);
     const ignores = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
-    const [line, more] = serverLines(server, cluster, { lines, heard: heard[id], ignores, note });
+    const [line, more] = serverLines(server, cluster, { now, lines, heard: heard[id], ignores, note });
     const gets = lines === 1 || note ? undefined : snapshotTo(server, cluster);
     return (
       <Label

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { selectNumbered } from '../../components/client.ts';
 import { useSize } from '../../components/measuring/useSize.ts';
 import { type Members, plannedIn, turned } from '../../components/members/wanted.ts';
 import { later } from '../../components/Later.tsx';
@@ -11,9 +12,10 @@ import type { Box, Point } from '../../geometry/plane.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { ScenarioStrip } from '../scenario/Scenario.tsx';
 import { arrange } from './arrangement.ts';
-import { AtHand } from './AtHand.tsx';
 import { RunCaption, selectTold, SideCaptions } from './Captions.tsx';
+import { selectClients } from './Clients.tsx';
 import type { Offer } from './acts.ts';
+import { useFlaws } from './Flaws.tsx';
 import { GroupCaptions } from './Groups.tsx';
 import { toldCluster, useGroups } from './groups.ts';
 import { createMover, useManualTimers } from './movers.ts';
@@ -24,7 +26,6 @@ import styles from './Stage.module.css';
 import { useCalmRoles, useRings } from './Servers.tsx';
 import { useSnapshots } from './Snapshots.tsx';
 import { StageMarks } from './StageMarks.tsx';
-import { ThingMenu } from './ThingMenu.tsx';
 import { isSelected, obviousAct, type Thing, type World } from './things.ts';
 import { Things } from './Things.tsx';
 import { PartitionButton, Tools } from './Tools.tsx';
@@ -38,6 +39,8 @@ import { words } from './words.ts';
 /** Fetched as soon as there is time, so that the tool has its card when it is taken. */
 const loadMembersCard = async () => (await import('./MembersCard.tsx')).MembersCard;
 const MembersCard = later(loadMembersCard);
+const AtHand = later(async () => (await import('./AtHand.tsx')).AtHand);
+const ThingMenu = later(async () => (await import('./ThingMenu.tsx')).ThingMenu);
 
 /** The stage on a desk of 1440 x 900: what is drawn before the box has been measured. */
 const UNMEASURED = { width: 1020, height: 520 };
@@ -51,10 +54,14 @@ const BIG = 26;
 
 /** From 10 servers on only those have words of which there is something to say. */
 const selectLabelled = ({ servers, size, selection }: State): readonly number[] =>
-  servers.slice(1).flatMap(({ id, role, status, standing }) => {
+  servers.slice(1).flatMap(({ id, role, status, standing, clockRate }) => {
     const isApart = standing === 'learner' || standing === 'none';
     const tells =
-      role !== 'follower' || status !== 'up' || isApart || isSelected({ kind: 'server', server: id }, selection);
+      role !== 'follower' ||
+      status !== 'up' ||
+      isApart ||
+      clockRate !== undefined ||
+      isSelected({ kind: 'server', server: id }, selection);
     return size >= 10 && tells ? [id] : [];
   });
 
@@ -106,8 +113,9 @@ export function Stage() {
 
   const places = moved.size === size ? moved.places : NOBODY_MOVED;
   const chips = Number(cluster.unsafe.length > 0) + Number(useStore(selectGoesBeyond));
-  // Its first message may be seen a little before the state tells of it.
-  const hasClient = useStore(({ clients }) => clients.length > 0) || flying.some(({ from }) => from === 0);
+  // A client's first message may be seen a little before the state tells of it.
+  const clients = Math.max(useStore(selectClients), ...flying.map(({ client = 0 }) => client));
+  const numbered = useStore(selectNumbered);
   const arranged = useMemo(
     () =>
       arrange({
@@ -121,13 +129,14 @@ export function Stage() {
         counted: groups[0]?.look === 'old',
         labelled,
         chips,
-        hasClient,
+        clients,
+        numbered,
         presentation: presenting,
         hasButton: !embedded && !presenting && size > 1,
-        drawing: tool !== 'select' && !changes,
-        hasCard: changes,
+        drawing: tool !== 'select' && tool !== 'members',
+        hasCard: tool === 'members',
       }),
-    [width, height, size, cuts, sides, places, groups, labelled, chips, hasClient, presenting, embedded, tool, changes],
+    [width, height, size, cuts, sides, places, groups, labelled, chips, clients, numbered, presenting, embedded, tool],
   );
   const inFlight = useMemo(() => {
     if (size < BIG) return flying;
@@ -137,7 +146,8 @@ export function Stage() {
     );
   }, [flying, size, selection]);
   const roles = useCalmRoles(servers, playing);
-  const { snapshots, arrangement: noted } = useSnapshots(useRings(arranged, servers, roles), cluster, selection);
+  const { flaws, arrangement: flawed } = useFlaws(network, useRings(arranged, servers, roles));
+  const { snapshots, arrangement: noted } = useSnapshots(flawed, cluster, selection);
   const { messages, arrangement, piles, onOpen } = usePiles(inFlight, noted, selection);
   const world: World = { ...cluster, messages };
   const [acts, setActs] = useState<Box | null>(null);
@@ -203,6 +213,7 @@ export function Stage() {
         blocked={blocked}
         unanswered={unanswered}
         snapshots={snapshots}
+        flaws={flaws}
         glyphs={pace !== 'lines' && pace !== 'votes'}
         caught={gestures.caught}
         crossed={gestures.crossed}
@@ -227,6 +238,7 @@ export function Stage() {
         arrangement={arrangement}
         selection={selection}
         world={world}
+        flaws={flaws}
         onAsk={openMenu}
         say={say}
         onPlace={setActs}

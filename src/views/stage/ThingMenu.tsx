@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { useState } from 'react';
 import { askedBy } from '../../components/commands.ts';
-import { FigureForm } from '../../design/controls/FigureForm.tsx';
+import { AmountForm } from '../../components/AmountForm.tsx';
 import { LateMenu, LatePopup } from '../../design/controls/later.tsx';
 import type { CommandArgs } from '../../sim/types.ts';
 import { actions, type CatalogCommand } from '../../store/index.ts';
@@ -21,7 +21,7 @@ interface ThingMenuProps {
   readonly say: (sentence: string) => void;
 }
 
-/** What can be done to a server, a message or a link; everything here is also a button in the side panel. */
+/** What can be done to a server, a client, a message or a link; everything here is also a button in the side panel. */
 export function ThingMenu({ thing, world, at, chosen, onClose, say }: ThingMenuProps) {
   const [asking, setAsking] = useState(chosen?.act.kind === 'ask' ? chosen.act : null);
   const entries = menuOf(thing, world);
@@ -37,7 +37,9 @@ export function ThingMenu({ thing, world, at, chosen, onClose, say }: ThingMenuP
   }
   return asking ? (
     <LatePopup label={name} at={at} onClose={onClose}>
-      <Figure {...asking} onDone={onClose} />
+      <div className={styles.figure}>
+        <AmountForm {...asking} onDone={onClose} />
+      </div>
     </LatePopup>
   ) : (
     <LateMenu
@@ -77,28 +79,7 @@ function OtherServers({ command, args, size, at, onClose, say }: OthersProps) {
 /** Does what needs no figure. */
 export function carryOut(thing: Thing, act: Exclude<Offer['act'], { kind: 'ask' }>, say: (sentence: string) => void) {
   if (act.kind === 'command') return void actions.command(act.name, act.args).then(say);
-  if (thing.kind === 'server') actions.select(thing);
-  actions.openDialog('write');
-}
-
-/** The one figure that a command asks for, in milliseconds; a refusal stands at the field. */
-function Figure({ command, args, onDone }: { command: CatalogCommand; args: CommandArgs; onDone: () => void }) {
-  const param = command.params.find(({ type }) => type === 'duration');
-  if (param?.type !== 'duration') return null;
-  const carryOut = async (milliseconds: number) => {
-    const refusal = await actions.command(command.id, { ...args, [param.name]: Math.round(milliseconds * 1000) });
-    if (refusal === '') onDone();
-    return refusal;
-  };
-  return (
-    <div className={styles.figure}>
-      <FigureForm
-        label={`${command.label} ${param.label.toLowerCase()}`}
-        initial={param.default / 1000}
-        unit="ms"
-        submit={command.label}
-        onSubmit={carryOut}
-      />
-    </div>
-  );
+  actions.select(thing);
+  if (act.kind === 'inspect') actions.openPanel('inspect');
+  else actions.openDialog(act.kind);
 }

@@ -1,5 +1,6 @@
 import { range, sort } from 'd3';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
 import { selectClientName } from '../../components/client.ts';
 import { restOn } from '../../design/controls/index.ts';
 import { nextInDirection } from '../../geometry/hit.ts';
@@ -107,14 +108,14 @@ const MESSAGE = { width: 44, height: 44 };
 /** Where the animation layer moves the buttons of messages from. */
 const ORIGIN: Point = { x: 0, y: 0 };
 
-/** Servers in id order, the client, then, while there is time to reach them, messages by arrival; each with its sentence. */
+/** Servers in id order, the clients, then, while there is time to reach them, messages by arrival; each with its sentence. */
 function useNamedThings(props: ThingsProps): readonly NamedThing[] {
   const { arrangement, cluster, messages, selection, pace, eyes } = props;
   const rest = useStore(selectRest);
   const timers = useTimerShares(rest, cluster.servers);
-  const clientName = useStore(selectClientName);
+  const clientNames = useStore(useShallow((state) => arrangement.clients.map(({ id }) => selectClientName(state, id))));
   return useMemo(() => {
-    const { positions, ring, client } = arrangement;
+    const { positions, ring, clients } = arrangement;
     // Names say no more than these eyes see.
     const { viewAs, beliefs } = eyes;
     const things = cluster.servers.slice(1).map((server): NamedThing => {
@@ -128,14 +129,14 @@ function useNamedThings(props: ThingsProps): readonly NamedThing[] {
       const thing: Thing = { kind: 'server', server: id };
       return { thing, name, at: positions[id] ?? ORIGIN, width: size, height: size };
     });
-    if (client) {
-      const { left, right, top, bottom } = client;
+    for (const [i, client] of clients.entries()) {
+      const { id, port, left, right, top, bottom } = client;
       things.push({
-        thing: { kind: 'client', client: 1 },
-        name: clientName,
+        thing: { kind: 'client', client: id },
+        name: clientNames[i]!,
         at: middleOf(client),
         width: right - left,
-        height: Math.max(MESSAGE.height, bottom - top),
+        height: Math.max(port ? 0 : MESSAGE.height, bottom - top),
       });
     }
     const seen = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
@@ -150,7 +151,7 @@ function useNamedThings(props: ThingsProps): readonly NamedThing[] {
       things.push({ thing: selection, name: words.thing(selection), at: between(a, b, 0.5), ...MESSAGE });
     }
     return things;
-  }, [arrangement, cluster, messages, selection, pace, rest, eyes, timers, clientName]);
+  }, [arrangement, cluster, messages, selection, pace, rest, eyes, timers, clientNames]);
 }
 
 const NONE: readonly (number | null)[] = [];

@@ -17,7 +17,7 @@ interface ToolsProps {
   readonly note: string;
 }
 
-/** What the pointer does on the stage, a client's write, and what the network is like. */
+/** What the pointer does on the stage, a client's write or read, and what the network is like. */
 export function Tools({ note }: ToolsProps) {
   const { tool: current, network, manual } = useFields('tool', 'network', 'manual');
   const { latency, jitter, loss } = network.dials;
@@ -33,8 +33,11 @@ export function Tools({ note }: ToolsProps) {
     <>
       <ButtonRow label={words.tools} className={styles.tools}>
         {DRAWN.map(toolButton)}
-        <button type="button" onClick={() => actions.openDialog('write')}>
+        <button type="button" aria-label={words.writeName} onClick={() => actions.openDialog('write')}>
           {words.write}
+        </button>
+        <button type="button" aria-label={words.readName} onClick={() => actions.openDialog('read')}>
+          {words.read}
         </button>
         {toolButton('members')}
         {note === '' && (

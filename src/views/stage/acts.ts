@@ -1,9 +1,10 @@
 /** What can be done to the things of the stage, as menus and buttons offer it. */
 import { range } from 'd3';
-import { askedBy, linkActs, offeredAtMessage, offeredAtServer } from '../../components/commands.ts';
+import { askedBy, commandNamed, linkActs, offeredAtMessage, offeredAtServer } from '../../components/commands.ts';
+import { selectHasPanel, turnedLink } from '../../components/clientSettings.ts';
 import { unsafeWays } from '../../narration/unsafe-ways.ts';
 import type { CommandArgs } from '../../sim/types.ts';
-import { catalog, type CatalogCommand } from '../../store/index.ts';
+import { catalog, type CatalogCommand, MOST_CLIENTS, useStore } from '../../store/index.ts';
 import type { Thing, World } from './things.ts';
 import { words } from './words.ts';
 
@@ -15,14 +16,16 @@ export interface Offer {
   readonly act:
     | { readonly kind: 'command'; readonly name: string; readonly args: CommandArgs }
     | { readonly kind: 'ask'; readonly command: CatalogCommand; readonly args: CommandArgs }
-    | { readonly kind: 'write' };
+    | { readonly kind: 'write' | 'read' | 'inspect' };
 }
 
 /** All that a menu offers: also what Raft does not allow for. */
 export const menuOf = (thing: Thing, world: World): Offer[] =>
-  offersAt(thing, world).flatMap((offer) =>
-    thing.kind === 'server' ? [offer, ...unsafeOffers(offer.id, { server: thing.server })] : [offer],
-  );
+  offersAt(thing, world)
+    .flatMap((offer) =>
+      thing.kind === 'server' ? [offer, ...unsafeOffers(offer.id, { server: thing.server })] : [offer],
+    )
+    .concat(thing.kind === 'client' ? linksOfClient(thing.client, world) : []);
 
 /** What can be done to a thing now, in the order of the registry. */
 export function offersAt(thing: Thing, world: World): Offer[] {
@@ -41,13 +44,11 @@ export function offersAt(thing: Thing, world: World): Offer[] {
       return offered.map((command) => offerOf(command, { message: thing.message }));
     }
     case 'client':
-      return [{ id: 'write', label: words.write, key: 'W', act: { kind: 'write' } }];
+      return ofClient(world);
     case 'link':
-      return linkActs(network, thing.from, thing.to).map(({ command: name, args, label, key }) => ({
+      return linkActs(network, thing.from, thing.to).map(({ command: name, args, label }) => ({
+        ...offerOf({ ...commandNamed(name)!, label }, args),
         id: `${name} ${Object.values(args).join(' ')}`,
-        label,
-        key,
-        act: { kind: 'command', name, args },
       }));
   }
 }
@@ -71,7 +72,36 @@ const unsafeOffers = (name: string, given: CommandArgs): Offer[] =>
 function ofServer(server: number, { size }: World): Offer[] {
   const others = range(1, size + 1).filter((id) => id !== server);
   const write: Offer = { id: 'write', label: words.writeHere, key: 'W', act: { kind: 'write' } };
-  if (others.length === 0) return [write];
+  const read: Offer = { id: 'read', label: words.readHere, key: 'R', act: { kind: 'read' } };
+  if (others.length === 0) return [write, read];
   const args = { sides: [[server], others] };
-  return [write, { id: 'cutOff', label: words.cutOff, key: '', act: { kind: 'command', name: 'partition', args } }];
+  return [
+    write,
+    read,
+    { id: 'cutOff', label: words.cutOff, key: '', act: { kind: 'command', name: 'partition', args } },
+  ];
 }
+
+function ofClient({ network }: World): Offer[] {
+  const { add, settings } = words.ofClient;
+  const args = { dial: 'clients', value: network.dials.clients + 1 };
+  const offers: Offer[] = [
+    { id: 'write', label: words.write, key: 'W', act: { kind: 'write' } },
+    { id: 'read', label: words.read, key: 'R', act: { kind: 'read' } },
+  ];
+  if (args.value <= MOST_CLIENTS)
+    offers.push({ id: 'add', label: add, key: '', act: { kind: 'command', name: 'setDial', args } });
+  if (selectHasPanel(useStore.getState()))
+    offers.push({ id: 'inspect', label: settings, key: '', act: { kind: 'inspect' } });
+  return offers;
+}
+
+/** A longer menu would not fit: Inspect has them all. */
+const MOST_LINKS = 9;
+
+const linksOfClient = (client: number, { network, size }: World): Offer[] =>
+  range(1, size > MOST_LINKS ? 1 : size + 1).map((server) => {
+    const args = turnedLink(network, client, server);
+    const label = words.ofClient[args.servers.includes(server) ? 'cut' : 'heal'](server);
+    return { id: `cutClient ${server}`, label, key: '', act: { kind: 'command', name: 'cutClient', args } };
+  });

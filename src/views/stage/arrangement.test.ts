@@ -20,12 +20,19 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
   test.each(range(1, 10))('lies on nothing with %i servers, and nothing moves for it', (size) => {
     for (const network of size === 1 ? [NOTHING] : [NOTHING, { ...NOTHING, ...partition(size) }]) {
       const before = arrange({ ...stage, size, ...network });
-      const after = arrange({ ...stage, size, ...network, hasClient: true });
-      const { client, positions, ring, texts, band, frame } = after;
-      expect(before.client).toBeNull();
+      const after = arrange({ ...stage, size, ...network, clients: 1 });
+      const {
+        clients: [client],
+        positions,
+        ring,
+        texts,
+        band,
+        frame,
+      } = after;
+      expect(before.clients).toEqual([]);
       expect([positions, after.slots, after.captions]).toEqual([before.positions, before.slots, before.captions]);
       // A phone with many servers has no room for it.
-      if (name !== 'a phone' || size <= 5) expect(client).not.toBeNull();
+      if (name !== 'a phone' || size <= 5) expect(client).toBeDefined();
       if (!client) continue;
       expect(contains(frame, client) && contains(client, client.token)).toBe(true);
       expect(texts.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
@@ -37,12 +44,12 @@ describe.each(Object.entries(stages))('the client on %s', (name, stage) => {
 });
 
 test('the client stays where it is when the network is cut or a server is moved', () => {
-  const [size, hasClient] = [5, true];
-  const { client } = arrange({ ...stages['a desk'], size, ...NOTHING, hasClient });
-  expect(client?.hasLine).toBe(true);
-  expect(arrange({ ...stages['a desk'], size, ...NOTHING, ...partition(size), hasClient }).client).toEqual(client);
+  const [size, clients] = [5, 1];
+  const { clients: places } = arrange({ ...stages['a desk'], size, ...NOTHING, clients });
+  expect(places[0]?.lines).toBe(1);
+  expect(arrange({ ...stages['a desk'], size, ...NOTHING, ...partition(size), clients }).clients).toEqual(places);
   const moved = new Map([[2, { x: 700, y: 200 }]]);
-  expect(arrange({ ...stages['a desk'], size, ...NOTHING, moved, hasClient }).client).toEqual(client);
+  expect(arrange({ ...stages['a desk'], size, ...NOTHING, moved, clients }).clients).toEqual(places);
 });
 
 test('on the low stage of a presentation no words of a server lie on its links', () => {
@@ -53,3 +60,31 @@ test('on the low stage of a presentation no words of a server lie on its links',
   );
   expect(covered).toEqual([]);
 });
+
+describe.each(Object.entries({ ...stages, 'a wall': { width: 1010, height: 330, presentation: true } }))(
+  'numbered clients on %s',
+  (_, stage) => {
+    test.each([1, 2, 3, 8, 20])('all %i have a place of their own, and a few have words', (count) => {
+      for (const size of [3, 5, 9]) {
+        for (const network of [NOTHING, { ...NOTHING, ...partition(size) }]) {
+          const { clients, texts, positions, ring, frame } = arrange({
+            ...stage,
+            size,
+            ...network,
+            clients: count,
+            numbered: true,
+          });
+          expect(clients.map(({ id }) => id)).toEqual(range(1, count + 1));
+          for (const client of clients) {
+            expect(contains(frame, client) && contains(client, client.token)).toBe(true);
+            expect(texts.filter((text) => text !== client && boxesOverlap(text, client))).toEqual([]);
+            expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, client)))).toBeGreaterThan(
+              ring.radius * 1.6,
+            );
+            if (count <= 3) expect(client.lines).toBeGreaterThan(0);
+          }
+        }
+      }
+    });
+  },
+);

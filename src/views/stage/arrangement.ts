@@ -1,12 +1,19 @@
 /** Everything about the stage that has a place: computed anew when servers, cuts or the size change, never per frame. */
 import { placeCaptions } from '../../geometry/captions.ts';
-import { type ClientPlace, isFreeForClient, placeClient } from '../../geometry/client.ts';
+import {
+  type ClientPlace,
+  type ClientProblem,
+  isFreeForClient,
+  MOST_AROUND,
+  placeClient,
+} from '../../geometry/client.ts';
+import { listClients } from '../../geometry/client-list.ts';
 import { hullSpine } from '../../geometry/hulls.ts';
 import { placeLabels, type Slot } from '../../geometry/labels.ts';
-import { BAND_WIDTH, placeStops, separatingBand, type Band } from '../../geometry/partition.ts';
-import { between, boxesOverlap, distanceToBox, type Box, type Point } from '../../geometry/plane.ts';
+import { BAND_WIDTH, separatingBand, type Band } from '../../geometry/partition.ts';
+import { boxesOverlap, distanceToBox, type Box, type Point } from '../../geometry/plane.ts';
 import { layOut, TOKEN_REACH, type Ring } from '../../geometry/ring.ts';
-import { isCut } from '../../components/commands.ts';
+import { linkShapes } from './linkShapes.ts';
 
 export interface ArrangementInput {
   readonly width: number;
@@ -23,8 +30,10 @@ export interface ArrangementInput {
   readonly counted?: boolean;
   /** In the corner of the stage so many chips say which rules and options servers follow. */
   readonly chips?: number;
-  /** The client has written: it takes its place. */
-  readonly hasClient?: boolean;
+  /** So many clients take their places. */
+  readonly clients?: number;
+  /** Even a single one goes by its number, and needs room for what it is told. */
+  readonly numbered?: boolean;
   /** In front of a class: neither tools nor what runs stand on it. */
   readonly presentation?: boolean;
   /** On a phone the tool Partition has a button of its own on the stage. */
@@ -54,9 +63,9 @@ export interface Arrangement {
   /** Servers with a wide timer ring: around a diamond, and around the crown of a leader that has a timer. */
   readonly wide: readonly number[];
   readonly slots: readonly Slot[];
-  /** Null before its first write, and where nothing is free for it. */
-  readonly client: ClientPlace | null;
-  /** Where words stand: of servers, of sides, of the run, of the tools, and the client. */
+  /** Without those for which nothing is free. */
+  readonly clients: readonly ClientPlace[];
+  /** Where words stand: of servers, of sides, of the run, of the tools, and the clients. */
   readonly texts: readonly Box[];
   /** What is free of the row of the tools; null where they do not stand on the stage. */
   readonly foot: Box | null;
@@ -74,6 +83,8 @@ export interface Arrangement {
 }
 
 const NO_GROUPS: readonly never[] = [];
+/** A narrower stage is a phone's. */
+const COMPACT = 600;
 const TOOLS_HEIGHT = 58;
 const CARD_HEIGHT = 46;
 /** Its buttons are as high as a finger wants them. */
@@ -108,7 +119,30 @@ export const WIDEST_HULL = 1.65;
 
 export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
 
+const isLone = ({ clients = 0, numbered = false }: ArrangementInput): boolean => clients <= 1 && !numbered;
+
 export function arrange(input: ArrangementInput): Arrangement {
+  const { width, height, cuts, moved, labelled, clients = 0, hasCard = false } = input;
+  if (clients === 0 || isLone(input))
+    return arrangeAround(input, cuts.length + moved.size + labelled.length === 0 ? [] : homesOf(input));
+  const homes = clients <= MOST_AROUND ? homesOf(input) : [];
+  if (homes.filter(({ lines }) => lines > 0).length === clients) return arrangeAround(input, homes);
+
+  const compact = width < COMPACT;
+  const frame: Box = { left: 0, top: 0, right: width, bottom: height };
+  // On a phone the card of the tool Members lies where the list would.
+  if (compact && hasCard) return arrangeAround({ ...input, clients: 0 }, []);
+  const { places, rest } = listClients(clients, frame, compact);
+  const servers = arrangeAround({ ...input, width: rest.right, height: rest.bottom, clients: 0 }, [], compact);
+  return { ...servers, frame, clients: places, texts: [...servers.texts, ...places] };
+}
+
+/** With the clients around the ring. */
+function arrangeAround(
+  input: ArrangementInput,
+  homes: readonly ClientPlace[],
+  compact = input.width < COMPACT,
+): Arrangement {
   const {
     width,
     height,
@@ -118,13 +152,11 @@ export function arrange(input: ArrangementInput): Arrangement {
     groups = NO_GROUPS,
     counted = false,
     chips = 0,
-    hasClient = false,
     presentation = false,
     hasButton = false,
     drawing = false,
     hasCard = false,
   } = input;
-  const compact = width < 600;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const isBare = compact || presentation;
   const cardHeight = compact && !presentation ? TOUCHED_CARD : CARD_HEIGHT;
@@ -147,8 +179,7 @@ export function arrange(input: ArrangementInput): Arrangement {
     ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chips * CHIP }]),
     ...(toolsHeight > 0 ? [{ ...tools, right: Math.min(width - 20, tools.right) }] : []),
   ];
-  const home = clientAtRest(input);
-  const kept = home ? [...fixed, home] : fixed;
+  const kept = [...fixed, ...homes];
   const captioned = counted ? [...sides, ...groups] : sides;
   const captionsClearOf = (obstacles: readonly Box[]) =>
     placeCaptions({
@@ -163,14 +194,15 @@ export function arrange(input: ArrangementInput): Arrangement {
     });
   const silent = compact && drawing;
   const clear = silent ? captioned.map(() => null) : captionsClearOf(kept);
-  // What a side can do is worth more than that the client stays where it is.
-  const captions = home && !silent && clear.includes(null) ? captionsClearOf(fixed) : clear;
+  // What a side can do is worth more than that a client stays where it is.
+  const captions = homes.length > 0 && !silent && clear.includes(null) ? captionsClearOf(fixed) : clear;
   const obstacles = [...fixed, ...captions.filter((box) => box !== null)];
   const scale = compact ? 0.82 : 1;
   const everyone = ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labelled : [];
   const ids = silent ? [] : everyone;
-  const stays = home !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, home);
-  const reserved = stays ? [...obstacles, home] : obstacles;
+  const room = { ring, tokens, frame, texts: obstacles, band, compact };
+  const staying = homes.filter((home) => isFreeForClient(room, home));
+  const reserved = [...obstacles, ...staying];
   const fences = groups.map((ids) => spineOf(positions, ids, ring.centre)).flat();
   // Letters do not fill their line.
   const fenceReach = WIDEST_HULL * radius - 4;
@@ -188,9 +220,8 @@ export function arrange(input: ArrangementInput): Arrangement {
     offLinks,
   });
   const said = [...slots.filter(({ lines }) => lines > 0), ...obstacles];
-  const free = () => placeClient({ ring, tokens, frame, texts: said, band, compact });
-  const client = hasClient ? (stays ? home : free()) : null;
-  const texts = client ? [...said, client] : said;
+  const clients = placeClients(input, staying, { ...room, texts: said });
+  const texts = [...said, ...clients];
   const foot = !compact && !presentation ? freeOfFoot(frame, texts) : null;
   const links = size > MOST_LINKED ? [] : linkShapes(input, positions, texts, band, radius);
   const letters = positions.map((_, id) => {
@@ -204,7 +235,7 @@ export function arrange(input: ArrangementInput): Arrangement {
     positions,
     wide: [],
     slots,
-    client,
+    clients,
     texts,
     foot,
     button,
@@ -238,17 +269,33 @@ function freeOfFoot({ right, bottom }: Box, texts: readonly Box[]): Box {
   return { ...row, right: Math.min(row.right, ...next) };
 }
 
+/** Each keeps its home while that is free; the others take what is left. */
+function placeClients(
+  input: ArrangementInput,
+  staying: readonly ClientPlace[],
+  problem: ClientProblem,
+): readonly ClientPlace[] {
+  const count = input.clients ?? 0;
+  const placed = staying.filter(({ id }) => id <= count);
+  for (let id = 1; id <= count; id++) {
+    if (staying.some((home) => home.id === id)) continue;
+    const place = placeClient({ ...problem, texts: [...problem.texts, ...placed] }, id, isLone(input));
+    if (place) placed.push(place);
+  }
+  return placed.sort((a, b) => a.id - b.id);
+}
+
 /** Of the stage that was arranged last: it is asked for again with every cut, and with every step of a drag. */
-let atRest: { readonly stage: string; readonly client: ClientPlace | null } = { stage: '', client: null };
+let atRest: { readonly stage: string; readonly homes: readonly ClientPlace[] } = { stage: '', homes: [] };
 
 /**
- * Where the client stands, or would, while nothing is cut, moved or said: words and captions keep clear of it, so that it
- * does not jump. Null when this is so now.
+ * Where the clients stand, or the first one would, while nothing is cut, moved or said: words and captions keep clear of
+ * them, so that they do not jump.
  */
-function clientAtRest(input: ArrangementInput): ClientPlace | null {
-  const { width, height, size, cuts, moved, labelled, chips, presentation, hasButton } = input;
-  if (cuts.length + moved.size + labelled.length === 0) return null;
-  const stage = [width, height, size, chips, presentation, hasButton].join();
+function homesOf(input: ArrangementInput): readonly ClientPlace[] {
+  const { width, height, size, chips, presentation, hasButton } = input;
+  const clients = input.clients || 1;
+  const stage = [width, height, size, chips, presentation, hasButton, clients, isLone(input)].join();
   if (atRest.stage !== stage) {
     const quiet = {
       ...input,
@@ -257,42 +304,10 @@ function clientAtRest(input: ArrangementInput): ClientPlace | null {
       groups: [],
       moved: new Map(),
       labelled: [],
-      hasClient: true,
+      clients,
       drawing: false,
     };
-    atRest = { stage, client: arrange(quiet).client };
+    atRest = { stage, homes: arrangeAround(quiet, []).clients };
   }
-  return atRest.client;
-}
-
-function linkShapes(
-  { size, cuts, sides }: ArrangementInput,
-  positions: readonly Point[],
-  texts: readonly Box[],
-  band: Band | null,
-  radius: number,
-): LinkShape[] {
-  const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
-  const shapes: LinkShape[] = [];
-  for (let i = 1; i <= size; i++) {
-    for (let j = i + 1; j <= size; j++) {
-      const [there, back] = [isCut(cuts, i, j), isCut(cuts, j, i)];
-      const [from, to] = back && !there ? [j, i] : [i, j];
-      const state =
-        there && back ? (band && sideOf(i) !== sideOf(j) ? 'crossing' : 'cut') : there || back ? 'oneWay' : 'open';
-      shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stop: null });
-    }
-  }
-  const cut = shapes.filter(({ state }) => state === 'cut');
-  const shares = placeStops(
-    cut.map(({ a, b }) => ({ from: a, to: b })),
-    positions.slice(1),
-    texts,
-    radius * TOKEN_REACH,
-  );
-  return shapes.map((shape) => {
-    const i = cut.indexOf(shape);
-    if (i >= 0) return { ...shape, stop: between(shape.a, shape.b, shares[i]!) };
-    return shape.state === 'oneWay' ? { ...shape, stop: between(shape.a, shape.b, 0.3) } : shape;
-  });
+  return atRest.homes;
 }

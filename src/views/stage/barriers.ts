@@ -1,11 +1,12 @@
-/** What keeps servers apart, as one heals it: a partition as a whole, any other cut link by itself. */
-import { greatest, range } from 'd3';
+/** Faults of the network as one heals them: a partition or a client's links as a whole, any other link by itself. */
+import { greatest, groups, range } from 'd3';
 import { STOP_RADIUS } from '../../geometry/partition.ts';
 import {
   between,
   boxesOverlap,
   contains,
   distanceToBox,
+  middleOf,
   segmentMeetsBox,
   type Box,
   type Point,
@@ -13,14 +14,15 @@ import {
 import { TOKEN_REACH } from '../../geometry/ring.ts';
 import type { NetworkState } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
+import type { Flaw } from './flaws.ts';
 
 type Pair = readonly [number, number];
 
 export interface Barrier {
-  /** The links that it cuts. */
+  /** The links that it cuts or hampers; those of a client begin with its number. */
   readonly cuts: readonly Pair[];
-  readonly kind: 'partition' | 'link';
-  /** Nothing else is cut. */
+  readonly kind: 'partition' | 'link' | 'poor' | 'client';
+  /** Nothing else is faulty. */
   readonly only: boolean;
   /** Of its button. */
   readonly box: Box;
@@ -40,6 +42,7 @@ export function barriersOf(
   network: Pick<NetworkState, 'cuts' | 'sides'>,
   arrangement: Arrangement,
   size: Size,
+  flaws: readonly Flaw[] = [],
 ): Barrier[] {
   const { cuts, sides } = network;
   const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
@@ -50,10 +53,23 @@ export function barriersOf(
   const add = (kind: Barrier['kind'], cut: readonly Pair[], places: readonly Point[]) => {
     const taken = barriers.map(({ box }) => box);
     const box = freest(places, size, arrangement, taken);
-    if (box) barriers.push({ cuts: cut, kind, only: cut.length === pairs.length, box });
+    if (box) barriers.push({ cuts: cut, kind, only: cut.length === pairs.length + flaws.length, box });
   };
   if (dividing.length > 0) add('partition', dividing, placesOn(dividing, arrangement, size));
   if (single.length <= MOST_LINKS) for (const pair of single) add('link', [pair], placesAt(pair, arrangement, size));
+  const poor = flaws.filter(({ client }) => client === 0);
+  for (const { from, to, box } of poor.slice(0, MOST_LINKS)) add('poor', [[from, to]], placesAround(box, size));
+  const cutOff = groups(
+    flaws.filter(({ client }) => client !== 0),
+    ({ client }) => client,
+  );
+  for (const [client, links] of cutOff.slice(0, MOST_LINKS)) {
+    add(
+      'client',
+      links.map(({ to }) => [client, to]),
+      links.flatMap(({ box }) => placesAround(box, size)),
+    );
+  }
   return barriers;
 }
 
@@ -66,11 +82,19 @@ function placesOn(pairs: readonly Pair[], arrangement: Arrangement, size: Size):
 }
 
 /** Beside the stop disc of a link, which stays in sight. */
-function placesAt([a, b]: Pair, { links }: Arrangement, { width, height }: Size): Point[] {
+function placesAt([a, b]: Pair, { links }: Arrangement, size: Size): Point[] {
   const stop = links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))?.stop;
   if (!stop) return [];
   const { x, y } = stop;
-  const [aside, off] = [width / 2 + STOP_RADIUS + GAP, height / 2 + STOP_RADIUS + GAP];
+  return placesAround(
+    { left: x - STOP_RADIUS, right: x + STOP_RADIUS, top: y - STOP_RADIUS, bottom: y + STOP_RADIUS },
+    size,
+  );
+}
+
+function placesAround(box: Box, { width, height }: Size): Point[] {
+  const { x, y } = middleOf(box);
+  const [aside, off] = [width / 2 + box.right - x + GAP, height / 2 + box.bottom - y + GAP];
   return [
     { x: x + aside, y },
     { x: x - aside, y },

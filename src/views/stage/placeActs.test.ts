@@ -28,12 +28,12 @@ describe('the buttons of a selection', () => {
   test.each([1, 2, 3, 4, 5])('S%i: lie on no token, label, caption, barrier or way of a message', (id) => {
     for (const arrangement of sizes.flatMap((size) => [arranged(size), arranged({ ...size, ...cut })])) {
       const place = placeActs(server(id), buttons, { arrangement, ...nothing })!;
-      const { positions, ring, texts, band, frame, links, client } = arrangement;
+      const { positions, ring, texts, band, frame, links, clients } = arrangement;
       expect(contains(frame, place)).toBe(true);
       const tools = (text: Box) => place.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
       expect(texts.filter((text) => !tools(text) && boxesOverlap(text, place))).toEqual([]);
       expect(band && segmentMeetsBox(band.a, band.b, place)).toBeFalsy();
-      expect(client).toBeNull();
+      expect(clients).toEqual([]);
       expect(links.filter(({ a, b }) => segmentMeetsBox(a, b, place, 15))).toEqual([]);
       expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, place)))).toBeGreaterThan(ring.radius * 1.6);
     }

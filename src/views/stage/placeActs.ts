@@ -32,7 +32,7 @@ const MESSAGE = 22;
 /** What a covered line is worth in pixels of the way. */
 const LINE = 60;
 /** Of what is selected, in front of buttons that stand far from it. */
-const NAME = { server: 28, client: 52, message: 50, link: 56 };
+const NAME = { server: 28, client: 36, message: 50, link: 56 };
 
 interface Around {
   readonly arrangement: Arrangement;
@@ -85,7 +85,7 @@ type Size = Omit<ActsButton, 'cap'>;
 
 function placeAtThing(thing: Thing, buttons: readonly Size[], around: Around): Place | null {
   const { arrangement, taken } = around;
-  const { frame, positions, ring, texts, band, links, client } = arrangement;
+  const { frame, positions, ring, texts, band, links, clients } = arrangement;
   const tokens = positions.slice(1);
   const own = thing.kind === 'server' ? positions[thing.server] : undefined;
   const line = own ? null : lineOf(thing, around);
@@ -96,7 +96,7 @@ function placeAtThing(thing: Thing, buttons: readonly Size[], around: Around): P
   const lines =
     around.resting && !own
       ? around.resting.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
-      : [...links, ...(client ? tokens.map((b) => ({ a: middleOf(client.token), b })) : [])];
+      : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: middleOf(token), b })))];
   const stops = links.flatMap(({ stop }) => stop ?? []);
   const others = own ? homesOfOthers(thing, arrangement) : [];
   const problemOf = (home: Box) => ({

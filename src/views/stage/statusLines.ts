@@ -4,6 +4,7 @@ import { electionOf } from '../../components/quorum/deciding.ts';
 import { formatClock, progressOfLeader, quorumRows, reachOf, whyAlone } from '../../narration/index.ts';
 import { agreementAt, agreementNow, isCut } from '../../narration/view.ts';
 import type { ServerState, State } from '../../store/index.ts';
+import { servingLines } from './servingLines.ts';
 import { lookOf, quorumAt, standingLine, standingWord } from './standings.ts';
 import { words } from './words.ts';
 
@@ -12,7 +13,7 @@ export type Cluster = Pick<State, 'servers' | 'size' | 'members' | 'network' | '
 /** The role as a word; a server that is down or paused is that before anything else. */
 export function roleWord(server: ServerState, cluster: Cluster, lines: Slot['lines']): string {
   if (server.status === 'down') return words.down;
-  if (server.status === 'paused') return words.paused;
+  if (server.status === 'paused') return server.stalled ? words.stalled : words.paused;
   const standing = standingWord(server, cluster);
   if (standing !== '') return standing;
   // Where there is but one line it is short, too.
@@ -21,6 +22,8 @@ export function roleWord(server: ServerState, cluster: Cluster, lines: Slot['lin
 
 /** What the stage knows of a server beside its own state. */
 export interface Around {
+  /** The present, for a lease. */
+  readonly now?: number;
   /** Lines for which its slot has room. */
   readonly lines?: 1 | 2;
   /** How many have answered this leader lately; undefined: nobody is counted. */
@@ -36,6 +39,17 @@ type Line = readonly string[];
 
 /** What matters most, and below it, where there is room, something more; [] for nothing. */
 export function serverLines(server: ServerState, cluster: Cluster, around: Around = {}): readonly [Line, Line] {
+  const [line, more] = roleLines(server, cluster, around);
+  const [first, second] = servingLines(server, around.now ?? 0);
+  if (!first) return [line, more];
+  const isBusy = server.status !== 'up' || server.votes.length > 0;
+  if (isBusy) return [line, first];
+  // A leader that counts answers needs both lines for that, or the short form.
+  const [short] = roleLines(server, cluster, { ...around, lines: 1 });
+  return second || around.lines !== 2 ? [first, second ?? []] : [short, first];
+}
+
+function roleLines(server: ServerState, cluster: Cluster, around: Around): readonly [Line, Line] {
   const { status, role, since, inbox, snapshotIndex } = server;
   if (status === 'down') return [words.crashedAt(`${formatClock(since)} s`), []];
   if (status === 'paused') return [words.pausedSince(`${formatClock(since)} s`, inbox), []];

@@ -85,6 +85,8 @@ describe('the menu of a link', () => {
     expect(idsOf(link, { network: { ...world.network, cuts: [[1, 2]] } })).toEqual([
       'cut 1 2',
       'cutOneWay 2 1',
+      'flakyLink 2 1',
+      'slowLink 2 1',
       'healLink 1 2',
     ]);
   });

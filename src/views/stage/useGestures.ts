@@ -58,7 +58,7 @@ export function useGestures(input: GestureInput) {
     return thingsAt(at, {
       servers: positions.slice(1).map((p, i) => ({ id: i + 1, at: p })),
       radius: ring.radius,
-      clients: arrangement.client ? [{ ...arrangement.client, id: 1 }] : [],
+      clients: arrangement.clients,
       // Where messages stand is known to the animation layer, and asked of it when a pointer comes.
       messages: messages.flatMap(({ id, deliverAt }) => {
         const place = movers.place(id);

@@ -7,6 +7,8 @@ export const words = {
   stage: 'Cluster',
   things: 'Servers and messages',
   client: 'Client',
+  answeredBy: (server: number) => [`answered by S${server}`],
+  noAnswerYet: ['no answer yet'],
   caption: (servers: number) => `Raft, ${counted(servers, 'server', 'servers')}`,
   servers: (n: number) => counted(n, 'server', 'servers'),
   seed: (seed: number, majority: number, servers: number) => `Seed ${seed} · ${majority} of ${servers} is a majority`,
@@ -49,6 +51,7 @@ export const words = {
   asks: 'Asks first',
   down: 'Down',
   paused: 'Paused',
+  stalled: 'Stalled',
   crashedAt: (at: string) => [`crashed at ${at}`, at],
   pausedSince: (at: string, waiting: number) =>
     waiting === 0 ? [`since ${at}`] : [`since ${at}, ${waiting} waiting`, `${waiting} waiting`],
@@ -116,7 +119,10 @@ export const words = {
 
   tools: 'Stage tools',
   tool: { select: 'Select', partition: 'Partition', cut: 'Cut a link', members: 'Members' },
-  write: 'Client write',
+  write: 'Write',
+  writeName: 'Client write',
+  read: 'Read',
+  readName: 'Client read',
   network: (delay: string, loss: string) => `Delay ${delay} · Loss ${loss}`,
   lossIsYours: 'Loss is yours to choose',
   networkName: (delay: string, loss: string) => `Network: delay ${delay}, loss ${loss}. Open its settings.`,
@@ -147,7 +153,7 @@ export const words = {
   hintTouch: 'Double-tap to crash it.',
 
   thing: (thing: Thing): string => {
-    if (thing.kind === 'client') return words.client;
+    if (thing.kind === 'client') return `C${thing.client}`;
     if (thing.kind === 'server') return `S${thing.server}`;
     return thing.kind === 'message' ? `Message m${thing.message}` : `Link S${thing.from}, S${thing.to}`;
   },
@@ -160,6 +166,15 @@ export const words = {
   to: (label: string) => `${label} to`,
   cutOff: 'Cut off',
   writeHere: 'Write here',
+  readHere: 'Read here',
+  ofClient: {
+    add: 'Add a client',
+    settings: 'Settings',
+    cut: (server: number) => `Cut off from S${server}`,
+    heal: (server: number) => `Heal link to S${server}`,
+  },
+  healClient: (client: number) => `Heal the links of C${client}`,
+  healWay: (from: number, to: number) => `Heal S${from} to S${to}`,
   heal: 'Heal',
   healPartition: 'Heal the partition',
   healLink: (a: number, b: number) => `Heal S${a} and S${b}`,

@@ -5,11 +5,12 @@ import { Button } from '../../../design/controls/index.ts';
 import { MessageGlyph, RoleGlyph } from '../../../design/glyphs/index.ts';
 import { nameOfMessage, plural } from '../../../narration/index.ts';
 import { actions, useStore, type Selection } from '../../../store/index.ts';
+import { ByHand } from '../clients/ByHand.tsx';
+import { InspectClient } from '../clients/InspectClient.tsx';
 import { Members } from '../members/Members.tsx';
 import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
 import { Gone, LineButton, Quiet, Scroll, Section } from '../parts.tsx';
 import { shared } from '../words.ts';
-import { Client } from './Client.tsx';
 import { Compare } from './Compare.tsx';
 import { InspectEntry } from './InspectEntry.tsx';
 import { InspectEvent } from './InspectEvent.tsx';
@@ -52,7 +53,7 @@ function Card({ selection, size }: { selection: Selection; size: number }) {
         <Gone kind="server" />
       );
     case 'client':
-      return <Client target={0} />;
+      return <InspectClient id={selection.client} />;
     case 'message':
       return <InspectMessage key={selection.message} id={selection.message} />;
     case 'link':
@@ -91,7 +92,7 @@ function InspectNothing() {
         </div>
       </Section>
       <Section title={words.messages}>{playing ? <MessageCount /> : <MessageList />}</Section>
-      <Client target={0} />
+      <ByHand />
     </>
   );
 }

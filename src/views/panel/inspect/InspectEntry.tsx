@@ -20,6 +20,10 @@ const words = {
   command: 'command',
   members: 'members',
   noop: 'no-op: a new leader begins its term with it',
+  effect: 'effect',
+  repeats: (index: number) => `none: same session and number as entry ${index} (CL-3)`,
+  registers: (index: number) => `opens the session with clientId ${index} (CL-2)`,
+  reads: 'none: it reads what the entries before it have left',
   count: (ids: string, have: number, of: number) => `${ids} (${have} of ${of})`,
   stored: 'stored at',
   packed: 'in a snapshot at',
@@ -66,6 +70,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         <Field name={entry.kind === 'configuration' ? words.members : words.command}>
           {entry.kind === 'noop' ? words.noop : entry.command}
         </Field>
+        {effectOf(entry) && <Field name={words.effect}>{effectOf(entry)}</Field>}
         <Field name={words.stored}>{words.count(shared.servers(holders), holders.length, size)}</Field>
         {packed.length > 0 && <Field name={words.packed}>{shared.servers(packed)}</Field>}
         <Field name={entry.committed || knowing.length === 0 ? words.known : words.taken}>
@@ -85,6 +90,13 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
       {!entry.committed && <Agreeing index={index} term={term} />}
     </>
   );
+}
+
+/** '' for an entry that does what it says. */
+function effectOf({ index, command, repeats }: State['logs']['entries'][number]): string {
+  if (repeats !== undefined) return words.repeats(repeats);
+  if (command === 'register') return words.registers(index);
+  return command.startsWith('get ') ? words.reads : '';
 }
 
 /** Who must agree for a leader that has the entry to commit it; of an older term it waits for one of the leader's own (CM-1). */

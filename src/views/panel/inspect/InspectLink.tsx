@@ -1,7 +1,8 @@
-import { isCut, linkActs } from '../../../components/commands.ts';
+import { useState } from 'react';
+import { askedBy, commandNamed, isCut, linkActs, poorText, poorWay } from '../../../components/commands.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { useStore } from '../../../store/index.ts';
-import { useCommand } from '../Commands.tsx';
+import { Amount, useCommand } from '../Commands.tsx';
 import { Field, Fields, Problem, Section, Title } from '../parts.tsx';
 import { shared } from '../words.ts';
 import styles from './Inspect.module.css';
@@ -16,7 +17,7 @@ const words = {
     least === most ? `Messages take ${least} ms.` : `Messages take ${least} to ${most} ms.`,
 } as const;
 
-/** A link is two ways; each can be cut by itself. */
+/** A link is two ways; each can be cut, flaky or slow by itself. */
 export function InspectLink({ from, to }: { from: number; to: number }) {
   const network = useStore((state) => state.network);
   const { cuts } = network;
@@ -27,22 +28,45 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
     [a, b],
     [b, a],
   ] as const;
+  const acts = linkActs(network, a, b);
+  const [open, setOpen] = useState('');
+  const opened = acts.find(({ label }) => label === open);
+  const stateOf = (one: number, other: number) => {
+    const poor = poorWay(network, one, other);
+    return isCut(cuts, one, other) ? words.cut : poor ? poorText(poor) : words.open;
+  };
   return (
     <>
       <Title title={words.title(a, b)} lead={words.delay(latency / 1000, (latency + jitter) / 1000)} />
       <div className={styles.actions} role="group" aria-label={shared.actions}>
-        {linkActs(network, a, b).map(({ command, args, label, help }) => (
-          <Button key={label} title={help} onClick={() => void run(command, args)}>
-            {label}
-          </Button>
-        ))}
+        {acts.map(({ command, args, label, help }) =>
+          askedBy(commandNamed(command)!, args) ? (
+            <Button
+              key={label}
+              title={help}
+              aria-expanded={open === label}
+              onClick={() => setOpen(open === label ? '' : label)}
+            >
+              {label}…
+            </Button>
+          ) : (
+            <Button key={label} title={help} onClick={() => void run(command, args)}>
+              {label}
+            </Button>
+          ),
+        )}
       </div>
+      {opened && (
+        <div>
+          <Amount key={open} command={commandNamed(opened.command)!} args={opened.args} onDone={() => setOpen('')} />
+        </div>
+      )}
       <Problem text={problem} />
       <Section title={words.ways}>
         <Fields>
           {ways.map(([one, other]) => (
             <Field key={one} name={words.way(one, other)}>
-              {isCut(cuts, one, other) ? words.cut : words.open}
+              {stateOf(one, other)}
             </Field>
           ))}
         </Fields>

@@ -27,8 +27,8 @@ const words = {
     preVoteRefused: 'PreVote, answer',
     timeoutNow: 'TimeoutNow',
     readIndexRequest: 'ReadIndex',
-    readIndexGranted: 'ReadIndex, answered',
-    readIndexRefused: 'ReadIndex, refused',
+    readIndexGranted: 'ReadIndex, answer',
+    readIndexRefused: 'ReadIndex, answer',
     clientRequest: 'Client request',
     clientAnswer: 'Client answer',
   } satisfies Record<MessageKind, string>,
@@ -41,7 +41,6 @@ const words = {
   held: 'held until you release it',
   lost: (clock: string) => `lost at ${clock} s`,
   copy: 'This is the second copy of a duplicated message.',
-  client: 'a client',
   clock: (clock: string) => `${clock} s`,
 } as const;
 
@@ -64,8 +63,8 @@ function Message({ message }: { message: MessageState }) {
       <Commands label={shared.actions} commands={commandsAtMessage(message)} args={{ message: id }} />
       <Section title={words.paper[kind]}>
         <Fields>
-          <Field name={words.from}>{endOf(message.from)}</Field>
-          <Field name={words.to}>{endOf(message.to)}</Field>
+          <Field name={words.from}>{endOf(message.from, message)}</Field>
+          <Field name={words.to}>{endOf(message.to, message)}</Field>
           <Payload id={id} />
           <Field name={words.sent}>{words.clock(formatClock(message.sentAt))}</Field>
           <Field name={words.arrives}>{arrival(message)}</Field>
@@ -91,7 +90,7 @@ function fieldText(name: string, value: MessageField[1]): string {
   return String(value);
 }
 
-const endOf = (id: number) => (id === 0 ? words.client : shared.server(id));
+const endOf = (id: number, { client = 1 }: MessageState) => (id === 0 ? shared.client(client) : shared.server(id));
 
 function arrival({ fate, deliverAt }: MessageState): string {
   if (fate === 'held') return words.held;

@@ -14,6 +14,8 @@ import {
   type State,
   useStore,
 } from '../../../store/index.ts';
+import { ByHand } from '../clients/ByHand.tsx';
+import { ServingFields, Sessions } from '../clients/Serving.tsx';
 import { Commands, useCommand } from '../Commands.tsx';
 import { Place } from '../members/Place.tsx';
 import { Replacing } from '../members/Replacing.tsx';
@@ -21,14 +23,13 @@ import { Unaware } from '../members/Unaware.tsx';
 import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
 import { Field, Fields, Problem, Quiet, Section, Title } from '../parts.tsx';
 import { shared } from '../words.ts';
-import { Client } from './Client.tsx';
 import { ViewAs } from './Knowledge.tsx';
 import { ArrivingSnapshot, OwnSnapshot, SentSnapshots } from './Snapshots.tsx';
 import { LeaderState, StoreTable, type Both } from './ServerTables.tsx';
 import styles from './Inspect.module.css';
 
 const words = {
-  status: { up: '', down: 'Down', paused: 'Paused' },
+  status: { up: '', down: 'Down', paused: 'Paused', stalled: 'Stalled' },
   since: (status: string, clock: string) => `${status} since ${clock} s`,
   persistent: 'Persistent state',
   persistentNote: 'On disk before the server confirms it, so it survives a crash.',
@@ -43,6 +44,8 @@ const words = {
   cutOffHelp: 'The server loses every link, both ways.',
   writeHere: 'Write here',
   writeHereHelp: 'A client sends a command to this server.',
+  readHere: 'Read here',
+  readHereHelp: 'A client asks this server for a value.',
   roleLabel: 'role',
   votesLabel: 'votes',
   preVotesLabel: 'pre-votes',
@@ -93,7 +96,10 @@ export function InspectServer({ id }: { id: number }) {
 function Server({ server }: { server: ServerState }) {
   const before = useBefore(server);
   const { id, status, role, currentTerm, since } = server;
-  const name = status === 'up' ? shared.role[role] : words.since(words.status[status], formatClock(since));
+  const name =
+    status === 'up'
+      ? shared.role[role]
+      : words.since(words.status[server.stalled ? 'stalled' : status], formatClock(since));
   return (
     <>
       <Title
@@ -119,7 +125,8 @@ function Server({ server }: { server: ServerState }) {
       <Section title={words.store}>
         <StoreTable server={server} before={before} />
       </Section>
-      <Client target={id} />
+      <Sessions server={server} />
+      <ByHand />
     </>
   );
 }
@@ -138,6 +145,7 @@ function Actions({ server }: { server: ServerState }) {
   const others = [
     { label: words.cutOff, help: words.cutOffHelp, act: () => void run('partition', { sides: [[id]] }) },
     { label: words.writeHere, help: words.writeHereHelp, act: () => actions.openDialog('write') },
+    { label: words.readHere, help: words.readHereHelp, act: () => actions.openDialog('read') },
   ];
   return (
     <div>
@@ -200,6 +208,7 @@ function Volatile(both: Both) {
           )}
           <ArrivingSnapshot server={server} />
           {!isDown && <TimerField server={server} />}
+          <ServingFields server={server} />
           {server.inbox > 0 && <Field name={words.inbox}>{words.inboxCount(server.inbox)}</Field>}
         </Fields>
       </div>

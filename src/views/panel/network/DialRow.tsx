@@ -12,7 +12,7 @@ import styles from './Network.module.css';
 const words = {
   figure: (dial: string) => `${dial}, figure`,
   outOfRange: (dial: string, min: number, max: number, unit: string) =>
-    `${dial} must lie between ${min} ${unit} and ${max} ${unit}.`,
+    `${dial} must lie between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
   notWhole: (dial: string, min: number, max: number) => `${dial} must be a whole number from ${min} to ${max}.`,
   verdict: {
     stable: (trip: string, timeout: string) =>
@@ -35,10 +35,12 @@ interface Props {
   readonly value: number;
   /** What the dials as they stand mean for the run; '' for nothing to say here. */
   readonly verdict: string;
+  /** The one client for which it is turned; 0 for all. */
+  readonly client?: number;
 }
 
 /** A dial as a slider and as a field. Turning it is one command, made when the hand lets go. */
-export const DialRow = memo(function DialRow({ dial, value, verdict }: Props) {
+export const DialRow = memo(function DialRow({ dial, value, verdict, client = 0 }: Props) {
   const [dragged, setDragged] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
   const shown = (dragged ?? value) / perShown(dial);
@@ -51,7 +53,12 @@ export const DialRow = memo(function DialRow({ dial, value, verdict }: Props) {
     row.current?.querySelector<HTMLElement>('input:not([type=range])')?.focus();
   }, [isAsked]);
 
-  const set = async (next: number): Promise<string> => (next === value ? '' : actions.setDial(dial.id, next));
+  const set = async (next: number): Promise<string> => {
+    if (next === value) return '';
+    return client === 0
+      ? actions.setDial(dial.id, next)
+      : actions.command('setClientDial', { client, dial: dial.id, value: next });
+  };
   const letGo = async () => {
     if (dragged === null) return;
     setProblem(await set(dragged));

@@ -1,26 +1,18 @@
 import { range } from 'd3';
 import { useState } from 'react';
-import { isCut } from '../../../components/commands.ts';
 import { Button, ToggleGroup } from '../../../design/controls/index.ts';
-import { plural } from '../../../narration/index.ts';
 import { actions, catalog, useStore, type State } from '../../../store/index.ts';
+import { ToClients } from '../clients/ByHand.tsx';
 import { useCommand } from '../Commands.tsx';
-import { LineButton, Problem, Quiet, Scroll, Section } from '../parts.tsx';
+import { Problem, Scroll, Section } from '../parts.tsx';
 import { shared } from '../words.ts';
 import { DialRow, verdicts } from './DialRow.tsx';
+import { LinkChoice, Links } from './Links.tsx';
 import styles from './Network.module.css';
 
 const words = {
   dials: 'Dials',
   links: 'Links',
-  allOpen: 'Every link is open.',
-  link: (a: number, b: number) => `S${a} and S${b}`,
-  both: 'cut both ways',
-  oneWay: (from: number, to: number) => `cut from S${from} to S${to}`,
-  heal: (a: number, b: number) => `Heal S${a} and S${b}`,
-  healShort: 'Heal',
-  healAll: 'Heal all',
-  more: (count: number) => `${count} more ${plural(count, 'link is', 'links are')} cut.`,
   partition: 'Partition',
   partitionNote: 'Choose a side for each server, then cut.',
   sideOf: (id: number) => `Side of S${id}`,
@@ -45,12 +37,16 @@ export function Network() {
   return (
     <Scroll className={styles.panel}>
       <Section title={words.dials}>
-        {catalog.dials.map((dial) => (
-          <DialRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />
-        ))}
+        {catalog.dials
+          .filter(({ of }) => !of)
+          .map((dial) => (
+            <DialRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />
+          ))}
+        <ToClients />
       </Section>
       <Section title={words.links}>
         <Links />
+        {size > 1 && <LinkChoice key={size} size={size} />}
       </Section>
       {size > 1 && (
         <Section title={words.partition} note={words.partitionNote}>
@@ -62,47 +58,6 @@ export function Network() {
       </Section>
     </Scroll>
   );
-}
-
-const LISTED = 12;
-type Cuts = State['network']['cuts'];
-
-/** Every link with a cut, and how to heal it. */
-function Links() {
-  const cuts = useStore((state) => state.network.cuts);
-  const links = cutLinks(cuts);
-  const { run, problem } = useCommand();
-  if (links.length === 0) return <Quiet size="small">{words.allOpen}</Quiet>;
-  return (
-    <>
-      <Button onClick={() => void run('healAll', {})}>{words.healAll}</Button>
-      <ul className={styles.links}>
-        {links.slice(0, LISTED).map(([a, b]) => (
-          <li key={`${a}-${b}`}>
-            <LineButton onClick={() => actions.select({ kind: 'link', from: a, to: b })}>{words.link(a, b)}</LineButton>
-            <span>{stateOf(cuts, a, b)}</span>
-            <Button aria-label={words.heal(a, b)} onClick={() => void run('healLink', { a, b })}>
-              {words.healShort}
-            </Button>
-          </li>
-        ))}
-      </ul>
-      {links.length > LISTED && <Quiet size="small">{words.more(links.length - LISTED)}</Quiet>}
-      <Problem text={problem} />
-    </>
-  );
-}
-
-/** Each link once, the smaller server first. */
-const cutLinks = (cuts: Cuts) =>
-  cuts
-    .filter(([from, to]) => from < to || !isCut(cuts, to, from))
-    .map(([from, to]) => [Math.min(from, to), Math.max(from, to)] as const)
-    .sort(([a, b], [c, d]) => a - c || b - d);
-
-function stateOf(cuts: Cuts, a: number, b: number): string {
-  if (!isCut(cuts, b, a)) return words.oneWay(a, b);
-  return isCut(cuts, a, b) ? words.both : words.oneWay(b, a);
 }
 
 /** As many sides as the page has servers; of more servers than that some share one. */

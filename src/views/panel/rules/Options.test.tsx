@@ -11,12 +11,13 @@ const draw = (options: Partial<State['network']['options']>): string => {
   return renderToStaticMarkup(<Options />);
 };
 
-test('each option is a switch with its rule and its words', () => {
+test('each option of servers is a switch with its rule and its words', () => {
   const html = draw(paper!.switches);
-  for (const { label, rule, words } of catalog.options) {
+  const options = catalog.options.filter(({ of }) => !of);
+  for (const { label, rule, words } of options) {
     for (const text of [label, rule, words]) expect(html).toContain(`>${text}<`);
   }
-  expect(html.match(/role="switch"/g)).toHaveLength(catalog.options.length);
+  expect(html.match(/role="switch"/g)).toHaveLength(options.length);
 });
 
 test('“My own” is among the presets only while no other one fits', () => {

@@ -1,19 +1,17 @@
-import { useId } from 'react';
 import { RuleCard } from '../../../components/rules/FiredCards.tsx';
 import { ToggleGroup } from '../../../design/controls/index.ts';
-import { actions, catalog, presetOf, useStore } from '../../../store/index.ts';
+import { catalog, presetOf, useStore } from '../../../store/index.ts';
+import { ToClients } from '../clients/ByHand.tsx';
 import { useCommand } from '../Commands.tsx';
 import { Problem, Quiet } from '../parts.tsx';
 import styles from './Options.module.css';
+import { Switches } from './Switches.tsx';
 
 const words = {
   title: 'What servers do beyond Figure 2',
   presets: 'All at once',
   own: 'My own',
   ownWords: 'No preset has just these on.',
-  on: 'On',
-  off: 'Off',
-  openRule: (rule: string) => `Open ${rule} in Rules`,
   stuck: 'CQ-4 · The cluster can get stuck',
   whyStuck:
     'Where some links are cut, a leader may reach too few servers to commit anything. Those few want no other leader, and without CheckQuorum it never steps down.',
@@ -33,18 +31,6 @@ export function Options() {
   const preset = presetOf(switches);
   const choices = catalog.presets.map(({ id, short, label }) => ({ value: id as string, label: short, name: label }));
   const isStuck = (switches.preVote || switches.stickiness) && !switches.checkQuorum;
-  const switchesOf = (options: typeof catalog.options) => (
-    <ul>
-      {options.map(({ id, ...option }) => (
-        <Switch
-          key={id}
-          {...option}
-          on={switches[id]}
-          onChange={(on) => void run('setOption', { option: id, state: on ? 'on' : 'off' })}
-        />
-      ))}
-    </ul>
-  );
   return (
     <section className={styles.options} aria-label={words.title}>
       <ToggleGroup
@@ -56,7 +42,7 @@ export function Options() {
       <div className={styles.preset}>
         <Quiet size="small">{preset?.words ?? words.ownWords}</Quiet>
       </div>
-      {switchesOf(catalog.options.filter(isAboutLeaders))}
+      <Switches options={catalog.options.filter(isAboutLeaders)} />
       {isStuck && (
         <div role="status">
           <RuleCard rule="CQ-4" title={words.stuck}>
@@ -64,38 +50,10 @@ export function Options() {
           </RuleCard>
         </div>
       )}
-      {switchesOf(catalog.options.filter((option) => !isAboutLeaders(option)))}
+      <Switches options={catalog.options.filter((option) => !isAboutLeaders(option) && !option.of)} />
       <Problem text={problem} />
       <Quiet size="small">{words.undo}</Quiet>
+      <ToClients />
     </section>
-  );
-}
-
-interface SwitchProps extends Pick<(typeof catalog.options)[number], 'label' | 'rule' | 'words'> {
-  readonly on: boolean;
-  readonly onChange: (on: boolean) => void;
-}
-
-function Switch({ label, rule, words: help, on, onChange }: SwitchProps) {
-  const id = useId();
-  return (
-    <li>
-      <div>
-        <label htmlFor={id}>{label}</label>
-        <button type="button" title={words.openRule(rule)} onClick={() => actions.openRule(rule)}>
-          {rule}
-        </button>
-        <p id={`${id}-help`}>{help}</p>
-      </div>
-      <span aria-hidden="true">{on ? words.on : words.off}</span>
-      <input
-        id={id}
-        type="checkbox"
-        role="switch"
-        aria-describedby={`${id}-help`}
-        checked={on}
-        onChange={(event) => onChange(event.currentTarget.checked)}
-      />
-    </li>
   );
 }

@@ -1,0 +1,57 @@
+/** The fields of the forms about clients and links. */
+import { useId } from 'react';
+import styles from './clients.module.css';
+
+export function Text(props: {
+  label: string;
+  value: string;
+  bad: boolean;
+  problemId: string;
+  onChange: (text: string) => void;
+}) {
+  const id = useId();
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{props.label}</label>
+      <input
+        id={id}
+        value={props.value}
+        autoComplete="off"
+        spellCheck={false}
+        aria-invalid={props.bad}
+        aria-describedby={props.bad ? props.problemId : undefined}
+        onChange={(event) => props.onChange(event.currentTarget.value)}
+      />
+    </div>
+  );
+}
+
+interface NumberedProps {
+  readonly label: string;
+  readonly value: number;
+  readonly choices: readonly (readonly [value: number, label: string])[];
+  readonly describedBy?: string | undefined;
+  readonly onChange: (value: number) => void;
+}
+
+/** One of the servers, or of the clients. */
+export function Numbered({ label, value, choices, describedBy, onChange }: NumberedProps) {
+  const id = useId();
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{label}</label>
+      <select
+        id={id}
+        value={value}
+        aria-describedby={describedBy}
+        onChange={(event) => onChange(Number(event.currentTarget.value))}
+      >
+        {choices.map(([number, name]) => (
+          <option key={number} value={number}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

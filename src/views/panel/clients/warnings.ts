@@ -1,0 +1,33 @@
+/** What the settings of clients mean together, where that may surprise. */
+import type { DialId } from '../../../sim/types.ts';
+import type { NetworkState } from '../../../store/index.ts';
+import { shared } from '../words.ts';
+
+const words = {
+  twice: 'Sessions are off: a write that is sent again can be executed twice.',
+  crowded: 'There are more clients than sessions: they push each other out.',
+  own: (clients: readonly string[]) => `Set apart for ${clients.join(', ')}.`,
+  noLeases: 'Leases are off, so reads by lease fall back to ReadIndex.',
+  disloyal:
+    'A lease is safe only with loyal voters (LL-2), and they are off. Switch them on among the options in Rules.',
+} as const;
+
+/** A sentence or two beside a dial. */
+export function dialNotes({ dials, options, clients }: NetworkState): Partial<Record<DialId, string>> {
+  const notes: Partial<Record<DialId, string>> = {};
+  for (const id of clients.flatMap((client) => Object.keys(client.dials ?? {}) as DialId[])) {
+    notes[id] = words.own(
+      clients.flatMap((client, i) => (client.dials?.[id] === undefined ? [] : shared.client(i + 1))),
+    );
+  }
+  const retries = clients.some((client) => (client.dials?.retries ?? dials.retries) > 0);
+  if (retries && !options.sessions) notes.retries = `${words.twice} ${notes.retries ?? ''}`.trim();
+  if (options.sessions && dials.clients > dials.mostSessions) notes.mostSessions = words.crowded;
+  return notes;
+}
+
+/** '' where leases work, or nobody wants them. */
+export function leaseWarning({ options, reads }: NetworkState): string {
+  if (!options.leases) return reads === 'lease' ? words.noLeases : '';
+  return options.stickiness ? '' : words.disloyal;
+}

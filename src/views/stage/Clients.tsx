@@ -1,0 +1,106 @@
+import { memo } from 'react';
+import { awaitedBy, clientLine, selectClient, selectNumbered } from '../../components/client.ts';
+import type { ClientPlace } from '../../geometry/client.ts';
+import { segmentsPath } from '../../geometry/paths.ts';
+import { type Box, middleOf } from '../../geometry/plane.ts';
+import { pointOn } from '../../geometry/routes.ts';
+import { firstThatFits } from '../../geometry/text.ts';
+import { type ClientOperation, type State, useStore } from '../../store/index.ts';
+import type { Arrangement } from './arrangement.ts';
+import styles from './Clients.module.css';
+import { wayOf } from './Flights.tsx';
+import { words } from './words.ts';
+
+/** A lone client appears when it is first needed. Those that the dial has sent away stay while they wait or are selected. */
+export function selectClients({ clients, selection, network }: State): number {
+  const chosen = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
+  const waiting = clients.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
+  const isNeeded = clients.length > 0 || network.dials.clients > 1 || network.clients[0]?.cutFrom !== undefined;
+  return Math.max(isNeeded ? network.dials.clients : 0, chosen, ...waiting);
+}
+
+interface ClientsProps {
+  readonly arrangement: Arrangement;
+  /** 0 for none. */
+  readonly selected: number;
+  /** We look through the eyes of a server. */
+  readonly unknown: boolean;
+}
+
+/** Whoever writes and reads, outside of the cluster: in ink, since they have no term. */
+export const Clients = memo(function Clients({ arrangement, selected, unknown }: ClientsProps) {
+  const clients = useStore((state) => state.clients);
+  const isAlone = !useStore(selectNumbered);
+  return arrangement.clients.map((place) => {
+    const { id, token } = place;
+    const knows = unknown ? undefined : selectClient({ clients }, id);
+    const { x, y } = middleOf(token);
+    const size = Math.max(isAlone || place.port ? 14 : 17, (token.bottom - token.top) * 0.46);
+    return (
+      <g
+        key={id}
+        className={styles.client}
+        data-alone={isAlone || undefined}
+        data-outcome={knows?.outcome}
+        data-unknown={unknown || undefined}
+      >
+        <rect className={styles.token} {...rectOf(token, 0)} />
+        {selected === id && <rect className={styles.selected} {...rectOf(token, 4)} />}
+        <text className={styles.name} x={x} y={y + size * 0.35} fontSize={size} textAnchor="middle">
+          {isAlone ? words.client : words.thing({ kind: 'client', client: id })}
+        </text>
+        {knows && <Lines place={place} lines={[clientLine(knows), sourceOf(knows)]} />}
+      </g>
+    );
+  });
+});
+
+const rectOf = ({ left, top, right, bottom }: Box, margin: number) => ({
+  x: left - margin,
+  y: top - margin,
+  width: right - left + 2 * margin,
+  height: bottom - top + 2 * margin,
+  rx: 5 + margin,
+});
+
+function sourceOf({ outcome, target }: ClientOperation): readonly string[] {
+  if (outcome === 'done') return words.answeredBy(target);
+  return outcome === 'pending' ? words.noAnswerYet : [];
+}
+
+const LINE = 18;
+const GAP = 8;
+
+/** As many as have room, each as the first of its texts that fits. */
+function Lines({ place, lines }: { readonly place: ClientPlace; readonly lines: readonly (readonly string[])[] }) {
+  const { token, right, bottom } = place;
+  const beside = place.port !== undefined;
+  const left = beside ? token.right + GAP : place.left;
+  const top = beside ? middleOf(token).y - (place.lines * LINE) / 2 : bottom - place.lines * LINE;
+  const size = beside ? 13.5 : 14.5;
+  return lines.slice(0, place.lines).map((texts, i) => (
+    <text
+      key={i}
+      className={i === 0 ? styles.line : styles.more}
+      x={beside ? left : (left + right) / 2}
+      y={top + (i + 1) * LINE - 5}
+      fontSize={size}
+      textAnchor={beside ? 'start' : 'middle'}
+      data-judges=""
+    >
+      {firstThatFits(texts, right - left, size)}
+    </text>
+  ));
+}
+
+/** Dotted from each client to the servers from which it waits for an answer. */
+export const Waits = memo(function Waits({ arrangement }: Pick<ClientsProps, 'arrangement'>) {
+  const operations = useStore((state) => state.clients);
+  const ways = arrangement.clients.flatMap(({ id }) =>
+    awaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
+      const way = wayOf({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
+      return way ? [{ a: way.from, b: pointOn(way, way.length) }] : [];
+    }),
+  );
+  return ways.length > 0 && <path className={styles.waits} d={segmentsPath(ways)} />;
+});

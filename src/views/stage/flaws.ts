@@ -1,0 +1,51 @@
+/** Faulty links beside the cuts between servers: directions that are flaky or slow, and cut links of clients. */
+import { isCut, poorText } from '../../components/commands.ts';
+import { type Box, boxesOverlap, distanceToBox } from '../../geometry/plane.ts';
+import { TOKEN_REACH } from '../../geometry/ring.ts';
+import { pointOn, type Route } from '../../geometry/routes.ts';
+import { textWidth } from '../../geometry/text.ts';
+import type { NetworkState } from '../../store/index.ts';
+import type { Arrangement } from './arrangement.ts';
+import { wayOf } from './Flights.tsx';
+
+export interface Flaw {
+  readonly from: number;
+  readonly to: number;
+  /** Whose link is cut; 0 between servers. */
+  readonly client: number;
+  readonly way: Route;
+  /** What is wrong with it; '' for a cut, which has a stop disc. */
+  readonly text: string;
+  /** Of these words or that disc. */
+  readonly box: Box;
+}
+
+export const FLAW_SIZE = 13;
+const HALF = 10;
+/** Where on its way a sign may stand, the best first. */
+const SHARES = [0.35, 0.5, 0.2, 0.65, 0.8];
+
+export function flawsOf({ poor, clients, cuts }: NetworkState, arrangement: Arrangement): readonly Flaw[] {
+  const { texts, positions, ring } = arrangement;
+  const faulty = [
+    ...poor
+      .filter(({ from, to }) => !isCut(cuts, from, to))
+      .map((link) => ({ from: link.from, to: link.to, client: 0, text: poorText(link) })),
+    ...clients.flatMap(({ cutFrom = [] }, i) => cutFrom.map((to) => ({ from: 0, to, client: i + 1, text: '' }))),
+  ];
+  const flaws: Flaw[] = [];
+  const isFree = (box: Box) =>
+    ![...texts, ...flaws.map((flaw) => flaw.box)].some((other) => boxesOverlap(box, other)) &&
+    positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_REACH);
+  for (const link of faulty) {
+    const way = wayOf({ ...link, fate: 'arrive', duplicate: false }, arrangement);
+    if (!way) continue;
+    const half = Math.max(HALF, textWidth(link.text, FLAW_SIZE, true) / 2 + 4);
+    const boxes = SHARES.map((share) => {
+      const { x, y } = pointOn(way, way.length * share);
+      return { left: x - half, right: x + half, top: y - HALF, bottom: y + HALF };
+    });
+    flaws.push({ ...link, way, box: boxes.find(isFree) ?? boxes[0]! });
+  }
+  return flaws;
+}
