@@ -1,5 +1,6 @@
 /** What a client knows, in the words that stand beside it. */
 import { greatest } from 'd3';
+import type { AnswerConflict } from '../sim/answers/types.ts';
 import type { ClientKnows } from '../sim/index.ts';
 import type { ClientOperation, State } from '../store/index.ts';
 import { selectJudges } from './question/look.ts';
@@ -19,10 +20,24 @@ export const selectNumbered = ({ network, run }: State): boolean =>
   network.dials.readRate > 0 ||
   run?.commands.some(({ name }) => name === 'read') === true;
 
+/** The first answer that no order explains, if it may be told; else undefined. */
+export const selectConflict = (state: State): AnswerConflict | undefined =>
+  state.verdict.kind === 'notLinearizable' && selectJudges(state) ? state.verdict.conflict : undefined;
+
+/** What we know of that answer, and its client cannot. */
+export function wrongLine({ wrong, newer, cause }: AnswerConflict): Line {
+  if (cause?.kind !== 'stale') return ['no order explains it', 'wrong'];
+  return newer === null
+    ? ['stale']
+    : [`stale: ${wrong.key} is ${newer} by now`, `stale: ${wrong.key} is ${newer}`, 'stale'];
+}
+
 /** For screen readers, no more than these eyes see; a question of a lesson may be about what it knows. */
 export function selectClientName(state: State, id = 1): string {
   const knows = state.viewAs === 0 && selectJudges(state) ? selectClient(state, id) : undefined;
-  return nameOfClient(knows, selectNumbered(state) ? `C${id}` : 'Client');
+  const name = nameOfClient(knows, selectNumbered(state) ? `C${id}` : 'Client');
+  const conflict = selectConflict(state);
+  return conflict && conflict.wrong.id === knows?.request ? `${name.slice(0, -1)}, ${wrongLine(conflict)[0]}.` : name;
 }
 
 /** The servers from which it waits for an answer. */

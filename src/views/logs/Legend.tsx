@@ -13,18 +13,7 @@ import { blockText, Hatching } from './Snapshots.tsx';
 import type { Seen } from './useSeen.ts';
 import { words } from './words.ts';
 
-type Item =
-  | CellState
-  | 'known'
-  | 'applied'
-  | 'noop'
-  | 'missing'
-  | 'members'
-  | 'snapshot'
-  | 'arriving'
-  | 'read'
-  | 'register'
-  | 'copy';
+type Item = CellState | 'known' | 'applied' | 'noop' | 'missing' | 'members' | 'snapshot' | 'arriving' | 'copy';
 
 /** Width of the little picture with the gap behind it, where it is not the usual one. */
 const SWATCH: Readonly<Partial<Record<Item, number>>> = {

@@ -87,7 +87,7 @@ describe('Inspect', () => {
     const down = servers.map((one, id) => (id === 2 ? server(2, { status: 'down', since: 1_104_000 }) : one));
     const read = inspect({ kind: 'server', server: 2 }, { servers: down });
     expect(read).toMatch(
-      /S2, Down since 1\.104 s Restart Cut off Write here .*S2 without its vote .* with an empty disk.*The crash took it/,
+      /S2, Down since 1\.104 s Restart Cut off Read here Write here .*S2 without its vote .* with an empty disk.*The crash took it/,
     );
   });
   test('tells what a crash now would lose', () => {

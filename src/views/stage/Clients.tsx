@@ -1,5 +1,12 @@
 import { memo } from 'react';
-import { awaitedBy, clientLine, selectClient, selectNumbered } from '../../components/client.ts';
+import {
+  awaitedBy,
+  clientLine,
+  selectClient,
+  selectConflict,
+  selectNumbered,
+  wrongLine,
+} from '../../components/client.ts';
 import type { ClientPlace } from '../../geometry/client.ts';
 import { segmentsPath } from '../../geometry/paths.ts';
 import { type Box, middleOf } from '../../geometry/plane.ts';
@@ -31,9 +38,11 @@ interface ClientsProps {
 export const Clients = memo(function Clients({ arrangement, selected, unknown }: ClientsProps) {
   const clients = useStore((state) => state.clients);
   const isAlone = !useStore(selectNumbered);
+  const conflict = useStore(selectConflict);
   return arrangement.clients.map((place) => {
     const { id, token } = place;
     const knows = unknown ? undefined : selectClient({ clients }, id);
+    const isWrong = conflict !== undefined && conflict.wrong.id === knows?.request;
     const { x, y } = middleOf(token);
     const size = Math.max(isAlone || place.port ? 14 : 17, (token.bottom - token.top) * 0.46);
     return (
@@ -41,6 +50,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
         key={id}
         className={styles.client}
         data-alone={isAlone || undefined}
+        data-wrong={isWrong || undefined}
         data-outcome={knows?.outcome}
         data-unknown={unknown || undefined}
       >
@@ -49,7 +59,13 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
         <text className={styles.name} x={x} y={y + size * 0.35} fontSize={size} textAnchor="middle">
           {isAlone ? words.client : words.thing({ kind: 'client', client: id })}
         </text>
-        {knows && <Lines place={place} lines={[clientLine(knows), sourceOf(knows)]} />}
+        {isWrong && (
+          <g className={styles.alarm} transform={`translate(${token.right - 1} ${token.top + 1})`}>
+            <circle r="7.5" />
+            <path d="M0,-4.5v5.5m0,1.5v2" />
+          </g>
+        )}
+        {knows && <Lines place={place} lines={[clientLine(knows), isWrong ? wrongLine(conflict) : sourceOf(knows)]} />}
       </g>
     );
   });

@@ -62,7 +62,7 @@ export const tour: Lesson = {
       id: 'write',
       text: 'Clients write to the cluster. The leader sends each write to all, and answers once a majority has it.',
       task: {
-        does: 'Choose Client write, send x=1, and watch it go round.',
+        does: 'Choose Write, send x=1, and watch it go round.',
         until: { condition: 'clientHears', args: { outcome: 'done' } },
         hint: 'The key W opens it as well. If the clock stands still, press Play.',
         because: 'A majority had stored the entry, so the leader could commit it and answer the client.',
