@@ -4,9 +4,10 @@ import { plural } from '../sim/english.ts';
 import { S, say, T } from './parts.ts';
 import { type Told, way } from './tellings.ts';
 
-const missesLeader = way(
-  ['leaderId'],
-  (me, leader) => say`${S(me)} no longer hears ${S(leader)}. So it may vote for another.`,
+const missesLeader = way(['leaderId'], (me, leader) =>
+  leader === 0
+    ? say`${S(me)} no longer waits for a lease to end. So it may vote again.`
+    : say`${S(me)} no longer hears ${S(leader)}. So it may vote for another.`,
 );
 
 export const availabilityRules: Readonly<Partial<Record<RuleId, Told>>> = {
@@ -29,7 +30,7 @@ export const availabilityRules: Readonly<Partial<Record<RuleId, Told>>> = {
       ...way(['candidateId', 'leaderId', 'term'], (me, candidate, leader, term) =>
         me === leader
           ? say`${S(me)} leads itself. So it would not vote for ${S(candidate)} in term ${T(term)}.`
-          : say`${S(me)} takes ${S(leader)} for the leader. So it would not vote for ${S(candidate)} in term ${T(term)}.`,
+          : say`${leader === 0 ? say`A lease may rest on ${S(me)}` : say`${S(me)} takes ${S(leader)} for the leader`}. So it would not vote for ${S(candidate)} in term ${T(term)}.`,
       ),
       ...way(
         ['candidateId', 'term', 'currentTerm'],
@@ -72,7 +73,7 @@ export const availabilityRules: Readonly<Partial<Record<RuleId, Told>>> = {
     refused: way(['leaderId', 'currentTerm', 'candidateId', 'term'], (me, leader, now, candidate, term) =>
       me === leader
         ? say`${S(me)} leads term ${T(now)}. So it ignores ${S(candidate)}, which asks about term ${T(term)}.`
-        : say`${S(me)} hears ${S(leader)} in term ${T(now)}. So it ignores ${S(candidate)}, which asks about term ${T(term)}.`,
+        : say`${S(me)} ${leader === 0 ? 'waits for any lease to end,' : say`hears ${S(leader)}`} in term ${T(now)}. So it ignores ${S(candidate)}, which asks about term ${T(term)}.`,
     ),
   },
   'LT-1': {

@@ -8,6 +8,8 @@ import type { Micros } from '../sim/types.ts';
 
 const { amongGroup, hasHeard } = membersWords;
 const leadsItself = say`It leads, so it wants no other leader.`;
+/** LL-2. */
+const honoursLease = say`It knows no leader, but a lease may still rest on it.`;
 
 export const availabilityWords = {
   asksFirst: (me: ServerId, term: Term, waited: Micros, was: Exclude<RoleName, 'leader'>): Pair => {
@@ -38,13 +40,19 @@ export const availabilityWords = {
   staysLoyal: (me: ServerId, candidate: ServerId, leader: ServerId): Pair =>
     pair(
       say`${S(me)} does not answer ${S(candidate)}`,
-      me === leader ? leadsItself : say`It hears ${S(leader)}, so it wants no other leader.`,
+      me === leader
+        ? leadsItself
+        : leader === 0
+          ? honoursLease
+          : say`It hears ${S(leader)}, so it wants no other leader.`,
     ),
   missesLeader: (me: ServerId, leader: ServerId, waited: Micros): Pair =>
-    pair(
-      say`${S(me)} misses ${S(leader)}`,
-      say`It has not heard ${S(leader)} for ${formatSpan(waited)}, and may vote for another.`,
-    ),
+    leader === 0
+      ? pair(say`${S(me)} may vote again`, say`It has waited ${formatSpan(waited)} for any lease to end.`)
+      : pair(
+          say`${S(me)} misses ${S(leader)}`,
+          say`It has not heard ${S(leader)} for ${formatSpan(waited)}, and may vote for another.`,
+        ),
   checksQuorum: (me: ServerId, heard: number, group?: Group, without = false): Pair =>
     pair(say`${S(me)} leads on`, say`${hasHeard(heard, group, without)}.`),
   resigns: (me: ServerId, heard: number, needed: number, group?: Group, without = false): Pair =>
@@ -63,5 +71,9 @@ export const availabilityWords = {
   termBegun: (term: Term, now: Term): Parts => say`It was asked about term ${T(term)}, and is in term ${T(now)}.`,
   /** PV-2: it may have heard that leader long ago, in the very term that it is asked about. */
   hasLeader: (me: ServerId, leader: ServerId): Parts =>
-    me === leader ? leadsItself : say`It takes ${S(leader)} for the leader, so it wants no other.`,
+    me === leader
+      ? leadsItself
+      : leader === 0
+        ? honoursLease
+        : say`It takes ${S(leader)} for the leader, so it wants no other.`,
 };

@@ -1,8 +1,8 @@
 /** What the reader did, or could not do: a command speaks for itself, from its place in the registry. */
 import { commandNamed, commandSentence, isFault, messageName, refusalSentence } from '../sim/index.ts';
 import type { Happening } from '../sim/happening.ts';
+import type { Sentence } from './pair.ts';
 import { say } from './parts.ts';
-import type { Sentence } from './sentence.ts';
 import type { Words } from './words.ts';
 
 export function commanded(

@@ -152,6 +152,22 @@ export const offWords: Readonly<Partial<Record<RuleId, readonly Way[]>>> = {
       (me, votes, of) => say`${votes} of ${of} servers would vote for ${S(me)}, which is no majority. ${off}`,
     ),
   ],
+  'CL-3': way(
+    ['clientId', 'sequenceNum'],
+    (me, id, number) => say`${S(me)} does not note that this is command ${number} of session ${id}. ${off}`,
+  ),
+  'RI-1': way(
+    ['currentTerm'],
+    (me, term) => say`${S(me)} trusts its commitIndex, but has committed nothing of term ${T(term)}. ${off}`,
+  ),
+  'RI-3': way(
+    ['needed'],
+    (me, needed) => say`${S(me)} does not wait for a majority of ${needed} to confirm that it leads. ${off}`,
+  ),
+  'LL-2': [
+    ...way(['restarted'], (me) => say`${S(me)} may vote at once, though a lease may rest on it. ${off}`),
+    ...way([], (me) => say`${S(me)} relies on a lease, though its voters are not loyal. ${off}`),
+  ],
   'CQ-1': way(
     ['heard', 'of'],
     (me, heard, of) => say`${S(me)} has heard from ${heard} of ${of} servers, and leads on. ${off}`,
@@ -159,6 +175,6 @@ export const offWords: Readonly<Partial<Record<RuleId, readonly Way[]>>> = {
   'CQ-3': way(['candidateId', 'leaderId'], (me, candidate, leader) =>
     me === leader
       ? say`${S(me)} has asked ${S(candidate)} to take over, but ignores it. The rule that lets it through is off.`
-      : say`${S(leader)} has asked ${S(candidate)} to take over, but ${S(me)} ignores it. The rule that lets it through is off.`,
+      : say`${leader === 0 ? 'A leader' : S(leader)} has asked ${S(candidate)} to take over, but ${S(me)} ignores it. The rule that lets it through is off.`,
   ),
 };

@@ -35,8 +35,8 @@ export function whyVoteRefused({ rule, facts, candidate }: Of<'refusesVote'>, me
 
 export function whyPreVoteRefused({ rule, facts, ...asked }: Of<'refusesPreVote'>, me: ServerId, words: Words): Parts {
   if (rule === 'RV-3') return whyVoteRefused({ ...asked, what: 'refusesVote', rule, facts }, me, words);
-  const { currentTerm = 0, term = 0, leaderId = 0, votedFor = 0 } = facts;
-  if (leaderId !== 0) return words.hasLeader(me, leaderId);
+  const { currentTerm = 0, term = 0, leaderId, votedFor = 0 } = facts;
+  if (leaderId !== undefined) return words.hasLeader(me, leaderId);
   return term < currentTerm ? words.termBegun(term, currentTerm) : words.because.votedFor(me, votedFor, term);
 }
 

@@ -3,6 +3,7 @@ import type { RuleId } from '../raft/rule-ids.ts';
 import type { Index, ServerId, Term } from '../raft/types.ts';
 import { plural } from '../sim/english.ts';
 import { availabilityRules } from './availabilityRuleWords.ts';
+import { clientsRules } from './clientsRuleWords.ts';
 import { jointRules, membersRules } from './membersRuleWords.ts';
 import { type Parts, S, say, T } from './parts.ts';
 import { snapshotRules } from './snapshotRuleWords.ts';
@@ -342,6 +343,7 @@ const atAllTimes: Readonly<Partial<Record<RuleId, Told>>> = {
   ...membersRules,
   ...availabilityRules,
   ...snapshotRules,
+  ...clientsRules,
 };
 
 export const englishRules: Readonly<Partial<Record<RuleId, Told>>> = preferring(jointRules, atAllTimes);

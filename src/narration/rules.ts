@@ -31,6 +31,7 @@ const BOXES: readonly RuleBox[] = [
   'InstallSnapshot',
   'Staying available',
   'Changing the members',
+  'Clients and reads',
 ];
 
 /** The boxes of Figure 2, then what lies beyond it, each with its rules. */

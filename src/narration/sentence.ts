@@ -5,27 +5,13 @@ import type { ServerId } from '../raft/types.ts';
 import { type CommandName, violationSentence } from '../sim/index.ts';
 import type { Happening } from '../sim/happening.ts';
 import type { EventRow, LostWhy, Told } from '../sim/types.ts';
+import { clientSentence } from './clientSentence.ts';
 import { commanded } from './commanded.ts';
-import type { Pair } from './pair.ts';
+import { hollow, type Sentence, type SentenceRule, solid } from './pair.ts';
 import { lowered, type Parts, plain, say } from './parts.ts';
 import { whyEntriesRefused, whyIgnored, whyPreVoteRefused, whyVoteRefused } from './reasons.ts';
 import { tell } from './tellings.ts';
 import { english, type Words } from './words.ts';
-
-/** solid: it happened; hollow: it was tested and refused; fault: someone or something broke it; act: the reader did it. */
-export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'act';
-/** What stands at the right of the row: the rule that acted or refused, or who else did it. */
-export type SentenceRule = RuleId | 'you' | LostRule | '';
-type LostRule = 'cut' | 'lost' | 'slow';
-
-export interface Sentence {
-  /** What happened, without a full stop: "S3 refuses S2". */
-  readonly headline: Parts;
-  /** Why, as a sentence of its own; empty where there is nothing to add. */
-  readonly reason: Parts;
-  readonly rule: SentenceRule;
-  readonly mark: SentenceMark;
-}
 
 /** Acts that make an event happen now which would have come by itself, or not. */
 const BRING_ABOUT: ReadonlySet<string> = new Set<CommandName>(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
@@ -66,7 +52,7 @@ const LOST_RULE: Readonly<Record<LostWhy, SentenceRule>> = { loss: 'lost', cut: 
 
 /** The rules that decide about a happening. Where one of them was not obeyed, that is the reason that is told. */
 const DECIDED_BY: Partial<Record<Happening['what'], readonly RuleId[]>> = {
-  commanded: ['PS-1', 'PS-2', 'PS-3'],
+  commanded: ['PS-1', 'PS-2', 'PS-3', 'LL-2'],
   votes: ['RV-2', 'RV-3'],
   refusesVote: ['RV-3'],
   countsVote: ['TM-3', 'EL-3', 'JC-1', 'JC-3', 'MC-9'],
@@ -95,6 +81,11 @@ const DECIDED_BY: Partial<Record<Happening['what'], readonly RuleId[]>> = {
   takesPart: ['SN-6', 'SN-7'],
   installs: ['SN-6', 'SN-7'],
   needsNoSnapshot: ['SN-6'],
+  takesCommand: ['CL-3'],
+  holdsRead: ['RI-1'],
+  answersRead: ['RI-3', 'RI-1', 'LL-2'],
+  answersFollower: ['RI-3', 'RI-1'],
+  renewsLease: ['LL-2'],
 };
 
 function sentenceOfHappening(h: Happening, me: ServerId, fired: readonly Told[], w: Words): Sentence {
@@ -162,26 +153,15 @@ function asPublished(h: Happening, me: ServerId, fired: readonly Told[], w: Word
         'AP-1',
       );
     case 'takesCommand':
-      return solid(w.takesCommand(me, h.index, h.command, h.term), h.command === '' ? 'EL-6' : 'LR-1');
+      return solid(w.takesCommand(me, h.index, h.command, h.term, h.client), h.command === '' ? 'EL-6' : 'LR-1');
     case 'ignores':
       return hollow(w.ignores(me, h.from, whyIgnored(h, w), fired.some(adoptsTerm)), h.rule);
     case 'writesDisk':
       return solid(w.writesDisk(me, h.last), 'PS-3');
-    case 'redirectsClient':
-      if (h.transferee !== undefined) return hollow(w.redirectsClient(me, h.client, h.leader, h.transferee), 'LT-1');
-      return hollow(w.redirectsClient(me, h.client, h.leader), h.leader === 0 ? 'LR-1' : 'AE-9');
-    case 'answersClient':
-      return solid(w.answersClient(me, h.client, h.command, h.status), 'LR-2');
-    case 'clientSends':
-      return solid(w.clientSends(h.client, h.to, h.command, h.attempt), '');
-    case 'clientHears':
-      return hollow(w.clientHears(h.client, h.from, h.answer), '');
-    case 'clientEnds':
-      return solid(w.clientEnds(h.client, h.command, h.outcome, h.result), '');
     case 'lost':
-      return { ...w.lost(h.from, h.to, h.message, h.why), rule: LOST_RULE[h.why], mark: 'fault' };
+      return { ...w.lost(h.from, h.to, h.message, h.why, h.client), rule: LOST_RULE[h.why], mark: 'fault' };
     case 'waits':
-      return solid(w.waits(me, h.from, h.message), 'slow');
+      return solid(w.waits(me, h.from, h.message, h.client), 'slow');
     case 'asksFirst':
       return solid(w.asksFirst(me, h.term, h.waited, h.was), 'PV-1');
     case 'wouldVote':
@@ -243,13 +223,12 @@ function asPublished(h: Happening, me: ServerId, fired: readonly Told[], w: Word
         rule: '',
         mark: 'fault',
       };
+    default:
+      return clientSentence(h, me, w);
   }
 }
 
 const CHANGED_BY = { single: 'MC-1', both: 'JC-1', new: 'JC-2' } as const;
-
-const solid = (pair: Pair, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'solid' });
-const hollow = (pair: Pair, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'hollow' });
 
 const adoptsTerm = ({ rule, verdict, off }: Told): boolean => rule === 'TM-1' && verdict === 'acted' && !off;
 

@@ -4,8 +4,9 @@ import type { Explanation, Link, Question } from '../sim/index.ts';
 import type { Happening } from '../sim/happening.ts';
 import type { EventRow, Micros } from '../sim/types.ts';
 import { absenceText } from './absence.ts';
+import type { Sentence, SentenceMark, SentenceRule } from './pair.ts';
 import { type Parts, say } from './parts.ts';
-import { type Sentence, type SentenceMark, type SentenceRule, sentenceOf, sentencesOf, spoken } from './sentence.ts';
+import { sentenceOf, sentencesOf, spoken } from './sentence.ts';
 import { englishWhy, type WhyWords } from './whyWords.ts';
 
 export interface LinkSentence {

@@ -301,6 +301,8 @@ export const englishWhy = {
     switch (because) {
       case 'loyal':
         if (leader === server) return say`leads, and wants no other leader`;
+        if (leader === 0)
+          return say`no vote ${left === Infinity ? 'yet' : `for ${formatSpan(left)}`}: a lease may still hold`;
         return left === Infinity
           ? say`${many ? 'take' : 'takes'} ${S(leader)} for the leader, and ${many ? 'want' : 'wants'} no other`
           : say`heard ${S(leader)}, and may vote again in ${formatSpan(left)}`;

@@ -4,13 +4,15 @@
  */
 import { plural } from '../sim/english.ts';
 import type { Index, RoleName, ServerId, Term } from '../raft/types.ts';
-import type { LostWhy, MessageKind, Micros } from '../sim/types.ts';
+import { CLIENT, FIRST_CLIENT, type LostWhy, type MessageKind, type Micros } from '../sim/types.ts';
 import { availabilityWords } from './availabilityWords.ts';
+import { clientWords, commandName } from './clientWords.ts';
 import { formatSpan } from './numbers.ts';
 import { type Group, membersWords } from './membersWords.ts';
 import { offWords } from './offWords.ts';
 import { pair } from './pair.ts';
 import { type Part, type Parts, S, say, T } from './parts.ts';
+import { servingWords } from './servingWords.ts';
 import { snapshotWords } from './snapshotWords.ts';
 import { violationWords } from './violationWords.ts';
 
@@ -21,9 +23,9 @@ const entries = (first: Index, last: Index): Parts =>
       ? say`entries ${first} and ${last}`
       : say`entries ${first} to ${last}`;
 const { fromGroup } = membersWords;
-const clientName = (client: number): string => `Client ${client}`;
+const end = (id: ServerId, client: number): Part => (id === CLIENT ? `client ${client}` : S(id));
 /** What is lost, said of its sender: "The vote from S3". */
-const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId) => Parts>> = {
+const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId, client: number) => Parts>> = {
   voteRequest: (from) => say`The vote request from ${S(from)}`,
   voteGranted: (from) => say`The vote from ${S(from)}`,
   voteRefused: (from) => say`The refusal from ${S(from)}`,
@@ -41,8 +43,8 @@ const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId) => Pa
   readIndexRequest: (from) => say`The request for a readIndex from ${S(from)}`,
   readIndexGranted: (from) => say`The readIndex from ${S(from)}`,
   readIndexRefused: (from) => say`The refusal from ${S(from)}`,
-  clientRequest: (_, to) => say`The client's request to ${S(to)}`,
-  clientAnswer: (from) => say`The answer from ${S(from)} to the client`,
+  clientRequest: (_, to, client) => say`Client ${client}'s request to ${S(to)}`,
+  clientAnswer: (from, _, client) => say`The answer from ${S(from)} to client ${client}`,
 };
 
 const lostBecause: Readonly<Record<LostWhy, (from: Part | Parts, to: Part | Parts) => Parts>> = {
@@ -198,13 +200,13 @@ export const english = {
   applies: (me: ServerId, index: Index, command: string) =>
     command === ''
       ? pair(say`${S(me)} applies entry ${index}`, say`It is a no-op, so it changes nothing.`)
-      : pair(say`${S(me)} applies ${command}`, say`It takes entry ${index} for committed.`),
-  takesCommand: (me: ServerId, index: Index, command: string, term: Term) =>
+      : pair(say`${S(me)} applies ${commandName(command)}`, say`It takes entry ${index} for committed.`),
+  takesCommand: (me: ServerId, index: Index, command: string, term: Term, client: number) =>
     command === ''
       ? pair(say`${S(me)} adds a no-op as entry ${index}`, say`A new leader begins with an entry of its own term.`)
       : pair(
-          say`${S(me)} takes ${command} as entry ${index}`,
-          say`A client asked, and ${S(me)} leads term ${T(term)}.`,
+          say`${S(me)} takes ${commandName(command)} as entry ${index}`,
+          say`Client ${client} asked, and ${S(me)} leads term ${T(term)}.`,
         ),
   /** `adopts`: the message has brought a new term, which counts all the same (TM-1). */
   ignores: (me: ServerId, from: ServerId, reason: Parts, adopts: boolean) =>
@@ -221,59 +223,15 @@ export const english = {
         ? say`A crash can no longer lose what it wrote: term and vote.`
         : say`A crash can no longer lose what it wrote: term, vote and log up to ${last}.`,
     ),
-  /** `transferee`: to whom the leader is handing over; 0 while it does not. */
-  redirectsClient: (me: ServerId, client: number, leader: ServerId, transferee = 0) =>
-    leader === 0 || transferee !== 0
-      ? pair(
-          say`${S(me)} turns client ${client} away`,
-          transferee === 0
-            ? say`It does not lead, and it knows no leader.`
-            : say`It is handing over to ${S(transferee)}, and takes no commands meanwhile.`,
-        )
-      : pair(
-          say`${S(me)} sends client ${client} to ${S(leader)}`,
-          say`${S(me)} does not lead. It takes ${S(leader)} for the leader.`,
-        ),
-  answersClient: (me: ServerId, client: number, command: string, status: 'applied' | 'unknown') =>
-    status === 'applied'
-      ? pair(
-          say`${S(me)} answers client ${client}: ${command} is done`,
-          say`The entry is applied, so the answer can stand.`,
-        )
-      : pair(say`${S(me)} cannot say if ${command} took effect`, say`It stopped leading before the entry was applied.`),
-  clientSends: (client: number, to: ServerId, command: string, attempt: number) =>
+  lost: (from: ServerId, to: ServerId, message: MessageKind, why: LostWhy, client = FIRST_CLIENT) =>
+    pair(say`${carried[message](from, to, client)} is lost`, lostBecause[why](end(from, client), end(to, client))),
+  /** It may be paused or stalled. */
+  waits: (me: ServerId, from: ServerId, message: MessageKind | 'write', client = FIRST_CLIENT) =>
     pair(
-      say`${clientName(client)} asks ${S(to)} for ${command}`,
-      attempt <= 1 ? say`It now waits for an answer.` : say`This is attempt ${attempt}: it has no final answer yet.`,
-    ),
-  clientHears: (client: number, from: ServerId, answer: 'notLeader' | 'tooLate') =>
-    answer === 'notLeader'
-      ? pair(say`${clientName(client)} hears no from ${S(from)}`, say`${S(from)} has not taken its command.`)
-      : pair(say`${clientName(client)} hears from ${S(from)} too late`, say`It no longer waits for this answer.`),
-  clientEnds: (client: number, command: string, outcome: 'done' | 'unknown' | 'gaveUp', result: string) =>
-    outcome === 'done'
-      ? pair(
-          say`${clientName(client)} knows that ${command} is done`,
-          result === '' ? say`The leader has applied it.` : say`The leader applied it and answered ${result}.`,
-        )
-      : outcome === 'unknown'
-        ? pair(
-            say`${clientName(client)} cannot know the fate of ${command}`,
-            say`No answer says whether it took effect.`,
-          )
-        : pair(
-            say`${clientName(client)} gives up on ${command}`,
-            say`Every server that it asked refused, so it has no effect.`,
-          ),
-  lost: (from: ServerId, to: ServerId, message: MessageKind, why: LostWhy) =>
-    pair(
-      say`${carried[message](from, to)} is lost`,
-      lostBecause[why](from === 0 ? 'the client' : S(from), to === 0 ? 'the client' : S(to)),
-    ),
-  waits: (me: ServerId, from: ServerId, message: MessageKind | 'write') =>
-    pair(
-      message === 'write' ? say`A disk write of ${S(me)} waits` : say`${carried[message](from, me)} waits at ${S(me)}`,
-      say`${S(me)} is paused and handles it on resume.`,
+      message === 'write'
+        ? say`A disk write of ${S(me)} waits`
+        : say`${carried[message](from, me, client)} waits at ${S(me)}`,
+      say`${S(me)} stands still and handles it on resume.`,
     ),
 
   commandRefused: (label: string): Parts => say`${label}: nothing changes`,
@@ -308,6 +266,8 @@ export const english = {
   ...membersWords,
   ...availabilityWords,
   ...snapshotWords,
+  ...clientWords,
+  ...servingWords,
 
   off: offWords,
   violation: violationWords,

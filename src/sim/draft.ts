@@ -2,7 +2,6 @@
  * The event that is being taken: a `SimEvent` while whatever happens in it fills it in. Every event is an object of
  * its own that mostly dies at once, which is cheaper than to write into one that has grown old.
  */
-import type { Fired } from '../raft/fired.ts';
 import type { Options } from '../raft/types.ts';
 import type { Node } from './node.ts';
 import { CLIENT, NO_EVENT, type SimEvent } from './types.ts';
@@ -10,7 +9,7 @@ import type { World } from './world.ts';
 
 export type Draft = { -readonly [Field in keyof SimEvent]: SimEvent[Field] };
 
-const NO_FIRED: readonly Fired[] = [];
+const NONE: readonly never[] = [];
 
 /** Starts the next event. What its end alone can know is filled in then: `conclude`. */
 export function begin(world: World): Draft {
@@ -33,11 +32,12 @@ export function createDraft(id: number, at: number, firstSent: number, options: 
     refusal: null,
     lost: null,
     operation: null,
+    served: NONE,
     written: 0,
     before: null,
     uncompacted: null,
     after: null,
-    fired: NO_FIRED,
+    fired: NONE,
     options,
     firstSent,
     sent: 0,

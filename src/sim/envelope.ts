@@ -44,3 +44,9 @@ export interface ClientAnswer {
 
 /** The number of the client at one end of a message; 0 between servers. */
 export const clientOn = ({ body }: Pick<Envelope, 'body'>): number => ('client' in body ? body.client : 0);
+
+/** A request with the answer that a server has given to it. */
+export interface Served {
+  readonly asked: ClientRequest;
+  readonly told: ClientAnswer;
+}

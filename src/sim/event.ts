@@ -78,6 +78,8 @@ function isRefusal(fired: readonly Fired[]): boolean {
   for (const { rule, verdict, facts } of fired) {
     if (verdict !== 'refused') continue;
     if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') continue;
+    // A follower is nearly always a little behind the readIndex.
+    if (rule === 'RI-4') continue;
     // CM-1 refuses for want of copies after most acknowledgements; for the entry's older term only in Figure 8.
     if (rule === 'CM-1' && facts['currentTerm'] === undefined) continue;
     return true;

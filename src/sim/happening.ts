@@ -2,6 +2,7 @@
 import type { Facts } from '../raft/fired.ts';
 import type { RuleId } from '../raft/rule-ids.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../raft/types.ts';
+import type { ClientHappening, ServingHappening } from './client-happening.ts';
 import type { CommandArgs, LostWhy, MessageKind, MessageSort, Micros, Refusal, Violation } from './types.ts';
 
 /** JC-1: while old and new members must both agree, whose majority is meant; absent at all other times. */
@@ -131,7 +132,7 @@ export type Happening =
       readonly of: number;
       readonly term: Term;
     } & OfGroup)
-  /** CQ-3: it hears a leader, so it does not answer `candidate`, and does not take over its term. */
+  /** CQ-3: it hears a leader, so it does not answer `candidate`, and does not take over its term. `leader` 0: LL-2. */
   | { readonly what: 'staysLoyal'; readonly candidate: ServerId; readonly term: Term; readonly leader: ServerId }
   /** It has not heard its leader for so long, which is the shortest election timeout unless the reader has cut it short. */
   | { readonly what: 'missesLeader'; readonly leader: ServerId; readonly waited: Micros; readonly rule: RuleId }
@@ -190,56 +191,32 @@ export type Happening =
       /** The same part as before: nobody has confirmed it. */
       readonly again: boolean;
     }
-  | { readonly what: 'takesCommand'; readonly index: Index; readonly command: string; readonly term: Term }
+  | {
+      readonly what: 'takesCommand';
+      readonly index: Index;
+      readonly command: string;
+      readonly term: Term;
+      readonly client: number;
+    }
   | { readonly what: 'ignores'; readonly from: ServerId; readonly rule: RuleId; readonly facts: Facts }
   | { readonly what: 'writesDisk'; readonly last: Index }
-  | {
-      readonly what: 'redirectsClient';
-      readonly client: number;
-      readonly leader: ServerId;
-      readonly command: string;
-      /** LT-1: it leads, and is handing over to this server. */
-      readonly transferee?: ServerId;
-    }
-  | {
-      readonly what: 'answersClient';
-      readonly client: number;
-      readonly command: string;
-      readonly status: 'applied' | 'unknown';
-      readonly result: string;
-    }
-  | {
-      readonly what: 'clientSends';
-      readonly client: number;
-      readonly to: ServerId;
-      readonly command: string;
-      readonly attempt: number;
-    }
-  /** An answer that ends nothing: the server does not lead, and the client will ask another; or it comes too late. */
-  | {
-      readonly what: 'clientHears';
-      readonly client: number;
-      readonly from: ServerId;
-      readonly command: string;
-      readonly answer: 'notLeader' | 'tooLate';
-    }
-  /** The client's last word on its operation. */
-  | {
-      readonly what: 'clientEnds';
-      readonly client: number;
-      readonly command: string;
-      readonly outcome: 'done' | 'unknown' | 'gaveUp';
-      readonly result: string;
-    }
+  | ClientHappening
+  | ServingHappening
   | {
       readonly what: 'lost';
       readonly from: ServerId;
       readonly to: ServerId;
       readonly message: MessageKind;
       readonly why: LostWhy;
+      readonly client?: number;
     }
   /** It reached a server that is paused, which will handle it on resume. */
-  | { readonly what: 'waits'; readonly from: ServerId; readonly message: MessageKind | 'write' }
+  | {
+      readonly what: 'waits';
+      readonly from: ServerId;
+      readonly message: MessageKind | 'write';
+      readonly client?: number;
+    }
   | {
       readonly what: 'commanded';
       readonly name: string;
@@ -249,3 +226,5 @@ export type Happening =
       readonly message?: MessageSort;
     }
   | { readonly what: 'violates'; readonly violation: Violation };
+
+export type HappeningOf<What extends Happening['what']> = Extract<Happening, { what: What }>;

@@ -37,8 +37,11 @@ export function messageKind({ body }: Envelope): MessageKind {
 }
 
 export function messageSort(envelope: Envelope): MessageSort {
-  return { kind: messageKind(envelope), from: envelope.from, to: envelope.to };
+  return { kind: messageKind(envelope), from: envelope.from, to: envelope.to, ...clientOfMessage(envelope) };
 }
+
+export const clientOfMessage = ({ body }: Envelope): Pick<MessageSort, 'client'> =>
+  'client' in body ? { client: body.client } : {};
 
 /** The term that a message carries; 0 for the clients'. */
 export function messageTerm({ body }: Envelope): Term {

@@ -6,7 +6,7 @@ import type { Operation } from './clients/operation.ts';
 import type { WayId } from './clients/ways.ts';
 import type { CheckId } from './checks/index.ts';
 import type { DialId, LaterDialId } from './dials.ts';
-import type { Envelope } from './envelope.ts';
+import type { Envelope, Served } from './envelope.ts';
 import type { Happening } from './happening.ts';
 import type { Facts, Fired } from '../raft/fired.ts';
 import type { MutantId } from '../raft/mutants.ts';
@@ -130,6 +130,8 @@ export interface SimEvent {
   readonly lost: LostWhy | null;
   /** The client's operation as it stands after what the client did or heard here; null when no client took part. */
   readonly operation: Operation | null;
+  /** The clients' requests that the server has answered here. */
+  readonly served: readonly Served[];
   /** Where a disk write was finished: the last index of the log on disk; else 0. */
   readonly written: Index;
   readonly before: Server | null;
@@ -200,6 +202,8 @@ export interface MessageSort {
   readonly kind: MessageKind;
   readonly from: ServerId;
   readonly to: ServerId;
+  /** The client at one end; absent between servers. */
+  readonly client?: number;
 }
 
 /** What a message is to the eye (design: one message, one glyph). */

@@ -1,29 +1,58 @@
 /** What a client did or heard. */
-import type { Envelope } from '../envelope.ts';
+import type { ClientHappening } from '../client-happening.ts';
+import type { Operation } from '../clients/operation.ts';
+import type { ClientAnswer } from '../envelope.ts';
 import { commandText } from '../machine.ts';
-import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../types.ts';
 
-export function clientHappenings({ operation, envelope, at, sent, command, lost }: SimEvent): Happening[] {
-  if (command !== null && command.name === 'duplicate') return [];
-  // A command that only handles the answer, and a loss, are nothing that the client hears.
-  const arrives = envelope !== null && lost === null && (command === null || command.name === 'deliver');
-  if (operation === null) return arrives ? [hears(envelope, '', 'tooLate')] : [];
-  const { client, outcome, result, asked: to, attempts: attempt } = operation;
-  const text = commandText(operation.command);
-  const ended = outcome !== 'pending';
-  if (ended && operation.returnedAt < at && envelope !== null) return [hears(envelope, text, 'tooLate')];
-  const heard = envelope === null || lost !== null ? [] : [hears(envelope, text, 'notLeader')];
-  if (ended) {
-    const end: Happening = { what: 'clientEnds', client, command: text, outcome, result };
-    return outcome === 'gaveUp' ? [end, ...heard] : [end];
-  }
-  if (sent === 0) return heard;
-  return [{ what: 'clientSends', client, to, command: text, attempt }, ...heard];
+type Heard = Extract<ClientHappening, { what: 'clientHears' }>['answer'];
+
+export function clientHappenings(event: SimEvent): ClientHappening[] {
+  const { id, operation, sent } = event;
+  if (event.command?.name === 'duplicate') return [];
+  if (operation === null) return hears(event, () => 'tooLate');
+  const { outcome, returnedBy } = operation;
+  if (outcome === 'pending') return [...(sent === 0 ? [] : [sends(event, operation)]), ...hears(event, meaningOf)];
+  if (returnedBy !== id) return hears(event, () => 'tooLate');
+  return [ends(operation, outcome), ...(outcome === 'gaveUp' ? hears(event, meaningOf) : [])];
 }
 
-/** The answer that did not end the operation. */
-function hears({ from, body }: Envelope, command: string, answer: 'notLeader' | 'tooLate'): Happening {
-  const { client } = body as Extract<Envelope['body'], { client: number }>;
-  return { what: 'clientHears', client, from, command, answer };
+function hears({ envelope, lost, command, operation }: SimEvent, as: (body: ClientAnswer) => Heard): ClientHappening[] {
+  // A command that only handles the answer, and a loss, are nothing that the client hears.
+  const arrives = lost === null && (command === null || command.name === 'deliver');
+  if (!arrives || envelope?.body.type !== 'ClientAnswer') return [];
+  const { from, body } = envelope;
+  const text = operation === null ? '' : commandText(operation.command);
+  return [{ what: 'clientHears', client: body.client, from, command: text, answer: as(body) }];
+}
+
+/** Of an answer that does not bring the result. */
+function meaningOf({ answer: { status }, remark }: ClientAnswer): Heard {
+  if (status === 'notLeader' || status === 'unknown') return status;
+  return remark === 'expired' ? remark : 'registered';
+}
+
+function sends({ kind, at, since }: SimEvent, operation: Operation): ClientHappening {
+  const { client, asked: to, attempts: attempt, way, search, registers, clientId } = operation;
+  const command = commandText(operation.command);
+  if (registers) return { what: 'clientRegisters', client, to, command };
+  if (search === 'repeats' && operation.retries > 0) {
+    const as = way !== null ? 'read' : clientId === 0 ? 'unnumbered' : 'numbered';
+    return { what: 'clientRetries', client, to, command, waited: kind === 'client' ? at - since : 0, as };
+  }
+  if (way !== null) return { what: 'clientReads', client, to, key: String(operation.command['key']), way, attempt };
+  // To have asked for a session was no attempt at the command.
+  return { what: 'clientSends', client, to, command, attempt: search === 'asks' ? 1 : attempt };
+}
+
+function ends(operation: Operation, outcome: Exclude<Operation['outcome'], 'pending'>): ClientHappening {
+  const { client, command, way, result, remark, asked: from, index, attempts, registers } = operation;
+  if (way === null) {
+    const session = remark === 'repeated' || remark === 'expired' ? remark : registers && 'none';
+    return { what: 'clientEnds', client, command: commandText(command), outcome, result, ...(session && { session }) };
+  }
+  const key = String(command['key']);
+  return outcome === 'done'
+    ? { what: 'clientSees', client, from, key, value: remark === 'noValue' ? null : result, index }
+    : { what: 'clientStopsReading', client, key, attempts };
 }

@@ -1,12 +1,12 @@
-/** What followed in the same event, read off the states before and after: roles, terms, commitment, answers. */
+/** What followed in the same event, read off the states before and after: roles, terms, commitment. */
 import { type Entry, entryAt, termAt } from '../../raft/log.ts';
-import type { Index, PendingRequest, Role, Server } from '../../raft/types.ts';
-import { FIRST_CLIENT } from '../types.ts';
+import type { Index, Server } from '../../raft/types.ts';
 import { commandText } from '../machine.ts';
 import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../types.ts';
 import { groupOf } from './groups.ts';
 import { membersHappenings } from './members.ts';
+import { sessionHappenings } from './sessions.ts';
 
 export function consequences(event: SimEvent): Happening[] {
   const { before, uncompacted, after, refusal, command } = event;
@@ -22,7 +22,6 @@ export function consequences(event: SimEvent): Happening[] {
     ...commitment(event, before, acted),
     ...compaction(event, after),
     ...applications(event, before, acted),
-    ...answers(before, acted),
   ];
 }
 
@@ -97,8 +96,14 @@ function applications(event: SimEvent, before: Server, after: Server): Happening
   const last = after.volatile.lastApplied;
   const known = Math.max(before.volatile.lastApplied, installedTo(event));
   const first = Math.max(known + 1, last - MOST_APPLICATIONS + 1);
-  const found: Happening[] = [];
+  const found = sessionHappenings(event, after.persistent.log, known + 1, last);
   for (let index = first; index <= last; index++) {
+    if (
+      found.some(
+        (h) => (h.what === 'skipsCommand' && h.index === index) || (h.what === 'opensSession' && h.session === index),
+      )
+    )
+      continue;
     const entry = entryAt(after.persistent.log, index);
     const { payload } = entry ?? {};
     const members = payload?.kind === 'configuration' ? { members: payload.configuration } : {};
@@ -106,25 +111,6 @@ function applications(event: SimEvent, before: Server, after: Server): Happening
   }
   return found;
 }
-
-/**
- * Whose wait has ended: those whose entry was applied, or all when the leader stepped down (trap 28). With what it commits as
- * its last a removed leader does both (MC-9).
- */
-function answers(before: Server, after: Server): Happening[] {
-  const waiting = pendingOf(after.volatile.role);
-  const ended = pendingOf(before.volatile.role).filter((request) => !waiting.includes(request));
-  const { role, lastApplied } = after.volatile;
-  return ended.map(({ index }) => ({
-    what: 'answersClient',
-    client: FIRST_CLIENT,
-    command: textOf(entryAt(before.persistent.log, index)),
-    status: role.name === 'leader' || index <= lastApplied ? 'applied' : 'unknown',
-    result: '',
-  }));
-}
-
-const pendingOf = (role: Role): readonly PendingRequest[] => (role.name === 'leader' ? role.pending : []);
 
 const textOf = (entry: Entry | undefined): string =>
   entry?.payload.kind === 'command' ? commandText(entry.payload.command) : '';

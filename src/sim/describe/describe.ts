@@ -1,10 +1,12 @@
 /** What an event meant: made on demand from the states before and after it, the message and the rules that fired. */
-import { messageKind, messageSort } from '../message-kind.ts';
+import { clientOfMessage, messageKind, messageSort } from '../message-kind.ts';
 import type { Happening } from '../happening.ts';
-import type { EventRow, SimEvent, Violation } from '../types.ts';
+import { type EventRow, Mark, type SimEvent, type Violation } from '../types.ts';
+import { answerHappenings } from './answers.ts';
 import { consequences } from './consequences.ts';
 import { firedWithFacts } from './facts.ts';
 import { ofInput } from './input.ts';
+import { readHappenings } from './reads.ts';
 import { partsSent } from './snapshot.ts';
 
 /** One line of the Events list. `violations` are those of this event. */
@@ -18,7 +20,14 @@ export function rowOf(event: SimEvent, violations: readonly Violation[] = []): E
 
 /** What happened in an event, most telling first; at least one thing did. */
 function happeningsOf(event: SimEvent): readonly Happening[] {
-  const found = [...ofCommand(event), ...ofLoss(event), ...ofInput(event), ...partsSent(event), ...consequences(event)];
+  const found = [
+    ...ofCommand(event),
+    ...ofLoss(event),
+    ...ofInput(event),
+    ...partsSent(event),
+    ...consequences(event),
+    ...ofServing(event),
+  ];
   return found.sort((a, b) => RANK.indexOf(a.what) - RANK.indexOf(b.what));
 }
 
@@ -51,11 +60,19 @@ const RANK: readonly Happening['what'][] = [
   'countsPreVote',
   'refusesEntries',
   'mustNotCommit',
+  'answersRead',
+  'skipsCommand',
+  'expiresSession',
   'commits',
   'votes',
   'takesCommand',
   'clientEnds',
+  'clientSees',
+  'clientStopsReading',
   'redirectsClient',
+  'refusesRead',
+  'answersFollower',
+  'holdsRead',
   'followsLeader',
   'needsNoSnapshot',
   'takesPart',
@@ -65,14 +82,21 @@ const RANK: readonly Happening['what'][] = [
   'stepsBack',
   'countsVote',
   'learnsCommit',
+  'opensSession',
+  'renewsLease',
+  'countsRound',
   'countsCopy',
   'clientSends',
+  'clientReads',
+  'clientRegisters',
+  'clientRetries',
   'clientHears',
   'answersClient',
   'waits',
   'missesLeader',
   'checksQuorum',
   'adoptsTerm',
+  'honoursLease',
   'hasAlready',
   'hearsHeartbeat',
   'sendsHeartbeats',
@@ -89,7 +113,23 @@ function ofCommand({ command, refusal, envelope }: SimEvent): Happening[] {
   return [{ what: 'commanded', name, args, refusal, ...message }];
 }
 
+function ofServing(event: SimEvent): Happening[] {
+  const { before, after, marks, command } = event;
+  if (before === null || after === null || (marks & Mark.waits) !== 0) return [];
+  // Reads that waited at a crash are forgotten, not answered.
+  return [...answerHappenings(event), ...readHappenings(event, command?.name === 'restart' ? after : before, after)];
+}
+
 function ofLoss({ lost, envelope }: SimEvent): Happening[] {
   if (lost === null || envelope === null) return [];
-  return [{ what: 'lost', from: envelope.from, to: envelope.to, message: messageKind(envelope), why: lost }];
+  return [
+    {
+      what: 'lost',
+      from: envelope.from,
+      to: envelope.to,
+      message: messageKind(envelope),
+      why: lost,
+      ...clientOfMessage(envelope),
+    },
+  ];
 }

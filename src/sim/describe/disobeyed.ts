@@ -11,6 +11,7 @@ import type { Server } from '../../raft/types.ts';
 import type { Told } from '../types.ts';
 import type { Envelope } from '../envelope.ts';
 import { AGAINST_AVAILABILITY } from './availability-disobeyed.ts';
+import { AGAINST_CLIENTS } from './clients-disobeyed.ts';
 import { lacksMajority } from './groups.ts';
 import { AGAINST_MEMBERS } from './members-disobeyed.ts';
 import { acted, appended, asked, leading, logWith, type Read, reportOf, type Scene } from './scene.ts';
@@ -52,6 +53,8 @@ const AGAINST: Partial<Record<RuleId, Read>> = {
     const { before, envelope } = scene;
     const { currentTerm } = before.persistent;
     if (envelope === null || !envelope.body.type.endsWith('Response') || !('term' in envelope.body)) return undefined;
+    // RI-5: a readIndex holds however late it comes.
+    if (envelope.body.type === 'ReadIndexResponse') return undefined;
     const { term } = envelope.body;
     return term < currentTerm && reportOf(scene, 'TM-3') === undefined
       ? { term, currentTerm, sender: envelope.from }
@@ -135,6 +138,7 @@ const AGAINST: Partial<Record<RuleId, Read>> = {
   ...AGAINST_MEMBERS,
   ...AGAINST_SNAPSHOTS,
   ...AGAINST_AVAILABILITY,
+  ...AGAINST_CLIENTS,
 };
 
 /** PV-3, CQ-3: the question before an election and a yes to it begin no term, nor does what a loyal server ignores. */

@@ -163,6 +163,7 @@ const REFUSED: Partial<Record<RuleId, Read>> = {
   },
   'CM-3': appended(({ leaderId }) => ({ leaderId })),
   'LR-5': sender('follower'),
+  'RI-5': sender('follower'),
 
   ...MEMBERS_REFUSED,
   ...AVAILABILITY_REFUSED,

@@ -1,7 +1,7 @@
 /** What reached whom: the event's own input, before anything that follows from it. */
 import { receiversOf } from '../../raft/configuration.ts';
 import type { Term } from '../../raft/types.ts';
-import { messageKind } from '../message-kind.ts';
+import { clientOfMessage, messageKind } from '../message-kind.ts';
 import type { Happening } from '../happening.ts';
 import { CLIENT, Mark, type SimEvent } from '../types.ts';
 import { clientHappenings } from './client.ts';
@@ -13,9 +13,8 @@ export function ofInput(event: SimEvent): Happening[] {
   if (operation !== null || envelope?.to === CLIENT) return clientHappenings(event);
   if (before === null || after === null || lost !== null) return [];
   if ((marks & Mark.waits) !== 0) {
-    return [
-      { what: 'waits', from: envelope?.from ?? CLIENT, message: envelope === null ? 'write' : messageKind(envelope) },
-    ];
+    if (envelope === null) return [{ what: 'waits', from: CLIENT, message: 'write' }];
+    return [{ what: 'waits', from: envelope.from, message: messageKind(envelope), ...clientOfMessage(envelope) }];
   }
   if (kind === 'boot') return [{ what: 'boots' }];
   if (finishesWrite(event)) return [{ what: 'writesDisk', last: event.written }];

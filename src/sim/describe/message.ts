@@ -7,6 +7,7 @@ import type {
   RequestVoteRequest,
   RequestVoteResponse,
 } from '../../raft/messages.ts';
+import { readsOf } from '../../raft/read-index.ts';
 import type { Server, ServerId } from '../../raft/types.ts';
 import type { ClientRequest, Envelope } from '../envelope.ts';
 import { commandText } from '../machine.ts';
@@ -44,8 +45,12 @@ export function messageHappenings(
       return refusalOf(here, 'LT-3') === null ? [] : ignored(here);
     case 'ClientRequest':
       return ofClientRequest(here, body);
-    case 'ReadIndexRequest':
     case 'ReadIndexResponse':
+      return readsOf(before).some(({ request, waitsFor }) => request === body.request && waitsFor === 'leader')
+        ? []
+        : [{ what: 'ignores', from, rule: 'RI-5', facts: {} }];
+    // Told by what becomes of the read.
+    case 'ReadIndexRequest':
     case 'ClientAnswer':
       return [];
   }
@@ -115,13 +120,8 @@ function ofAppendResponse(here: Case, { success, matchIndex }: AppendEntriesResp
 
 function ofClientRequest(here: Case, { client, command }: ClientRequest): Happening[] {
   const { after, before } = here;
-  const text = commandText(command);
-  const { leaderId: leader, role } = after.volatile;
-  const redirected = { what: 'redirectsClient', client, leader, command: text } as const;
-  const transferee = refusalOf(here, 'LT-1')?.facts['transferee'];
-  if (transferee !== undefined) return [{ ...redirected, transferee }];
-  if (refusalOf(here, 'LR-1') !== null) return [redirected];
+  const { role } = after.volatile;
   const { log, currentTerm: term } = after.persistent;
   if (role.name !== 'leader' || log === before.persistent.log || lastTerm(log) !== term) return [];
-  return [{ what: 'takesCommand', index: lastIndex(log), command: text, term }];
+  return [{ what: 'takesCommand', index: lastIndex(log), command: commandText(command), term, client }];
 }

@@ -2,6 +2,7 @@
 import { receiversOf } from '../../raft/configuration.ts';
 import type { Facts, Fired } from '../../raft/fired.ts';
 import type { Log } from '../../raft/log.ts';
+import { roundsOf } from '../../raft/rounds.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { Index, Leader, Options, Server, ServerId } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
@@ -26,8 +27,9 @@ export type Read = (scene: Scene, reported: Facts) => Facts | undefined;
 type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { type: Type }>;
 
 /** What a rule has reported; `undefined` where it was not asked. */
-export const reportOf = ({ fired }: Scene, rule: RuleId): Fired | undefined => fired.find((one) => one.rule === rule);
-export const acted = (scene: Scene, rule: RuleId): boolean => reportOf(scene, rule)?.verdict === 'acted';
+export const reportOf = ({ fired }: Pick<Scene, 'fired'>, rule: RuleId): Fired | undefined =>
+  fired.find((one) => one.rule === rule);
+export const acted = (scene: Pick<Scene, 'fired'>, rule: RuleId): boolean => reportOf(scene, rule)?.verdict === 'acted';
 
 /** The log in which an entry that was committed in the event is still to be seen: a snapshot may have taken it at once. */
 export const logWith = ({ after, uncompacted }: Scene, index: Index): Log =>
@@ -38,7 +40,14 @@ export const leading = ({ volatile }: Server): Leader | null =>
 
 /** To whom a leader has sent something: to all, or to the one that has answered or is to take over. */
 export function addressees(
-  { after, envelope, command, fired, options }: Pick<SimEvent, 'after' | 'envelope' | 'command' | 'fired' | 'options'>,
+  {
+    before,
+    after,
+    envelope,
+    command,
+    fired,
+    options,
+  }: Pick<SimEvent, 'before' | 'after' | 'envelope' | 'command' | 'fired' | 'options'>,
   leader: Leader,
 ): readonly ServerId[] {
   if (command?.name === 'transfer') return [Number(command.args['to'])];
@@ -47,7 +56,8 @@ export function addressees(
   const concernsMore = fired.some(
     ({ rule }) => rule === 'MC-1' || rule === 'MC-7' || rule === 'JC-1' || rule === 'JC-2',
   );
-  return answers && !concernsMore
+  const beginsRound = roundsOf(after!).round > roundsOf(before!).round;
+  return answers && !concernsMore && !beginsRound
     ? [envelope.from]
     : receiversOf(after!, leader, options).filter((id) => id !== after!.id);
 }

@@ -1,0 +1,146 @@
+/** The rules for sessions, reads and leases as they met their values. */
+import type { RuleId } from '../raft/rule-ids.ts';
+import { plural } from '../sim/english.ts';
+import { formatClock } from './numbers.ts';
+import { S, say, T } from './parts.ts';
+import { type Told, way } from './tellings.ts';
+
+const SERIAL = ['clientId', 'sequenceNum'] as const;
+const FALLS_BACK = 'So the read goes by ReadIndex.';
+const time = (at: number): string => `${formatClock(at)} s`;
+const applied = (index: number): string => (index === 0 ? 'has applied nothing' : `has applied all up to ${index}`);
+
+export const clientsRules: Readonly<Partial<Record<RuleId, Told>>> = {
+  'CL-1': {
+    refused: way(['leaderId'], (me, leader) =>
+      leader === 0
+        ? say`${S(me)} cannot serve the read, and knows no leader to name.`
+        : say`${S(me)} cannot serve the read. It names ${leader === me ? 'itself' : S(leader)} as the leader.`,
+    ),
+  },
+  'CL-2': {
+    acted: way(['clientId'], (me, id) => say`Entry ${id} registers a client. So ${S(me)} opens session ${id}.`),
+  },
+  'CL-3': {
+    acted: way(
+      SERIAL,
+      (me, id, number) =>
+        say`Command ${number} of session ${id} is new. So ${S(me)} executes it and stores the answer.`,
+    ),
+    refused: way(
+      SERIAL,
+      (me, id, number) =>
+        say`Command ${number} of session ${id} has an answer already. So ${S(me)} does not execute it again.`,
+    ),
+  },
+  'CL-4': {
+    refused: way(
+      SERIAL,
+      (me, id, number) =>
+        say`Session ${id} has expired, and its answers with it. So ${S(me)} does not execute its command ${number}.`,
+    ),
+  },
+  'CL-5': {
+    acted: way(
+      ['clientId', 'most'],
+      (me, id, most) =>
+        say`${S(me)} keeps ${most} ${plural(most, 'session', 'sessions')} at most. Session ${id} was used longest ago, so it expires.`,
+    ),
+  },
+  'CL-7': {
+    refused: way(
+      SERIAL,
+      (me, id, number) =>
+        say`The client of session ${id} no longer waits for command ${number}. So ${S(me)} does not execute it.`,
+    ),
+  },
+  'RI-1': {
+    refused: way(
+      ['currentTerm', 'commitIndex'],
+      (me, term, index) =>
+        say`${S(me)} has committed nothing of term ${T(term)}, so its commitIndex ${index} may be too low. The read waits.`,
+    ),
+  },
+  'RI-2': {
+    acted: way(
+      ['readIndex', 'round'],
+      (me, index, round) =>
+        say`${S(me)} notes ${index} as the readIndex. Only answers to round ${round} or later count for this read.`,
+    ),
+  },
+  'RI-3': {
+    acted: way(
+      ['round', 'heard', 'needed'],
+      (me, round, heard, needed) =>
+        say`Round ${round} has ${heard} ${plural(heard, 'voter', 'voters')} behind it, and needs ${needed}. So ${S(me)} still led when the read came.`,
+    ),
+  },
+  'RI-4': {
+    acted: way(
+      ['readIndex', 'lastApplied'],
+      (me, index, last) => say`The read needs entry ${index}, and ${S(me)} ${applied(last)}. So it answers.`,
+    ),
+    refused: way(
+      ['readIndex', 'lastApplied'],
+      (me, index, last) => say`The read needs entry ${index}, but ${S(me)} ${applied(last)}. So the read waits.`,
+    ),
+  },
+  'RI-5': {
+    acted: way(
+      ['leaderId'],
+      (me, leader) => say`${S(me)} may be behind. So it asks ${S(leader)} how far the log is committed.`,
+    ),
+    refused: way(['follower', 'term', 'currentTerm'], (me, follower, term, now) =>
+      term === now
+        ? say`${S(me)} does not lead term ${T(term)}. So ${S(follower)} gets no readIndex.`
+        : say`${S(follower)} asked in term ${T(term)}, but ${S(me)} is in term ${T(now)}. So it gives no readIndex.`,
+    ),
+  },
+  'RI-6': {
+    refused: way(
+      ['seen', 'lastApplied'],
+      (me, seen, last) => say`The client has seen entry ${seen}, but ${S(me)} ${applied(last)}. So the read waits.`,
+    ),
+  },
+  'LL-1': {
+    acted: way(
+      ['round', 'leaseUntil'],
+      (me, round, until) =>
+        say`A majority has answered round ${round}. Counted from when it began, the lease runs to ${time(until)} on ${S(me)}'s clock.`,
+    ),
+    refused: way(
+      ['now', 'leaseUntil'],
+      (me, now, until) =>
+        say`${S(me)}'s clock shows ${time(now)}, and ${until === 0 ? 'it has no lease' : `its lease ended at ${time(until)}`}. ${FALLS_BACK}`,
+    ),
+  },
+  'LL-2': {
+    acted: way(
+      [],
+      (me) => say`A leader's lease may still rest on ${S(me)}. So it stays loyal for the shortest election timeout.`,
+    ),
+    refused: way(
+      ['leases'],
+      (_, leases) =>
+        say`${leases === 0 ? 'Leases are off' : 'A lease needs loyal voters, and they are off'}. ${FALLS_BACK}`,
+    ),
+  },
+  'LL-3': {
+    acted: way(
+      ['now', 'leaseUntil'],
+      (me, now, until) =>
+        say`${S(me)}'s clock shows ${time(now)}, and its lease runs to ${time(until)}. So it asks nobody.`,
+    ),
+    refused: way(
+      ['currentTerm'],
+      (me, term) => say`${S(me)} has committed nothing of term ${T(term)}, and may use no lease yet. ${FALLS_BACK}`,
+    ),
+  },
+  'LT-5': {
+    acted: way(
+      [],
+      (me) =>
+        say`Even loyal voters may vote for a successor. So ${S(me)} does without a lease for the rest of its term.`,
+    ),
+  },
+};

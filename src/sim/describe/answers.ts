@@ -1,0 +1,62 @@
+/** What a server has answered its clients. */
+import { MOST_READS, readsOf } from '../../raft/read-index.ts';
+import type { ServingHappening } from '../client-happening.ts';
+import type { Served } from '../envelope.ts';
+import { commandText } from '../machine.ts';
+import type { SimEvent } from '../types.ts';
+import { acted, reportOf } from './scene.ts';
+
+type Of<What extends ServingHappening['what']> = Extract<ServingHappening, { what: What }>;
+
+export const answerHappenings = (event: SimEvent): ServingHappening[] =>
+  event.served.map((served) => answerOf(event, served));
+
+function answerOf(event: SimEvent, served: Served): ServingHappening {
+  const { client, command, way } = served.asked;
+  const { answer, result, remark } = served.told;
+  const text = commandText(command);
+  if (answer.status === 'notLeader') {
+    const leader = answer.leaderId;
+    if (way !== undefined) return { what: 'refusesRead', client, leader, because: whyRefused(event, served) };
+    const transferee = reportOf(event, 'LT-1')?.facts['transferee'];
+    return { what: 'redirectsClient', client, leader, command: text, ...(transferee !== undefined && { transferee }) };
+  }
+  if (answer.status === 'unknown' || command['op'] !== 'get')
+    return { what: 'answersClient', client, command: text, status: statusOf(served), result };
+  const value = remark === 'noValue' ? null : result;
+  return {
+    what: 'answersRead',
+    client,
+    key: String(command['key']),
+    value,
+    index: answer.index,
+    by: servedBy(event, served),
+  };
+}
+
+function statusOf({ asked, told: { answer, remark } }: Served): Of<'answersClient'>['status'] {
+  if (answer.status === 'unknown') return 'unknown';
+  if (remark === 'repeated' || remark === 'expired') return remark;
+  return asked.command['op'] === 'register' ? 'registered' : 'applied';
+}
+
+/** Undefined for a read that has just arrived. */
+function waitedFor({ before, envelope }: SimEvent, { asked }: Served) {
+  if (envelope?.body === asked) return undefined;
+  return readsOf(before!).find(({ request }) => request === asked.request)?.waitsFor;
+}
+
+function servedBy(event: SimEvent, served: Served): Of<'answersRead'>['by'] {
+  const { way = 'log' } = served.asked;
+  const waited = waitedFor(event, served);
+  if (waited === 'apply') return 'applying';
+  if (waited === 'leader') return 'follower';
+  // A leader goes by ReadIndex when it is asked like a follower, or has no lease.
+  return way === 'follower' || (way === 'lease' && !acted(event, 'LL-3')) ? 'readIndex' : way;
+}
+
+function whyRefused(event: SimEvent, served: Served): Of<'refusesRead'>['because'] {
+  const waited = waitedFor(event, served);
+  if (waited !== undefined && readsOf(event.after!).length === MOST_READS) return 'tooMany';
+  return waited === 'leader' ? 'noReadIndex' : 'notLeader';
+}
