@@ -9,6 +9,7 @@ import {
   worldAt,
   type World,
 } from '../sim/index.ts';
+import { clientFields } from './clients.ts';
 import { messageOf } from './messages.ts';
 import { changesOf, statesOf } from './servers.ts';
 import type { TraceHead, TraceLine } from './types.ts';
@@ -65,6 +66,7 @@ function lineOf(event: SimEvent, changed: TraceLine['changed']): TraceLine {
     server: server === CLIENT ? (operation === null ? '' : 'client') : `S${server}`,
     ...(envelope === null ? {} : { message: messageOf(envelope, lost) }),
     ...(command === null ? {} : { command: { name: command.name, args: command.args, ...refused } }),
+    ...clientFields(event),
     rules: [...new Set(fired.map(({ rule }) => rule))],
     changed,
   };

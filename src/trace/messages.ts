@@ -1,5 +1,6 @@
 /** Messages as a trace tells them: who to whom, and the fields of Figure 2. */
-import { CLIENT, commandText, type Envelope, type LostWhy } from '../sim/index.ts';
+import { CLIENT, type Envelope, type LostWhy } from '../sim/index.ts';
+import { commandOf } from './clients.ts';
 import { entriesOf, membersAsOf } from './servers.ts';
 
 export function messageOf({ id, from, to, sentAt, body }: Envelope, lost: LostWhy | null): Record<string, unknown> {
@@ -15,7 +16,7 @@ function fieldsOf(body: Envelope['body']): object {
     case 'InstallSnapshotRequest':
       return { ...body, ...membersAsOf(body) };
     case 'ClientRequest':
-      return { ...body, command: commandText(body.command) };
+      return { ...body, ...commandOf(body.command) };
     default:
       return body;
   }

@@ -1,17 +1,16 @@
 /** Servers as a trace tells them: the state of Figure 2 that a reader can follow, and whether they run. */
 import { type Log, type Snapshot, snapshotOf } from '../raft/log.ts';
-import type { Server } from '../raft/types.ts';
-import { commandText, type Status, type World } from '../sim/index.ts';
+import type { Node, World } from '../sim/index.ts';
+import { machineFrom, machineText } from '../sim/machine.ts';
+import { RIGHT_CLOCK } from '../sim/node.ts';
+import { commandOf } from './clients.ts';
 import type { TraceServer, TraceSnapshot } from './types.ts';
 
-interface State {
-  readonly server: Server;
-  readonly status: Status;
-}
+type State = Pick<Node, 'server' | 'status' | 'stalled' | 'clock'>;
 
 /** By position; cheap, since servers are immutable. */
 export const statesOf = (world: World): readonly State[] =>
-  world.nodes.map(({ server, status }) => ({ server, status }));
+  world.nodes.map(({ server, status, stalled, clock }) => ({ server, status, stalled, clock }));
 
 /** Those of which a trace has something new to say; all of them without a `before`, and each that has come since. */
 export function changesOf(before: readonly State[] | null, world: World): Readonly<Record<string, TraceServer>> {
@@ -20,7 +19,7 @@ export function changesOf(before: readonly State[] | null, world: World): Readon
 }
 
 function differs(a: State | undefined, b: State): boolean {
-  if (a?.status !== b.status) return true;
+  if (a?.status !== b.status || a.clock.rate !== b.clock.rate) return true;
   if (a.server === b.server) return false;
   const [was, is] = [a.server, b.server];
   return (
@@ -31,12 +30,14 @@ function differs(a: State | undefined, b: State): boolean {
   );
 }
 
-function told({ server, status }: State): TraceServer {
+function told({ server, status, stalled, clock }: State): TraceServer {
   const { currentTerm, votedFor, log } = server.persistent;
   const { role, commitIndex, lastApplied } = server.volatile;
   return {
     up: status !== 'down',
     paused: status === 'paused',
+    ...(stalled && { stalled }),
+    ...(clock.rate !== RIGHT_CLOCK.rate && { clockRate: clock.rate }),
     role: role.name,
     currentTerm,
     votedFor,
@@ -50,8 +51,19 @@ function told({ server, status }: State): TraceServer {
 function snapshotIn(log: Log): Pick<TraceServer, 'snapshot'> {
   const snapshot = snapshotOf(log);
   if (snapshot === null) return {};
-  const { index: lastIncludedIndex, term: lastIncludedTerm, data } = snapshot;
-  return { snapshot: { lastIncludedIndex, lastIncludedTerm, ...membersAsOf(snapshot), data } };
+  const { index: lastIncludedIndex, term: lastIncludedTerm } = snapshot;
+  // `data` was the store alone before there were sessions, and stays so.
+  const { sessions, ...store } = machineFrom(snapshot);
+  const data = machineText({ ...store, sessions: [] });
+  return {
+    snapshot: {
+      lastIncludedIndex,
+      lastIncludedTerm,
+      ...membersAsOf(snapshot),
+      data,
+      ...(sessions.length > 0 && { sessions }),
+    },
+  };
 }
 
 /** `lastConfig` was a list before members could change, and stays one. */
@@ -66,6 +78,6 @@ export const entriesOf = (entries: Log['entries']): TraceServer['log'] =>
   entries.map(({ index, term, payload }) => ({
     index,
     term,
-    command: payload.kind === 'command' ? commandText(payload.command) : '',
+    ...(payload.kind === 'command' ? commandOf(payload.command) : { command: '' }),
     ...(payload.kind === 'configuration' && { members: payload.configuration }),
   }));

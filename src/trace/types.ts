@@ -2,8 +2,9 @@
  * A run as lines of JSON, for programs that are not this one. The first line is the run itself; then one line for the
  * state before the first event (`n` = 0), then one an event. Round trip: the first line alone gives all others.
  */
-import type { Configuration, Role, ServerId } from '../raft/types.ts';
-import type { EventKind, Micros, Moment, Run } from '../sim/index.ts';
+import type { Serial, Sessions } from '../raft/sessions.ts';
+import type { Configuration, Role, ServerId, WaitingRead } from '../raft/types.ts';
+import type { EventKind, Micros, Moment, Operation, Run, WayId } from '../sim/index.ts';
 
 export interface TraceHead {
   readonly raftarium: 'trace';
@@ -25,6 +26,10 @@ export interface TraceLine {
   readonly message?: Readonly<Record<string, unknown>>;
   /** What was done: `name`, `args`, and `refused` with the reason where it could not be done. */
   readonly command?: Readonly<Record<string, unknown>>;
+  /** A client's operation, where it begins, goes on or ends. */
+  readonly operation?: TraceOperation;
+  /** Of `server`, where any of it has changed. */
+  readonly serving?: TraceServing;
   /** Rules that acted or refused, by their ids. */
   readonly rules: readonly string[];
   /** Whole states of every server that changed; all of them in line 0, and one that is added in the line that adds it. */
@@ -34,6 +39,10 @@ export interface TraceLine {
 export interface TraceServer {
   readonly up: boolean;
   readonly paused: boolean;
+  /** It is paused while its clock runs on. */
+  readonly stalled?: true;
+  /** In per cent of the right speed; absent for 100. */
+  readonly clockRate?: number;
   readonly role: Role['name'];
   readonly currentTerm: number;
   readonly votedFor: ServerId;
@@ -44,10 +53,9 @@ export interface TraceServer {
   readonly log: readonly TraceEntry[];
 }
 
-export interface TraceEntry {
+export interface TraceEntry extends TraceCommand {
   readonly index: number;
   readonly term: number;
-  readonly command: string;
   /** Who the members are from here on; absent where they do not change. */
   readonly members?: Configuration;
 }
@@ -59,6 +67,32 @@ export interface TraceSnapshot {
   readonly lastConfig: readonly ServerId[];
   /** All members as of that entry. */
   readonly members: Configuration;
-  /** The state machine as of that entry. */
+  /** The store as of that entry. */
   readonly data: string;
+  /** The one that was used longest ago comes first; absent without any. */
+  readonly sessions?: Sessions;
+}
+
+export interface TraceCommand {
+  readonly command: string;
+  /** Of a command that is sent within a session. */
+  readonly session?: Serial;
+  /** Of `register`: beyond so many sessions the least recently used expire. */
+  readonly mostSessions?: number;
+}
+
+export interface TraceOperation
+  extends
+    Pick<Operation, 'id' | 'client' | 'attempts' | 'retries' | 'outcome'>,
+    Partial<Pick<Operation, 'result' | 'index' | 'remark'>> {
+  readonly command: string;
+  /** Absent for a write. */
+  readonly way?: WayId;
+}
+
+export interface TraceServing {
+  readonly reads: readonly WaitingRead[];
+  /** A leader's last round of heartbeats, and the end of its lease in microseconds of its own clock; 0 for none. */
+  readonly round: number;
+  readonly leaseUntil: number;
 }

@@ -1,0 +1,50 @@
+/** Clients as a trace tells them: their operations, and what a server holds for them. */
+import { readsOf } from '../raft/read-index.ts';
+import { roundsOf } from '../raft/rounds.ts';
+import { serialOf } from '../raft/sessions.ts';
+import type { Command, Server } from '../raft/types.ts';
+import { commandText, type Operation, type SimEvent } from '../sim/index.ts';
+import { alike } from '../sim/tail.ts';
+import type { TraceCommand, TraceLine, TraceOperation, TraceServing } from './types.ts';
+
+export function commandOf(command: Command): TraceCommand {
+  const session = serialOf(command);
+  return {
+    command: commandText(command),
+    ...(session !== null && { session }),
+    ...(command['op'] === 'register' && { mostSessions: Number(command['most']) }),
+  };
+}
+
+export function clientFields({ id, operation, before, after }: SimEvent): Pick<TraceLine, 'operation' | 'serving'> {
+  const isNews = operation?.askedBy === id || operation?.returnedBy === id;
+  const serving = after && servingOf(after);
+  return {
+    ...(isNews && { operation: operationOf(operation) }),
+    ...(before !== null && serving !== null && !alike(servingOf(before), serving) && { serving }),
+  };
+}
+
+function operationOf({
+  id,
+  client,
+  command,
+  way,
+  attempts,
+  retries,
+  outcome,
+  result,
+  remark,
+  index,
+}: Operation): TraceOperation {
+  return {
+    ...{ id, client, command: commandText(command), ...(way !== null && { way }), attempts, retries, outcome },
+    ...(outcome === 'done' && { result, index }),
+    ...(remark !== '' && { remark }),
+  };
+}
+
+function servingOf(server: Server): TraceServing {
+  const { round, leaseUntil } = roundsOf(server);
+  return { reads: readsOf(server), round, leaseUntil };
+}
