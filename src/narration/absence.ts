@@ -20,6 +20,12 @@ type Of<Kind extends Absence['kind']> = Extract<Absence, { kind: Kind }>;
 /** What is missing, as of `now`. */
 export function absenceText(absence: Absence, now: Micros, words: WhyWords = englishWhy): AbsenceText {
   switch (absence.kind) {
+    case 'noAnswer': {
+      const lines = 'missing' in absence.wait ? missingText(absence.wait, now, words) : [];
+      return { headline: words.noAnswer(absence), sentences: words.whyNoAnswer(absence, now), lines };
+    }
+    case 'stale':
+      return { headline: words.stale(absence), sentences: words.whyStale(absence), lines: [] };
     case 'notCommitted':
       return notCommitted(absence, now, words);
     case 'ousted': {
@@ -96,7 +102,11 @@ function handsOver({ leader, to, at, missing }: Of<'handsOver'>, now: Micros, wo
 const waitText = ({ rule, leader, index, round, servers }: ChangeWait, words: WhyWords): readonly Parts[] =>
   words.changeWaits[rule](leader, index, round, servers);
 
-const missingText = ({ leader, missing }: ChangeWait, now: Micros, words: WhyWords): AbsenceText['lines'] =>
+const missingText = (
+  { leader, missing }: Pick<ChangeWait, 'leader' | 'missing'>,
+  now: Micros,
+  words: WhyWords,
+): AbsenceText['lines'] =>
   toldOnce(missing.map(({ server, because, at }) => [server, () => words.missing(because, leader, at - now)]));
 
 function notChanged({ wait }: Of<'notChanged'>, now: Micros, words: WhyWords): AbsenceText {

@@ -1,17 +1,18 @@
 /** The words for what can happen next. Another language is another value. */
 import type { Index, ServerId } from '../raft/types.ts';
 import { commandNamed } from '../sim/index.ts';
-import type { MessageId, MessageKind } from '../sim/types.ts';
+import type { MessageId } from '../sim/types.ts';
 import { lowered, type Parts, S, say } from './parts.ts';
 import { englishState } from './stateWords.ts';
+import type { MessageView } from './view.ts';
 
-const end = (id: ServerId) => (id === 0 ? 'client' : S(id));
+const end = (id: ServerId, client?: number) => (id !== 0 ? S(id) : client === undefined ? 'client' : `C${client}`);
 
 export const englishChoices = {
   someMessage: (message: MessageId): Parts => say`Message m${message}`,
-  message: (kind: MessageKind, from: ServerId, to: ServerId, count: number): Parts => {
-    const name = englishState.names.message[kind];
-    return say`${kind === 'append' ? `${name} +${count}` : name}, ${end(from)} to ${end(to)}`;
+  message: ({ kind, from, to, count, client, asks }: MessageView): Parts => {
+    const name = asks ? englishState.names.asks[asks] : englishState.names.message[kind];
+    return say`${kind === 'append' ? `${name} +${count}` : name}, ${end(from, client)} to ${end(to, client)}`;
   },
   diskWrite: (server: ServerId): Parts => say`${S(server)} writes to disk`,
   timer: {

@@ -36,7 +36,7 @@ function title(what: ChosenThing, message: MessageView | undefined, words: Choic
   switch (what.kind) {
     case 'message':
       if (message === undefined) return words.someMessage(what.message);
-      return words.message(message.kind, message.from, message.to, message.count);
+      return words.message(message);
     case 'write':
       return words.diskWrite(what.server);
     case 'timer':

@@ -38,6 +38,7 @@ export const englishDifferences = {
       same: 'snapshots',
       value: (last) => say`${last === 0 ? 'none' : formatUpTo(Number(last))}`,
     },
+    answers: { what: 'Clients', same: 'answers', value: (told) => text(told || 'nothing else') },
     members: { what: 'Members', same: 'members', value: text },
     messages: { what: 'In flight', same: 'messages in flight', value: (messages) => say`${messagesText(messages)}` },
     cuts: { what: 'Cuts', same: 'cuts', value: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))) },

@@ -3,18 +3,23 @@ import type { Facts, Fired } from '../raft/fired.ts';
 import { type RuleEntry, type RuleId, RULES } from '../raft/rule-ids.ts';
 import {
   act,
+  advance,
   advanceTo,
+  createHistory,
   createWorld,
   defaultRun,
   type EventRow,
+  issue,
   messagesInFlight,
   rowOf,
   takeEvent,
 } from '../sim/index.ts';
 import { OPTION_IDS } from '../sim/options.ts';
 import { anyCommand, createDice, randomArgs } from '../sim/swarm.ts';
+import { allEvents, clientLife } from '../sim/testing/client-lives.ts';
 import { followerOf, leaderOf, write } from '../sim/testing/lives.ts';
 import { firedSentence } from './fired.ts';
+import { formatClock } from './numbers.ts';
 import { plain } from './parts.ts';
 import { row } from './testing/rows.ts';
 
@@ -71,13 +76,35 @@ function* seldom(): Generator<Firing> {
   yield* lives(400);
 }
 
+/** Of each way to read, and of a write that arrives after its client has gone on without it (CL-7). One of each sort. */
+function ofClients(): Iterable<Firing> {
+  const run = defaultRun(1, 1);
+  const late = createHistory({ ...run, options: { ...run.options, sessions: true } });
+  for (const second of [1, 2, 4]) {
+    advance(late, second * 1_000_000);
+    const { firstSent } = issue(late, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+    if (second === 2) issue(late, 'delay', { message: firstSent, by: 3_000_000 });
+  }
+  advance(late, 6_000_000);
+  const lives = [late, ...[1, 2, 3, 4, 5, 6, 10, 12, 16, 18].map((seed) => clientLife(seed))];
+  const all = lives
+    .flatMap(allEvents)
+    .map((event) => rowOf(event))
+    .flatMap((row) => row.fired.map((fired) => ({ fired, row })));
+  const sortOf = ({ rule, verdict, facts }: Fired) => [rule, verdict, Object.values(facts).map(Math.sign)].join();
+  return new Map(all.map((firing) => [sortOf(firing.fired), firing])).values();
+}
+
 /** Values that stand for a yes or a no, or one of two groups: they are told in words. */
 const IN_WORDS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   outgoing: [/new/, /old/],
   givenUp: [/./, /gives the change up/],
+  leases: [/Leases are off/, /needs loyal voters/],
   silent: [/./, /Nothing has arrived/],
   without: [/./, /itself not counted|members/],
 };
+
+const TIMES: ReadonlySet<string> = new Set(['now', 'leaseUntil']);
 
 /** Values that a sentence may leave out: nothing, nobody, no entry. */
 const SILENT = 0;
@@ -92,7 +119,7 @@ test('every rule that fires is told with every value that it looked at', () => {
         byConstruction === undefined && !told.has(`${id} acted`) && !told.has(`${id} refused`),
     );
   for (let seed = 0; seed <= 12 || (seed <= 100 && silent().length > 0); seed++) {
-    for (const { fired, row } of seed === 0 ? seldom() : firings(seed, [1, 3, 5][seed % 3]!)) {
+    for (const { fired, row } of seed === 0 ? [...seldom(), ...ofClients()] : firings(seed, [1, 3, 5][seed % 3]!)) {
       const text = plain(firedSentence(fired, row));
       expect(text, `${fired.rule} ${fired.verdict} ${JSON.stringify(fired.facts)}`).not.toBe(RULES[fired.rule].line);
       expect(text).not.toMatch(/undefined|NaN|S0|Infinity|!/);
@@ -100,7 +127,9 @@ test('every rule that fires is told with every value that it looked at', () => {
         expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16);
       for (const [name, value] of Object.entries(fired.facts)) {
         const inWords = IN_WORDS[name]?.[value];
-        const said = inWords?.test(text) ?? isNamed(value, text);
+        const said =
+          inWords?.test(text) ??
+          (TIMES.has(name) && value > 0 ? text.includes(formatClock(value)) : isNamed(value, text));
         expect(said, `${fired.rule} says ${name} ${value}: ${text}`).toBe(true);
       }
       told.add(`${fired.rule} ${fired.verdict}`);

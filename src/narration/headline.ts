@@ -263,7 +263,9 @@ function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | 
   if (leader === undefined) return undefined;
   if (leader.transferee === first.id) return words.wantedBy(leader.id);
   const apart = sideOf(view, leader.id) !== sideOf(view, first.id);
-  const { id, currentTerm } = leader;
+  const { id, currentTerm, reads, lease } = leader;
+  if (reads !== undefined) return words.holdsReads(id, currentTerm, reads);
+  if (lease !== undefined && lease.ends > view.clock) return words.trustsLease(id, currentTerm);
   return apart
     ? words.leadsElsewhere(id, currentTerm, view.network.sides.length)
     : words.stillLeads(id, currentTerm, !isOff(view, 'ignoresTermOfReplies'));
@@ -285,8 +287,15 @@ function leading(view: ClusterView, scene: Scene, words: StateWords): Headline |
   const support =
     (rival && otherLeader(view, leader, rival, words)) ??
     (lonely && words.asksInVain(lonely.id, lonely.role === 'preCandidate')) ??
+    waitingReads(scene, words) ??
     replication(view, scene, leader, words);
   return headline(currentTerm, words.leads(id, currentTerm), support);
+}
+
+/** A follower's read waits for what the leader's does, so the leader comes first. */
+function waitingReads({ leaders, up }: Scene, words: StateWords): Parts | undefined {
+  const server = [...leaders, ...up].find(({ reads }) => reads !== undefined);
+  return server?.reads && words.readsWait(server.id, server.reads);
 }
 
 /** What keeps a leader from committing anything new, and others from taking its place. */
@@ -295,7 +304,9 @@ function whyInVain(view: ClusterView, scene: Scene, leader: ServerView, words: S
   if (held !== undefined) return words.inTheWay(held.loyal, leader.id, held.rivals);
   const why = whyAlone(view, leader) === 'overtaken' ? words.leftBehind : howFar(view, scene, leader, words);
   const checks = view.network.options?.checkQuorum === true && !isOff(view, 'leadsUnheard');
-  return checks ? say`${why} ${words.stepsDownSoon}` : why;
+  if (checks) return say`${why} ${words.stepsDownSoon}`;
+  const withReads = leader.reads && say`${why} ${words.readsWait(leader.id, leader.reads)}`;
+  return withReads && plain(withReads).length <= LONGEST_SUPPORT ? withReads : why;
 }
 
 /** PV-1: nobody leads, and no term has begun yet. */
@@ -353,6 +364,6 @@ function waiting({ network }: ClusterView, { all, highest }: Scene, words: State
     .filter((server) => server.status === 'paused' && server.role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm);
   if (paused !== undefined)
-    return headline(paused.currentTerm, words.leaderPaused(paused.id, paused.currentTerm), next);
+    return headline(paused.currentTerm, words.leaderPaused(paused.id, paused.currentTerm, paused.stalled), next);
   return headline(highest, highest === 0 ? words.waiting : words.nobodyLeads, next);
 }

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Log } from '../raft/log.ts';
+import { heldAt } from '../sim/commitment.ts';
 import { explain } from '../sim/explain/index.ts';
 import {
   advance,
@@ -128,8 +130,7 @@ test('the copies that an entry is said to have, and who is said to be down, are 
         const copies = /is on (\d+)/.exec(text);
         if (copies === null) continue;
         counted++;
-        const has = ({ length: end, entries: all }: typeof server.persistent.log) =>
-          end >= index && all[index - 1]?.term === term;
+        const has = (log: Log) => heldAt(world, log, index)?.term === term;
         const holders = world.nodes.filter(
           (node) => has(node.durable.log) && (node.status === 'down' || has(node.server.persistent.log)),
         );

@@ -14,7 +14,7 @@ export function nameOfServer(
   const { id, role, status, currentTerm, votedFor } = server;
   const facts = [
     `S${id}`,
-    names.status[status],
+    names.status[server.stalled ? 'stalled' : status],
     status === 'down' ? '' : names.role[role],
     names.term(currentTerm),
     role === 'candidate' && status !== 'down' ? names.votes(votersFor(server).length, quorum) : '',
@@ -24,6 +24,8 @@ export function nameOfServer(
     ...(server.sending ?? []).map(({ to, part, of }) => names.sends(to, part, of)),
     role === 'follower' && votedFor !== 0 ? names.votedFor(votedFor) : '',
     timer === null ? '' : names.timer(Math.round(timer * 100)),
+    server.reads ? names.reads(server.reads) : '',
+    server.clockRate ? names.clockRate(server.clockRate) : '',
     names.logTo(server.lastIndex),
     // Kept to be drawn, but a crash has taken it (PS-4).
     status === 'down' ? '' : names.committedTo(server.commitIndex),
@@ -32,9 +34,13 @@ export function nameOfServer(
 }
 
 export function nameOfMessage(message: MessageView, now: Micros, { names }: StateWords = englishState): string {
-  const end = (id: ServerId) => (id === 0 ? names.client : `S${id}`);
+  const end = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
   const facts = [
-    names.fromTo(names.message[message.kind], end(message.from), end(message.to)),
+    names.fromTo(
+      message.asks ? names.asks[message.asks] : names.message[message.kind],
+      end(message.from),
+      end(message.to),
+    ),
     message.term > 0 ? names.term(message.term) : '',
     message.count > 0 ? names.count(message.kind, message.count) : '',
     message.fate === 'held'

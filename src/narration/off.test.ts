@@ -124,12 +124,12 @@ const MORE: readonly Run[] = [
 ];
 const RUNS = [...EXPOSING, ...MORE];
 
-test('every rule has its run, but for the draw of timeouts, which no event tells of, and the members', () => {
-  const others = MUTANT_IDS.filter((id) => id !== 'fixedTimeouts' && RULES[MUTANTS[id].rule].box !== MEMBERS);
+test('every rule has its run, but for the draw of timeouts, which no event tells of, members and clients', () => {
+  const others = MUTANT_IDS.filter((id) => id !== 'fixedTimeouts' && !ELSEWHERE.has(RULES[MUTANTS[id].rule].box));
   expect(RUNS.map(({ off }) => off).sort()).toEqual(others.sort());
 });
-/** Their rules are looked at in whole lives: membersOff.test.ts. */
-const MEMBERS = 'Changing the members';
+/** Their rules are looked at in whole lives: membersOff.test.ts, clients.test.ts. */
+const ELSEWHERE: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
 
 function rowOfHappened({ server, input, before, after, fired }: Happened, options: Options): EventRow {
   const event = { ...createDraft(1, 0, 1, options), kind: 'deliver' as const, server, before, after, fired };

@@ -1,11 +1,9 @@
 /** Why something was refused, from the rule that refused and the values it looked at (`refused(...)` in `raft`). */
 import type { Facts } from '../raft/fired.ts';
 import type { ServerId } from '../raft/types.ts';
-import type { Happening } from '../sim/happening.ts';
+import type { HappeningOf as Of } from '../sim/happening.ts';
 import type { Parts } from './parts.ts';
 import type { Words } from './words.ts';
-
-type Of<What extends Happening['what']> = Extract<Happening, { what: What }>;
 
 export function whyVoteRefused({ rule, facts, candidate }: Of<'refusesVote'>, me: ServerId, words: Words): Parts {
   const { because } = words;
@@ -74,6 +72,8 @@ export function whyIgnored({ rule, facts, from: sender }: Of<'ignores'>, { becau
           prev === next - 1 ? because.confirmedBefore(prev) : because.oldAnswer,
         ) ?? because.oldAnswer
       );
+    case 'RI-5':
+      return because.asksNoMore;
     case 'CM-3':
       return because.knowsMore;
     case 'SN-5':

@@ -12,6 +12,7 @@ test('Figure 2 is told in its four boxes, then what lies beyond it, every rule o
     'InstallSnapshot',
     'Staying available',
     'Changing the members',
+    'Clients and reads',
   ]);
   const ids = boxes.flatMap(({ rules }) => rules.map(({ id }) => id));
   expect([...ids].sort()).toEqual(Object.keys(RULES).sort());

@@ -717,14 +717,14 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   ],
   takesCommand: [
     [
-      { what: 'takesCommand', index: 6, command: 'x=8', term: 4 },
+      { what: 'takesCommand', index: 6, command: 'x=8', term: 4, client: 1 },
       'S3 takes x=8 as entry 6',
-      'A client asked, and S3 leads term 4.',
+      'Client 1 asked, and S3 leads term 4.',
       'LR-1',
       'solid',
     ],
     [
-      { what: 'takesCommand', index: 1, command: '', term: 4 },
+      { what: 'takesCommand', index: 1, command: '', term: 4, client: 1 },
       'S3 adds a no-op as entry 1',
       'A new leader begins with an entry of its own term.',
       'EL-6',
@@ -803,7 +803,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       { what: 'answersClient', client: 1, command: 'x=8', status: 'unknown', result: '' },
-      'S3 cannot say if x=8 took effect',
+      'S3 cannot tell client 1 the fate of x=8',
       'It stopped leading before the entry was applied.',
       'LR-2',
       'solid',
@@ -857,6 +857,138 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
+  clientReads: [
+    [
+      { what: 'clientReads', client: 2, to: 4, key: 'x', way: 'lease', attempt: 1 },
+      'Client 2 asks S4 for the value of x',
+      'It reads by lease.',
+      '',
+      'solid',
+    ],
+  ],
+  clientRegisters: [
+    [
+      { what: 'clientRegisters', client: 2, to: 4, command: 'n+1' },
+      'Client 2 asks S4 for a session',
+      'It needs one to send n+1.',
+      '',
+      'solid',
+    ],
+  ],
+  clientRetries: [
+    [
+      { what: 'clientRetries', client: 2, to: 4, command: 'n+1', waited: 0, as: 'unnumbered' },
+      'Client 2 sends n+1 again, to S4',
+      'The leader stepped down without a result. Without a session it may be executed twice.',
+      '',
+      'solid',
+    ],
+  ],
+  clientSees: [
+    [
+      { what: 'clientSees', client: 2, from: 4, key: 'x', value: null, index: 0 },
+      'Client 2 is told that x has no value',
+      'S4 had applied no entry.',
+      '',
+      'solid',
+    ],
+  ],
+  clientStopsReading: [
+    [
+      { what: 'clientStopsReading', client: 2, key: 'x', attempts: 20 },
+      'Client 2 gives up reading x',
+      '20 requests have brought no value.',
+      '',
+      'solid',
+    ],
+  ],
+  answersRead: [
+    [
+      { what: 'answersRead', client: 2, key: 'x', value: '', index: 5, by: 'log' },
+      'S3 tells client 2 that x is empty',
+      'The read is entry 5, which it has just applied.',
+      'LR-2',
+      'solid',
+    ],
+  ],
+  refusesRead: [
+    [
+      { what: 'refusesRead', client: 2, leader: 3, because: 'tooMany' },
+      'S3 turns client 2 away',
+      'Too many reads wait, and this is the oldest.',
+      'CL-1',
+      'hollow',
+    ],
+  ],
+  holdsRead: [
+    [
+      {
+        what: 'holdsRead',
+        client: 2,
+        follower: 0,
+        leader: 1,
+        noLease: false,
+        waitsFor: 'apply',
+        readIndex: 5,
+        round: 0,
+      },
+      "S3 lets client 2's read wait",
+      'It must first apply the log up to 5, which the client has seen.',
+      'RI-6',
+      'hollow',
+    ],
+  ],
+  countsRound: [
+    [
+      { what: 'countsRound', from: 2, round: 4, lacking: 1, isOld: true },
+      'S3 hears from S2, but a read still waits',
+      'This answers a message from before round 4, so it does not count.',
+      'RI-3',
+      'hollow',
+    ],
+  ],
+  answersFollower: [
+    [
+      { what: 'answersFollower', follower: 2, readIndex: null },
+      'S3 gives S2 no readIndex',
+      'It cannot confirm that it leads the term in which S2 asked.',
+      'RI-5',
+      'hollow',
+    ],
+  ],
+  renewsLease: [
+    [
+      { what: 'renewsLease', round: 4, until: 1_136_363 },
+      "S3's lease runs to 1.136 s on its clock",
+      'A majority has answered its heartbeats of round 4.',
+      'LL-1',
+      'solid',
+    ],
+  ],
+  honoursLease: [
+    [{ what: 'honoursLease' }, 'S3 stays loyal for a while', "A leader's lease may still rest on it.", 'LL-2', 'solid'],
+  ],
+  opensSession: [
+    [{ what: 'opensSession', session: 2 }, 'S3 opens session 2', 'Entry 2 registers a client.', 'CL-2', 'solid'],
+  ],
+  expiresSession: [
+    [
+      { what: 'expiresSession', session: 2 },
+      'S3 lets session 2 expire',
+      'A new one needs room, and this one was used longest ago.',
+      'CL-5',
+      'solid',
+    ],
+  ],
+  skipsCommand: [
+    [
+      { what: 'skipsCommand', index: 7, command: 'n+1', session: 2, rule: 'CL-7' },
+      'S3 does not execute n+1',
+      'The client of session 2 no longer waits for entry 7.',
+      'CL-7',
+      'hollow',
+    ],
+  ],
   lost: [
     [
       { what: 'lost', from: 3, to: 4, message: 'voteGranted', why: 'loss' },
@@ -874,7 +1006,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       { what: 'lost', from: 0, to: 7, message: 'clientRequest', why: 'down' },
-      "The client's request to S7 is lost",
+      "Client 1's request to S7 is lost",
       'S7 is down.',
       'lost',
       'fault',
@@ -891,7 +1023,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'waits', from: 4, message: 'heartbeat' },
       'The heartbeat from S4 waits at S3',
-      'S3 is paused and handles it on resume.',
+      'S3 stands still and handles it on resume.',
       'slow',
       'solid',
     ],

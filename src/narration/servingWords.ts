@@ -98,7 +98,7 @@ export const servingWords = {
       say`A majority has answered its heartbeats of round ${round}.`,
     ),
   honoursLease: (me: ServerId): Pair =>
-    pair(say`${S(me)} stays loyal for the shortest election timeout`, say`A leader's lease may still rest on it.`),
+    pair(say`${S(me)} stays loyal for a while`, say`A leader's lease may still rest on it.`),
   opensSession: (me: ServerId, { session }: Of<'opensSession'>): Pair =>
     pair(say`${S(me)} opens session ${session}`, say`Entry ${session} registers a client.`),
   expiresSession: (me: ServerId, { session }: Of<'expiresSession'>): Pair =>

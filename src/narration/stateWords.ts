@@ -6,6 +6,7 @@ import type { Copies } from '../sim/progress.ts';
 import type { MessageKind, Micros } from '../sim/types.ts';
 import { formatClock, formatSpan } from './numbers.ts';
 import { listOf, lowered, type Parts, S, say, T } from './parts.ts';
+import type { ServerView } from './view.ts';
 import { violationWords } from './violationWords.ts';
 
 const servers = (ids: readonly ServerId[]): Parts => listOf(ids.map(S), 'and');
@@ -16,6 +17,17 @@ const votes = (n: number): string => `${n} ${plural(n, 'vote', 'votes')}`;
 
 /** Why a candidate that has voted for itself may have none. */
 const whyNone = (n: number): string => (n === 0 ? ' No vote counts before it is on disk.' : '');
+
+type Reads = NonNullable<ServerView['reads']>;
+function readsWait({ count, waitsFor, readIndex }: Reads): string {
+  const awaited = {
+    commit: 'a commit in its term',
+    round: 'a majority to answer',
+    leader: 'a readIndex',
+    apply: `entry ${readIndex} to be applied`,
+  };
+  return `${count === 1 ? 'a read waits' : `${count} reads wait, the oldest`} for ${awaited[waitsFor]}`;
+}
 
 /** More are counted. */
 const MOST_NAMED = 4;
@@ -167,7 +179,14 @@ export const englishState = {
     asksFirst
       ? say`${S(id)} asks who would vote for it, but too few can answer.`
       : say`${S(id)} is a candidate, but too few can answer it.`,
-  leaderPaused: (id: ServerId, term: Term): Parts => say`${S(id)} leads term ${T(term)}, but is paused`,
+  leaderPaused: (id: ServerId, term: Term, stalled = false): Parts =>
+    say`${S(id)} leads term ${T(term)}, but is ${stalled ? 'stalled' : 'paused'}`,
+  readsWait: (id: ServerId, reads: Reads): Parts => say`At ${S(id)} ${readsWait(reads)}.`,
+  /** Of a leader that another has replaced. */
+  holdsReads: (id: ServerId, term: Term, reads: Reads): Parts =>
+    say`${S(id)} still leads term ${T(term)}. There ${readsWait(reads)}.`,
+  trustsLease: (id: ServerId, term: Term): Parts =>
+    say`${S(id)} still leads term ${T(term)}, and by its own clock its lease still holds.`,
   noEntries: say`The log is empty.`,
   copies: (entry: Copies, size: number): Parts => say`Entry ${entry.index} is ${onDisks(entry, size)}.`,
   needsOwnEntry: (leader: ServerId, inherited: Copies, size: number): Parts =>
@@ -243,7 +262,10 @@ export const englishState = {
   /** Accessible names: sentences, not labels. */
   names: {
     role: { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' },
-    status: { up: '', down: 'down', paused: 'paused' },
+    status: { up: '', down: 'down', paused: 'paused', stalled: 'stalled' },
+    reads: readsWait,
+    clockRate: (percent: number): string => `clock at ${percent} percent`,
+    asks: { read: 'Read', session: 'Request for a session' },
     term: (term: Term): string => `term ${term}`,
     votes: (have: number, needed: number): string => `${have} of ${needed} votes`,
     preVotes: (have: number, needed: number): string => `${have} of ${needed} would vote for it`,
@@ -256,7 +278,7 @@ export const englishState = {
     committedTo: (index: Index): string => `commitIndex ${index}`,
     message: messageKinds,
     fromTo: (kind: string, from: string, to: string): string => `${kind} from ${from} to ${to}`,
-    client: 'a client',
+    client: (id?: number): string => (id === undefined ? 'a client' : `client ${id}`),
     count: (kind: MessageKind, count: number): string =>
       kind === 'append' ? `${count} ${plural(count, 'entry', 'entries')}` : kind === 'stored' ? `up to ${count}` : '',
     arrives: (span: Micros): string => `arrives in ${spokenSpan(span)}`,

@@ -1,5 +1,13 @@
 /** What the narration of a state reads of the state: any frame that has these fields will do. */
-import { type Configuration, type Index, NOBODY, type RoleName, type ServerId, type Term } from '../raft/types.ts';
+import {
+  type Configuration,
+  type Index,
+  NOBODY,
+  type RoleName,
+  type ServerId,
+  type Term,
+  type WaitingRead,
+} from '../raft/types.ts';
 import { type MutantId, rulesWith } from '../raft/mutants.ts';
 import { type Agreement, agreementOf } from '../sim/agreeing.ts';
 import type { ClientVerdict } from '../sim/answers/types.ts';
@@ -28,6 +36,14 @@ export interface ServerView {
   readonly sending?: readonly SnapshotView[];
   /** Of a follower: it has heard its leader lately, so it wants no other. */
   readonly hearsLeader?: boolean;
+  /** How many reads wait here, and for what the oldest does. */
+  readonly reads?: Pick<WaitingRead, 'waitsFor' | 'readIndex'> & { readonly count: number };
+  /** When its last lease ends, in true time. */
+  readonly lease?: { readonly ends: Micros };
+  /** Of a clock that drifts, in per cent of the right speed. */
+  readonly clockRate?: number;
+  /** It is paused, but its clock runs on. */
+  readonly stalled?: true;
   /** Up to which index its disk holds the very log that it has. */
   readonly durable: { readonly sameTo: Index };
 }
@@ -49,6 +65,9 @@ export interface MessageView {
   readonly deliverAt: Micros;
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
+  /** The client at the end that is 0, and what it asks for unless that is a write. */
+  readonly client?: number;
+  readonly asks?: 'read' | 'session';
 }
 
 export interface LogView {

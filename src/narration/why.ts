@@ -24,7 +24,9 @@ export function storyOf(causes: readonly Link[], words: WhyWords = englishWhy): 
 function followerOf({ row, by }: Link, later: readonly Link[]): Link | undefined {
   if (by === 'behind') return later.find((other) => other.row.happenings.some(({ what }) => what === 'sendsPart'));
   const brought = later.find((other) =>
-    by === 'state' ? other.row.server === row.server : other.row.cause === row.id,
+    by === 'state' || (by === 'client' && row.server !== 0)
+      ? other.row.server === row.server
+      : other.row.cause === row.id,
   );
   return brought ?? later[0];
 }
@@ -45,7 +47,7 @@ export function linkSentence(link: Link, next?: Link, words: WhyWords = englishW
 export function explanationTitle(explanation: Explanation, words: WhyWords = englishWhy): Parts {
   const { event, absence, question } = explanation;
   const asksForMissing =
-    event === null || ['entry', 'unsent', 'leader', 'voter', 'members', 'change'].includes(question.about);
+    event === null || ['entry', 'unsent', 'leader', 'voter', 'members', 'change', 'operation'].includes(question.about);
   if (absence !== null && asksForMissing) return absenceText(absence, explanation.now, words).headline;
   return event === null ? words.question(question) : sentenceOf(event).headline;
 }
@@ -84,7 +86,11 @@ const LED_TO: Partial<Record<What, readonly What[]>> = {
   sendsPart: ['compacts', 'refusesEntries'],
   takesPart: ['sendsPart'],
   installs: ['sendsPart'],
-  staysLoyal: HEARS,
+  staysLoyal: [...HEARS, 'honoursLease'],
+  missesLeader: ['honoursLease'],
+  answersRead: ['answersFollower', 'holdsRead', 'renewsLease'],
+  holdsRead: ['answersFollower', 'renewsLease'],
+  skipsCommand: ['stores', 'takesCommand'],
 };
 /** The same for a refusal: what made the state that decided it, by the rule that refused. */
 const LED_TO_REFUSAL: Partial<Record<RuleId, readonly What[]>> = {
@@ -104,7 +110,13 @@ function whatMattered(row: EventRow, next: EventRow): Sentence {
   // It says by itself what it did.
   if (first?.what === 'commanded' && first.name === 'compact') return told;
   const wanted = ('rule' in then ? LED_TO_REFUSAL[then.rule] : LED_TO[then.what]) ?? [];
-  const position = wanted.map((what) => row.happenings.findIndex((h) => h.what === what)).find((at) => at >= 0);
+  // One event may answer several clients.
+  const answer = row.happenings.findIndex(
+    (h) => h.what === 'answersRead' && then.what === 'clientSees' && h.client === then.client && h.key === then.key,
+  );
+  const position = [answer, ...wanted.map((what) => row.happenings.findIndex((h) => h.what === what))].find(
+    (at) => at >= 0,
+  );
   if (position === undefined) return told;
   const sentence = sentencesOf(row)[position]!;
   // What the reader brought about stays the reader's act.
@@ -125,6 +137,7 @@ function silenceOf({ happenings, server: me }: EventRow, next: EventRow, words: 
   switch (first.name) {
     case 'crash':
     case 'pause':
+    case 'stall':
       return silence.stops(server!);
     case 'cut':
       if (a !== listener && b !== listener) return silence.noneReaches(listener);
@@ -133,6 +146,9 @@ function silenceOf({ happenings, server: me }: EventRow, next: EventRow, words: 
       return silence.stopsAtCut(from!);
     case 'partition':
       return resigns ? silence.noAnswer(listener) : silence.noneReaches(listener);
+    case 'drift':
+    case 'slowLink':
+      return silence.late(server ?? from!);
     case 'drop':
     case 'hold':
     case 'delay':

@@ -3,15 +3,13 @@ import type { Index, ServerId, Term } from '../raft/types.ts';
 import type { Candidacy, ChangeWait, MissingVote, Question, WhyMissing } from '../sim/index.ts';
 import { plural } from '../sim/english.ts';
 import type { MessageKind, Micros } from '../sim/types.ts';
+import { answerWords, arrives } from './answerWords.ts';
 import { formatSpan } from './numbers.ts';
 import { type Parts, S, say, T } from './parts.ts';
 import { englishState } from './stateWords.ts';
 
 const { servers, whyNone } = englishState;
 const disks = (copies: number): string => (copies === 1 ? 'disk' : 'disks');
-/** When something ends that is under way: Infinity where nothing comes by itself. */
-const arrives = (what: string | Parts, left: Micros): Parts =>
-  left === Infinity ? say`${what} is held` : say`${what} arrives in ${formatSpan(left)}`;
 
 /** Beside the names of servers of which something is missing; `leader`: who waits for it, 0 for nobody. */
 function missing(because: WhyMissing, leader: ServerId, left: Micros): Parts {
@@ -54,6 +52,8 @@ function missing(because: WhyMissing, leader: ServerId, left: Micros): Parts {
       return left === Infinity
         ? say`the next heartbeat of ${S(leader)} tells it`
         : say`the next heartbeat tells it, in ${formatSpan(left)}`;
+    case 'laterRound':
+      return say`not asked yet: an earlier round is under way`;
     case 'untold':
       return say`stored the entry; nobody said that it is committed`;
     case 'newsLost':
@@ -64,6 +64,7 @@ function missing(because: WhyMissing, leader: ServerId, left: Micros): Parts {
 }
 
 export const englishWhy = {
+  ...answerWords,
   question: (question: Question): Parts => {
     switch (question.about) {
       case 'event':
@@ -76,6 +77,8 @@ export const englishWhy = {
         return say`Why is ${S(question.server)} what it is?`;
       case 'message':
         return say`Why is this message on its way?`;
+      case 'operation':
+        return say`What became of the client's request?`;
       case 'leader':
         return say`Why is there no leader?`;
       case 'voter':
@@ -100,6 +103,7 @@ export const englishWhy = {
     noneReaches: (listener: ServerId): Parts => say`No heartbeat reaches ${S(listener)} through the cut.`,
     noAnswer: (leader: ServerId): Parts => say`No answer reaches ${S(leader)} through the cut.`,
     inVain: (listener: ServerId): Parts => say`${S(listener)} waits for it in vain.`,
+    late: (sender: ServerId): Parts => say`${S(sender)}'s messages come later.`,
     /** MC-12. */
     removed: (listener: ServerId): Parts => say`${S(listener)} is sent nothing more.`,
   },

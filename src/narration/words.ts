@@ -225,7 +225,6 @@ export const english = {
     ),
   lost: (from: ServerId, to: ServerId, message: MessageKind, why: LostWhy, client = FIRST_CLIENT) =>
     pair(say`${carried[message](from, to, client)} is lost`, lostBecause[why](end(from, client), end(to, client))),
-  /** It may be paused or stalled. */
   waits: (me: ServerId, from: ServerId, message: MessageKind | 'write', client = FIRST_CLIENT) =>
     pair(
       message === 'write'

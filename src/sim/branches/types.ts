@@ -69,8 +69,9 @@ export interface Difference {
     | 'members'
     | 'messages'
     | 'cuts'
+    | 'answers'
     | 'violations';
-  /** Servers with this very difference; empty where it is about none (members, messages, cuts, violations). */
+  /** Servers with this very difference; empty where it is about none (members, messages, cuts, answers, violations). */
   readonly servers: readonly ServerId[];
   /** Numbers and role names; a log as the terms of its entries, "1 1 2", be they in a snapshot or not. */
   readonly a: string | number;

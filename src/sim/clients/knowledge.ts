@@ -18,7 +18,7 @@ export const knowledgeOf = ({ outcome, search, asked, command }: Operation): Cli
 });
 
 /** What an event was to the client; undefined where it learnt and did nothing. An answer that comes too late is no news. */
-export function newsToClient({ operation, command, at }: SimEvent): ClientKnows | undefined {
+export function newsToClient({ operation, command, id }: SimEvent): ClientKnows | undefined {
   if (operation === null || command?.name === 'duplicate') return undefined;
-  return operation.outcome !== 'pending' && operation.returnedAt < at ? undefined : knowledgeOf(operation);
+  return operation.outcome !== 'pending' && operation.returnedBy !== id ? undefined : knowledgeOf(operation);
 }

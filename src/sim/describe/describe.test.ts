@@ -72,13 +72,15 @@ test('a write, told event by event', () => {
     { what: 'clientSends', client: 1, to: 1, command: 'x=1', attempt: 2 },
     { what: 'clientHears', client: 1, from: 2, command: 'x=1', answer: 'notLeader' },
   ]);
-  expect(deliver(world, 'clientRequest', 0, 1)).toEqual([{ what: 'takesCommand', index: 1, command: 'x=1', term: 1 }]);
+  expect(deliver(world, 'clientRequest', 0, 1)).toEqual([
+    { what: 'takesCommand', index: 1, command: 'x=1', term: 1, client: 1 },
+  ]);
   expect(deliver(world, 'append', 1, 2)).toEqual([{ what: 'stores', leader: 1, first: 1, last: 1 }]);
   deliver(world, 'stored', 2, 1);
   expect(deliver(world, 'stored', 2, 1)).toEqual([
     { what: 'commits', first: 1, last: 1, copies: 2, of: 3, term: 1 },
     { what: 'countsCopy', from: 2, index: 1, copies: 2, needed: 2 },
-    { what: 'answersClient', client: 1, command: 'x=1', status: 'applied', result: '' },
+    { what: 'answersClient', client: 1, command: 'x=1', status: 'applied', result: '1' },
     { what: 'applies', index: 1, command: 'x=1' },
   ]);
   expect(deliver(world, 'clientAnswer', 1, 0)).toEqual([
@@ -140,7 +142,7 @@ test('MC-9: a removed leader answers what it commits as its last, before it step
   expect(tell(world, 'deliver', { message: last!.id })).toEqual(
     expect.arrayContaining([
       { what: 'leavesOffice', index: 2 },
-      { what: 'answersClient', client: 1, command: 'x=2', status: 'applied', result: '' },
+      { what: 'answersClient', client: 1, command: 'x=2', status: 'applied', result: '2' },
       { what: 'applies', index: 3, command: 'x=2' },
     ]),
   );

@@ -3,9 +3,12 @@
  * of a client, but to what a round repeats and what an attempt is for.
  */
 import { lastIndex, termAt } from '../../raft/log.ts';
+import { readsOf } from '../../raft/read-index.ts';
+import { NOBODY } from '../../raft/types.ts';
 import type { History } from '../history/history.ts';
 import { CLIENT, type EventId, Mark, type SimEvent } from '../types.ts';
-import { isCommand, lastCut } from './faults.ts';
+import { cutOf, isCommand } from './faults.ts';
+import { arrivalOf } from './operations.ts';
 import { creationOf, electionOf, eventOf, lastWhere, termAfter } from './reading.ts';
 import { answersStoppedBy, silenceBefore } from './silence.ts';
 import { beginOfSending } from './snapshots.ts';
@@ -51,7 +54,7 @@ const stepTo = (event: SimEvent | null, by: LinkBy): Step | null => (event === n
 
 function ofSending(history: History, { cause }: SimEvent): Step | null {
   const sender = eventOf(history, cause);
-  return stepTo(sender, sender !== null && isCommand(sender, 'write') ? 'act' : 'message');
+  return stepTo(sender, sender !== null && isCommand(sender, 'write', 'read') ? 'act' : 'message');
 }
 
 const sendsSnapshot = ({ fired }: SimEvent, next: SimEvent | null): boolean =>
@@ -65,10 +68,7 @@ function ofSnapshot(history: History, { cause, server }: SimEvent): Step | null 
 
 /** On a link that was cut the cutting is the reason; otherwise the story is that of the message. */
 function ofLoss(history: History, event: SimEvent): Step | null {
-  const { lost, envelope, id, cause } = event;
-  if (lost !== 'cut' || envelope === null) return ofSending(history, event);
-  const act = eventOf(history, cause);
-  const cut = act?.command != null ? act : lastCut(history, id, envelope.from, envelope.to);
+  const cut = event.lost === 'cut' ? cutOf(history, event) : null;
   return stepTo(cut, 'act') ?? ofSending(history, event);
 }
 
@@ -89,8 +89,9 @@ function ofElectionTimer(history: History, event: SimEvent, next: SimEvent | nul
 
 /** It would vote again, because nothing has come from its leader. */
 function ofSilence(history: History, event: SimEvent): Step | null {
-  const silence = silenceBefore(history, event);
-  return silence === null ? null : { event: silence, by: 'silence' };
+  // LL-2: it has waited for a lease to end, and for no leader.
+  if (event.before?.volatile.leaderId === NOBODY) return step(history, event.cause, 'timer');
+  return stepTo(silenceBefore(history, event), 'silence');
 }
 
 /** CQ-1, LT-4: no answers came, or nobody took over. */
@@ -118,8 +119,14 @@ const hasTried = ({ before }: SimEvent): boolean => /andidate$/.test(before?.vol
 
 /** AE-6: every round says the same, so what matters is what it brought, or else that its sender leads. */
 function ofRound(history: History, event: SimEvent, next: SimEvent | null): Step | null {
-  const brought = next === null ? null : whatItBrought(history, event, next);
+  const brought = next === null ? null : (whatItBrought(history, event, next) ?? readBehind(history, event));
   return brought ?? stepTo(electionOf(history, event.server, termAfter(event), event.id), 'timer');
+}
+
+/** RI-3: the oldest read that waits for these heartbeats to be answered. */
+function readBehind(history: History, { after, previous }: SimEvent): Step | null {
+  const read = readsOf(after!).find(({ waitsFor }) => waitsFor === 'round');
+  return read === undefined ? null : stepTo(arrivalOf(history, previous, read.request), 'client');
 }
 
 /**
@@ -154,7 +161,7 @@ function changedLog({ before, after }: SimEvent): boolean {
   return lastIndex(was) !== lastIndex(is) || termAt(was, lastIndex(was)) !== termAt(is, lastIndex(is));
 }
 
-/** A client that asks again does so for the sake of one write: that is where its attempts come from. */
+/** A client that asks again does so for the sake of one operation: that is where its attempts come from. */
 function ofClient(history: History, event: SimEvent, next: SimEvent | null): Step | null {
   const { operation, kind, cause } = event;
   if (next !== null && operation !== null) return step(history, operation.invokedBy, 'act');

@@ -3,8 +3,10 @@ import type { History } from '../history/history.ts';
 import { rowFor } from '../history/rows.ts';
 import type { EventId, SimEvent } from '../types.ts';
 import { causeOf, type Step } from './cause.ts';
+import { clientStory } from './client-story.ts';
 import { decidingEvents, refusedFor } from './deciding.ts';
 import { eventOf } from './reading.ts';
+import { settingBehind } from './settings.ts';
 import { snapshotStory } from './snapshots.ts';
 import type { Link } from './types.ts';
 import { behindViolation } from './violation.ts';
@@ -23,16 +25,22 @@ export function chainOf(history: History, event: SimEvent): Link[] {
   const links: Links = new Map([[event.id, { event, by: 'self' }]]);
   const contradicted = behindViolation(history, event);
   const refused = refusedFor(history, event);
+  const ofClient = contradicted.length > 0 ? [] : clientStory(history, event);
   const most = MOST_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + FOR_THE_BEGINNING : 0);
-  const path = mainPath(history, event, refused.length > 0, most);
+  const path = mainPath(history, event, refused.length > 0 || ofClient.length > 0, most);
   for (const step of path) links.set(step.event.id, step);
   for (const step of snapshotStory(history, [event, ...path.map((one) => one.event)]))
     if (!links.has(step.event.id)) links.set(step.event.id, step);
   for (const other of contradicted) if (!links.has(other.id)) links.set(other.id, { event: other, by: 'state' });
+  for (const other of ofClient) addIfRoom(links, { event: other, by: 'client' }, 1);
   beginAtAStart(history, links);
   for (const other of contradicted) addCauses(history, links, other);
   for (const other of [...refused, ...decidingEvents(history, event)]) addBranch(history, links, other);
   addAside(history, links, event);
+  for (const step of [...links.values()]) {
+    const setting = settingBehind(history, step.event);
+    if (setting !== null) addIfRoom(links, { event: setting, by: 'setting' }, 0);
+  }
   return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => linkTo(history, step));
 }
 
@@ -53,10 +61,10 @@ function pathTo(history: History, event: SimEvent): Step[] {
   return path;
 }
 
-/** A refusal is the story of the state that decided; of what was refused the beginning nearest to it is enough. */
-function mainPath(history: History, event: SimEvent, refused: boolean, most: number): readonly Step[] {
+/** A refusal or an answer is the story of the state that decided: of its messages the nearest beginning is enough. */
+function mainPath(history: History, event: SimEvent, isBrief: boolean, most: number): readonly Step[] {
   const path = fromItsStart(pathTo(history, event), most);
-  return refused ? upToStart(path) : path;
+  return isBrief ? upToStart(path) : path;
 }
 
 const upToStart = (path: readonly Step[]): readonly Step[] =>
@@ -81,6 +89,11 @@ function addBranch(history: History, links: Links, event: SimEvent): void {
 
 function addCauses(history: History, links: Links, event: SimEvent): void {
   addSteps(links, untold(links, fromItsStart(pathTo(history, event), MOST_LINKS)));
+}
+
+/** `spare`: how many places must stay free. */
+function addIfRoom(links: Links, step: Step, spare: number): void {
+  if (!links.has(step.event.id) && links.size + spare < MOST_LINKS) links.set(step.event.id, step);
 }
 
 /** The whole or none of it: half a story would begin nowhere. */

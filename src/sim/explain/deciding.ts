@@ -1,12 +1,13 @@
 /** The earlier events that made the state which decided: whom it had voted for, what its log ended with, who counted. */
 import { lastIndex, lastTerm, termAt } from '../../raft/log.ts';
-import type { ServerId } from '../../raft/types.ts';
+import { NOBODY, type ServerId } from '../../raft/types.ts';
 import type { Fired } from '../../raft/fired.ts';
+import { acted } from '../describe/scene.ts';
 import type { History } from '../history/history.ts';
 import { Mark, type SimEvent } from '../types.ts';
 import { lastCommand, lastCrash } from './faults.ts';
 import { answersStoppedBy } from './silence.ts';
-import { becameLeader, creationOf, electionOf, eventOf, gained, lastWhere, termAfter } from './reading.ts';
+import { becameLeader, creationOf, electionOf, eventOf, gained, lastAt, lastWhere, termAfter } from './reading.ts';
 
 /** At most so many voters are named beside the one whose vote decided. */
 const MOST_VOTERS = 4;
@@ -53,6 +54,7 @@ function ofRefusal(history: History, event: SimEvent, { rule, facts }: Fired): S
     case 'AE-2':
       return writerOf(history, event, Math.min(facts['prevLogIndex']!, lastIndex(log)));
     case 'RO-2':
+    case 'RI-1':
       return electionOf(history, server, currentTerm, id);
     case 'CQ-3':
       return leaderHeard(history, event, facts['leaderId']!);
@@ -70,19 +72,15 @@ function ofRefusal(history: History, event: SimEvent, { rule, facts }: Fired): S
   }
 }
 
-/** So many events ago at most, for who still hears a leader. */
-const LATELY = 500;
-
-/** CQ-3, PV-2: the last word of the leader that a server takes for one; a leader's own election. */
+/** CQ-3, PV-2: the last word of the leader that a server takes for one; a leader's own election; the restart of LL-2. */
 function leaderHeard(history: History, { id, server, previous, before }: SimEvent, leader: ServerId): SimEvent | null {
   if (leader === server) return electionOf(history, server, before!.persistent.currentTerm, id);
-  let event = eventOf(history, previous);
-  for (let read = 0; event !== null && read < LATELY; read++) {
-    const { from, body } = event.envelope ?? {};
-    if (from === leader && /^(AppendEntries|InstallSnapshot)Request$/.test(body!.type)) return event;
-    event = eventOf(history, event.previous);
-  }
-  return null;
+  if (leader === NOBODY) return lastAt(history, previous, (event) => acted(event, 'LL-2'));
+  return lastAt(
+    history,
+    previous,
+    ({ envelope }) => envelope?.from === leader && /^(AppendEntries|InstallSnapshot)Request$/.test(envelope.body.type),
+  );
 }
 
 function votes({ before, after }: SimEvent, candidate: ServerId): boolean {

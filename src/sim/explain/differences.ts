@@ -2,13 +2,15 @@
 import { lastIndex, type Log } from '../../raft/log.ts';
 import type { ServerId } from '../../raft/types.ts';
 import type { Difference } from '../branches/types.ts';
+import type { Operation } from '../clients/operation.ts';
 import { heldAt } from '../commitment.ts';
+import { commandText } from '../machine.ts';
 import { configurationNow, configurationText } from '../members.ts';
 import { messageKind, messageTerm } from '../message-kind.ts';
 import { messagesInFlight, sidesOf } from '../network.ts';
 import type { Node } from '../node.ts';
 import { toArray } from '../tail.ts';
-import { CLIENT } from '../types.ts';
+import { CLIENT, FIRST_CLIENT } from '../types.ts';
 import { linkOf, type World } from '../world.ts';
 
 type Value = string | number;
@@ -20,7 +22,7 @@ const OF_SERVERS: readonly { what: Difference['what']; volatile: boolean; value(
   { what: 'votes', volatile: true, value: votesFor },
   { what: 'votedFor', volatile: false, value: ({ server }) => server.persistent.votedFor },
   { what: 'leaderId', volatile: true, value: ({ server }) => server.volatile.leaderId },
-  { what: 'status', volatile: false, value: ({ status }) => status },
+  { what: 'status', volatile: false, value: ({ status, stalled }) => (stalled ? 'stalled' : status) },
   { what: 'log', volatile: false, value: ({ server }, world) => termsOf(world, server.persistent.log) },
   { what: 'commitIndex', volatile: true, value: ({ server }) => server.volatile.commitIndex },
   { what: 'lastApplied', volatile: true, value: ({ server }) => server.volatile.lastApplied },
@@ -41,12 +43,33 @@ export function differences(a: World, b: World): readonly Difference[] {
     ),
   );
   return [
+    ...ofAnswers(a, b),
     ...ofMembers(a, b),
     ...found,
     ...ofLists('messages', messagesOf(a), messagesOf(b)),
     ...ofCuts(a, b),
     ...ofLists('violations', violationsOf(a), violationsOf(b)),
   ];
+}
+
+/** The last operations of which one future has told its clients something else. A lone writer's show in the logs. */
+function ofAnswers(a: World, b: World): Difference[] {
+  const [inA, inB] = [operationsOf(a), operationsOf(b)];
+  const isPlain = ({ client, way, retries }: Operation) => client === FIRST_CLIENT && way === null && retries === 0;
+  if (inA.every(isPlain) && inB.every(isPlain)) return [];
+  const [toldA, toldB] = [inA.map(answerText), inB.map(answerText)];
+  const [onlyA, onlyB] = [without(toldA, toldB), without(toldB, toldA)];
+  if (onlyA.length === 0 && onlyB.length === 0) return [];
+  return [{ what: 'answers', servers: [], a: shortened(onlyA.reverse()), b: shortened(onlyB.reverse()) }];
+}
+
+const operationsOf = ({ clients }: World): Operation[] => [...toArray(clients.closed), ...clients.open];
+
+/** "C2 get x: 1". */
+function answerText({ client, command, outcome, result, remark }: Operation): string {
+  const value = remark === 'noValue' ? 'no value' : result || 'empty';
+  const done = command['op'] === 'get' || command['op'] === 'increment' ? value : 'done';
+  return `C${client} ${commandText(command)}: ${{ done, pending: 'waits', unknown: 'unknown', gaveUp: 'refused' }[outcome]}`;
 }
 
 /** Who belongs to the cluster, and who has been started in one of them alone. */

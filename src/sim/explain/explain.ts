@@ -1,4 +1,5 @@
 /** Answers questions about a history, as data. */
+import type { Operation } from '../clients/operation.ts';
 import { rowFor } from '../history/rows.ts';
 import type { History } from '../history/history.ts';
 import { decisionIn } from '../decisions.ts';
@@ -9,15 +10,18 @@ import { chainOf, linkTo } from './chain.ts';
 import { clashesIn } from './clashes.ts';
 import { effectsOf, onTheirWay } from './effects.ts';
 import { absenceOfChange, absenceOfMembers, absenceOfVote } from './members.ts';
+import { absenceOfAnswer } from './no-answer.ts';
+import { answeringOf, operationIn, operationNumbered } from './operations.ts';
 import { originOf } from './origin.ts';
 import { keptAway } from './snapshots.ts';
+import { stalenessOf } from './stale.ts';
 import type { Absence, Explanation, Link, Question } from './types.ts';
 
 /** Why something is as it is, up to the present. What the question names need not exist: the answer is then empty. */
 export function explain(history: History, question: Question): Explanation {
   const { world } = history;
   const event = isAskable(world, question) ? originOf(history, question) : null;
-  const absence = isAskable(world, question) ? absenceIn(history, question) : null;
+  const absence = isAskable(world, question) ? absenceIn(history, question, event) : null;
   return {
     question,
     now: world.now,
@@ -44,7 +48,7 @@ function isAskable({ nodes }: World, question: Question): boolean {
   return !('server' in question) || nodes[question.server - 1] !== undefined;
 }
 
-function absenceIn(history: History, question: Question): Absence | null {
+function absenceIn(history: History, question: Question, event: SimEvent | null): Absence | null {
   const { world } = history;
   switch (question.about) {
     case 'entry':
@@ -64,8 +68,21 @@ function absenceIn(history: History, question: Question): Absence | null {
       if (node.status !== 'up') return null;
       return /andidate$/.test(node.server.volatile.role.name) ? noLeader(world, node) : absenceOfCommands(world, node);
     }
-    case 'event':
+    case 'operation':
+      return absenceForClient(history, operationNumbered(world, question.operation), event);
+    case 'event': {
+      // A read often waits with nothing to show for it. A write has its entry, which can be asked about.
+      const operation = event && operationIn(history, event);
+      return absenceForClient(history, operation?.way ? operationNumbered(world, operation.id) : undefined, event);
+    }
     case 'message':
       return null;
   }
+}
+
+/** What the answer in `event` should have shown; or why there is none yet. */
+function absenceForClient(history: History, operation: Operation | undefined, event: SimEvent | null): Absence | null {
+  const answering = event && answeringOf(history, event);
+  const stale = answering && stalenessOf(history, answering);
+  return stale?.absence ?? (operation?.outcome === 'pending' ? absenceOfAnswer(history, operation) : null);
 }

@@ -1,7 +1,8 @@
 /** What the user's acts do to a link or a server, read off the commands themselves. */
+import { clientOn } from '../envelope.ts';
 import type { History } from '../history/history.ts';
 import { countWhile } from '../history/sorted.ts';
-import type { EventId, RunCommand, SimEvent } from '../types.ts';
+import { CLIENT, type EventId, FIRST_CLIENT, type RunCommand, type SimEvent } from '../types.ts';
 import type { ServerId } from '../../raft/types.ts';
 import { eventOf } from './reading.ts';
 
@@ -49,7 +50,7 @@ export function reunites({ name, args }: RunCommand, server: ServerId, other: Se
 export const separates = (command: Pick<RunCommand, 'name' | 'args'>, server: ServerId, other: ServerId): boolean =>
   cutsBetween(command, server, other) ||
   cutsBetween(command, other, server) ||
-  (/^(crash|pause)$/.test(command.name) && command.args['server'] === server);
+  (/^(crash|pause|stall)$/.test(command.name) && command.args['server'] === server);
 
 /** Servers that a partition leaves out are on one side more. */
 const sideOf = (sides: readonly (readonly ServerId[])[], server: ServerId): number =>
@@ -57,7 +58,7 @@ const sideOf = (sides: readonly (readonly ServerId[])[], server: ServerId): numb
 
 /** Whether the event took `server` out: it went down, or stands still. */
 export function stops(event: SimEvent, server: ServerId): boolean {
-  return isCommand(event, 'crash', 'pause') && event.server === server;
+  return isCommand(event, 'crash', 'pause', 'stall') && event.server === server;
 }
 
 /** Whether the event is one of these acts, carried out. */
@@ -68,6 +69,29 @@ export function isCommand({ command, refusal }: SimEvent, ...names: readonly str
 /** The last act before `before` that cut the way. */
 export function lastCut(history: History, before: EventId, from: ServerId, to: ServerId): SimEvent | null {
   return lastCommand(history, before, (command) => cutsBetween(command, from, to));
+}
+
+/** The act that cut the link on which this event's message is lost, a client's link too. */
+export function cutOf(history: History, { id, envelope }: SimEvent): SimEvent | null {
+  const { from, to } = envelope!;
+  if (from !== CLIENT && to !== CLIENT) return lastCut(history, id, from, to);
+  return lastCommand(
+    history,
+    id,
+    ({ name, args }) => name === 'cutClient' && (args['client'] ?? FIRST_CLIENT) === clientOn(envelope!),
+  );
+}
+
+/** The act that kept two servers from talking just before `before`; null where the last such act is undone. */
+export function stillApart(history: History, before: EventId, a: ServerId, b: ServerId): SimEvent | null {
+  const act = lastCommand(history, before, (command) => separates(command, a, b) || separates(command, b, a));
+  if (act === null) return null;
+  const isStop = stops(act, act.server);
+  const undone = lastCommand(history, before, (command) => {
+    const isStart = command.name === 'restart' || command.name === 'resume';
+    return isStop ? isStart && command.args['server'] === act.server : !isStart && reunites(command, a, b);
+  });
+  return undone !== null && undone.id > act.id ? null : act;
 }
 
 /** The crash that a server had not come back from at `before`. */

@@ -1,5 +1,6 @@
 /** Why a leader does not have an acknowledgement, in the true state of the world. */
 import { lastIndex, termAt } from '../../raft/log.ts';
+import { roundsOf } from '../../raft/rounds.ts';
 import type { Index, Persistent, Term } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
 import { messagesInFlight, messagesWaiting } from '../network.ts';
@@ -30,19 +31,8 @@ function whyNotAcknowledged(world: World, leader: Node, node: Node, index: Index
       body.term === currentTerm &&
       body.installed &&
       body.lastIncludedIndex >= index);
-  // What it has said counts, whatever has become of it since.
-  const answer = underWay(world, node, leader, ({ body }) => acknowledges(body));
-  if (answer !== null) return { because: 'answerOnItsWay', at: answer };
-  const isHeard = !isCut(world, node.id, leader.id);
-  const answerWaits = node.held.find(
-    ({ to, message }) => to === leader.id && message !== null && acknowledges(message),
-  );
-  if (node.status === 'up' && isHeard && answerWaits !== undefined)
-    return writtenBy(world, node, ({ write }) => write >= answerWaits.after);
-  const unreached = whyUnreached(world, leader, node);
-  if (unreached !== null) return unreached;
-  if (node.server.persistent.currentTerm > currentTerm) return nothing('newerTerm');
-  if (!isHeard) return nothing('unheard');
+  const obstacle = whyNotHeard(world, leader, node, acknowledges);
+  if (obstacle !== null) return obstacle;
   const isThere = agrees(node.server.persistent.log, index, termAt(log, index));
   const written = isThere ? writing(world, node, index) : null;
   if (written !== null) return written;
@@ -54,6 +44,38 @@ function whyNotAcknowledged(world: World, leader: Node, node: Node, index: Index
   if (differs !== null) return differs;
   const hasLeft = roleOf(leader)!.sentIndex[node.id]! >= index && leader.held.every(({ to }) => to !== node.id);
   return nothing(hasLeft ? 'lost' : 'notSent');
+}
+
+/** RI-3: why `leader` has no answer of `node` to this round of heartbeats, or a later one. */
+export function whyNotAnswered(world: World, leader: Node, node: Node, round: number): Reason {
+  const { currentTerm, log } = leader.server.persistent;
+  const counts = (body: Envelope['body']) => 'round' in body && body.term === currentTerm && body.round >= round;
+  const obstacle = whyNotHeard(world, leader, node, counts);
+  if (obstacle !== null) return obstacle;
+  const request = underWay(world, leader, node, ({ body }) => counts(body));
+  if (request !== null) return { because: 'onItsWay', at: request };
+  if (roleOf(leader)!.nextIndex[node.id]! <= log.base.index) return nothing('snapshotFirst');
+  return nothing(roundsOf(leader.server).round < round ? 'laterRound' : 'lost');
+}
+
+/** Such an answer is coming, or none can; null where that depends on what the leader sends. */
+function whyNotHeard(
+  world: World,
+  leader: Node,
+  node: Node,
+  counts: (body: Envelope['body']) => boolean,
+): Reason | null {
+  // What it has said counts, whatever has become of it since.
+  const answer = underWay(world, node, leader, ({ body }) => counts(body));
+  if (answer !== null) return { because: 'answerOnItsWay', at: answer };
+  const isHeard = !isCut(world, node.id, leader.id);
+  const answerWaits = node.held.find(({ to, message }) => to === leader.id && message !== null && counts(message));
+  if (node.status === 'up' && isHeard && answerWaits !== undefined)
+    return writtenBy(world, node, ({ write }) => write >= answerWaits.after);
+  const unreached = whyUnreached(world, leader, node);
+  if (unreached !== null) return unreached;
+  if (node.server.persistent.currentTerm > leader.server.persistent.currentTerm) return nothing('newerTerm');
+  return isHeard ? null : nothing('unheard');
 }
 
 /** Why `node` has not heard from `leader`, which knows it, that its entry `index` is committed. */

@@ -9,7 +9,8 @@ import { countWhile } from '../history/sorted.ts';
 import { messageInFlight } from '../network.ts';
 import { type EventId, Mark, type MessageId, type SimEvent } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
-import { isCommand } from './faults.ts';
+import { isCommand, stops } from './faults.ts';
+import { isAbout, operationNumbered } from './operations.ts';
 import { electionOf, eventOf, gained, holds, lastWhere } from './reading.ts';
 import { leaderOf } from './reach.ts';
 import { beginOfSending, packingOf } from './snapshots.ts';
@@ -34,6 +35,8 @@ export function originOf(history: History, question: Question): SimEvent | null 
       return ofRole(history, question.server);
     case 'message':
       return ofMessage(history, question.message);
+    case 'operation':
+      return ofOperation(history, question.operation);
     case 'leader':
       return ofLeader(history);
     case 'change':
@@ -111,7 +114,7 @@ function ofRole(history: History, server: ServerId): SimEvent | null {
   const lastThat = (marks: number, changes: (event: SimEvent) => boolean) =>
     lastWhere(history, world.events, marks, server, changes);
   if (nodeOf(world, server).status !== 'up')
-    return lastThat(Mark.act, (event) => isCommand(event, 'crash', 'pause')) ?? bootOf(history, server);
+    return lastThat(Mark.act, (event) => stops(event, server)) ?? bootOf(history, server);
   const isTold = (event: SimEvent) => (event.marks & ELECTIONS) !== 0 || isCommand(event, 'restart');
   const last = lastThat(ELECTIONS | Mark.act, isTold) ?? bootOf(history, server);
   return (last && leaderHeardSince(history, last)) ?? last;
@@ -169,6 +172,22 @@ function ofMessage(history: History, message: MessageId): SimEvent | null {
   }
   const event = eventOf(history, low);
   return event !== null && message >= event.firstSent && message < event.firstSent + event.sent ? event : null;
+}
+
+/** Its end, or how far its last request has got. */
+function ofOperation(history: History, id: number): SimEvent | null {
+  const operation = operationNumbered(history.world, id);
+  if (operation === undefined) return null;
+  const { outcome, returnedBy, askedBy, request } = operation;
+  if (outcome !== 'pending') return eventOf(history, returnedBy);
+  const last = lastWhere(
+    history,
+    history.world.events,
+    Mark.client | Mark.lost | Mark.waits,
+    0,
+    (event) => event.id <= askedBy || isAbout(event.envelope, request),
+  );
+  return last !== null && last.id > askedBy ? last : eventOf(history, askedBy);
 }
 
 function ofLeader(history: History): SimEvent | null {

@@ -35,6 +35,19 @@ export function lastWhere(
   return null;
 }
 
+/** So many of a server's own events are looked through. */
+const LATELY = 2000;
+
+/** The last event that `fits` at the server of event `from`, that one included. For what has no mark to be found by. */
+export function lastAt(history: History, from: EventId, fits: (event: SimEvent) => boolean): SimEvent | null {
+  let event = eventOf(history, from);
+  for (let read = 0; event !== null && read < LATELY; read++) {
+    if (fits(event)) return event;
+    event = eventOf(history, event.previous);
+  }
+  return null;
+}
+
 /** The election that made `server` leader of `term`, before `before`. */
 export function electionOf(history: History, server: ServerId, term: Term, before: EventId): SimEvent | null {
   const { ghost } = history.end;

@@ -6,9 +6,11 @@ import { membersOf } from '../../raft/configuration.ts';
 import type { Fired } from '../../raft/fired.ts';
 import { NOBODY, type ServerId } from '../../raft/types.ts';
 import type { History } from '../history/history.ts';
+import { RIGHT_CLOCK } from '../node.ts';
 import { type EventId, Mark, type Micros, NO_EVENT, type SimEvent } from '../types.ts';
 import { cuts, isCommand, lastCommand, lastCut, reunites, separates, stops } from './faults.ts';
 import { eventOf, lastWhere } from './reading.ts';
+import { driftOf, poorLinkOf } from './settings.ts';
 
 /** The event that kept the server from hearing what would have restarted its timer; null when there is none. */
 export function silenceBefore(history: History, timeout: SimEvent): SimEvent | null {
@@ -29,7 +31,14 @@ export function silenceBefore(history: History, timeout: SimEvent): SimEvent | n
   const { stopped, single, deposed } = found;
   // A cut from before that only let the last word through is found by what it has stopped since.
   if (stopped === null && single?.lost === 'cut') return lastCut(history, single.id, awaited, server) ?? single;
-  return stopped ?? single ?? deposed ?? slowed(history, timeout);
+  return (
+    stopped ??
+    single ??
+    deposed ??
+    poorLinkOf(history, id, 'slowLink', awaited, server) ??
+    slowClock(history, id, awaited) ??
+    slowed(history, timeout)
+  );
 }
 
 /** MC-12: a leader has taken the server from the members, and sends it nothing more, not even this. */
@@ -93,6 +102,12 @@ function isStopped(event: SimEvent, from: ServerId, to: ServerId): boolean {
 /** It stepped down, so it had nothing more to say as a leader. */
 const wasDeposed = ({ before, after }: SimEvent): boolean =>
   before?.volatile.role.name === 'leader' && after?.volatile.role.name === 'follower';
+
+/** Heartbeats go by their sender's clock. */
+function slowClock(history: History, before: EventId, sender: ServerId): SimEvent | null {
+  const drift = driftOf(history, before, sender);
+  return Number(drift?.command!.args['rate']) < RIGHT_CLOCK.rate ? drift : null;
+}
 
 /** No message failed: the user has made heartbeats rarer, or slower, than this server could wait for. */
 function slowed(history: History, { id, at, since }: SimEvent): SimEvent | null {

@@ -2,6 +2,7 @@
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/types.ts';
 import type { Decision } from '../decisions.ts';
+import type { HappeningOf } from '../happening.ts';
 import type { Alone } from '../reach.ts';
 import type { EventId, EventRow, MessageId, MessageKind, Micros, Violation } from '../types.ts';
 
@@ -15,6 +16,8 @@ export type Question =
   | { readonly about: 'role'; readonly server: ServerId }
   /** Why this message is on its way: the event that sent it. */
   | { readonly about: 'message'; readonly message: MessageId }
+  /** Why a client's operation has this outcome, or none yet. */
+  | { readonly about: 'operation'; readonly operation: number }
   /** Why there is no leader, or who leads. */
   | { readonly about: 'leader' }
   /** Why the votes and copies of this server do not count. */
@@ -45,6 +48,10 @@ export type LinkBy =
   | 'silence'
   /** It kept entries from a server, which is sent a snapshot now. */
   | 'behind'
+  /** It set the pace of a clock, or made a link flaky or slow. */
+  | 'setting'
+  /** It belongs to what a client asked for, or was told. */
+  | 'client'
   /** Earlier at the same server: it made the state that decided. */
   | 'state'
   /** The event in question itself. */
@@ -104,6 +111,8 @@ export type WhyInVain =
 
 /** Why something has not happened. */
 export type Absence =
+  | NoAnswer
+  | Stale
   /** An entry is not committed. */
   | {
       readonly kind: 'notCommitted';
@@ -226,6 +235,48 @@ export type Absence =
       readonly manual: boolean;
     };
 
+/** A client waits for `asked`. */
+export interface NoAnswer {
+  readonly kind: 'noAnswer';
+  readonly client: number;
+  readonly command: string;
+  readonly asked: ServerId;
+  /** CL-2: what it has asked for so far is a session. */
+  readonly registers: boolean;
+  readonly wait: AnswerWait;
+  /** When it stops waiting for this request; Infinity where no timeout runs. */
+  readonly until: Micros;
+}
+/** `server`: where it is held up. For a read at a follower that may be the leader. */
+export type AnswerWait = { readonly server: ServerId } & (
+  | { readonly for: 'request' | 'answer' | 'question' | 'readIndex'; readonly at: Micros }
+  /** `pause`: the client's own, after a refusal. `crashed`: since it was asked. `cut`: the client's link. */
+  | { readonly for: 'pause' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'questionLost' }
+  /** `number`: of the round, or of the entry; 0 while the leader has no entry of its term. `leader` sends what is missing. */
+  | {
+      readonly for: 'entry' | 'commit' | 'round' | 'apply';
+      readonly number: number;
+      readonly leader: ServerId;
+      readonly missing: readonly MissingCopy[];
+    }
+);
+
+/** A read was answered from an older state than one that a client knew of before it began. */
+export interface Stale {
+  readonly kind: 'stale';
+  readonly server: ServerId;
+  readonly answer: HappeningOf<'answersRead'>;
+  /** That client's operation; `index`: the entry that its answer rests on. */
+  readonly newer: {
+    readonly client: number;
+    readonly isRead: boolean;
+    readonly value: string | null;
+    readonly index: Index;
+  };
+  /** Who had been elected in a later term than the server knew of; 0 for nobody. */
+  readonly successor: ServerId;
+}
+
 /** What a change of the members waits for. */
 export interface ChangeWait {
   /** 0 for nobody. */
@@ -281,6 +332,7 @@ export type WhyNoVote =
       | 'gone'
       | 'refused'
       | 'nextRound'
+      | 'laterRound'
       | 'untold'
       | 'newsLost'
       | 'forgotten'
@@ -338,6 +390,8 @@ export type WhyMissing =
   | 'gone'
   /** The next heartbeat tells it. */
   | 'nextRound'
+  /** RI-3: the round that it must answer has not begun. */
+  | 'laterRound'
   /** It has the entry; that it is committed was never said to it, or the message was lost. */
   | 'untold'
   | 'newsLost'

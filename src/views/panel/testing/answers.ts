@@ -60,8 +60,8 @@ export const long: Explanation = {
 export const notCommitted: Explanation = {
   question: { about: 'entry', server: 1, index: 6, term: 3 },
   now: scene.clock,
-  event: row(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3 }),
-  causes: [link(row(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3 }), 'self')],
+  event: row(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
+  causes: [link(row(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self')],
   effects: [],
   onTheirWay: [],
   decision: null,

@@ -42,6 +42,8 @@ const words = {
   packed: 'How it came to that',
   /** An answer stands for a while, and the run goes on. */
   whyNot: (clock: string) => `Why not? At ${clock} s:`,
+  noAnswer: (clock: string) => `Why no answer yet? At ${clock} s:`,
+  stale: 'Why is this answer stale?',
 } as const;
 
 /** Why is it so? The story of the selection, or of what was asked, or else of what happened last. */
@@ -120,7 +122,13 @@ interface AbsentProps {
 function Absent({ absence, now }: AbsentProps) {
   const { sentences, lines } = absenceText(absence, now);
   return (
-    <Section title={words.whyNot(formatClock(now))}>
+    <Section
+      title={
+        absence.kind === 'stale'
+          ? words.stale
+          : words[absence.kind === 'noAnswer' ? 'noAnswer' : 'whyNot'](formatClock(now))
+      }
+    >
       {sentences.map((sentence, i) => (
         <p key={i} className={styles.missing}>
           <Said parts={sentence} bullets />
@@ -148,7 +156,7 @@ function Absent({ absence, now }: AbsentProps) {
 
 function originOf({ question, absence }: Explanation): string {
   if (question.about === 'leader') return words.lastElection;
-  return absence?.kind === 'packed' ? words.packed : words.origin;
+  return /packed|stale|noAnswer/.test(absence?.kind ?? '') ? words.packed : words.origin;
 }
 
 interface AsideProps {

@@ -1,0 +1,126 @@
+/** Why a client has no answer yet, in the true state of the world. */
+import { configurationOf, decidersIn } from '../../raft/configuration.ts';
+import { readsOf } from '../../raft/read-index.ts';
+import { roundsOf } from '../../raft/rounds.ts';
+import type { WaitingRead } from '../../raft/types.ts';
+import type { Operation } from '../clients/operation.ts';
+import { clientOf } from '../clients/state.ts';
+import type { Envelope } from '../envelope.ts';
+import type { History } from '../history/history.ts';
+import { commandText } from '../machine.ts';
+import { messagesInFlight, messagesWaiting } from '../network.ts';
+import type { Node } from '../node.ts';
+import { Due } from '../queue.ts';
+import type { Micros } from '../types.ts';
+import { nodeOf, type World } from '../world.ts';
+import { missingCopies } from './absence.ts';
+import { lastCrash } from './faults.ts';
+import { whyNotAnswered, whyNotTold } from './missing.ts';
+import { isAbout } from './operations.ts';
+import { leadersOf, progressOfLeader, roleOf } from './reach.ts';
+import type { AnswerWait, NoAnswer } from './types.ts';
+
+export function absenceOfAnswer(history: History, operation: Operation): NoAnswer {
+  const { client, command, asked, registers } = operation;
+  const until = patienceEnds(history.world, operation);
+  return {
+    kind: 'noAnswer',
+    client,
+    command: commandText(command),
+    asked,
+    registers,
+    wait: waitOf(history, operation),
+    until,
+  };
+}
+
+function patienceEnds({ queue: { heap, size, kind, data, time } }: World, { request }: Operation): Micros {
+  const slot = heap.slice(0, size).find((one) => kind[one] === Due.clientTimeout && data[one] === request);
+  return slot === undefined ? Infinity : time[slot]!;
+}
+
+function waitOf(history: History, { client, asked: server, request, search, askedBy }: Operation): AnswerWait {
+  const { world } = history;
+  const node = nodeOf(world, server);
+  if (search === 'looks') return { server, for: 'pause' };
+  if (clientOf(world.clients, client).cutFrom.includes(server)) return { server, for: 'cut' };
+  const message = travelling(world, request, 'ClientAnswer') ?? travelling(world, request, 'ClientRequest');
+  if (message !== null) return message;
+  if (!node.requests.some((open) => open.request === request))
+    return { server, for: (lastCrash(history, world.events, server)?.id ?? 0) > askedBy ? 'crashed' : 'lost' };
+  const read = readsOf(node.server).find((one) => one.request === request);
+  if (read !== undefined) return ofRead(world, node, read);
+  if (node.status === 'paused') return { server, for: 'resume' };
+  const { index } = roleOf(node)!.pending.find((one) => one.request === request)!;
+  return { server, for: 'entry', number: index, leader: server, missing: missingCopies(world, node, index) };
+}
+
+const LEGS = {
+  ClientRequest: 'request',
+  ClientAnswer: 'answer',
+  ReadIndexRequest: 'question',
+  ReadIndexResponse: 'readIndex',
+} as const;
+
+/** Null where no such message is going to be handled. */
+function travelling(world: World, request: number, type: keyof typeof LEGS): AnswerWait | null {
+  const isIt = (envelope: Envelope) => envelope.body.type === type && isAbout(envelope, request);
+  const leg = ({ from, to }: Envelope, at: Micros): AnswerWait => ({
+    server: type.endsWith('Request') ? to : from,
+    for: LEGS[type],
+    at,
+  });
+  const flying = messagesInFlight(world).find((envelope) => isIt(envelope) && envelope.fate !== 'lose');
+  if (flying !== undefined) return leg(flying, flying.deliverAt);
+  for (const node of world.nodes) {
+    const waiting = messagesWaiting(world, node).find(isIt);
+    if (waiting !== undefined)
+      return node.status === 'paused' ? { server: node.id, for: 'resume' } : leg(waiting, world.now);
+    if (node.held.some(({ message }) => message?.type === type && message.request === request))
+      return { server: node.id, for: 'disk' };
+  }
+  return null;
+}
+
+function ofRead(world: World, node: Node, { waitsFor, request, round, readIndex }: WaitingRead): AnswerWait {
+  const server = node.id;
+  if (node.status === 'paused') return { server, for: 'resume' };
+  switch (waitsFor) {
+    case 'commit': {
+      const progress = progressOfLeader(world, node);
+      const number = 'next' in progress ? progress.next.index : 0;
+      return {
+        server,
+        for: 'commit',
+        number,
+        leader: server,
+        missing: number === 0 ? [] : missingCopies(world, node, number),
+      };
+    }
+    case 'round': {
+      const { answered } = roundsOf(node.server);
+      const missing = decidersIn(configurationOf(node.server, world.options))
+        .filter((id) => id !== server && (answered[id] ?? 0) < round)
+        .map((id) => ({ server: id, ...whyNotAnswered(world, node, nodeOf(world, id), round) }));
+      return { server, for: 'round', number: round, leader: server, missing };
+    }
+    case 'apply': {
+      const leader = leadersOf(world).find((one) => one.server.volatile.commitIndex >= readIndex);
+      const missing = leader === undefined ? [] : [whyNotTold(world, leader, node, readIndex)];
+      return { server, for: 'apply', number: readIndex, leader: leader?.id ?? 0, missing };
+    }
+    case 'leader':
+      return ofQuestion(world, node, request);
+  }
+}
+
+/** RI-5: the follower's question is on its way there or back, waits at a leader, or is lost. */
+function ofQuestion(world: World, node: Node, request: number): AnswerWait {
+  const back = travelling(world, request, 'ReadIndexResponse');
+  if (back !== null) return back;
+  for (const leader of leadersOf(world)) {
+    const read = readsOf(leader.server).find((one) => one.request === request && one.follower === node.id);
+    if (read !== undefined) return ofRead(world, leader, read);
+  }
+  return travelling(world, request, 'ReadIndexRequest') ?? { server: node.id, for: 'questionLost' };
+}

@@ -1,0 +1,52 @@
+/** Finds a client's operation in a history, and the events at which servers took and answered its requests. */
+import type { RequestId } from '../../raft/types.ts';
+import type { Operation } from '../clients/operation.ts';
+import type { Envelope } from '../envelope.ts';
+import type { History } from '../history/history.ts';
+import { toArray } from '../tail.ts';
+import { CLIENT, type EventId, type SimEvent } from '../types.ts';
+import type { World } from '../world.ts';
+import { eventOf, lastAt } from './reading.ts';
+
+/** As it stands now. */
+export function operationNumbered({ clients }: World, id: number | undefined): Operation | undefined {
+  const isIt = (operation: Operation) => operation.id === id;
+  return id === undefined ? undefined : (clients.open.find(isIt) ?? toArray(clients.closed).findLast(isIt));
+}
+
+/** A client's request, a follower's question about it, or an answer to either. */
+export const isAbout = (envelope: Envelope | null, request: RequestId): boolean =>
+  envelope !== null && 'request' in envelope.body && envelope.body.request === request;
+
+/** Where the server of event `from` took the request, from a client or from a follower. */
+export const arrivalOf = (history: History, from: EventId, request: RequestId): SimEvent | null =>
+  lastAt(history, from, ({ envelope }) => isAbout(envelope, request) && envelope!.body.type.endsWith('Request'));
+
+/** A server's answer to one request. */
+export interface Answering {
+  readonly event: SimEvent;
+  /** Among the requests that it served. */
+  readonly place: number;
+  readonly arrival: SimEvent | null;
+  /** As it stood when the client sent the request. */
+  readonly operation: Operation | null;
+}
+
+/** The answer that a client hears in this event, or that a server gives: a read's, where there are several. */
+export function answeringOf(history: History, about: SimEvent): Answering | null {
+  const { envelope, kind, command, served } = about;
+  const isHeard = envelope?.body.type === 'ClientAnswer' && (kind === 'deliver' || command?.name === 'deliver');
+  const told = isHeard ? envelope.body : (served.find(({ asked }) => asked.command['op'] === 'get') ?? served[0])?.told;
+  if (told === undefined) return null;
+  const event = isHeard ? eventOf(history, envelope.sentBy) : about;
+  const place = event?.served.findIndex(({ asked }) => asked.request === told.request) ?? -1;
+  // The user's copy of an answer was sent by no server.
+  if (event === null || place < 0) return null;
+  const arrival = arrivalOf(history, event.id, told.request);
+  return { event, place, arrival, operation: arrival && operationIn(history, arrival) };
+}
+
+/** The operation of the client that acts in this event, or whose request it is about. */
+export function operationIn(history: History, { operation, envelope }: SimEvent): Operation | null {
+  return operation ?? (envelope?.from === CLIENT ? (eventOf(history, envelope.sentBy)?.operation ?? null) : null);
+}
