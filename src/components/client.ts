@@ -79,6 +79,8 @@ function writeLine({ state, target, command }: Knows): Line {
       return [`tries S${target} now`, `tries S${target}`];
     case 'repeats':
       return [`sends ${command} again`, 'asks again'];
+    case 'queued':
+      return ['waits for its session', 'waits'];
     case 'looks':
       return ['looks for a leader', 'waits'];
     case 'done':
@@ -94,6 +96,7 @@ const TOLD: Readonly<Record<ClientKnows['state'], (command: string, target: numb
   sentOn: (command, target) => `sent on to S${target} with ${command}, no answer yet`,
   tries: (command, target) => `tries S${target} with ${command}, no answer yet`,
   repeats: (command, target) => `sends ${command} again to S${target}, no answer yet`,
+  queued: (command) => `waits for its session before it sends ${command}`,
   looks: (command) => `looks for a leader that takes ${command}`,
   done: (command) => `knows that ${command} is done`,
   unknown: (command) => `cannot know whether ${command} was done`,

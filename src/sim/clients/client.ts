@@ -12,7 +12,7 @@ import { CLIENT, type EventId, Mark, type Micros, NO_EVENT } from '../types.ts';
 import type { World } from '../world.ts';
 import { anotherServer, firstServer, needsLeader } from './choosing.ts';
 import type { Operation, Outcome, Search } from './operation.ts';
-import { numbered, requestFor } from './requests.ts';
+import { mustQueue, numbered, requestFor } from './requests.ts';
 import { type Client, clientOf, dialFor } from './state.ts';
 import type { WayId } from './ways.ts';
 import { keepsBeat, nextCommand, planWork } from './workload.ts';
@@ -88,11 +88,19 @@ function hearResult(world: World, operation: Operation, body: ClientAnswer, inde
   const { result, remark = '' } = body;
   if (needsLeader(operation.way)) client.leader = operation.asked;
   client.seen = Math.max(client.seen, index);
-  if (operation.registers) {
-    client.clientId ||= index;
-    ask(world, operation, operation.asked, 'asks');
-  } else if (remark === 'expired') loseSession(world, client, operation);
+  if (operation.registers) beginSession(world, client, operation, index);
+  else if (remark === 'expired') loseSession(world, client, operation);
   else end(world, { ...operation, result, remark, index, answeredBy }, 'done');
+}
+
+/** CL-2: the write that asked for the session sets out, and so do those that were queued behind it. */
+function beginSession(world: World, client: Client, operation: Operation, clientId: Index): void {
+  client.clientId = clientId;
+  ask(world, operation, operation.asked, 'asks');
+  const first = world.draft.operation;
+  const queued = world.clients.open.filter((other) => other.client === client.id && other.search === 'queued');
+  for (const other of queued) ask(world, other, other.target || operation.asked, 'asks');
+  world.draft.operation = first;
 }
 
 /** CL-4: this request was not executed. If an earlier one may have been, a new session would not know of it. */
@@ -116,7 +124,8 @@ export function connectionRefused(world: World, envelope: Envelope): void {
 export function losePatience(world: World, operation: Operation): void {
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
-  repeatOrEnd(world, operation);
+  if (operation.search === 'queued') giveUp(world, operation);
+  else repeatOrEnd(world, operation);
 }
 
 /** To read or to register once more does no harm, so that needs no retries. */
@@ -126,7 +135,7 @@ function repeatOrEnd(world: World, operation: Operation): void {
   // CL-1: whoever stays silent or has stepped down is not asked first again: it may be cut off, or stand still.
   if (client.leader === asked) client.leader = 0;
   const mayRepeat = way !== null || registers || retries < dialFor(world.dials, client, 'retries');
-  if (!mayRepeat || attempts >= MOST_ATTEMPTS) return end(world, operation, 'unknown');
+  if (!mayRepeat || attempts >= MOST_ATTEMPTS) return end(world, operation, registers ? 'gaveUp' : 'unknown');
   // Whoever sends a read to one server wants to know what that server says.
   const server = way !== null && asked === target ? target : client.leader || anotherServer(world, client, asked);
   ask(world, registers ? operation : { ...operation, doubtful: true, retries: retries + 1 }, server, 'repeats');
@@ -176,18 +185,20 @@ export function doubt(world: World, request: RequestId): void {
 
 function ask(world: World, operation: Operation, server: ServerId, search: Search): void {
   const { clients } = world;
+  const ready = numbered(clientOf(clients, operation.client), operation);
+  const isQueued = mustQueue(clients, ready);
   const asking: Operation = {
-    ...numbered(clientOf(clients, operation.client), operation),
-    attempts: operation.attempts + 1,
+    ...ready,
+    attempts: operation.attempts + (isQueued ? 0 : 1),
     asked: server,
-    search,
+    search: isQueued ? 'queued' : search,
     request: clients.nextRequest++,
     askedAt: world.now,
     askedBy: world.events,
   };
   update(world, asking);
   world.draft.marks |= Mark.client;
-  transmit(world, CLIENT, server, requestFor(world, asking));
+  if (!isQueued) transmit(world, CLIENT, server, requestFor(world, asking));
   if (!world.manual) awaitAnswer(world, asking);
 }
 

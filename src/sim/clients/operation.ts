@@ -5,16 +5,18 @@ import type { EventId, Micros } from '../types.ts';
 import type { WayId } from './ways.ts';
 
 /**
- * unknown: it may have been executed, or may yet be. gaveUp: certainly not executed, every server asked had refused.
+ * unknown: it may have been executed, or may yet be. gaveUp: certainly not executed: every server asked had refused, or
+ * the client got no session.
  */
 export type Outcome = 'pending' | 'done' | 'unknown' | 'gaveUp';
 
 /**
  * What a client does about a pending operation. sentOn: it asks the server that another one named; tries: another one,
  * since nobody named a leader; looks: it waits for a moment before it tries the next; repeats: it sends
- * the same again, since it does not know what became of it.
+ * the same again, since it does not know what became of it; queued: it has not sent it, and waits for the session that
+ * another of its writes has asked for.
  */
-export type Search = 'asks' | 'sentOn' | 'tries' | 'looks' | 'repeats';
+export type Search = 'asks' | 'sentOn' | 'tries' | 'looks' | 'repeats' | 'queued';
 
 export interface Operation {
   /** Numbered from 1 in the order of invocation. */

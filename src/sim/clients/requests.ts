@@ -3,13 +3,18 @@ import type { Command } from '../../raft/types.ts';
 import type { ClientRequest } from '../envelope.ts';
 import type { World } from '../world.ts';
 import type { Operation } from './operation.ts';
-import { type Client, clientOf } from './state.ts';
+import { type Client, clientOf, type Clients } from './state.ts';
 
 /** CL-3: a write gets its number as soon as its client has a session, and keeps it however often it is sent. */
 export function numbered(client: Client, operation: Operation): Operation {
   if (!operation.registers || client.clientId === 0) return operation;
   return { ...operation, registers: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
 }
+
+/** A client asks for one session at a time. Many at once would let each other expire (CL-5). */
+export const mustQueue = ({ open }: Clients, { id, client, registers }: Operation): boolean =>
+  registers &&
+  open.some((other) => other.id !== id && other.client === client && other.registers && other.search !== 'queued');
 
 export function requestFor(world: World, operation: Operation): ClientRequest {
   const { client, request, way } = operation;

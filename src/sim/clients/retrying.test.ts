@@ -54,3 +54,14 @@ test('a write that was sent only once goes on in a new session', () => {
   expect(operations.map(({ result }) => result)).toEqual(['1', '2', '3']);
   expect(new Set(operations.map(({ clientId }) => clientId)).size).toBe(3);
 });
+
+test('writes that begin together share one session', () => {
+  const world = settledWorld(runWith({ mostSessions: 1 }));
+  act(world, 'setOption', { option: 'sessions' });
+  for (let i = 0; i < 3; i++) act(world, 'write', { op: 'increment' });
+  advanceTo(world, world.now + 300 * MS);
+  const told = clientHistory(world).operations.map(
+    ({ outcome, clientId, sequenceNum }) => `${outcome} ${clientId} ${sequenceNum}`,
+  );
+  expect(told).toEqual(['done 2 1', 'done 2 2', 'done 2 3']);
+});
