@@ -1,9 +1,9 @@
-/** Names what went wrong in a conflict. Each name is tested: the history is mended that way, and searched again. */
+/** Names what went wrong in a conflict. Where that is not plain, the history is mended one way and searched again. */
 import { type Bar, byReturn, precedes } from './bars.ts';
 import type { Budget } from './budget.ts';
 import { ANYTHING, holds } from './conditions.ts';
 import { decide } from './decide.ts';
-import { onlyReads, valueWritten } from './model.ts';
+import { onlyReads, valueLeft, valueWritten } from './model.ts';
 import { createRegister, type Register } from './register.ts';
 import type { Anomaly, Operation } from './types.ts';
 
@@ -27,27 +27,26 @@ export function anomalyOf(register: Register, conflict: readonly Bar[], budget: 
     return decide(other, trusted, budget.part(budget.left / 2)).outcome === 'possible';
   };
 
-  const done = conflict.filter((bar) => precedes(bar, last));
-  if (last.request.op === 'get' && done.length > 0) {
-    // A value is old if it would have been right for a read that was called earlier.
-    const isOld = explains(operations.with(past.indexOf(last), { ...last.operation, call: -Infinity }));
-    const missed = done.findLast((bar) => !wrote(register, bar, last) && !sawTheSame(bar, last));
-    if (
-      isOld &&
-      missed !== undefined &&
-      conflict.every((bar) => bar === last || bar === missed || precedes(bar, missed))
-    ) {
-      if (missed.request.op === 'get') return { kind: 'backInTime', read, earlier: missed.index };
-      if (!onlyReads(missed.answer)) return { kind: 'staleRead', read, write: missed.index };
-    }
-    if (isOld) return { kind: 'other' };
+  const missed = conflict.findLast(
+    (bar) => precedes(bar, last) && !wrote(register, bar, last) && bar.answer !== last.answer,
+  );
+  if (last.answer.op === 'get' && missed !== undefined) {
+    const { result } = last.answer;
+    // A value is old if the key had it before, or if it would be right for a read that was called earlier.
+    const isOld =
+      result === register.initial ||
+      past.some((bar) => precedes(bar, missed) && valueLeft(bar.answer) === result) ||
+      explains(operations.with(past.indexOf(last), { ...last.operation, call: -Infinity }));
+    if (isOld && missed.request.op === 'get') return { kind: 'backInTime', read, earlier: missed.index };
+    if (isOld) return onlyReads(missed.answer) ? { kind: 'other' } : { kind: 'staleRead', read, write: missed.index };
   }
-  const repeated = repeatable(past, last).find(({ operation }) => explains([...operations, operation]));
+  // The second execution may come at any time, also after the answer to the first.
+  const repeated = repeatable(past, last).find(({ operation: { return: _, ...copy } }) =>
+    explains([...operations, copy]),
+  );
   if (repeated !== undefined) return { kind: 'executedTwice', read, write: repeated.index };
   return conflict.length === 1 ? { kind: 'neverWritten', read } : { kind: 'other' };
 }
-
-const sawTheSame = (a: Bar, b: Bar): boolean => a.answer === b.answer;
 
 /** The writes whose repetition could show in the answer of `last`: itself first, then the latest. */
 function repeatable(past: readonly Bar[], last: Bar): Bar[] {

@@ -44,12 +44,12 @@ export class Bars {
     return firstWhere(this.all.length, (i) => this.all[i]!.closes >= position);
   }
 
-  /** The first `most` that are open at `position` and pass the test. */
-  openAt(position: number, test: (bar: Bar) => boolean, most = Infinity): Bar[] {
+  /** The first `most` that are open somewhere from `from` to `to` and pass the test. */
+  openBetween(from: number, to: number, test: (bar: Bar) => boolean, most = Infinity): Bar[] {
     const found: Bar[] = [];
-    for (let i = this.closedAt(position); i < this.all.length && found.length < most;) {
+    for (let i = this.closedAt(from); i < this.all.length && found.length < most;) {
       const bar = this.all[i]!;
-      const isOpen = bar.opens <= position;
+      const isOpen = bar.opens <= to;
       if (isOpen && test(bar)) found.push(bar);
       i = isOpen ? i + 1 : this.#sooner[i]!;
     }

@@ -34,7 +34,7 @@ export function checkHistory(history: readonly Operation[], options: CheckOption
   for (const [{ bars }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
     const { operation, index, closes } = decision.at;
-    const open = new Bars(bars).openAt(closes, () => true).length;
+    const open = new Bars(bars).openBetween(closes, closes, () => true).length;
     return { kind: 'undecided', key: operation.key, at: index, open, points };
   }
   const order = orders.flat().map(({ index }) => index);

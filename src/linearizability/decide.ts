@@ -22,7 +22,8 @@ export function decide(register: Register, trusted: readonly Bar[], budget: Budg
   for (let patience = FIRST_PATIENCE; budget.left > 0; patience *= 2) {
     const outcome = search.run(patience);
     if (outcome === 'possible') return { outcome, order: search.order() };
-    const suspects = refuteNear(register, bars, search.furthest, budget.part(patience));
+    const steps = outcome === 'impossible' ? budget.left / 4 : patience;
+    const suspects = refuteNear(register, bars, search.furthest, budget.part(steps));
     if (suspects !== null || outcome === 'impossible') return { outcome: 'impossible', suspects: suspects ?? trusted };
   }
   return { outcome: 'unknown', at: register.bars[search.furthest.position] ?? register.bars.at(-1)! };

@@ -52,6 +52,12 @@ export function valueWritten(action: Action): Value | undefined {
   return action.op === 'cas' ? action.to : valueAfter(action, null);
 }
 
+/** The value that the key is known to hold after the action; undefined if its answer does not tell. */
+export function valueLeft(action: Action): Value | undefined {
+  if (action.op === 'get') return action.result;
+  return action.op === 'cas' && action.result === undefined ? undefined : valueWritten(action);
+}
+
 /** What was asked, without the answer. */
 export function requestOf(action: Action): Action {
   if (action.op === 'put') return { op: 'put', value: action.value };

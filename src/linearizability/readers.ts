@@ -1,56 +1,115 @@
-/** Who read from whom, where the values tell: a value that only one write can have made puts that write first. */
-import type { Bar } from './bars.ts';
-import { addTo } from './collections.ts';
+/** Who can have read from whom. The search uses it to see at once that a move leaves a result without a source. */
+import { type Bar, Bars, precedes } from './bars.ts';
+import type { Budget } from './budget.ts';
+import { addTo, firstWhere } from './collections.ts';
 import { ANYTHING, type Condition, holds } from './conditions.ts';
+import { valueLeft } from './model.ts';
 import type { Register } from './register.ts';
 import type { Value } from './types.ts';
 
 export interface Reader {
   readonly bar: Bar;
-  /** False if an increment of unknown result could have made the value, too. */
+  /** One of these wrote the value that `bar` found. */
+  readonly sources: readonly Bar[];
+  /** False if an increment of unknown result could have written it, too. */
   readonly certain: boolean;
 }
 
-/** For each write, the operations that depend on what it wrote. */
-export function readersOf(register: Register, trusted: ReadonlySet<Bar>): ReadonlyMap<Bar, readonly Reader[]> {
-  const { writes, precondition, initial } = register;
-  const counted = new Map<Value, Bar[]>();
-  for (const bar of trusted) {
-    if (bar.answer.op === 'increment' && bar.answer.result !== undefined) addTo(counted, bar.answer.result, bar);
-  }
-  const firstUncounted = writes.increments.all.findLast((bar) => !trusted.has(bar) || bar.answer === bar.request);
+/** A reader with more sources is not worth watching. */
+const MOST_SOURCES = 8;
+/** A row of unanswered increments that another reader has led to is followed only so far. */
+const MOST_RETRACED = 4;
 
-  const readers = new Map<Bar, Reader[]>();
-  for (const observer of trusted) {
-    let bar = observer;
-    let certain = true;
+export class Readers {
+  readonly byWrite = new Map<Bar, Reader[]>();
+  /** Values that were seen although only an increment of unknown result can have written them. */
+  readonly gaps = new Set<Condition>();
+  readonly #register: Register;
+  readonly #budget: Budget;
+  /** Increments by their results. */
+  readonly #counted = new Map<Value, Bars>();
+  /** The earliest increment whose result is unknown. */
+  readonly #firstUncounted: Bar | undefined;
+  /** The bars after which the value is known, each with the index of the next one that leaves another value. */
+  readonly #known: { readonly bar: Bar; readonly value: Value; nextOther: number }[] = [];
+  readonly #followed = new Set<Bar>();
+
+  /** `trusted`: in the order of closing. */
+  constructor(register: Register, trusted: ReadonlySet<Bar>, budget: Budget) {
+    this.#register = register;
+    this.#budget = budget;
+    const counted = new Map<Value, Bar[]>();
+    for (const bar of trusted) {
+      const value = valueLeft(bar.answer);
+      if (value === undefined) continue;
+      this.#known.push({ bar, value, nextOther: this.#known.length + 1 });
+      if (bar.request.op === 'increment') addTo(counted, value, bar);
+    }
+    for (const known of this.#known.toReversed()) {
+      const next = this.#known[known.nextOther];
+      if (next?.value === known.value) known.nextOther = next.nextOther;
+    }
+    for (const [value, bars] of counted) this.#counted.set(value, new Bars(bars));
+    const increments = register.writes.increments.all;
+    this.#firstUncounted = increments.findLast((bar) => !trusted.has(bar) || bar.answer === bar.request);
+    for (const bar of trusted) if (bar.answer !== bar.request) this.#trace(bar);
+  }
+
+  /** Follows what `bar` saw back to the writes that can have made it. */
+  #trace(bar: Bar): void {
+    const { writes, precondition } = this.#register;
     let seen = precondition(bar.answer, ANYTHING);
-    while (seen.rule === null && !holds(seen, initial)) {
-      const source = onlySource(seen, observer);
-      if (source === undefined) break;
-      if (firstUncounted !== undefined && firstUncounted.closes >= observer.opens) {
-        certain &&= !writes.sourcesOf(seen).includes(writes.increments);
+    for (let certain = true, gaps = 0; seen.rule === null && this.#budget.left > 0;) {
+      const sources = this.#sourcesFor(bar, seen);
+      if (sources === null) return;
+      const uncounted = this.#firstUncounted;
+      const mayBeCounted =
+        uncounted !== undefined && !precedes(bar, uncounted) && writes.sourcesOf(seen).includes(writes.increments);
+      certain &&= !mayBeCounted;
+      const reader = { bar, sources, certain };
+      for (const source of sources) addTo(this.byWrite, source, reader);
+
+      const [source] = sources;
+      if (source === undefined) {
+        if (!mayBeCounted || ++gaps > writes.unansweredIncrements || (gaps > MOST_RETRACED && this.gaps.has(seen)))
+          return;
+        this.gaps.add(seen);
+        seen = precondition(uncounted.request, seen);
+      } else {
+        if (sources.length > 1 || source.request.op !== 'append' || this.#followed.has(source)) return;
+        // An append passes on what it found, so it is a reader in its turn.
+        this.#followed.add((bar = source));
+        seen = precondition(source.request, seen);
       }
-      const isKnown = readers.has(source);
-      addTo(readers, source, { bar, certain });
-      if (isKnown || source.request.op !== 'append') break;
-      // An append passes on what it found, so it is a reader in its turn.
-      bar = source;
-      seen = precondition(source.request, seen);
     }
   }
-  return readers;
 
-  function onlySource(seen: Condition, observer: Bar): Bar | undefined {
-    const found: Bar[] = [];
-    const addEarliest = (bars: readonly Bar[] = []): void => {
-      for (const bar of bars.slice(-2)) if (bar.closes >= observer.opens) found.push(bar);
-    };
+  /** The writes of `seen` that are neither too late for `bar` nor overwritten before it. Null if many, or none needed. */
+  #sourcesFor(bar: Bar, seen: Condition): Bar[] | null {
+    const { writes, initial } = this.#register;
+    const horizon = this.#lastOtherValue(bar, seen);
+    if (horizon === Infinity && holds(seen, initial)) return null;
+    const sources: Bar[] = [];
     for (const group of writes.sourcesOf(seen)) {
-      if (group === writes.increments) for (const value of seen.listed) addEarliest(counted.get(value));
-      else addEarliest(group.all);
-      if (found.length > 1) return undefined;
+      this.#budget.spend(MOST_SOURCES);
+      for (const alike of group === writes.increments ? seen.listed.map((v) => this.#counted.get(v)) : [group]) {
+        sources.push(...(alike?.openBetween(bar.opens, horizon, (other) => other !== bar, MOST_SOURCES + 1) ?? []));
+      }
+      if (sources.length > MOST_SOURCES) return null;
     }
-    return found[0];
+    return sources;
+  }
+
+  /** The position of the latest call of an operation that precedes `bar` and left another value than `seen`. */
+  #lastOtherValue(bar: Bar, seen: Condition): number {
+    const known = this.#known;
+    for (let i = firstWhere(known.length, (k) => known[k]!.bar.closes > bar.closes); i < known.length;) {
+      const other = known[i]!;
+      this.#budget.spend(1);
+      if (holds(seen, other.value)) i = other.nextOther;
+      else if (precedes(other.bar, bar)) return other.bar.closes;
+      else i++;
+    }
+    return Infinity;
   }
 }

@@ -8,8 +8,6 @@ import { isTaken, type State, StateSpace } from './states.ts';
 
 export type Outcome = 'possible' | 'impossible' | 'unknown';
 
-/** A guess sets a state back by so many positions, so that plainer orders nearby are tried first. */
-const SETBACK = 8;
 /** A state is compared with at most so many like it. */
 const MOST_COMPARED = 64;
 
@@ -107,7 +105,7 @@ export class Search {
   }
 
   #push(task: Task): void {
-    const rank = task.state.position - SETBACK * task.state.guesses;
+    const rank = task.state.position - task.state.doubt;
     addTo(this.#tasks, rank, task);
     this.#bestRank = Math.max(this.#bestRank, rank);
     this.#waiting++;

@@ -4,7 +4,7 @@ import type { Budget } from './budget.ts';
 import { firstWhere } from './collections.ts';
 import { ANYTHING, type Condition, holds, IMPOSSIBLE } from './conditions.ts';
 import { onlyReads, resultFits } from './model.ts';
-import { type Reader, readersOf } from './readers.ts';
+import { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 import type { Action } from './types.ts';
 
@@ -17,8 +17,8 @@ export interface State {
   readonly condition: Condition;
   /** The latest position at which the value did not matter. A write that was open then can go there unseen. */
   readonly unseenAt: number;
-  /** How often the order so far relies on something unlikely, such as an operation that was never answered. */
-  readonly guesses: number;
+  /** How much the order so far relies on what is unlikely, such as operations that were never answered. */
+  readonly doubt: number;
   readonly parent: State | null;
   /** What the move from `parent` put in front of the order. */
   readonly placed: Bar | null;
@@ -26,6 +26,8 @@ export interface State {
 
 /** A step is a look at one bar. Making a state costs about as much as this many. */
 const STEPS_PER_STATE = 20;
+/** Doubt is measured in positions: the search goes back so far for a plainer order before it accepts the move. */
+const DOUBT = { unanswered: 16, readerLeftBehind: 48 };
 
 export const isTaken = ({ taken }: State, bar: Bar): boolean => taken[placeAmong(taken, bar)] === bar;
 const placeAmong = (bars: readonly Bar[], { closes }: Bar): number =>
@@ -37,7 +39,7 @@ export class StateSpace {
   readonly trusted: Bars;
   readonly #isTrusted: ReadonlySet<Bar>;
   readonly #reads: Bars;
-  readonly #readers: ReadonlyMap<Bar, readonly Reader[]>;
+  readonly #readers: Readers;
   readonly #register: Register;
   readonly #budget: Budget;
 
@@ -45,17 +47,17 @@ export class StateSpace {
     this.trusted = new Bars(trusted.toSorted(byClosing));
     this.#isTrusted = new Set(this.trusted.all);
     this.#reads = new Bars(this.trusted.all.filter(({ answer }) => onlyReads(answer)));
-    this.#readers = readersOf(register, this.#isTrusted);
+    this.#readers = new Readers(register, this.#isTrusted, budget);
     this.#register = register;
     this.#budget = budget;
-    budget.spend(STEPS_PER_STATE * (1 + trusted.length + this.#readers.size));
+    budget.spend(STEPS_PER_STATE * (1 + trusted.length));
     const position = trusted.reduce((first, { opens }) => Math.min(first, opens), register.bars.length);
     this.start = {
       position,
       taken: [],
       condition: ANYTHING,
       unseenAt: position,
-      guesses: 0,
+      doubt: 0,
       parent: null,
       placed: null,
     };
@@ -92,7 +94,8 @@ export class StateSpace {
     const bar = this.#register.bars[state.position];
     if (bar === undefined) return [];
     const taking = this.#take(state, bar);
-    return this.isOwed(state, bar) ? [taking] : [taking, this.#next(state, null, state.condition, 0)];
+    if (this.isOwed(state, bar)) return [taking];
+    return [taking, this.#next(state, null, state.condition, this.#doubtWithout(state, bar))];
   }
 
   /** Takes a bar before it has to be taken. Of bars that do the same, only the one that closes first is tried. */
@@ -128,7 +131,7 @@ export class StateSpace {
       steps++;
       return !isTaken(state, bar) && test(bar);
     };
-    const found = bars.openAt(state.position, passes, most);
+    const found = bars.openBetween(state.position, state.position, passes, most);
     this.#budget.spend(steps);
     return found;
   }
@@ -141,19 +144,45 @@ export class StateSpace {
     const condition = this.#register.precondition(this.#actionOf(bar), state.condition);
     this.#budget.spend(2 + condition.listed.length * state.condition.listed.length);
     if (condition === IMPOSSIBLE || (condition === state.condition && !this.isOwed(state, bar))) return null;
-    const readers = this.#readers.get(bar) ?? [];
-    let guesses = isAnswered(bar) || readers.length > 0 ? 0 : 1;
-    this.#budget.spend(readers.length);
-    for (const reader of readers) {
-      if (reader.bar.closes < state.position || isTaken(state, reader.bar)) continue;
-      if (reader.certain) return null;
-      guesses = 2;
+    if (this.#actionOf(bar) === bar.request && bar.request.op === 'increment' && this.#isTooLow(state, condition))
+      return null;
+    const doubt = isAnswered(bar) || this.#isExpected(state, bar) ? 0 : DOUBT.unanswered;
+    return this.#next(state, bar, condition, doubt + this.#doubtWithout(state, bar));
+  }
+
+  /** Whether some result shows that this unanswered write took effect. */
+  #isExpected({ condition }: State, write: Bar): boolean {
+    if (write.request.op === 'increment') return this.#readers.gaps.has(condition);
+    return this.#readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1) ?? false;
+  }
+
+  /** A write that is taken or closes is lost to those of its readers that have no place yet. */
+  #doubtWithout(state: State, write: Bar): number {
+    const isLeft = (bar: Bar): boolean => bar !== write && bar.closes >= state.position && !isTaken(state, bar);
+    let doubt = 0;
+    for (const { bar, sources, certain } of this.#readers.byWrite.get(write) ?? []) {
+      this.#budget.spend(1);
+      if (!isLeft(bar) || sources.some(isLeft)) continue;
+      if (certain) return Infinity;
+      doubt = DOUBT.readerLeftBehind;
     }
-    return this.#next(state, bar, condition, guesses);
+    return doubt;
+  }
+
+  /** While there are only increments, a number cannot be lower than one that was seen before it. */
+  #isTooLow(state: State, { rule, listed }: Condition): boolean {
+    const next = this.trusted.all[this.trusted.closedAt(state.position)];
+    if (rule !== null || next === undefined || isTaken(state, next)) return false;
+    if (next.answer.op !== 'get' && next.answer.op !== 'increment') return false;
+    const seen = Number(next.answer.result);
+    return (
+      listed.every((value) => Number(value) < seen) && this.#register.writes.onlyIncrement(state.position, next.closes)
+    );
   }
 
   /** Places a bar, or with null lets the next one close. Null if that leads nowhere. */
-  #next(parent: State, placed: Bar | null, condition: Condition, guesses: number): State | null {
+  #next(parent: State, placed: Bar | null, condition: Condition, doubt: number): State | null {
+    if (doubt === Infinity) return null;
     this.#budget.spend(STEPS_PER_STATE + parent.taken.length);
     let { position, taken } = parent;
     if (placed === null || placed.closes === position) {
@@ -163,6 +192,6 @@ export class StateSpace {
     } else taken = taken.toSpliced(placeAmong(taken, placed), 0, placed);
     if (!this.#register.writes.canReach(condition, position, taken)) return null;
     const unseenAt = condition === ANYTHING ? position : parent.unseenAt;
-    return { position, taken, condition, unseenAt, guesses: parent.guesses + guesses, parent, placed };
+    return { position, taken, condition, unseenAt, doubt: parent.doubt + doubt, parent, placed };
   }
 }

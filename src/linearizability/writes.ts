@@ -1,5 +1,5 @@
 /** The writes to one key, found by the values that they can lead to. */
-import { type Bar, Bars } from './bars.ts';
+import { type Bar, Bars, isAnswered } from './bars.ts';
 import { addTo, firstWhere, remembered } from './collections.ts';
 import { type Condition, holds } from './conditions.ts';
 import { valueWritten } from './model.ts';
@@ -8,6 +8,8 @@ import type { Action, Value } from './types.ts';
 export class Writes {
   readonly all: Bars;
   readonly increments: Bars = new Bars([]);
+  readonly unansweredIncrements: number;
+  readonly #others: Bars;
   readonly #initial: Value;
   readonly #byValue = new Map<Value, Bars[]>();
   readonly #bySuffix = new Map<string, Bars>();
@@ -18,6 +20,7 @@ export class Writes {
 
   constructor(bars: readonly Bar[], initial: Value) {
     this.all = new Bars(bars.filter(({ request }) => request.op !== 'get'));
+    this.#others = new Bars(this.all.all.filter(({ request }) => request.op !== 'increment'));
     this.#initial = initial;
     const byRequest = new Map<Action, Bar[]>();
     for (const bar of this.all.all) addTo(byRequest, bar.request, bar);
@@ -29,6 +32,7 @@ export class Writes {
         this.#suffixLengths.add(request.value.length);
       } else addTo(this.#byValue, valueWritten(request), group);
     }
+    this.unansweredIncrements = this.increments.all.filter((bar) => !isAnswered(bar)).length;
     this.#bases = [initial, ...this.#byValue.keys()]
       .map(Number)
       .filter(Number.isInteger)
@@ -61,6 +65,11 @@ export class Writes {
       if (group !== this.increments || this.#bySuffix.size > 0) return left > 0;
       return condition.listed.some((value) => this.#incrementsTo(Number(value)) <= left);
     });
+  }
+
+  /** Whether no other kind of write is open anywhere between two positions. */
+  onlyIncrement(from: number, to: number): boolean {
+    return this.#others.openBetween(from, to, () => true, 1).length === 0;
   }
 
   #incrementsTo(number: number): number {
