@@ -25,6 +25,18 @@ const admits = (rule: Rule | null, value: Value): boolean =>
 export const holds = ({ rule, listed }: Condition, value: Value): boolean =>
   admits(rule, value) !== listed.includes(value);
 
+/** True only if `b` holds for all values of `a`. */
+export const implies = (a: Condition, b: Condition): boolean =>
+  a === b || b === ANYTHING || (a.rule === null && a.listed.every((value) => holds(b, value)));
+
+const CHARACTERS_PER_STEP = 64;
+
+/** About what it costs to find a precondition of this one. */
+export function stepsFor({ rule, listed }: Condition): number {
+  const size = 1 + listed.length + (rule?.reduce((sum, actions) => sum + 1 + actions.length, 0) ?? 0);
+  return size * (size + Math.floor((listed[0]?.length ?? 0) / CHARACTERS_PER_STEP));
+}
+
 /** The weakest precondition: all values on which `action` gives its result and leaves `after` true. */
 export type Precondition = (action: Action, after: Condition) => Condition;
 

@@ -2,7 +2,7 @@
 import { type Bar, Bars, precedes } from './bars.ts';
 import type { Budget } from './budget.ts';
 import { addTo, firstWhere } from './collections.ts';
-import { ANYTHING, type Condition, holds } from './conditions.ts';
+import { ANYTHING, type Condition, holds, stepsFor } from './conditions.ts';
 import { valueLeft } from './model.ts';
 import type { Register } from './register.ts';
 import type { Value } from './types.ts';
@@ -60,6 +60,7 @@ export class Readers {
     const { writes, precondition } = this.#register;
     let seen = precondition(bar.answer, ANYTHING);
     for (let certain = true, gaps = 0; seen.rule === null && this.#budget.left > 0;) {
+      this.#budget.spend(stepsFor(seen));
       const sources = this.#sourcesFor(bar, seen);
       if (sources === null) return;
       const uncounted = this.#firstUncounted;

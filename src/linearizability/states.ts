@@ -1,8 +1,8 @@
 /** The states of the search and the moves between them. An order is built from its last operation to its first. */
-import { type Bar, Bars, byClosing, isAnswered } from './bars.ts';
+import { type Bar, Bars, byClosing } from './bars.ts';
 import type { Budget } from './budget.ts';
 import { firstWhere } from './collections.ts';
-import { ANYTHING, type Condition, holds, IMPOSSIBLE } from './conditions.ts';
+import { ANYTHING, type Condition, holds, implies, stepsFor, IMPOSSIBLE } from './conditions.ts';
 import { onlyReads, resultFits } from './model.ts';
 import { Readers } from './readers.ts';
 import type { Register } from './register.ts';
@@ -100,6 +100,9 @@ export class StateSpace {
 
   /** Takes a bar before it has to be taken. Of bars that do the same, only the one that closes first is tried. */
   otherMoves(state: State): (State | null)[] {
+    const closing = this.#register.bars[state.position];
+    // Everything can wait until a get that does not count has closed.
+    if (closing === undefined || (closing.request.op === 'get' && !this.observes(closing))) return [];
     const owed = this.#available(state, this.trusted, (bar) => this.isOwed(state, bar));
     const tried = new Set<Action>();
     const settled = new Set<Action>();
@@ -141,19 +144,23 @@ export class StateSpace {
   }
 
   #take(state: State, bar: Bar): State | null {
-    const condition = this.#register.precondition(this.#actionOf(bar), state.condition);
-    this.#budget.spend(2 + condition.listed.length * state.condition.listed.length);
-    if (condition === IMPOSSIBLE || (condition === state.condition && !this.isOwed(state, bar))) return null;
-    if (this.#actionOf(bar) === bar.request && bar.request.op === 'increment' && this.#isTooLow(state, condition))
-      return null;
-    const doubt = isAnswered(bar) || this.#isExpected(state, bar) ? 0 : DOUBT.unanswered;
+    const isSpare = !this.isOwed(state, bar);
+    const action = this.#actionOf(bar);
+    // A spare write is taken only for its effect.
+    const effective = isSpare && action.op === 'cas' ? { ...action, result: true } : action;
+    const condition = this.#register.precondition(effective, state.condition);
+    this.#budget.spend(stepsFor(state.condition));
+    if (condition === IMPOSSIBLE || (isSpare && implies(condition, state.condition))) return null;
+    if (isSpare && action.op === 'increment' && this.#isTooLow(state, condition)) return null;
+    const doubt = isSpare && this.#isGuess(state, bar) ? DOUBT.unanswered : 0;
     return this.#next(state, bar, condition, doubt + this.#doubtWithout(state, bar));
   }
 
-  /** Whether some result shows that this unanswered write took effect. */
-  #isExpected({ condition }: State, write: Bar): boolean {
-    if (write.request.op === 'increment') return this.#readers.gaps.has(condition);
-    return this.#readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1) ?? false;
+  /** Whether this uses up a write that is open to the end, although no result shows that it took effect. */
+  #isGuess({ position, condition }: State, write: Bar): boolean {
+    if (write.opens > 0 || write.closes === position) return false;
+    if (write.request.op === 'increment') return !this.#readers.gaps.has(condition);
+    return !this.#readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
   }
 
   /** A write that is taken or closes is lost to those of its readers that have no place yet. */
@@ -171,8 +178,8 @@ export class StateSpace {
 
   /** While there are only increments, a number cannot be lower than one that was seen before it. */
   #isTooLow(state: State, { rule, listed }: Condition): boolean {
-    const next = this.trusted.all[this.trusted.closedAt(state.position)];
-    if (rule !== null || next === undefined || isTaken(state, next)) return false;
+    const [next] = this.trusted.openBetween(state.position, Infinity, (bar) => !isTaken(state, bar), 1);
+    if (rule !== null || next === undefined) return false;
     if (next.answer.op !== 'get' && next.answer.op !== 'increment') return false;
     const seen = Number(next.answer.result);
     return (

@@ -1,5 +1,6 @@
 /** The command line: which command, and what its answer means to whoever called it. */
 import { check, checkHelp } from './check.ts';
+import { history, historyHelp } from './history.ts';
 import { BadInput } from './options.ts';
 import { run, runHelp } from './run.ts';
 import { swarm, swarmHelp } from './swarm.ts';
@@ -9,6 +10,7 @@ const COMMANDS = {
   run: { work: run, help: runHelp },
   check: { work: check, help: checkHelp },
   swarm: { work: swarm, help: swarmHelp },
+  history: { work: history, help: historyHelp },
 } as const;
 
 const HELP = `Raftarium without a browser: the same Raft, the same simulated world.
@@ -16,11 +18,13 @@ const HELP = `Raftarium without a browser: the same Raft, the same simulated wor
   raftarium run <file, link or name>   play a scenario, say what became of it
   raftarium check <files ...>          hold scenarios to what they expect
   raftarium swarm                      random faults, watched by all checks
+  raftarium history <file>             check what clients saw for linearizability
 
 Installed it is called npx raftarium, and serves the page where no command follows
 (--port, --host). In its sources it is called npm run raftarium --.
 
-Each takes --help. Exit code: 0; 1 if an expectation or a property failed; 2 for bad input.`;
+Each takes --help. Exit code: 0; 1 if an expectation or a property failed; 2 for bad input;
+3 if it is undecided.`;
 
 const HELP_WORDS: readonly string[] = ['--help', '-h'];
 

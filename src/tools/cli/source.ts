@@ -1,6 +1,7 @@
 /** What a command is to work on: a file, a link, or a scenario of the library by its name. */
 import { readFileSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { readAddress, type SharedRun } from '../../address/index.ts';
 import { decode, type Decoded } from '../../scenarios/format/decode.ts';
 import { unknownWord } from '../../scenarios/format/nearest.ts';
@@ -42,17 +43,34 @@ export function foundAt(path: string): Stats | undefined {
   }
 }
 
-/** Pipes are read like files. */
-function readFile(name: string, path: string, { size }: Stats): Source {
+/** The text of a file, or of standard input for `-`. Throws `BadInput`. */
+export async function readInput(name: string): Promise<string> {
+  if (name === '-') {
+    const bytes = await buffer(process.stdin);
+    return textOf(name, bytes.length, () => bytes);
+  }
+  const path = pathOf(name);
+  const found = name === '' ? undefined : foundAt(path);
+  if (found === undefined) throw new BadInput(`There is no file “${name}”.`);
+  if (found.isDirectory()) throw new BadInput(`${name} is a folder; name a file in it.`);
+  return textOf(name, found.size, () => readFileSync(path));
+}
+
+function textOf(name: string, size: number, read: () => Uint8Array): string {
   if (size > MOST_BYTES) throw new BadInput(`${name} is too large to be read.`);
   let decoded: Decoded;
   try {
-    decoded = decode(readFileSync(path));
+    decoded = decode(read());
   } catch (error) {
     throw new BadInput(`${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
   }
   if (!decoded.ok) throw new BadInput(located(name, decoded.problem));
-  const { text } = decoded;
+  return decoded.text;
+}
+
+/** Pipes are read like files. */
+function readFile(name: string, path: string, { size }: Stats): Source {
+  const text = textOf(name, size, () => readFileSync(path));
   if (looksLikeTrace(text)) return readTraceText(name, text);
   return readRunText(name, text) ?? readScenarioText(name, text);
 }
