@@ -1,6 +1,7 @@
 /** `check`: reads scenarios and runs, plays them, and holds them to what is expected. */
 import { located } from '../../scenarios/format/located.ts';
 import type { Failure } from '../../scenarios/index.ts';
+import { checkClients, VERDICT_WORDS } from './clients.ts';
 import { readTask, type Task, unmet, type Work, worksIn } from './homework.ts';
 import { BadInput, readOptions } from './options.ts';
 import { play } from './play.ts';
@@ -13,6 +14,8 @@ raftarium check <links, files or folders ...> --expect FILE
 
 Reads each, plays it, and holds it to what it expects: a line each, and a line for
 each failure with file, line, and what is and should be. For a course's CI.
+Where clients read or retry, the line says whether their history is linearizable;
+to demand that, expect "linearizable": true.
 
   --expect FILE   homework: holds each to what this scenario file expects of its end.
                   Files may have links in them, one or many, among any other text.
@@ -57,7 +60,9 @@ async function checkOne({ name, read }: Work, task: Task | undefined, terminal: 
     return 1;
   }
   const verdict = task !== undefined || expectsSomething(source) ? 'ok' : 'nothing was expected of';
-  const result = `${verdict} ${name} (${history.end.events} events, state hash ${hashOf(history)})`;
+  const clients = checkClients(history.end);
+  const seen = clients === null ? '' : `, ${VERDICT_WORDS[clients.verdict.kind]}`;
+  const result = `${verdict} ${name} (${history.end.events} events, state hash ${hashOf(history)}${seen})`;
   for (const line of [result, ...lines]) terminal.out(line);
   return 0;
 }

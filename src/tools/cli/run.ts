@@ -1,30 +1,38 @@
 /** `run`: plays one thing and says what became of it. */
-import { createWriteStream } from 'node:fs';
+import { createWriteStream, writeFileSync } from 'node:fs';
 import { finished } from 'node:stream/promises';
+import { writeHistory } from '../../linearizability/index.ts';
+import { clientHistory } from '../../sim/clients/history.ts';
+import { counted } from '../../sim/english.ts';
 import type { History, Moment } from '../../sim/index.ts';
 import { traceLines } from '../../trace/index.ts';
+import { clientLines } from './clients.ts';
 import { BadInput, readDuration, readNumber, readOptions, readSwitches } from './options.ts';
 import { play } from './play.ts';
 import { pathOf, readSource } from './source.ts';
-import { summary, timeText } from './summary.ts';
+import { hashOf, summary, timeText } from './summary.ts';
 import type { Terminal } from './terminal.ts';
 
 export const runHelp = `raftarium run <scenario file, link or library name> [options]
 
 Plays it and prints who led in which term, what was committed, what was broken,
-and the hash of the state at its end. Quote links: a shell takes # for a comment.
+and the hash of the state at its end. Where clients read or retry, it says whether
+their history is linearizable. Quote links: a shell takes # for a comment.
 
   --seed N           another seed than its own (0 to 4294967295)
   --options A,B      with these on and the others off, whatever its own are: preVote, checkQuorum,
-                     stickiness, noop, fastBacktrack, membersAtApply, or all of paper, etcd or hashicorp
+                     stickiness, noop, fastBacktrack, membersAtApply, sessions, leases,
+                     monotonicReads, or all of paper, etcd or hashicorp
   --until 60s        go on to this simulated time (ms, s, min, h)
   --trace out.ndjson write every event and every changed server, a line each
+  --history FILE     write what clients asked and were told, as raftarium history reads it
 
 Files may be scenarios, traces, or runs as the tests print them.
-Exit code: 0; 1 if an expectation failed or a safety property broke; 2 for bad input.`;
+Exit code: 0; 1 if an expectation failed or a safety property broke; 2 for bad input.
+A history that is not linearizable fails only a scenario that expects "linearizable": true.`;
 
 export async function run(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(args, ['seed', 'options', 'until', 'trace']);
+  const { names, values } = readOptions(args, ['seed', 'options', 'until', 'trace', 'history']);
   const [name] = names;
   if (name === undefined || names.length > 1)
     throw new BadInput('run wants one file, link or name. Links want quotes.');
@@ -40,11 +48,26 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   terminal.progress('');
   const title = source.kind === 'scenario' ? source.scenario.title : source.title;
   for (const line of [title, notice]) if (line !== '') terminal.out(line);
-  for (const line of summary(history)) terminal.out(line);
+  for (const line of [...summary(history), ...clientLines(history.end)]) terminal.out(line);
+  terminal.out(`State hash: ${hashOf(history)}`);
   if (values['trace'] !== undefined) await writeTrace(history, values['trace'], terminal);
+  if (values['history'] !== undefined) saveHistory(history, values['history'], terminal);
   if (source.kind === 'scenario' && failures.length === 0) terminal.out('All expectations hold.');
   for (const { problem } of failures) terminal.err(`FAILED ${problem}`);
   return failures.length === 0 ? 0 : 1;
+}
+
+const unwritable = (name: string, error: unknown): BadInput =>
+  new BadInput(`${name} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
+
+function saveHistory({ end }: History, name: string, terminal: Terminal): void {
+  const { recorded } = clientHistory(end);
+  try {
+    writeFileSync(pathOf(name), writeHistory(recorded));
+  } catch (error) {
+    throw unwritable(name, error);
+  }
+  terminal.out(`History: ${name}, ${counted(recorded.length, 'operation', 'operations')}`);
 }
 
 /** Events between two words about how far it is. */
@@ -63,7 +86,7 @@ async function writeTrace(history: History, name: string, terminal: Terminal): P
     file.end();
     await ended;
   } catch (error) {
-    throw new BadInput(`${name} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
+    throw unwritable(name, error);
   }
   terminal.progress('');
   terminal.out(`Trace: ${name}, ${history.end.events + 2} lines`);

@@ -1,4 +1,5 @@
 /** What became of a run, in lines. */
+import { counted } from '../../sim/english.ts';
 import {
   checkOf,
   configurationNow,
@@ -24,9 +25,8 @@ const MOST_VIOLATIONS = 5;
 export function summary(history: History): string[] {
   const { run, events, now } = history.end;
   const { servers, unsafe = [] } = run.options;
-  const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
   return [
-    `${count(servers, 'server')}, seed ${run.seed}, ${count(run.commands.length, 'command')}, ${count(events, 'event')} in ${timeText(now)}`,
+    `${counted(servers, 'server', 'servers')}, seed ${run.seed}, ${counted(run.commands.length, 'command', 'commands')}, ${counted(events, 'event', 'events')} in ${timeText(now)}`,
     ...optionsOf(run),
     ...(unsafe.length === 0 ? [] : [`Rules off from the start: ${unsafe.join(', ')}`]),
     `Leaders: ${leadersOf(history)}`,
@@ -34,7 +34,6 @@ export function summary(history: History): string[] {
     ...membersOf(history),
     ...snapshotsOf(history),
     ...violationsOf(history),
-    `State hash: ${hashOf(history)}`,
   ];
 }
 
@@ -42,9 +41,13 @@ export function summary(history: History): string[] {
 function optionsOf(run: Run): string[] {
   const switches = switchesOf(run);
   const preset = presetOf(switches);
-  if (preset?.id === 'paper') return [];
-  const on = OPTIONS.filter(({ id }) => switches[id]).map(({ label }) => label);
-  return [`Options from the start: ${preset?.id ?? (on.join(', ') || 'none')}`];
+  // A preset says nothing of the options for clients.
+  const others = OPTIONS.filter((option) => switches[option.id] && (preset === undefined || 'of' in option));
+  const names = [
+    ...(preset === undefined || preset.id === 'paper' ? [] : [preset.id]),
+    ...others.map(({ label }) => label),
+  ];
+  return names.length === 0 ? [] : [`Options from the start: ${names.join(', ')}`];
 }
 
 /** Nothing where nobody has come or gone. */

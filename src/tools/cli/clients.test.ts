@@ -1,0 +1,55 @@
+/** What `run` and `check` say of clients. */
+import { readFileSync } from 'node:fs';
+import { afterAll, expect, test } from 'vitest';
+import { call, folder, scenario } from './testing/session.ts';
+
+const files = folder();
+afterAll(() => {
+  files.remove();
+});
+
+const STALE = [
+  { do: 'client', key: 'x', value: '1' },
+  { do: 'deliverAll' },
+  { do: 'clientRead', client: 'C2', target: 'S3', way: 'any' },
+  { do: 'deliverAll' },
+];
+
+test('run names the operations that no order explains', async () => {
+  const { code, out } = await call('run', 'stale-read');
+  expect(code).toBe(0);
+  expect(out).toContain('Violations: none');
+  expect(out).toContain('Clients: not linearizable (3 writes, 3 reads, 1 without a result)');
+  expect(out).toContain('0.544 s to 0.579 s: C2 sends x=2; S3 answers that it is done');
+  expect(out).toContain('0.609 s to 0.623 s: C1 reads x from a leader’s store; S1 answers “1”');
+});
+
+test('run gives a verdict on retries, and none where clients just write', async () => {
+  expect((await call('run', 'retry-twice')).out).toContain('C1 sends x+1 and repeats it once; S2 answers “2”');
+  expect((await call('run', 'retry-with-session')).out).toMatch(/from the start: Sessions\n.*Clients: linearizable/s);
+  expect((await call('run', 'log-replication')).out).not.toMatch(/clients/i);
+});
+
+test('a stale read is told, and fails where linearizability was expected', async () => {
+  const silent = files.file('silent.json', scenario({ leader: 'S1' }, STALE));
+  expect(await call('check', silent)).toMatchObject({ code: 0, out: expect.stringContaining(', not linearizable)') });
+  expect((await call('run', silent)).code).toBe(0);
+  const strict = files.file('strict.json', scenario({ linearizable: true }, STALE));
+  expect(await call('check', strict)).toMatchObject({ code: 1, err: expect.stringContaining('expect.linearizable') });
+  expect((await call('check', silent, '--expect', strict)).code).toBe(1);
+});
+
+test.each([
+  ['stale-read', 6, 1],
+  ['read-index', 4, 0],
+])('--history writes what the clients of %s saw, for the command history', async (name, lines, code) => {
+  const path = files.path(`${name}.jsonl`);
+  expect((await call('run', name, '--history', path)).out).toContain(`History: ${path}, ${lines} operations`);
+  expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(lines);
+  expect((await call('history', path)).code).toBe(code);
+});
+
+test('a history that cannot be written is bad input', async () => {
+  const answer = await call('run', 'stale-read', '--history', files.path('nowhere/out.jsonl'));
+  expect(answer).toMatchObject({ code: 2, err: expect.stringContaining('out.jsonl cannot be written') });
+});
