@@ -101,6 +101,7 @@ export const sendItAgain: Lesson = {
     {
       id: 'at-applying',
       at: 'once',
+      jump: true,
       text: 'So the check is made at applying. Entry 4 is executed and entry 5 is skipped, by each server alike.',
       highlight: [{ kind: 'entry', server: 1, index: 5 }],
     },

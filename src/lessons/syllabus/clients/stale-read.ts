@@ -60,10 +60,21 @@ export const staleRead: Lesson = {
       speaker: 'The history is all calls and answers with their times. The definition says nothing of servers.',
     },
     {
+      id: 'cut',
+      at: 'writes-5',
+      text: 'Now S1 and S2 are cut off from the others. The clients still reach every server, and C1 sends x=5 to S1.',
+      highlight: [{ kind: 'server', server: 1 }],
+    },
+    {
+      id: 'unknown',
+      at: 'unknown',
+      text: 'S3 leads term 2, and C1 has had no answer from S1. Its bar stays open: for all C1 knows, x=5 may take effect later, or not at all.',
+    },
+    {
       id: 'two-leaders',
       at: 'x-is-2',
       shows: 'logs',
-      text: 'S1 and S2 are cut off, and C1 got no answer to x=5. S3 leads term 2, and has told C2 that x=2 is done. In this run a leader answers reads straight from its store.',
+      text: 'S3 has told C2 that x=2 is done. S1 still believes that it leads. In this run a leader answers reads straight from its store.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
@@ -91,7 +102,7 @@ export const staleRead: Lesson = {
           ask: 'Whom did S1 ask before it answered?',
           options: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'Nobody.', right: true }],
         },
-        because: 'S1 still believes that it leads, and its store says x=1. That is a stale read.',
+        because: 'S1 has answered from its store, which says x=1. That is a stale read.',
       },
     },
     {
