@@ -5,8 +5,9 @@ export function questionOf(selection: Selection): Question | null {
   switch (selection.kind) {
     case 'none':
     case 'link':
-    case 'client':
       return null;
+    case 'client':
+      return { about: 'client', client: selection.client };
     case 'server':
       return { about: 'role', server: selection.server };
     case 'message':

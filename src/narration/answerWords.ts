@@ -53,6 +53,7 @@ function whyBehind(server: ServerId, successor: ServerId, { by }: Stale['answer'
 }
 
 export const answerWords = {
+  nothingAsked: (client: number): Parts => say`Client ${client} has asked for nothing yet`,
   noAnswer: ({ client, command }: NoAnswer): Parts => say`Client ${client} has no answer to ${command} yet`,
   whyNoAnswer: ({ client, asked, registers, wait, until }: NoAnswer, now: Micros): readonly Parts[] => [
     ...(registers ? [say`Client ${client} must first get a session.`] : []),

@@ -34,6 +34,19 @@ describe('the headline says', () => {
     expect(say(answered)).toBe('Election: S1 needs 1 more vote. It has 2 of the 3 votes it needs.');
   });
 
+  test('what reads wait for, and what a replaced leader does with them', () => {
+    const reads = { count: 1, waitsFor: 'round', readIndex: 0 } as const;
+    expect(say(cluster(five({ ...leader(1), reads })))).toContain('At S1, a read waits for a majority to answer.');
+    const behind: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
+    expect(say(cluster(five(leader(1), behind)))).toContain(
+      'At S2, 2 reads wait, the oldest for entry 4 to be applied.',
+    );
+    const replaced = (changes: Partial<ServerView>) => say(cluster(five({ ...leader(1), ...changes }, leader(2, 2))));
+    expect(replaced({ reads })).toContain('S1 still leads term 1. There a read waits for a majority to answer.');
+    expect(replaced({ lease: { ends: 1_288_001 } })).toContain('by its own clock its lease still holds');
+    expect(replaced({ lease: { ends: 1_288_000 } })).not.toContain('lease');
+  });
+
   test('that two ask, and how they stand', () => {
     const view = cluster(five(candidate(1, 2, [1, 0, 0, 0, 0]), candidate(2, 2, [0, 1, 1, 0, 0])));
     expect(say(view)).toBe('Election: S1 and S2 ask for votes. S1 has 1 vote and S2 has 2.');

@@ -1,6 +1,13 @@
-/** What a search for a condition is called. A file of its own, because the registry of conditions comes along. */
-import { conditionNamed } from '../sim/conditions/index.ts';
+/** What a search for a condition is called. Loaded when needed, because the registry of conditions comes along. */
+import type { ConditionDefinition } from '../sim/conditions/define.ts';
+import { conditionNamed, CONDITIONS } from '../sim/conditions/index.ts';
 import type { CommandArgs, Micros } from '../sim/types.ts';
+
+export { parseCondition } from '../sim/conditions/parse.ts';
+
+/** What a run can be run until, as a menu needs it. */
+export type OfferedCondition = Omit<ConditionDefinition, 'holds'>;
+export const OFFERED_CONDITIONS: readonly OfferedCondition[] = CONDITIONS;
 
 export const englishSearches = {
   runUntil: (condition: string): string => `Run until ${condition}`,

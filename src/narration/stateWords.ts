@@ -181,7 +181,7 @@ export const englishState = {
       : say`${S(id)} is a candidate, but too few can answer it.`,
   leaderPaused: (id: ServerId, term: Term, stalled = false): Parts =>
     say`${S(id)} leads term ${T(term)}, but is ${stalled ? 'stalled' : 'paused'}`,
-  readsWait: (id: ServerId, reads: Reads): Parts => say`At ${S(id)} ${readsWait(reads)}.`,
+  readsWait: (id: ServerId, reads: Reads): Parts => say`At ${S(id)}, ${readsWait(reads)}.`,
   /** Of a leader that another has replaced. */
   holdsReads: (id: ServerId, term: Term, reads: Reads): Parts =>
     say`${S(id)} still leads term ${T(term)}. There ${readsWait(reads)}.`,

@@ -46,9 +46,9 @@ export function linkSentence(link: Link, next?: Link, words: WhyWords = englishW
 /** The headline over a chain: what has not happened, where that was asked; else the event that answers. */
 export function explanationTitle(explanation: Explanation, words: WhyWords = englishWhy): Parts {
   const { event, absence, question } = explanation;
-  const asksForMissing =
-    event === null || ['entry', 'unsent', 'leader', 'voter', 'members', 'change', 'operation'].includes(question.about);
+  const asksForMissing = event === null || !['event', 'role', 'message'].includes(question.about);
   if (absence !== null && asksForMissing) return absenceText(absence, explanation.now, words).headline;
+  if (event === null && question.about === 'client') return words.nothingAsked(question.client);
   return event === null ? words.question(question) : sentenceOf(event).headline;
 }
 
@@ -109,7 +109,7 @@ function whatMattered(row: EventRow, next: EventRow): Sentence {
   if (then === undefined || first?.what === 'violates') return told;
   // It says by itself what it did.
   if (first?.what === 'commanded' && first.name === 'compact') return told;
-  const wanted = ('rule' in then ? LED_TO_REFUSAL[then.rule] : LED_TO[then.what]) ?? [];
+  const wanted = LED_TO[then.what] ?? ('rule' in then ? LED_TO_REFUSAL[then.rule] : undefined) ?? [];
   // One event may answer several clients.
   const answer = row.happenings.findIndex(
     (h) => h.what === 'answersRead' && then.what === 'clientSees' && h.client === then.client && h.key === then.key,

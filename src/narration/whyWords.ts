@@ -79,6 +79,8 @@ export const englishWhy = {
         return say`Why is this message on its way?`;
       case 'operation':
         return say`What became of the client's request?`;
+      case 'client':
+        return say`What became of client ${question.client}'s last request?`;
       case 'leader':
         return say`Why is there no leader?`;
       case 'voter':

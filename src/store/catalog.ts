@@ -1,6 +1,4 @@
-/** What there is to do, to turn, to watch and to wait for: the registries of the simulator, for menus, forms and panels. */
-import { CONDITIONS } from '../sim/conditions/index.ts';
-import type { ConditionDefinition } from '../sim/conditions/define.ts';
+/** What there is to do, to turn and to watch: the registries of the simulator, for menus, forms and panels. */
 import {
   type CheckId,
   CHECKS,
@@ -27,9 +25,6 @@ export interface CatalogCheck {
   readonly statement: string;
 }
 
-/** What a run can be run until. */
-export type CatalogCondition = Omit<ConditionDefinition, 'holds'>;
-
 export interface Catalog {
   readonly commands: readonly CatalogCommand[];
   readonly dials: readonly Dial[];
@@ -40,7 +35,6 @@ export interface Catalog {
   readonly ways: readonly Way[];
   /** In the order of the safety strip. */
   readonly checks: readonly CatalogCheck[];
-  readonly conditions: readonly CatalogCondition[];
 }
 
 export { LAST_SERVER } from '../sim/commands/define.ts';
@@ -54,5 +48,4 @@ export const catalog: Catalog = {
   presets: PRESETS,
   ways: WAYS,
   checks: CHECKS,
-  conditions: CONDITIONS,
 };

@@ -22,7 +22,6 @@ export {
   catalog,
   type CatalogCheck,
   type CatalogCommand,
-  type CatalogCondition,
   isFault,
   LAST_SERVER,
   MOST_CLIENTS,

@@ -19,6 +19,8 @@ const AT_ONCE = 400;
 /** So many more places of the order are opened again in each attempt. */
 const REOPENED = [0, 8, 128, Infinity];
 
+type Line = Pick<History, 'answers' | 'end'>;
+
 /** What is new about one key. */
 interface News {
   readonly ended: readonly Operation[];
@@ -31,24 +33,31 @@ type Extension = { readonly kept: number; readonly placed: readonly Placed[] } |
 
 /** Brings `history.answers` up to the end of what is known. `budget`: the checker's steps for one attempt. */
 export function checkAnswers(history: History, budget?: number): void {
-  const { answers, end } = history;
-  while (answers.conflict === null && answers.events < end.events) {
+  const refuted = history.answers.conflict === null ? checkOn(history, budget) : null;
+  if (refuted !== null) history.answers.conflict = conflictOf(history, refuted);
+}
+
+/** Orders the answers that are new, up to the first that no order explains; null where there is no such. */
+export function checkOn(line: Line, budget?: number): Refuted | null {
+  const { answers, end } = line;
+  while (answers.events < end.events) {
     const unchecked = endedOperations(end, ({ returnedBy }) => returnedBy < answers.events);
-    let refuted = checkBefore(history, unchecked, unchecked[AT_ONCE]?.returnedBy ?? end.events, budget);
+    let refuted = checkBefore(line, unchecked, unchecked[AT_ONCE]?.returnedBy ?? end.events, budget);
     while (refuted !== null) {
       // Another key may have gone wrong earlier. If none has, the answers before this one get their order.
-      const earlier = checkBefore(history, unchecked, refuted.operations.at(-1)!.returnedBy, budget);
-      if (earlier === null) answers.conflict = conflictOf(history, refuted);
+      const earlier = checkBefore(line, unchecked, refuted.operations.at(-1)!.returnedBy, budget);
+      if (earlier === null) return refuted;
       refuted = earlier;
     }
   }
+  return null;
 }
 
 /** Records all answers before `event`, or none of them if they conflict. */
-function checkBefore(history: History, unchecked: Operation[], event: EventId, budget?: number): Refuted | null {
-  const { answers } = history;
+function checkBefore(line: Line, unchecked: Operation[], event: EventId, budget?: number): Refuted | null {
+  const { answers } = line;
   const extended: [KeyRecord, News, Exclude<Extension, Refuted>][] = [];
-  for (const [key, news] of newsBefore(history, unchecked, event)) {
+  for (const [key, news] of newsBefore(line, unchecked, event)) {
     const record = answers.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
     answers.keys.set(key, record);
     if (record.undecidedFrom < event) continue;
@@ -68,7 +77,7 @@ function checkBefore(history: History, unchecked: Operation[], event: EventId, b
   return null;
 }
 
-function newsBefore({ end }: History, unchecked: readonly Operation[], event: EventId): [string, News][] {
+function newsBefore({ end }: Line, unchecked: readonly Operation[], event: EventId): [string, News][] {
   const count = countWhile(unchecked, ({ returnedBy }) => returnedBy < event);
   if (count === 0) return [];
   const byKey = new Map<string, Operation[]>();

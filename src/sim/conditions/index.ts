@@ -18,6 +18,7 @@ import { membersChange } from './members-change.ts';
 import { messageArrives } from './message-arrives.ts';
 import { networkHeals } from './network-heals.ts';
 import { networkParts } from './network-parts.ts';
+import { notLinearizable } from './not-linearizable.ts';
 import { readWaits } from './read-waits.ts';
 import { serverCrashes } from './server-crashes.ts';
 import { serverRestarts } from './server-restarts.ts';
@@ -64,6 +65,7 @@ export const CONDITIONS = [
   networkParts,
   networkHeals,
   violation,
+  notLinearizable,
 ] as const satisfies readonly ConditionDefinition[];
 
 export type ConditionName = (typeof CONDITIONS)[number]['id'];

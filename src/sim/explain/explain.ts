@@ -11,7 +11,7 @@ import { clashesIn } from './clashes.ts';
 import { effectsOf, onTheirWay } from './effects.ts';
 import { absenceOfChange, absenceOfMembers, absenceOfVote } from './members.ts';
 import { absenceOfAnswer } from './no-answer.ts';
-import { answeringOf, operationIn, operationNumbered } from './operations.ts';
+import { answeringOf, operationIn, operationOf } from './operations.ts';
 import { originOf } from './origin.ts';
 import { keptAway } from './snapshots.ts';
 import { stalenessOf } from './stale.ts';
@@ -68,12 +68,17 @@ function absenceIn(history: History, question: Question, event: SimEvent | null)
       if (node.status !== 'up') return null;
       return /andidate$/.test(node.server.volatile.role.name) ? noLeader(world, node) : absenceOfCommands(world, node);
     }
+    case 'client':
     case 'operation':
-      return absenceForClient(history, operationNumbered(world, question.operation), event);
+      return absenceForClient(history, operationOf(world, question), event);
     case 'event': {
       // A read often waits with nothing to show for it. A write has its entry, which can be asked about.
       const operation = event && operationIn(history, event);
-      return absenceForClient(history, operation?.way ? operationNumbered(world, operation.id) : undefined, event);
+      return absenceForClient(
+        history,
+        operation?.way ? operationOf(world, { operation: operation.id }) : undefined,
+        event,
+      );
     }
     case 'message':
       return null;

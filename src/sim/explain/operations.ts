@@ -9,9 +9,12 @@ import type { World } from '../world.ts';
 import { eventOf, lastAt } from './reading.ts';
 
 /** As it stands now. */
-export function operationNumbered({ clients }: World, id: number | undefined): Operation | undefined {
-  const isIt = (operation: Operation) => operation.id === id;
-  return id === undefined ? undefined : (clients.open.find(isIt) ?? toArray(clients.closed).findLast(isIt));
+export function operationOf(
+  { clients }: World,
+  named: { readonly operation: number } | { readonly client: number },
+): Operation | undefined {
+  const isIt = ({ id, client }: Operation) => ('client' in named ? client === named.client : id === named.operation);
+  return clients.open.findLast(isIt) ?? toArray(clients.closed).findLast(isIt);
 }
 
 /** A client's request, a follower's question about it, or an answer to either. */

@@ -2,6 +2,7 @@
 import { type Index, NOBODY, type ServerId, type Term } from '../../raft/types.ts';
 import { inForceSince } from '../../raft/configuration.ts';
 import { termAt } from '../../raft/log.ts';
+import type { Operation } from '../clients/operation.ts';
 import type { CommandName } from '../commands/index.ts';
 import type { History } from '../history/history.ts';
 import { eventsFrom, worldAt } from '../history/past.ts';
@@ -10,7 +11,7 @@ import { messageInFlight } from '../network.ts';
 import { type EventId, Mark, type MessageId, type SimEvent } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
 import { isCommand, stops } from './faults.ts';
-import { isAbout, operationNumbered } from './operations.ts';
+import { isAbout, operationOf } from './operations.ts';
 import { electionOf, eventOf, gained, holds, lastWhere } from './reading.ts';
 import { leaderOf } from './reach.ts';
 import { beginOfSending, packingOf } from './snapshots.ts';
@@ -35,8 +36,9 @@ export function originOf(history: History, question: Question): SimEvent | null 
       return ofRole(history, question.server);
     case 'message':
       return ofMessage(history, question.message);
+    case 'client':
     case 'operation':
-      return ofOperation(history, question.operation);
+      return ofOperation(history, operationOf(history.world, question));
     case 'leader':
       return ofLeader(history);
     case 'change':
@@ -175,8 +177,7 @@ function ofMessage(history: History, message: MessageId): SimEvent | null {
 }
 
 /** Its end, or how far its last request has got. */
-function ofOperation(history: History, id: number): SimEvent | null {
-  const operation = operationNumbered(history.world, id);
+function ofOperation(history: History, operation: Operation | undefined): SimEvent | null {
   if (operation === undefined) return null;
   const { outcome, returnedBy, askedBy, request } = operation;
   if (outcome !== 'pending') return eventOf(history, returnedBy);

@@ -18,6 +18,8 @@ export type Question =
   | { readonly about: 'message'; readonly message: MessageId }
   /** Why a client's operation has this outcome, or none yet. */
   | { readonly about: 'operation'; readonly operation: number }
+  /** The same for the last operation of a client. */
+  | { readonly about: 'client'; readonly client: number }
   /** Why there is no leader, or who leads. */
   | { readonly about: 'leader' }
   /** Why the votes and copies of this server do not count. */

@@ -1,5 +1,4 @@
 /** Lives in which several clients read, write and retry among faults. */
-import type { MutantId } from '../../raft/mutants.ts';
 import { WAY_IDS } from '../clients/ways.ts';
 import { advance, commandNamed, createHistory, type History, issue, type SimEvent } from '../index.ts';
 import { eventNumbered } from '../history/past.ts';
@@ -11,14 +10,8 @@ const ACTS = [
   ...['partition', 'cutOneWay', 'cutClient', 'flakyLink', 'slowLink', 'healAll', 'healAll', 'healAll', 'transfer'],
 ];
 
-interface Life {
-  readonly unsafe?: readonly MutantId[];
-  /** Called before every act. */
-  readonly watch?: (history: History) => void;
-}
-
-/** Six seeds in a row go through the six ways to read. */
-export function clientLife(seed: number, { unsafe = [], watch }: Life = {}): History {
+/** Six seeds in a row go through the six ways to read. `watch` looks before every act. */
+export function clientLife(seed: number, watch?: (history: History) => void): History {
   const dice = createDice(seed);
   const reads = WAY_IDS[seed % WAY_IDS.length]!;
   const leases = reads === 'lease';
@@ -26,7 +19,7 @@ export function clientLife(seed: number, { unsafe = [], watch }: Life = {}): His
   const dials = { ...clients, mostSessions: 2 + dice(1), loss: dice(80), diskLatency: dice(1) * 3 * MS };
   const run = runWith(dials, seed % 7 === 0 ? 1 : 3 + 2 * dice(1), seed);
   const drawn = { sessions: dice(2) > 0, monotonicReads: dice(1) === 0, preVote: dice(2) === 0 };
-  const options = { ...run.options, ...drawn, reads, leases, stickiness: leases, unsafe };
+  const options = { ...run.options, ...drawn, reads, leases, stickiness: leases };
   const history = createHistory({ ...run, options });
   for (let i = 0; i < 30; i++) {
     advance(history, history.world.now + dice(200 * MS));

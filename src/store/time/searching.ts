@@ -3,8 +3,6 @@
  * in slices, so the page sees the search go by and can give it up where it is.
  */
 import { formatClock } from '../../narration/numbers.ts';
-import { notFoundText, runUntilText } from '../../narration/searching.ts';
-import { parseCondition } from '../../sim/conditions/parse.ts';
 import { type CommandArgs, Mark, type Micros, type Run } from '../../sim/types.ts';
 import type { Goal } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
@@ -19,7 +17,7 @@ export interface SearchActions {
   previousKey(): void;
   nextMessage(): void;
   previousMessage(): void;
-  /** Goes on until a condition of the catalog holds; progress in `search`. */
+  /** Goes on until a condition of the registry holds; progress in `search`. */
   runUntil(condition: string, args: CommandArgs): void;
   /** Goes on to a time beyond what is known; progress in `search`. */
   runTo(at: Micros): void;
@@ -96,6 +94,8 @@ export function createSearching(parts: Parts): SearchActions {
     nextMessage: () => void go({ kind: 'message' }, 1, words.lookingForMessage, words.noMessageAhead),
     previousMessage: () => void go({ kind: 'message' }, -1, words.lookingForMessage, words.noMessageBefore),
     async runUntil(condition, given) {
+      // The dialog that offers the conditions has loaded them.
+      const { notFoundText, parseCondition, runUntilText } = await import('../../narration/searching.ts');
       const parsed = parseCondition({ name: condition, args: given });
       if (!parsed.ok) return parts.notices.say('problem', parsed.problem, 'transport');
       const { name, args } = parsed.condition;

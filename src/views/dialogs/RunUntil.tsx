@@ -1,26 +1,27 @@
 import { type FormEvent, useState } from 'react';
 import { takesFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button, Dialog } from '../../design/controls/index.ts';
+import { OFFERED_CONDITIONS, type OfferedCondition } from '../../narration/searching.ts';
 import type { CommandArgs } from '../../sim/types.ts';
-import { actions, catalog, type CatalogCondition, MOST_CLIENTS, useStore } from '../../store/index.ts';
+import { actions, catalog, MOST_CLIENTS, useStore } from '../../store/index.ts';
 import { Field } from './Field.tsx';
 import { words } from './words.ts';
 import styles from './dialogs.module.css';
 
 const w = words.runUntil;
-type Params = CatalogCondition['params'];
+type Params = OfferedCondition['params'];
 
 /** Every condition of the registry; one with parameters opens its form. */
 export function RunUntil({ onClose }: { readonly onClose: () => void }) {
   const [open, setOpen] = useState('');
-  const run = (condition: CatalogCondition, args: CommandArgs) => {
+  const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
     actions.runUntil(condition.id, args);
   };
   return (
     <Dialog title={w.title} closeLabel={words.close} onClose={onClose}>
       <ul className={styles.conditions}>
-        {catalog.conditions.map((condition, i) => (
+        {OFFERED_CONDITIONS.map((condition, i) => (
           <li key={condition.id}>
             <button
               type="button"

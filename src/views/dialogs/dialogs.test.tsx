@@ -2,7 +2,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { verdictOn } from '../../components/members/verdict.ts';
 import { scene } from '../../components/testing/scene.ts';
-import { catalog, INTERESTS } from '../../store/index.ts';
+import { OFFERED_CONDITIONS } from '../../narration/searching.ts';
+import { INTERESTS } from '../../store/index.ts';
 import { show } from '../../components/testing/show.ts';
 import { Bookmarks } from './Bookmarks.tsx';
 import { Branches } from './Branches.tsx';
@@ -17,7 +18,7 @@ const nothing = () => undefined;
 test('every condition of the registry can be run until', () => {
   show();
   const html = renderToStaticMarkup(<RunUntil onClose={nothing} />);
-  for (const { words } of catalog.conditions) expect(html).toContain(words.label);
+  for (const { words } of OFFERED_CONDITIONS) expect(html).toContain(words.label);
 });
 
 test('every kind of key event can be chosen, and the chosen ones are checked', () => {

@@ -32,6 +32,12 @@ function selectStray({ selection, servers, members: { goesBy } }: State): number
   return leader !== undefined && goesBy[leader.id] !== goesBy[selection.server] ? selection.server : 0;
 }
 
+/** The client that has waited longest, while a read waits at some server; 0 for none. Reads pass too quickly while it plays. */
+function selectWaiting({ playing, servers, clients }: State): number {
+  if (playing || !servers.slice(1).some(({ reads }) => reads !== undefined)) return 0;
+  return clients.find(({ outcome }) => outcome === 'pending')?.client ?? 0;
+}
+
 interface Props {
   /** What was asked already. */
   readonly asked: Question | null;
@@ -46,6 +52,7 @@ export function Questions({ asked, absence }: Props) {
   const changes = useStore(selectChanges);
   const voteless = useStore(selectVoteless);
   const stray = useStore(selectStray);
+  const waiting = useStore(selectWaiting);
   const questions = useMemo(() => {
     const [server, index] = unsent.split(' ').map(Number);
     const all: Question[] = [];
@@ -54,11 +61,13 @@ export function Questions({ asked, absence }: Props) {
     if (changes) all.push({ about: 'change' });
     if (voteless !== 0) all.push({ about: 'voter', server: voteless });
     if (stray !== 0) all.push({ about: 'members', server: stray });
+    if (waiting !== 0) all.push({ about: 'client', client: waiting });
     return all;
-  }, [nobodyLeads, unsent, changes, voteless, stray]);
+  }, [nobodyLeads, unsent, changes, voteless, stray, waiting]);
   const isCannotSend = absence?.kind === 'packed' && absence.leads;
   return questions
     .filter(({ about }) => about !== asked?.about && !(about === 'unsent' && isCannotSend))
+    .filter(({ about }) => !(about === 'client' && absence?.kind === 'noAnswer'))
     .map((question) => (
       <Button key={question.about} className={styles.ask} onClick={() => actions.askWhy(question)}>
         <Said parts={questionText(question)} />

@@ -1,0 +1,179 @@
+// The stories that a lecture on reads, leases and sessions tells, word for word.
+import { describe, expect, test } from 'vitest';
+import { MUTANT_IDS, type MutantId, MUTANTS } from '../raft/mutants.ts';
+import { RULES } from '../raft/rule-ids.ts';
+import { differences } from '../sim/explain/differences.ts';
+import { explain } from '../sim/explain/index.ts';
+import { type History, type Question, rowOf, type SimEvent } from '../sim/index.ts';
+import { allEvents } from '../sim/testing/client-lives.ts';
+import {
+  CUT_OFF,
+  dial,
+  get,
+  INCREMENT_AGAIN,
+  lineOf,
+  readAtOldLeader,
+  ruleOff,
+  set,
+  type Step,
+} from '../sim/testing/misled.ts';
+import { absenceText } from './absence.ts';
+import { plain } from './parts.ts';
+import { sentenceOf, spoken } from './sentence.ts';
+import { explanationTitle, storyOf } from './why.ts';
+
+const on = (option: string): Step => ['setOption', { option, state: 'on' }];
+const at = (name: string, server: number): Step => [name, { server }];
+const LEASES: readonly Step[] = [['setReads', { way: 'lease' }], 100];
+const RESTART: readonly Step[] = [...LEASES, at('crash', 2), at('restart', 2)];
+/** S2 has just been elected, and its no-op is slow to be confirmed. */
+const NEW_LEADER: readonly Step[] = [dial('jitter', 0), at('timeout', 2), 8, get('readIndex', 2), 6];
+
+const eventsOf = (line: History): string[] => allEvents(line).map((event) => plain(spoken(sentenceOf(rowOf(event)))));
+
+function why(line: History, question: Question = { about: 'client', client: 1 }) {
+  const explanation = explain(line, question);
+  const { sentences = [], lines = [] } = explanation.absence ? absenceText(explanation.absence, explanation.now) : {};
+  return {
+    title: plain(explanationTitle(explanation)),
+    missing: [...sentences.map(plain), ...lines.map(({ servers, text }) => `${servers.join()}: ${plain(text)}`)],
+    story: storyOf(explanation.causes)
+      .map(({ text }) => plain(text))
+      .join('\n'),
+  };
+}
+const storyOfLast = (line: History, fits: (event: SimEvent) => boolean): string =>
+  why(line, { about: 'event', event: allEvents(line).findLast(fits)!.id }).story;
+
+describe('a read', () => {
+  test.each([
+    ['any', 2, 'It looks in its own store and asks nobody.'],
+    ['leader', 1, 'It takes itself for the leader and asks nobody.'],
+    ['log', 1, 'The read is entry 3, which it has just applied.'],
+    ['readIndex', 1, 'A majority has confirmed it as leader since the read came.'],
+    ['lease', 1, 'By its own clock its lease still holds, so it asks nobody.'],
+    ['follower', 2, "It has applied the log as far as the leader's readIndex."],
+  ])('by %s leads back to the write that it shows', (way, server, reason) => {
+    const { title, missing, story } = why(lineOf([...LEASES, set('7', 1, 2), 150, get(way, server), 70]));
+    expect([title, missing]).toEqual(['Client 1 is told that x is 7', []]);
+    expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 takes x=7 as entry 2: client 2 asked/m);
+    expect(story).toContain(`S${server} tells client 1 that x is 7. ${reason}`);
+  });
+
+  test('by lease goes by ReadIndex where there is none', () => {
+    expect(why(lineOf([get('lease', 1), 60])).story).toMatch(/It has no valid lease.*A majority has confirmed/s);
+  });
+
+  test('at a deposed leader is stale, for the cut, the election and the write', () => {
+    const { title, missing, story } = why(lineOf(readAtOldLeader('leader')));
+    expect(title).toBe("Client 1's read of x is stale");
+    expect(missing).toEqual([
+      'Before this read began, client 2 knew from its own write that x is 2.',
+      'That is so as of entry 4, but S1 had applied only up to 2.',
+      'S1 had not heard that S3 won a newer term.',
+    ]);
+    expect(story).toMatch(/S1 takes x=1.*You cut.*S3 leads term 2.*Client 2 knows that x=2 is done.*C1 reads x/s);
+  });
+
+  test('is not stale for a write that was still under way', () => {
+    expect(why(lineOf([set('1', 1, 2), get('any', 2), 60])).title).toBe('Client 1 is told that x has no value');
+  });
+
+  test('under a slow clock is stale for that clock', () => {
+    const slow: Step = ['drift', { server: 1, rate: 10 }];
+    const { missing, story } = why(lineOf([...LEASES, CUT_OFF, slow, 450, set('2', 3, 2), 70, get('lease', 1), 30]));
+    expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still trusted its lease\.$/);
+    expect(story).toMatch(/S1's lease runs to.*clock run at 10 %/s);
+  });
+
+  test.each<[string, readonly Step[], RegExp]>([
+    ['a majority', readAtOldLeader('readIndex'), /until a majority answers round 1 .* 3,4,5: cut off from S1$/],
+    ['its leader', [CUT_OFF, get('follower', 2), 50], /^S2 has asked S1 for a readIndex\. S1 cannot know whether/],
+    ['a first commit', NEW_LEADER, /until it commits an entry of its own term\. That is entry 2\./],
+    ['a stalled server', [at('stall', 1), get('readIndex', 1), 20], /^S1 stands still/],
+    [
+      'entries',
+      [on('monotonicReads'), ['cut', { a: 1, b: 2 }], set('1', 1), 45, get('any', 2), 15],
+      /^S2 must first apply the log up to 2\..* 2: cut off from S1$/,
+    ],
+  ])('waits for %s', (_, steps, reason) => {
+    const { title, missing } = why(lineOf(steps));
+    expect(title).toBe('Client 1 has no answer to get x yet');
+    expect(missing.join(' ')).toMatch(reason);
+  });
+
+  test('is what two branches differ in first', () => {
+    const [a, b] = ['leader', 'readIndex'].map((way) => lineOf(readAtOldLeader(way)).world);
+    expect(differences(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: waits' });
+  });
+});
+
+describe('a write', () => {
+  test('that is sent again leads back to the lost answer', () => {
+    expect(why(lineOf(INCREMENT_AGAIN)).story).toMatch(
+      /S1 takes x\+1 as entry 3.*You cut C1 off.*to client 1 is lost.*may be executed twice.*S1 takes x\+1 as entry 4/s,
+    );
+  });
+
+  test('that a session recognises leads back to its first copy', () => {
+    expect(why(lineOf([on('sessions'), ...INCREMENT_AGAIN])).story).toMatch(
+      /S1 takes x\+1 as entry 4.*keeps its number.*S1 does not execute x\+1 again: entry 5 repeats/s,
+    );
+  });
+
+  test('that is refused leads back to where its session expired', () => {
+    const line = lineOf([
+      on('sessions'),
+      dial('mostSessions', 1),
+      set('1', 1),
+      90,
+      set('2', 1, 2),
+      90,
+      set('3', 1),
+      45,
+    ]);
+    expect(storyOfLast(line, ({ served }) => served[0]?.told.remark === 'expired')).toMatch(
+      /S1 lets session 2 expire.*S1 does not execute x=3\.$/s,
+    );
+  });
+});
+
+const starts = ({ fired }: SimEvent) => fired.some(({ rule }) => rule === 'EL-1');
+test.each<[Step, (event: SimEvent) => boolean, string]>([
+  [at('stall', 1), starts, 'You stall S1. S1 falls silent.'],
+  [['drift', { server: 1, rate: 10 }], starts, "10 % of the right speed. S1's messages come later."],
+  [['drift', { server: 2, rate: 400 }], starts, '400 % of the right speed. Its timers go by that clock.'],
+  [['slowLink', { from: 1, to: 2, by: 900_000 }], starts, "by 900 ms. S1's messages come later."],
+  [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lost }) => lost !== null, 'lose 100 % of its messages'],
+])('%j is in the story of what it brings about', (fault, fits, text) => {
+  expect(storyOfLast(lineOf([30, fault, 310]), fits)).toContain(text);
+});
+
+test('a restarted voter is loyal to nobody that it knows', () => {
+  const line = lineOf([['cut', { a: 1, b: 2 }], ...RESTART, at('timeout', 3), 160]);
+  expect(eventsOf(line)).toContain('S2 does not answer S3. It knows no leader, but a lease may still rest on it.');
+  expect(storyOfLast(line, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(
+    'You restart S2: S2 stays loyal for a while.\nS2 may vote again.',
+  );
+});
+
+describe('a rule that is off', () => {
+  const RUNS: readonly (readonly [MutantId, readonly Step[], string])[] = [
+    ['executesRepeats', [on('sessions'), set('1', 1), 90], 'S1 does not note that this is command 1 of session 2.'],
+    ['readsBeforeCommit', NEW_LEADER, 'S2 trusts its commitIndex, but has committed nothing of term 2.'],
+    ['readsUnconfirmed', [get('readIndex', 1), 50], 'S1 does not wait for a majority of 3 to confirm that it leads.'],
+    ['leasesWithoutLoyalty', [on('leases'), 100], 'S1 relies on a lease, though its voters are not loyal.'],
+    ['votesAfterRestart', RESTART, 'S2 may vote at once, though a lease may rest on it.'],
+  ];
+
+  test('has its run', () => {
+    expect(RUNS.map(([id]) => id)).toEqual(
+      MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Clients and reads'),
+    );
+  });
+
+  test.each(RUNS)('%s is told as such, and only then', (id, steps, text) => {
+    expect(eventsOf(lineOf([ruleOff(id), ...steps])).join(' ')).toContain(`${text} The rule against this is off.`);
+    expect(eventsOf(lineOf(steps)).join(' ')).not.toContain('is off');
+  });
+});

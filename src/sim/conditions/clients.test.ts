@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { checkHistory } from '../../linearizability/index.ts';
+import { clientHistory } from '../clients/history.ts';
+import { type CommandArgs, createWorld, type History, type SimEvent, takeEvent, worldAt } from '../index.ts';
+import { clientLife } from '../testing/client-lives.ts';
+import { INCREMENT_AGAIN, lineOf, readAtOldLeader } from '../testing/misled.ts';
+import { type ConditionName, conditionNamed } from './index.ts';
+
+function stops({ end }: History, name: ConditionName, args: CommandArgs = {}): SimEvent[] {
+  const world = createWorld(end.run);
+  const found: SimEvent[] = [];
+  while (world.events < end.events) {
+    const event = takeEvent(world)!;
+    if (conditionNamed(name)!.holds(world, event, args)) found.push(event);
+  }
+  return found;
+}
+
+test('a read is sent, has to wait, and only the writer hears an answer', () => {
+  const line = lineOf(readAtOldLeader('readIndex'));
+  expect(stops(line, 'clientReads', { server: 1 })).toMatchObject([{ command: { name: 'read' } }]);
+  expect(stops(line, 'clientReads', { server: 3 })).toEqual([]);
+  expect(stops(line, 'readWaits', { for: 'round', server: 0 })).toMatchObject([{ server: 1 }]);
+  expect(stops(line, 'readWaits', { for: 'commit', server: 0 })).toEqual([]);
+  expect(stops(line, 'clientFinishes', { client: 2, outcome: 'done' })).toMatchObject([{ operation: { result: '2' } }]);
+});
+
+test('a retry stops a run once, and so does the repeat at a given server', () => {
+  const line = lineOf([['setOption', { option: 'sessions', state: 'on' }], ...INCREMENT_AGAIN]);
+  expect(stops(line, 'clientRetries')).toMatchObject([{ kind: 'client', operation: { retries: 1 } }]);
+  expect(stops(line, 'session', { step: 'repeat', server: 1 })).toHaveLength(1);
+  expect(stops(line, 'notLinearizable')).toEqual([]);
+});
+
+test('a run stops at the very answer with which its whole history fails the checker', () => {
+  let failures = 0;
+  for (const seed of [1, 2, 3, 6, 12, 18]) {
+    const life = clientLife(seed);
+    const verdictAfter = (events: number) =>
+      checkHistory(clientHistory(worldAt(life, { events, now: 0 })).recorded).kind;
+    const [stop, ...more] = stops(life, 'notLinearizable');
+    expect(more).toEqual([]);
+    expect(verdictAfter(stop?.id ?? life.end.events)).toBe('linearizable');
+    if (stop === undefined) continue;
+    failures++;
+    expect(verdictAfter(stop.id + 1)).toBe('notLinearizable');
+  }
+  expect(failures).toBeGreaterThan(1);
+});
