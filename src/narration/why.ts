@@ -23,6 +23,11 @@ export function storyOf(causes: readonly Link[], words: WhyWords = englishWhy): 
 /** What a step led to: not always the next one, since several may come together in one that is later. */
 function followerOf({ row, by }: Link, later: readonly Link[]): Link | undefined {
   if (by === 'behind') return later.find((other) => other.row.happenings.some(({ what }) => what === 'sendsPart'));
+  // Other steps may lie between a fault and the timer that ran out for it.
+  if (by === 'silence')
+    return later.find(
+      (other) => other.row.kind === 'timeout' && other.row.happenings.some(({ what }) => AFTER_SILENCE.includes(what)),
+    );
   const brought = later.find((other) =>
     by === 'state' || (by === 'client' && row.server !== 0)
       ? other.row.server === row.server
@@ -65,6 +70,8 @@ export function onItsWayText(
 }
 
 type What = Happening['what'];
+
+const AFTER_SILENCE: readonly What[] = ['startsElection', 'asksFirst', 'missesLeader', 'resigns'];
 
 /** What shows that a server heard its leader. */
 const HEARS: readonly What[] = ['hearsHeartbeat', 'followsLeader', 'stores', 'hasAlready', 'takesPart'];

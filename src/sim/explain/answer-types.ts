@@ -1,0 +1,47 @@
+/** Why a client has no answer, or a stale one, as data. */
+import type { Index, ServerId } from '../../raft/types.ts';
+import type { HappeningOf } from '../happening.ts';
+import type { Micros } from '../types.ts';
+import type { MissingCopy } from './missing-types.ts';
+
+/** A client waits for `asked`. */
+export interface NoAnswer {
+  readonly kind: 'noAnswer';
+  readonly client: number;
+  readonly command: string;
+  readonly asked: ServerId;
+  /** CL-2: what it has asked for so far is a session. */
+  readonly registers: boolean;
+  readonly wait: AnswerWait;
+  /** When it stops waiting for this request; Infinity where no timeout runs. */
+  readonly until: Micros;
+}
+/** `server`: where it is held up. For a read at a follower that may be the leader. */
+export type AnswerWait = { readonly server: ServerId } & (
+  | { readonly for: 'request' | 'answer' | 'question' | 'readIndex'; readonly at: Micros }
+  /** `pause`: the client's own, after a refusal. `crashed`: since it was asked. `cut`: the client's link. */
+  | { readonly for: 'pause' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'questionLost' }
+  /** `number`: of the round, or of the entry; 0 while the leader has no entry of its term. `leader` sends what is missing. */
+  | {
+      readonly for: 'entry' | 'commit' | 'round' | 'apply';
+      readonly number: number;
+      readonly leader: ServerId;
+      readonly missing: readonly MissingCopy[];
+    }
+);
+
+/** A read was answered from an older state than one that a client knew of before it began. */
+export interface Stale {
+  readonly kind: 'stale';
+  readonly server: ServerId;
+  readonly answer: HappeningOf<'answersRead'>;
+  /** That client's operation; `index`: the entry that its answer rests on. */
+  readonly newer: {
+    readonly client: number;
+    readonly isRead: boolean;
+    readonly value: string | null;
+    readonly index: Index;
+  };
+  /** Who had been elected in a later term than the server knew of; 0 for nobody. */
+  readonly successor: ServerId;
+}
