@@ -76,7 +76,8 @@ function commitment(event: SimEvent, before: Server, after: Server): Happening[]
   const first = Math.max(before.volatile.commitIndex, installedTo(event)) + 1;
   const last = after.volatile.commitIndex;
   const { role, leaderId } = after.volatile;
-  const counted = fired.find(({ rule }) => rule === 'CM-1')?.facts;
+  const counts = fired.filter(({ rule }) => rule === 'CM-1');
+  const counted = (counts.find(({ verdict }) => verdict === 'acted') ?? counts[0])?.facts;
   // A leader may step down with the very commit that ends its time (MC-9).
   const led = before.volatile.role.name === 'leader' && counted !== undefined;
   if (last >= first) {

@@ -19,8 +19,10 @@ export interface Group {
 export function groupOf(event: Judged, { outgoing }: Facts, index: Index = 0): Group {
   const { rules } = event.options;
   const groups = rules.groups(membersFor(event, index));
-  // Where changes count once applied, old and new members may decide from the middle of an event on.
-  const members = groups[outgoing ?? 0] ?? rules.groups(configurationOf(event.after!, event.options))[outgoing!]!;
+  // Where changes count once applied, old and new members may decide from the middle of an event on. With MC-4 off
+  // their time together may begin and end within it.
+  const members =
+    groups[outgoing ?? 0] ?? rules.groups(configurationOf(event.after!, event.options))[outgoing!] ?? groups[0]!;
   const found = {
     counted: rules.counted(members, event.before!.id),
     of: members.length,
