@@ -9,8 +9,8 @@ import {
   type Server,
   type ServerId,
 } from '../raft/index.ts';
-import type { Taken } from './choices.ts';
-import type { Cluster } from './cluster.ts';
+import type { Known } from './known.ts';
+import type { Cluster, Taken } from './types.ts';
 
 export const leads = ({ volatile }: Server): boolean => volatile.role.name === 'leader';
 
@@ -19,7 +19,7 @@ export const elected = ({ before, after }: Taken): readonly Server[] =>
   after.servers.filter((server, i) => leads(server) && !leads(before.servers[i]!));
 
 /** The leader of the highest term in which anybody ever led, as long as it leads. */
-export function newestLeader({ servers, leaders }: Cluster): Server | undefined {
+export function newestLeader({ servers, ghost: { leaders } }: Cluster<Known>): Server | undefined {
   return servers.find((server) => leads(server) && server.persistent.currentTerm === leaders.length - 1);
 }
 

@@ -1,62 +1,82 @@
 import { expect, test } from 'vitest';
 import { rules } from '../raft/index.ts';
-import { type Bounds, type Taken, takeEach } from './choices.ts';
-import { type Cluster, clusterOf, optionsOf, type Start } from './cluster.ts';
+import { asks } from './claims/claim.ts';
+import { Exploration } from './exploration.ts';
 import { leads } from './facts.ts';
-import { keyOf, orderByState } from './key.ts';
+import type { Known } from './known.ts';
 import { search } from './search.ts';
+import { Space } from './space.ts';
+import { newCluster, optionsOf } from './start.ts';
+import { inOneOnly, statesOf } from './testing/states.ts';
 import { told } from './testing/told.ts';
+import type { Cluster, Model, Taken } from './types.ts';
 
-const never = () => false;
+const start = { servers: 3 };
 
 test('the first run that it finds is a shortest one', () => {
-  const { run } = search({
-    start: { servers: 3 },
-    bounds: { term: 2, entries: 0 },
-    is: ({ after }) => after.servers.some(leads),
-  });
+  const { run } = search({ start, bounds: { term: 2, entries: 0 }, is: ({ after }) => after.servers.some(leads) });
   expect(told(run!)).toBe('timeout S1, request S1 S2');
 });
 
-test('it sees every cluster that there is, most of them under one set of names alone', () => {
-  const start = { servers: 3 };
+test('it sees most clusters under one set of names alone', () => {
   const bounds = { term: 2, entries: 1 };
-  const all = reachable(start, bounds, () => [1, 2, 3]);
-  const once = reachable(start, bounds, orderByState);
-  const orders = [1, 2, 3].flatMap((a) => [1, 2, 3].flatMap((b) => (a === b ? [] : [[a, b, 6 - a - b]])));
-  const missed = [...all.values()].filter((cluster) => !orders.some((order) => once.has(keyOf(cluster, order))));
-  expect(missed).toEqual([]);
-  expect(search({ start, bounds, is: never, named: true }).states).toBe(all.size);
-  expect(search({ start, bounds, is: never }).states).toBe(once.size);
-  expect(once.size).toBeLessThan(all.size / 5);
+  expect(search({ start, bounds }).states).toBeLessThan(search({ start, bounds, named: true }).states / 5);
 });
 
-/** The plain way: every cluster that has been seen is gone on from once, and a map goes on while it grows. */
-function reachable(start: Start, bounds: Bounds, order: (cluster: Cluster) => readonly number[]) {
-  const options = optionsOf(start);
-  const first = clusterOf(start);
-  const seen = new Map([[keyOf(first, order(first)), first]]);
-  for (const cluster of seen.values()) {
-    takeEach(cluster, bounds, options, ({ after }) => {
-      const key = keyOf(after, order(after));
-      if (!seen.has(key)) seen.set(key, after);
-    });
-  }
-  return seen;
-}
+const plain = newCluster({ servers: 3, noop: true }, { term: 2, writes: 0, crashes: 0, steps: 7 });
+const within = (bounds: object) => ({ bounds: { ...plain.bounds, ...bounds } });
+const ask = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
+
+test.each<[string, Partial<Model<unknown>>]>([
+  ['a server that the question names', { named: [2] }],
+  ['servers that take no part', within({ among: [2, 3] })],
+  ['a message from before the start', { earlier: [{ from: 3, to: 2, message: ask }] }],
+  [
+    'PreVote, CheckQuorum and loyal voters',
+    { options: { ...plain.options, preVote: true, checkQuorum: true, stickiness: true } },
+  ],
+  ['changes of the members', within({ changes: 1, steps: 6 })],
+  ['snapshots and transfers', within({ snapshots: 1, transfers: 1, steps: 6 })],
+  ['reads at a follower', { way: 'follower', ...within({ reads: 1, term: 1 }) }],
+])('symmetry loses no state with %s', (_, changed) => {
+  const model = { ...plain, ...changed };
+  const outline = ({ servers }: Cluster) =>
+    servers
+      .map(({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex, reads } }) =>
+        [
+          model.named?.includes(id),
+          currentTerm,
+          votedFor === id,
+          log.length,
+          log.base.index,
+          role.name,
+          commitIndex,
+          reads?.[0]?.waitsFor,
+        ].join(),
+      )
+      .sort()
+      .join(' ');
+  expect(inOneOnly(statesOf(model, outline), statesOf({ ...model, named: [1, 2, 3] }, outline))).toEqual([]);
+});
+
+test('in slices it comes to the same as in one go, and tells a bound on steps from the end of all states', () => {
+  const begin = (steps?: number) => new Exploration(new Space(newCluster(start, { term: 2, entries: 1 })), {}, steps);
+  const [whole, sliced, short] = [begin(), begin(), begin(3)];
+  expect(whole.advance(Infinity)).toEqual({ kind: 'none', exhausted: true });
+  while (sliced.advance(7) === null) expect(sliced.share).toBeLessThan(1);
+  expect([sliced.states, sliced.depth]).toEqual([whole.states, whole.depth]);
+  expect([short.advance(Infinity), short.depth]).toEqual([{ kind: 'none', exhausted: false }, 3]);
+});
 
 test('a broken rule is the rule of every server in the search', () => {
-  expect(optionsOf({ servers: 3 }).rules).toBe(rules);
-  const twoLeaders = ({ after }: Taken) =>
-    after.servers.some((server) => leads(server) && after.leaders[server.persistent.currentTerm] !== server.id);
+  expect(optionsOf(start).rules).toBe(rules);
+  const twoLeaders = ({ after }: Taken<Known>) =>
+    after.servers.some((server) => leads(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id);
   const question = { bounds: { term: 1, entries: 0 }, is: twoLeaders };
-  expect(search({ ...question, start: { servers: 3 } }).run).toBeNull();
+  expect(search({ ...question, start }).run).toBeNull();
   expect(search({ ...question, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
 });
 
 test('what begins in a state that no server can ask from is a mistake, and is told', () => {
-  const after = [{ do: 'request', from: 1, to: 2, answered: true }] as const;
-  expect(() => search({ start: { servers: 3 }, after, bounds: { term: 1, entries: 0 }, is: never })).toThrow(
-    'S1 has nothing to ask of S2',
-  );
+  expect(() => search({ start, after: [asks(1, 2)], bounds: { term: 1 } })).toThrow('Step 1 cannot happen');
 });

@@ -1,66 +1,55 @@
-/**
- * Breadth first through all runs of a cluster within bounds, over the very functions that servers run. The first run that
- * shows what is looked for is therefore a shortest one, and where there is none, no run within the bounds shows it.
- */
-import { type Bounds, type Choice, take, type Taken, takeEach } from './choices.ts';
-import { type Cluster, clusterOf, optionsOf, type Start } from './cluster.ts';
-import { keyOf, orderByState } from './key.ts';
+/** A whole search in one call, from a start that is written down: for claims and tests. */
+import { Exploration } from './exploration.ts';
+import { type Cue, followAll } from './follow.ts';
+import { knowing, type Known } from './known.ts';
+import { Space } from './space.ts';
+import { clusterOf, optionsOf, type Start } from './start.ts';
+import type { Bounds, Cluster, Goal, Model, Taken } from './types.ts';
 
 /** A question about all runs that begin in one way. */
-export interface Question {
+export interface Question extends Goal<Known> {
   readonly start: Start;
   /** What has happened already when the search begins. */
-  readonly after?: readonly Choice[];
+  readonly after?: readonly Cue[];
   readonly bounds: Bounds;
-  /** What is looked for. */
-  readonly is: (taken: Taken) => boolean;
   /** Whether it matters which server is which. Where it does not, one run stands for all that differ in names alone. */
   readonly named?: boolean;
 }
 
 export interface Found {
   /** A shortest run that ends in what was sought; null where there is none. */
-  readonly run: readonly Taken[] | null;
+  readonly run: readonly Taken<Known>[] | null;
   /** How many different clusters were seen. */
   readonly states: number;
 }
 
-interface Reached {
-  readonly cluster: Cluster;
-  readonly by: Choice | null;
-  readonly from: Reached | null;
+export function search(question: Question): Found {
+  const space = new Space(modelOf(question, beginningOf(question)));
+  const exploration = new Exploration(space, question, question.bounds.steps);
+  const outcome = exploration.advance(Infinity);
+  return { run: outcome?.kind === 'found' ? outcome.run : null, states: exploration.states };
 }
 
-export function search({ start, after = [], bounds, is, named = false }: Question): Found {
+/** The cluster after what has happened already. No bound holds for that. */
+export function beginningOf({ start, after = [], bounds: { flights = 0 } }: Question): Cluster<Known> {
+  const space = new Space(modelOf({ start, bounds: { term: Infinity, flights } }, clusterOf(start)));
+  return space.cluster(followAll(space, after).state);
+}
+
+function modelOf(
+  { start, bounds, named, is, happens }: Question,
+  { nodes, flights, ghost }: Cluster<Known>,
+): Model<Known> {
   const options = optionsOf(start);
-  const first = after.reduce((cluster, choice) => take(cluster, choice, options), clusterOf(start));
-  const textOf = (cluster: Cluster) => keyOf(cluster, named ? options.voters : orderByState(cluster));
-  const seen = new Set([textOf(first)]);
-  let reached: readonly Reached[] = [{ cluster: first, by: null, from: null }];
-  let end: Reached | null = null;
-  for (let steps = 0; reached.length > 0 && steps < (bounds.steps ?? Infinity); steps++) {
-    const next: Reached[] = [];
-    for (const from of reached) {
-      takeEach(from.cluster, bounds, options, (taken) => {
-        if (end !== null) return;
-        const cluster = taken.after;
-        if (is(taken)) end = { cluster, by: taken.choice, from };
-        const key = textOf(cluster);
-        if (seen.has(key)) return;
-        seen.add(key);
-        next.push({ cluster, by: taken.choice, from });
-      });
-      if (end !== null) return { run: runTo(end), states: seen.size };
-    }
-    reached = next;
-  }
-  return { run: null, states: seen.size };
-}
-
-function runTo(end: Reached): readonly Taken[] {
-  const run: Taken[] = [];
-  for (let at = end; at.from !== null && at.by !== null; at = at.from) {
-    run.unshift({ before: at.from.cluster, choice: at.by, after: at.cluster });
-  }
-  return run;
+  const signsEntries = start.unsafe !== undefined;
+  return {
+    options,
+    bounds,
+    nodes,
+    flights,
+    observer: knowing(ghost),
+    named: named ? options.voters : [],
+    signsEntries,
+    seesMessages: (is ?? happens) !== undefined,
+  };
 }

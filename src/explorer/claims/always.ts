@@ -1,17 +1,18 @@
 /** What no run of any cluster shows. One search holds all of these, from servers that have just been installed. */
-import { entryAt, lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
-import type { Taken } from '../choices.ts';
+import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
+import type { Known } from '../known.ts';
+import type { Taken } from '../types.ts';
 import { agree, copiesOf, goesOn, isUpToDate, leads, newestLeader } from '../facts.ts';
 
 export interface Always {
   readonly says: string;
   /** What would refute it. */
-  readonly broken: (taken: Taken) => boolean;
+  readonly broken: (taken: Taken<Known>) => boolean;
 }
 
 /** Whether it is so of any server, before and after. */
 const ofAny = (
-  taken: Taken,
+  taken: Taken<Known>,
   is: (before: Taken['before']['servers'][number], after: Taken['before']['servers'][number]) => boolean,
 ): boolean =>
   taken.after.servers.some((server, i) => server !== taken.before.servers[i] && is(taken.before.servers[i]!, server));
@@ -20,7 +21,7 @@ export const ALWAYS = {
   'one-leader-per-term': {
     says: 'No term ever has two leaders.',
     broken: ({ after }) =>
-      after.servers.some((server) => leads(server) && after.leaders[server.persistent.currentTerm] !== server.id),
+      after.servers.some((server) => leads(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id),
   },
   'one-vote-per-term': {
     says: 'A server votes for one candidate in a term, whatever crashes.',
@@ -76,13 +77,17 @@ export const ALWAYS = {
     says: 'Whoever leads the newest term holds all that was committed.',
     broken: ({ after }) => {
       const leader = newestLeader(after);
-      return leader !== undefined && !agree(leader.persistent.log, after.committed, lastIndex(after.committed));
+      return (
+        leader !== undefined && !agree(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
+      );
     },
   },
   'committed-stays': {
     says: 'No two servers ever take different entries at one index for committed.',
     broken: ({ after }) =>
-      after.servers.some(({ persistent, volatile }) => !agree(persistent.log, after.committed, volatile.commitIndex)),
+      after.servers.some(
+        ({ persistent, volatile }) => !agree(persistent.log, after.ghost.committed, volatile.commitIndex),
+      ),
   },
   'commit-index-grows': {
     says: 'While a server runs, its commitIndex never goes back.',
@@ -98,7 +103,7 @@ export const ALWAYS = {
   'followers-learn-of-commits': {
     says: 'A follower never knows more to be committed than a leader has known.',
     broken: (taken) =>
-      ofAny(taken, (_, after) => !leads(after) && after.volatile.commitIndex > lastIndex(taken.before.committed)),
+      ofAny(taken, (_, after) => !leads(after) && after.volatile.commitIndex > lastIndex(taken.before.ghost.committed)),
   },
   'leaders-only-append': {
     says: 'A leader never removes or changes an entry of its own log.',
@@ -135,7 +140,7 @@ export const ALWAYS = {
   'only-leaders-change-logs': {
     says: 'Only a message of a leader with entries changes the log of another server.',
     broken: (taken) => {
-      const { choice, before } = taken;
+      const { choice } = taken;
       return ofAny(taken, (was, { id, persistent: { log } }) => {
         if (
           agree(log, was.persistent.log, lastIndex(was.persistent.log)) &&
@@ -143,10 +148,8 @@ export const ALWAYS = {
         )
           return false;
         if (choice.do === 'write') return choice.server !== id;
-        if (choice.do !== 'request')
-          return choice.do !== 'arrive' || choice.flight.message.type !== 'AppendEntriesRequest';
-        const { persistent, volatile } = before.servers[choice.from - 1]!;
-        return volatile.role.name !== 'leader' || entryAt(persistent.log, volatile.role.nextIndex[id]!) === undefined;
+        const message = 'flight' in choice ? choice.flight.message : null;
+        return message?.type !== 'AppendEntriesRequest' || message.entries.length === 0;
       });
     },
   },
@@ -160,11 +163,12 @@ export const ALWAYS = {
   'old-leaders-are-refused': {
     says: 'A server takes nothing from a leader or a candidate of an earlier term than its own, however late it comes.',
     broken: ({ choice, before, after }) => {
-      if (choice.do !== 'request' && choice.do !== 'arrive') return false;
-      const { from, to } = choice.do === 'request' ? choice : choice.flight;
-      const term =
-        choice.do === 'request' ? before.servers[from - 1]!.persistent.currentTerm : choice.flight.message.term;
-      return term < before.servers[to - 1]!.persistent.currentTerm && after.servers[to - 1] !== before.servers[to - 1];
+      if (!('answer' in choice)) return false;
+      const { to, message } = choice.flight;
+      return (
+        message.term < before.servers[to - 1]!.persistent.currentTerm &&
+        after.servers[to - 1] !== before.servers[to - 1]
+      );
     },
   },
 } as const satisfies Record<string, Always>;

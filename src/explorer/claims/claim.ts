@@ -1,6 +1,6 @@
 /** What a claim of our texts is, and the moves in which its beginnings are told. */
 import type { ServerId } from '../../raft/index.ts';
-import type { Choice } from '../choices.ts';
+import type { Cue } from '../follow.ts';
 import type { Question } from '../search.ts';
 
 export interface Claim extends Question {
@@ -10,19 +10,22 @@ export interface Claim extends Question {
   readonly holds: 'never' | 'can';
 }
 
+/** What one server has to ask of another arrives, and so does the answer. */
+export const asks = (from: ServerId, to: ServerId): Cue => ({ do: 'request', flight: { from, to }, answer: 'arrives' });
+
 /** A server stands for election, and these voters answer. */
-export const stands = (server: ServerId, ...voters: readonly ServerId[]): readonly Choice[] => [
+export const stands = (server: ServerId, ...voters: readonly ServerId[]): readonly Cue[] => [
   { do: 'timeout', server },
-  ...voters.map((to) => ({ do: 'request', from: server, to, answered: true }) as const),
+  ...voters.map((to) => asks(server, to)),
 ];
 
-export const writes = (server: ServerId): readonly Choice[] => [{ do: 'write', server }];
+export const writes = (server: ServerId): readonly Cue[] => [{ do: 'write', server }];
 
 /** A leader brings its log to these followers: it may be refused first, and a second time where the log is longer. */
-export const brings = (from: ServerId, ...followers: readonly ServerId[]): readonly Choice[] =>
-  followers.flatMap((to) => Array.from({ length: 3 }, () => ({ do: 'request', from, to, answered: true }) as const));
+export const brings = (from: ServerId, ...followers: readonly ServerId[]): readonly Cue[] =>
+  followers.flatMap((to) => Array.from({ length: 3 }, () => asks(from, to)));
 
-export const restarts = (server: ServerId): readonly Choice[] => [{ do: 'restart', server }];
+export const restarts = (server: ServerId): readonly Cue[] => [{ do: 'restart', server }];
 
 /** What it has to say leaves, and is late. */
-export const sends = (from: ServerId, to: ServerId): readonly Choice[] => [{ do: 'send', from, to }];
+export const sends = (from: ServerId, to: ServerId): readonly Cue[] => [{ do: 'send', flight: { from, to } }];

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Given, type MutantId, serverGiven } from '../../raft/index.ts';
-import type { Taken } from '../choices.ts';
-import { clusterOf } from '../cluster.ts';
+import type { Known } from '../known.ts';
+import type { Taken } from '../types.ts';
+import { clusterOf } from '../start.ts';
 import { search } from '../search.ts';
 import { deeper } from '../testing/deeper.ts';
 import { told } from '../testing/told.ts';
@@ -11,7 +12,7 @@ const start = { servers: 3 };
 
 describe('what always holds', () => {
   /** The first of them that a choice refutes. */
-  const refuted = (taken: Taken): string | undefined =>
+  const refuted = (taken: Taken<Known>): string | undefined =>
     Object.entries(ALWAYS).find(([, { broken }]) => broken(taken))?.[0];
 
   test.each([
@@ -50,11 +51,11 @@ describe('what always holds', () => {
   });
 
   /** One server before and after a step that no rule takes. */
-  const changes = (before: Omit<Given, 'id'>, after: Omit<Given, 'id'>): Taken => {
+  const changes = (before: Omit<Given, 'id'>, after: Omit<Given, 'id'>): Taken<Known> => {
     const clusterWith = (given: Omit<Given, 'id'>) => {
       return { ...clusterOf(start), servers: [serverGiven({ id: 1, ...given }, defaultOptions(3))] };
     };
-    return { before: clusterWith(before), choice: { do: 'timeout', server: 1 }, after: clusterWith(after) };
+    return { before: clusterWith(before), choice: { do: 'timeout', server: 1 }, events: [], after: clusterWith(after) };
   };
   const leader = { role: 'leader', currentTerm: 1, log: [1, 1] } as const;
 

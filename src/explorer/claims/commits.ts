@@ -1,13 +1,15 @@
 /** What our texts say of the moment when an entry is safe, and of entries that are not. */
 import { entryAt, lastIndex, NOBODY, termAt } from '../../raft/index.ts';
-import type { Taken } from '../choices.ts';
+import type { Known } from '../known.ts';
+import type { Cluster } from '../types.ts';
 import { agree, leads, newestLeader, sameEntry } from '../facts.ts';
-import { brings, type Claim, restarts, sends, stands, writes } from './claim.ts';
+import { asks, brings, type Claim, restarts, sends, stands, writes } from './claim.ts';
 
 /** Figure 8 up to (c), without its first entry: S1 has brought its entry of term 1 to others, and S5 has one of term 2. */
 const FIGURE_8 = [
   ...stands(1, 2, 3),
   ...writes(1),
+  ...stands(5),
   ...stands(5, 3, 4),
   ...writes(5),
   ...restarts(1),
@@ -18,12 +20,12 @@ const FIGURE_8 = [
 /** The newest leader lacks what a server has taken for committed and applied, after this many won elections at most. */
 const isLostAfter =
   (elections: number) =>
-  ({ after }: Taken): boolean => {
+  (after: Cluster<Known>): boolean => {
     const leader = newestLeader(after);
     return (
       leader !== undefined &&
-      after.leaders.filter((id) => id !== NOBODY).length <= elections &&
-      !agree(leader.persistent.log, after.committed, lastIndex(after.committed))
+      after.ghost.leaders.filter((id) => id !== NOBODY).length <= elections &&
+      !agree(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
     );
   };
 
@@ -33,8 +35,8 @@ export const COMMITS = {
     holds: 'can',
     start: { servers: 3 },
     bounds: { term: 1, entries: 1 },
-    is: ({ after }) =>
-      after.committed.length > 0 && after.servers.some(({ persistent }) => persistent.log.length === 0),
+    reached: (after) =>
+      after.ghost.committed.length > 0 && after.servers.some(({ persistent }) => persistent.log.length === 0),
   },
   'stored-after-its-commit': {
     says: 'A server can store an entry after it was committed.',
@@ -42,7 +44,7 @@ export const COMMITS = {
     start: { servers: 3 },
     bounds: { term: 1, entries: 1 },
     is: ({ before, after }) =>
-      before.committed.length > 0 &&
+      before.ghost.committed.length > 0 &&
       after.servers.some(({ persistent }, i) => persistent.log.length > before.servers[i]!.persistent.log.length),
   },
   'commits-older-entries-with-its-own': {
@@ -50,7 +52,8 @@ export const COMMITS = {
     holds: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 2 },
-    is: ({ after }) => lastIndex(after.committed) === 2 && termAt(after.committed, 1) < termAt(after.committed, 2),
+    reached: (after) =>
+      lastIndex(after.ghost.committed) === 2 && termAt(after.ghost.committed, 1) < termAt(after.ghost.committed, 2),
   },
   'four-of-five-can-be-lost': {
     says: 'An entry of an older term on four of five servers can still be replaced.',
@@ -58,7 +61,7 @@ export const COMMITS = {
     start: { servers: 5 },
     after: [...FIGURE_8, ...brings(1, 2, 3, 4)],
     bounds: { term: 4, entries: 1 },
-    is: ({ after }) => newestLeader(after)?.id === 5,
+    reached: (after) => newestLeader(after)?.id === 5,
     named: true,
   },
   'counting-fails-with-three-servers': {
@@ -77,7 +80,7 @@ export const COMMITS = {
       ...brings(1, 3),
     ],
     bounds: { term: 4, entries: 1 },
-    is: isLostAfter(4),
+    reached: isLostAfter(4),
   },
   'counting-fails-after-four-elections': {
     says: 'Where leaders of three servers commit by counting copies alone, three won elections lose nothing yet.',
@@ -85,7 +88,7 @@ export const COMMITS = {
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [...stands(1, 3), ...writes(1)],
     bounds: { term: 4, entries: 1 },
-    is: isLostAfter(3),
+    reached: isLostAfter(3),
   },
   'confirmed-by-all-stays': {
     says: 'An entry that every server has confirmed to one leader, in its term, is in the log of every later leader.',
@@ -98,12 +101,12 @@ export const COMMITS = {
       ...stands(2, 3),
       ...writes(2),
       ...sends(2, 3),
-      ...stands(1, 3),
+      asks(1, 3),
       ...stands(1, 3),
       ...brings(1, 2, 3),
     ],
     bounds: { term: 5, entries: 2, flights: 1, steps: 7 },
-    is: ({ after }) => after.servers.some((server) => leads(server) && termAt(server.persistent.log, 1) !== 1),
+    reached: (after) => after.servers.some((server) => leads(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'held-by-all-can-be-lost': {
     says: 'An entry that all servers hold at one moment can be lost: a late message of an older leader may replace it.',
@@ -123,7 +126,7 @@ export const COMMITS = {
       ...brings(1, 2, 3, 5),
     ],
     bounds: { term: 4, entries: 1, flights: 1 },
-    is: ({ after }) => {
+    reached: (after) => {
       const leader = newestLeader(after);
       return leader !== undefined && termAt(leader.persistent.log, 1) !== 1;
     },
@@ -134,7 +137,7 @@ export const COMMITS = {
     start: { servers: 5 },
     after: [...FIGURE_8, ...writes(1), ...brings(1, 2, 3)],
     bounds: { term: 4, entries: 2, steps: 6 },
-    is: ({ after }) => after.servers.some((server) => leads(server) && termAt(server.persistent.log, 1) !== 1),
+    reached: (after) => after.servers.some((server) => leads(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'a-write-can-outlive-its-leader': {
     says: 'An entry that its leader could not commit before it crashed can be committed by a later one.',
@@ -142,7 +145,7 @@ export const COMMITS = {
     start: { servers: 3 },
     after: [...stands(1, 2, 3), ...writes(1)],
     bounds: { term: 2, entries: 2 },
-    is: ({ after }) => termAt(after.committed, 1) === 1 && leads(after.servers[1]!),
+    reached: (after) => termAt(after.ghost.committed, 1) === 1 && leads(after.servers[1]!),
     named: true,
   },
   'a-write-can-die-with-its-leader': {
@@ -151,7 +154,7 @@ export const COMMITS = {
     start: { servers: 3 },
     after: [...stands(1, 2, 3), ...writes(1)],
     bounds: { term: 2, entries: 2 },
-    is: ({ after }) => termAt(after.committed, 1) === 2,
+    reached: (after) => termAt(after.ghost.committed, 1) === 2,
   },
   'restarted-servers-wait-for-a-new-entry': {
     says: 'After all servers have restarted, with no old message on its way, nothing is known to be committed until a leader commits an entry of its own term.',
@@ -159,14 +162,15 @@ export const COMMITS = {
     start: { servers: 3, logs: ['1 1', '1 1', '1 1'], committed: 2 },
     after: [...restarts(1), ...restarts(2), ...restarts(3)],
     bounds: { term: 3, entries: 3 },
-    is: ({ after }) => after.servers.some(({ volatile }) => volatile.commitIndex > 0) && after.committed.length < 3,
+    reached: (after) =>
+      after.servers.some(({ volatile }) => volatile.commitIndex > 0) && after.ghost.committed.length < 3,
   },
   'followers-can-have-more': {
     says: 'A follower can hold entries that its leader lacks.',
     holds: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 1 },
-    is: ({ after }) => {
+    reached: (after) => {
       const leader = newestLeader(after);
       return after.servers.some(
         ({ persistent }) =>

@@ -13,7 +13,7 @@ export const DEPOSED = {
     start: { servers: 5 },
     after: REPLACED,
     bounds: { term: 2, entries: 1 },
-    is: ({ after }) => leads(after.servers[0]!) && after.servers[0]!.volatile.commitIndex > 0,
+    reached: (after) => leads(after.servers[0]!) && after.servers[0]!.volatile.commitIndex > 0,
     named: true,
   },
   'two-leaders-can-commit': {
@@ -33,7 +33,7 @@ export const DEPOSED = {
     start: { servers: 5 },
     after: [...REPLACED, ...writes(1)],
     bounds: { term: 2, entries: 2, steps: 8 },
-    is: ({ after }) =>
+    reached: (after) =>
       after.servers.some(
         ({ persistent, volatile }) =>
           volatile.role.name === 'leader' && persistent.currentTerm === 1 && volatile.commitIndex > 1,
@@ -46,7 +46,7 @@ export const DEPOSED = {
     start: { servers: 5 },
     after: [...REPLACED, ...writes(1), ...brings(1, 3)],
     bounds: { term: 3, entries: 3, among: [3, 4, 5] },
-    is: ({ after }) => termAt(after.committed, 2) === 1,
+    reached: (after) => termAt(after.ghost.committed, 2) === 1,
     named: true,
   },
 } as const satisfies Record<string, Claim>;

@@ -12,7 +12,7 @@ export const ELECTIONS = {
     start: { servers: 4 },
     after: stands(1, 2, 3),
     bounds: { term: 3, entries: 2, among: [1, 2] },
-    is: (taken) => elected(taken).length > 0 || taken.after.committed.length > 0,
+    is: (taken) => elected(taken).length > 0 || taken.after.ghost.committed.length > 0,
   },
   'majority-goes-on': {
     says: 'With two of five servers gone, the leader among them, the others can elect one, and it can commit.',
@@ -20,7 +20,7 @@ export const ELECTIONS = {
     start: { servers: 5 },
     after: stands(1, 2, 3),
     bounds: { term: 2, entries: 1, among: [3, 4, 5] },
-    is: ({ after }) => after.committed.length > 0,
+    reached: (after) => after.ghost.committed.length > 0,
   },
   'a-tie-has-no-leader': {
     says: 'Where four servers have given their votes two and two, that term never has a leader.',
@@ -28,7 +28,7 @@ export const ELECTIONS = {
     start: { servers: 4 },
     after: TIE,
     bounds: { term: 2, entries: 0 },
-    is: ({ after }) => after.leaders[1] !== undefined && after.leaders[1] !== NOBODY,
+    reached: (after) => after.ghost.leaders[1] !== undefined && after.ghost.leaders[1] !== NOBODY,
   },
   'a-later-term-ends-a-tie': {
     says: 'After a tie, the next term can have a leader.',
@@ -36,7 +36,7 @@ export const ELECTIONS = {
     start: { servers: 4 },
     after: TIE,
     bounds: { term: 2, entries: 0 },
-    is: ({ after }) => after.leaders.length > 2,
+    reached: (after) => after.ghost.leaders.length > 2,
   },
   'a-free-vote-ends-a-tie': {
     says: 'Where two candidates have two votes each, a fifth server can still make one of them leader.',
@@ -51,7 +51,7 @@ export const ELECTIONS = {
     holds: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 0 },
-    is: ({ after }) => after.servers.filter(leads).length > 1,
+    reached: (after) => after.servers.filter(leads).length > 1,
   },
   'a-voter-may-hold-more': {
     says: 'A server can vote for a log that lacks an entry of its own.',
@@ -72,7 +72,7 @@ export const ELECTIONS = {
     bounds: { term: 2, entries: 1, flights: 1 },
     is: (taken) =>
       elected(taken).some(
-        ({ persistent }) => !agree(persistent.log, taken.after.committed, taken.after.committed.length),
+        ({ persistent }) => !agree(persistent.log, taken.after.ghost.committed, taken.after.ghost.committed.length),
       ),
   },
   'a-voter-of-the-loser-knows-more': {
@@ -81,7 +81,7 @@ export const ELECTIONS = {
     start: { servers: 5 },
     after: [...stands(2, 1), ...stands(3, 4, 5)],
     bounds: { term: 1, entries: 1 },
-    is: ({ after }) =>
+    reached: (after) =>
       after.servers.some(({ id, persistent, volatile }) => {
         const { votedFor, log } = persistent;
         return (
@@ -104,7 +104,7 @@ export const ELECTIONS = {
     holds: 'never',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 4, entries: 0 },
-    is: ({ after }) => after.leaders.find((leader) => leader !== NOBODY) === 3,
+    reached: (after) => after.ghost.leaders.find((leader) => leader !== NOBODY) === 3,
     named: true,
   },
 } as const satisfies Record<string, Claim>;

@@ -15,3 +15,10 @@ const claims = { ...ELECTIONS, ...COMMITS, ...DEPOSED, ...FIGURE_7 };
 export const CLAIMS: Readonly<Record<keyof typeof claims, Claim>> = claims;
 
 export type ClaimId = keyof typeof ALWAYS | keyof typeof claims;
+
+/** What always holds gets a start and bounds here that a reader can wait for. */
+export function claimNamed(id: ClaimId): Claim {
+  if (id in CLAIMS) return CLAIMS[id as keyof typeof claims];
+  const { says, broken } = ALWAYS[id as keyof typeof ALWAYS];
+  return { says, holds: 'never', start: { servers: 3 }, bounds: { term: 3, entries: 2 }, is: broken };
+}

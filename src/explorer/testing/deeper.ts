@@ -1,5 +1,5 @@
 import { cases } from '../../testing/cases.ts';
-import type { Bounds } from '../choices.ts';
+import type { Bounds } from '../types.ts';
 
 /** As far as fits into every day's run; `npm test -- --long` goes a term further. */
 export const deeper = (bounds: Bounds): Bounds => (cases(1) === 1 ? bounds : { ...bounds, term: bounds.term + 1 });

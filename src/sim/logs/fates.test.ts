@@ -49,7 +49,7 @@ test('all who can win now may have an entry that a later leader lacks', () => {
     // S1 repairs the logs of S2 and S3 by one entry: they end in term 2 then, and can vote for S5.
     after: [...stands(1, 4, 5), ...brings(1, 2, 3), ...stands(5), ...stands(5, 2, 3, 4)],
     bounds: { term: 7, entries: 4, steps: 1 },
-    is: ({ after }) => after.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
+    is: ({ after }) => after.ghost.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
     named: true,
   });
   expect(run).not.toBeNull();
@@ -65,11 +65,11 @@ function exhaustively(logs: readonly string[], entries: readonly { index: number
     start: { servers: logs.length, logs, maxEntries: 1 },
     bounds: { term: latest + 1, entries: 3 },
     is: (taken) => {
-      const { servers, committed: known } = taken.after;
+      const { servers, ghost } = taken.after;
       for (const [i, { index, term }] of entries.entries()) {
         if (!servers.some(({ persistent }) => isIn(persistent.log, index, term))) gone.add(i);
         if (elected(taken).some(({ persistent }) => !isIn(persistent.log, index, term))) passedOver.add(i);
-        if (isIn(known, index, term)) committed.add(i);
+        if (isIn(ghost.committed, index, term)) committed.add(i);
       }
       return false;
     },
@@ -113,7 +113,7 @@ test('exactly those who are said to win are elected first in some run', () => {
     search({
       start: { servers: 5, logs },
       bounds: { term, entries: 0, among, steps: 4 },
-      is: (taken) => (note(taken.after.leaders), false),
+      is: (taken) => (note(taken.after.ghost.leaders), false),
       named: true,
     });
     expect([...first].sort()).toEqual(winners);

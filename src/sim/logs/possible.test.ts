@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { search } from '../../explorer/search.ts';
-import type { Taken } from '../../explorer/choices.ts';
+import type { Cluster } from '../../explorer/types.ts';
 import { type Holder, impossibleIn } from './possible.ts';
 import { holdersWith, shortLogs } from './testing/holders.ts';
 
@@ -44,15 +44,15 @@ test.each([
   { term: 2, entries: 2 },
 ])('of three servers within $term terms and $entries entries exactly what some run comes to is possible', (bounds) => {
   const reached = new Set<string>([nameOf(holdersWith(['', '', '']))]);
-  const note = ({ after }: Taken) => {
-    const servers = after.servers.map(({ persistent: { currentTerm, log } }) => ({
+  const note = (cluster: Cluster) => {
+    const servers = cluster.servers.map(({ persistent: { currentTerm, log } }) => ({
       currentTerm,
       log: log.entries.slice(0, log.length).map(({ term }) => term),
     }));
     reached.add(nameOf(servers));
     return false;
   };
-  search({ start: { servers: 3, maxEntries: 1 }, bounds, is: note });
+  search({ start: { servers: 3, maxEntries: 1 }, bounds, reached: note });
 
   const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.entries);
   const ones = logs.flatMap((log) => Array.from({ length: bounds.term + 1 }, (_, term) => ({ log, term })));

@@ -1,39 +1,17 @@
-/**
- * A cluster without time, as the search sees it: what each server is, what is on its way, and two things that no server
- * knows. Disks write at once, and clients only ask.
- */
+/** A start that is written down: so many servers, perhaps with logs. */
 import {
   bootServer,
   defaultOptions,
-  type Log,
-  type Message,
   type MutantId,
   NOBODY,
   type Options,
   rulesWith,
-  type ServerId,
-  type Server,
   serverGiven,
   type Term,
   truncate,
 } from '../raft/index.ts';
-
-export interface Cluster {
-  /** S1 stands first. */
-  readonly servers: readonly Server[];
-  /** In the order of sending; empty unless messages may overlap. */
-  readonly flights: readonly Flight[];
-  /** By term: who was first elected in it. */
-  readonly leaders: readonly ServerId[];
-  /** The longest log that any server has ever known to be committed. */
-  readonly committed: Log;
-}
-
-export interface Flight {
-  readonly from: ServerId;
-  readonly to: ServerId;
-  readonly message: Message;
-}
+import { type Known, NO_GHOST } from './known.ts';
+import type { Bounds, Cluster, Model } from './types.ts';
 
 /** A cluster at the start of a run: what is not said is as on servers that have just been installed. */
 export interface Start {
@@ -50,13 +28,30 @@ export interface Start {
   readonly noop?: boolean;
   /** How many entries a message carries at most. */
   readonly maxEntries?: number;
+  /** LR-6; on unless said. */
+  readonly fastBacktrack?: boolean;
+  readonly snapshotParts?: number;
 }
 
-export function optionsOf({ servers, unsafe = [], noop = false, maxEntries = 64 }: Start): Options {
-  return { ...defaultOptions(servers), noop, maxEntries, rules: rulesWith(unsafe) };
+export function optionsOf({
+  servers,
+  unsafe = [],
+  noop = false,
+  fastBacktrack = true,
+  maxEntries = 64,
+  snapshotParts,
+}: Start): Options {
+  return {
+    ...defaultOptions(servers),
+    noop,
+    fastBacktrack,
+    maxEntries,
+    ...(snapshotParts && { snapshotParts }),
+    rules: rulesWith(unsafe),
+  };
 }
 
-export function clusterOf(start: Start): Cluster {
+export function clusterOf(start: Start): Cluster<Known> {
   const logs = Array.from({ length: start.servers }, (_, i) => termsIn(start.logs?.[i] ?? ''));
   const latest = Math.max(0, ...logs.flat());
   const options = optionsOf(start);
@@ -68,7 +63,14 @@ export function clusterOf(start: Start): Cluster {
   });
   const first = servers.reduce((a, b) => (b.volatile.commitIndex > a.volatile.commitIndex ? b : a));
   const committed = truncate(first.persistent.log, first.volatile.commitIndex);
-  return { servers, flights: [], leaders: Array.from({ length: latest + 1 }, () => NOBODY), committed };
+  const leaders = Array.from({ length: latest + 1 }, () => NOBODY);
+  const nodes = servers.map((server) => ({ server, down: false, outbox: [] }));
+  return { nodes, servers, flights: [], ghost: { leaders, committed } };
+}
+
+/** All runs from a start, with nothing to remember of them. */
+export function newCluster(start: Start, bounds: Bounds): Model<null> {
+  return { options: optionsOf(start), bounds, nodes: clusterOf(start).nodes, observer: NO_GHOST };
 }
 
 const termsIn = (log: string): readonly Term[] => log.split(' ').filter(Boolean).map(Number);

@@ -1,0 +1,41 @@
+/** The ghost of claims: who has led, and what was ever known to be committed. */
+import { type Log, NOBODY, type Server, type ServerId, truncate } from '../raft/index.ts';
+import { logShape } from './describe.ts';
+import { include, name } from './shape.ts';
+import type { Observer } from './types.ts';
+
+export interface Known {
+  /** By term: who was first elected in it. */
+  readonly leaders: readonly ServerId[];
+  /** The longest log that any server has ever known to be committed. */
+  readonly committed: Log;
+}
+
+export const knowing = (first: Known): Observer<Known> => ({
+  first,
+  notices: ({ before: { server: before }, after: { server: after } }) =>
+    after.volatile.commitIndex > before.volatile.commitIndex ||
+    (after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader'),
+  after: ({ leaders, committed }, { after: { server } }) => {
+    const { commitIndex } = server.volatile;
+    const known = commitIndex > committed.length ? truncate(server.persistent.log, commitIndex) : committed;
+    return { leaders: led(leaders, server), committed: known };
+  },
+  describe: (shape, { leaders, committed }) => {
+    include(shape, logShape(committed));
+    for (const leader of leaders) name(shape, leader);
+  },
+});
+
+/** For questions that look at the servers alone. */
+export const NO_GHOST: Observer<null> = { first: null, notices: () => false, after: () => null, describe: () => {} };
+
+/** The first to lead a term stays in the list: Election Safety is about all who ever led it. */
+function led(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {
+  const { currentTerm } = persistent;
+  if (volatile.role.name !== 'leader' || leaders[currentTerm]) return leaders;
+  const longer = leaders.slice();
+  while (longer.length <= currentTerm) longer.push(NOBODY);
+  longer[currentTerm] = id;
+  return longer;
+}
