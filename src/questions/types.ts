@@ -2,6 +2,7 @@
 import type { Choice } from '../explorer/choice.ts';
 import type { ClaimId } from '../explorer/claims/index.ts';
 import type { Index, RuleId, ServerId, Term } from '../raft/index.ts';
+import type { WayId } from '../sim/clients/ways.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
 import type { CheckId, EventId, Moment, Run, RunCommand } from '../sim/index.ts';
 
@@ -18,8 +19,8 @@ export type Sought =
   /** It is elected from now on; with `lacking`, while its log lacks the entry that is now at that index. */
   | { readonly kind: 'wins'; readonly server: ServerId; readonly lacking?: Index }
   | { readonly kind: 'breaks'; readonly property: CheckId | 'any' }
-  /** A read misses a write that was answered before the read began. */
-  | { readonly kind: 'staleRead' }
+  /** A read misses a write that was answered before the read began. It goes the clients' usual way unless said. */
+  | { readonly kind: 'staleRead'; readonly way?: WayId }
   /** A condition of "Run until". */
   | { readonly kind: 'condition'; readonly condition: NamedCondition }
   /** All of an `expect` of a scenario file holds at once; with `not`, some of it fails. */
@@ -125,7 +126,21 @@ export interface Prospect {
 
 /** What shows that a rule is needed. */
 export type Need =
-  /** The search finds a run of `steps` steps that breaks `property`. */
-  | { readonly kind: 'search'; readonly inquiry: Inquiry; readonly property: string; readonly steps: number }
-  /** `progress`: no safety property needs it. `beyond`: one does, in runs that the search lacks. */
-  | { readonly kind: 'progress' | 'beyond'; readonly why: string; readonly scenario: string | null };
+  /** The search finds a run of `steps` steps that breaks `property`. `from` names its start. */
+  | {
+      readonly kind: 'search';
+      readonly inquiry: Inquiry;
+      readonly property: string;
+      readonly steps: number;
+      readonly from: string;
+    }
+  /**
+   * `progress`: no safety property needs it. `beyond`: one does, in runs that the search lacks. A `scenario` of the
+   * library shows it, or else a test in `file`.
+   */
+  | {
+      readonly kind: 'progress' | 'beyond';
+      readonly why: string;
+      readonly scenario: string | null;
+      readonly file?: string;
+    };

@@ -3,7 +3,7 @@ import type { Envelope } from './envelope.ts';
 import type { MessageKind, MessageSort } from './types.ts';
 
 /** What a message is to the eye. Of a refused AppendEntries the rule that refused it decides: AE-1 or AE-2. */
-export function messageKind({ body }: Envelope): MessageKind {
+export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
   switch (body.type) {
     case 'RequestVoteRequest':
       return 'voteRequest';

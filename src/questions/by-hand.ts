@@ -1,0 +1,77 @@
+/** A world of the simulator, taken in hand so that it does what a search chooses and nothing else. */
+import { serverNames } from '../sim/english.ts';
+import {
+  act,
+  advanceTo,
+  CHOICE_TIME,
+  CLIENT,
+  type CommandArgs,
+  type CommandName,
+  createWorld,
+  forkWorld,
+  refusalOf,
+  refusalSentence,
+  type Run,
+  type SimEvent,
+  takeEvent,
+  type World,
+} from '../sim/index.ts';
+
+export interface Prepared {
+  readonly world: World;
+  /** How many commands its run had before. */
+  readonly commandsBefore: number;
+  /** What that has taken for granted, a sentence each. */
+  readonly assumes: readonly string[];
+}
+
+/** The moment after the last command of a run, when all its servers have started. */
+export function worldAfter(run: Run): World {
+  const world = createWorld(run);
+  while (world.nextCommand < run.commands.length || world.nodes.some(({ booted }) => !booted)) takeEvent(world);
+  return world;
+}
+
+/** One command, a choice's time after the last, with what it makes due at once. */
+export function choose(world: World, name: CommandName, args: CommandArgs = {}): SimEvent {
+  // To lose a message takes no time, so that the steps of a run stand evenly on the timeline.
+  if (world.manual && name !== 'drop') advanceTo(world, world.now + CHOICE_TIME);
+  const event = act(world, name, args);
+  if (event.refusal !== null)
+    throw new Error(`The simulator refuses a step of the search: ${refusalSentence(event.refusal)}`);
+  advanceTo(world, world.now);
+  return event;
+}
+
+/** A copy without all that a search does not know: time, cuts, pauses, slow disks, sessions. */
+export function prepare(present: World): Prepared {
+  const world = forkWorld(present);
+  world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
+  const assumes: string[] = [];
+  if (world.manual) advanceTo(world, world.now);
+  else choose(world, 'setClock', { clock: 'manual' });
+  // A cut needs no word: the search may lose any message.
+  if (refusalOf(world, 'healAll', {}) === null) choose(world, 'healAll');
+  if (world.dials.compactAfter > 0) {
+    choose(world, 'setDial', { dial: 'compactAfter', value: 0 });
+    assumes.push('Servers take no snapshots but those that the bounds allow.');
+  }
+  if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {
+    if (world.dials.diskLatency > 0) choose(world, 'setDial', { dial: 'diskLatency', value: 0 });
+    for (const node of world.nodes) while (node.writes.length > 0) choose(world, 'completeWrite', { server: node.id });
+    assumes.push('Disks finish their writes first, and write at once from then on.');
+  }
+  const paused = world.nodes.filter(({ status }) => status === 'paused');
+  const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
+  for (const { id } of paused) choose(world, 'resume', { server: id });
+  if (behind.length > 0) assumes.push(`What has waited at ${serverNames(behind)} during the pause is handled first.`);
+  if (world.options.sessions === true) {
+    choose(world, 'setOption', { option: 'sessions', state: 'off' });
+    assumes.push('Clients write without sessions.');
+  }
+  const isReading = world.nodes.some(({ status, server }) => status === 'up' && server.volatile.reads !== undefined);
+  if (isReading || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
+    assumes.push('Reads and messages of clients that are under way now are lost.');
+  }
+  return { world, commandsBefore: present.nextCommand, assumes };
+}

@@ -1,0 +1,24 @@
+/** Which step of a found run to look at first. */
+import { becomesLeader } from '../sim/conditions/parts.ts';
+import { rowOf, type SimEvent } from '../sim/index.ts';
+import type { Played } from './types.ts';
+
+/** `steps`: by step, the events at servers. */
+export function decisiveAmong(steps: readonly (readonly SimEvent[])[]): Played['decisive'] {
+  const events = steps.flatMap((taken, step) => taken.map((event) => ({ step, event, fired: rowOf(event).fired })));
+  for (const { step, event, fired } of events) {
+    const off = fired.find((told) => told.off);
+    if (off !== undefined) return { step, event: event.id, rule: off.rule };
+  }
+  const election = events.findLast(({ event }) => becomesLeader(event));
+  if (election !== undefined) {
+    // The vote that won tells more than its count: why this log was good enough.
+    const vote = events.find(
+      ({ event }) => event.id === election.event.cause && event.server !== election.event.server,
+    );
+    const { step, event } = vote ?? election;
+    return { step, event: event.id, rule: vote === undefined ? 'EL-3' : 'RV-3' };
+  }
+  const last = events.at(-1);
+  return last === undefined ? null : { step: last.step, event: last.event.id, rule: last.fired.at(-1)?.rule ?? null };
+}

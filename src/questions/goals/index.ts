@@ -1,0 +1,106 @@
+/** Each kind of question, put to a prepared world. */
+import { NO_GHOST, knowing } from '../../explorer/known.ts';
+import type { Claim } from '../../explorer/claims/claim.ts';
+import { claimNamed } from '../../explorer/claims/index.ts';
+import { beginningOf } from '../../explorer/search.ts';
+import { lastIndex, type Log, type ReadWay, type Term, termAt } from '../../raft/index.ts';
+import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
+import { counted, serverNames } from '../../sim/english.ts';
+import { type CheckId, CHECKS, type World } from '../../sim/index.ts';
+import { whyNotJudged } from '../judged.ts';
+import { newcomersWithin } from '../model.ts';
+import type { Bounds, Question, Sought } from '../types.ts';
+import { type Aim, demandServer, Unaskable } from './aim.ts';
+import { avoiding, comesTrue } from './conditions.ts';
+import { committedLost, entryLost, wins } from './entries.ts';
+import { expected } from './expectations.ts';
+import { staleRead } from './stale-read.ts';
+import { type Watched, watching } from './watching.ts';
+
+/** Throws `Unaskable`. */
+export function aimOf(world: World, asked: Question, bounds: Bounds): Aim {
+  const question = asked.kind === 'staleRead' ? { way: world.clients.reads, ...asked } : asked;
+  const reason = whyNotJudged(question);
+  if (reason !== null) throw new Unaskable(reason);
+  const aim = aimAt(world, question, bounds);
+  return question.without === undefined ? aim : avoiding(aim, world, valid(world, question.without, bounds));
+}
+
+function aimAt(world: World, sought: Sought, bounds: Bounds): Aim {
+  switch (sought.kind) {
+    case 'entryLost':
+      return entryLost(world, sought.index, sought.term);
+    case 'committedLost':
+      return committedLost(world);
+    case 'wins':
+      demandServer(world, sought.server, newcomersWithin(bounds));
+      return wins(world, sought.server, sought.lacking);
+    case 'breaks':
+      return breaks(world, sought.property);
+    case 'staleRead':
+      if (bounds.reads === 0) throw new Unaskable('It takes a read to see an old value, and the bounds allow none.');
+      return staleRead(world, sought.way as ReadWay);
+    case 'condition': {
+      const condition = valid(world, sought.condition, bounds);
+      return condition.name === 'violation'
+        ? breaks(world, condition.args['property'] as CheckId)
+        : comesTrue(world, condition);
+    }
+    case 'expect':
+      return expected(world, sought.expect, sought.not === true, bounds);
+    case 'logs':
+      return logsAre(world, sought.logs, bounds);
+    case 'claim':
+      return claimed(world, claimNamed(sought.claim));
+  }
+}
+
+function claimed({ options: { voters } }: World, claim: Claim): Aim {
+  const { entries = Infinity, among = voters } = claim.bounds;
+  const assumes = [];
+  if (entries > 0 && entries < Infinity)
+    assumes.push(`No write makes a log longer than ${counted(entries, 'entry', 'entries')}.`);
+  if (among !== voters) assumes.push(`Only ${serverNames(among)} take part.`);
+  const observer = knowing(beginningOf(claim).ghost);
+  return {
+    observer,
+    goal: claim,
+    named: claim.named ? voters : [],
+    seesMessages: true,
+    narrows: { entries, among },
+    assumes,
+  };
+}
+
+function breaks(world: World, property: CheckId | 'any'): Aim<Watched> {
+  const properties = property === 'any' ? CHECKS.map(({ id }) => id) : [property];
+  return { observer: watching(world, properties), goal: { reached: ({ ghost }) => ghost.broken.length > 0 } };
+}
+
+function logsAre({ nodes }: World, logs: readonly (readonly Term[])[], { snapshots }: Bounds): Aim {
+  if (logs.length !== nodes.length) {
+    throw new Unaskable(
+      `The question has ${counted(logs.length, 'log', 'logs')}, and the run ${counted(nodes.length, 'server', 'servers')}.`,
+    );
+  }
+  if (snapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
+    throw new Unaskable(
+      'A snapshot does not show the terms of its entries. Ask for whole logs in a run without snapshots.',
+    );
+  }
+  const has = (log: Log, terms: readonly Term[]) =>
+    lastIndex(log) === terms.length && terms.every((term, i) => termAt(log, i + 1) === term);
+  return {
+    observer: NO_GHOST,
+    named: nodes.map(({ id }) => id),
+    goal: { reached: ({ servers }) => logs.every((terms, i) => has(servers[i]!.persistent.log, terms)) },
+  };
+}
+
+function valid(world: World, given: NamedCondition, bounds: Bounds): NamedCondition {
+  const parsed = parseCondition(given);
+  if (!parsed.ok) throw new Unaskable(parsed.problem);
+  const { server } = parsed.condition.args;
+  if (server) demandServer(world, Number(server), newcomersWithin(bounds));
+  return parsed.condition;
+}

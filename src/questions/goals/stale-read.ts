@@ -1,0 +1,65 @@
+/** Whether a read can miss a write that was answered before the read began (§8). */
+import { WRITE } from '../../explorer/acts.ts';
+import { feed } from '../../explorer/feed.ts';
+import { say } from '../../explorer/shape.ts';
+import type { Event } from '../../explorer/types.ts';
+import { type Entry, entryAt, type ReadWay, termAt } from '../../raft/index.ts';
+import { MOST_CLIENTS } from '../../sim/dials.ts';
+import { toArray, type World } from '../../sim/index.ts';
+import { at } from '../../sim/tail.ts';
+import { type Aim, Unaskable } from './aim.ts';
+
+type Write = Pick<Entry, 'index' | 'term'>;
+
+interface Reading {
+  /** The last write that was answered before the read. */
+  readonly write: Write;
+  readonly read: 'toCome' | 'begun' | 'stale';
+}
+
+export function staleRead(world: World, way: ReadWay): Aim<Reading> {
+  if (world.options.monotonicReads === true && world.clients.all.length === MOST_CLIENTS) {
+    throw new Unaskable(`The search reads as a new client, and this run has all ${MOST_CLIENTS} already.`);
+  }
+  const toldIn = ({ before, input }: Event) => feed(before.server, input, world.options).told;
+
+  function after({ write, read }: Reading, event: Event): Reading {
+    const { log } = event.after.server.persistent;
+    if (event.input.type === 'read') read = 'begun';
+    for (const { answer } of toldIn(event)) {
+      if (answer.status === 'applied' && read === 'toCome') {
+        const entry = entryAt(log, answer.index);
+        if (setsKey(entry) && entry.index >= write.index) write = entry;
+      } else if (answer.status === 'read') {
+        const isReplaced = write.index >= log.base.index && termAt(log, write.index) !== write.term;
+        if (answer.index < write.index || isReplaced) read = 'stale';
+      }
+    }
+    return { write, read };
+  }
+
+  return {
+    way,
+    seesClients: true,
+    observer: {
+      first: { write: lastAnswered(world), read: 'toCome' },
+      notices: (event) => event.input.type === 'read' || toldIn(event).length > 0,
+      after,
+      describe: (shape, { write, read }) => say(shape, write.index, write.term, read),
+    },
+    goal: { reached: ({ ghost }) => ghost.read === 'stale' },
+  };
+}
+
+const setsKey = (entry: Entry | undefined): entry is Entry =>
+  entry?.payload.kind === 'command' &&
+  entry.payload.command['op'] === WRITE.op &&
+  entry.payload.command['key'] === WRITE.key;
+
+function lastAnswered({ clients, ghost }: World): Write {
+  const done = toArray(clients.closed).filter(
+    ({ outcome, way, remark }) => outcome === 'done' && way === null && remark === '',
+  );
+  const entries = done.map(({ index }) => at(ghost!.ledger, index - 1)?.entry).filter(setsKey);
+  return entries.reduce<Write>((last, entry) => (entry.index > last.index ? entry : last), { index: 0, term: 0 });
+}

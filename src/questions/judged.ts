@@ -1,0 +1,86 @@
+/** What a search can judge. All else is refused: a "no" would teach something false. */
+import type { ExpectationName } from '../scenarios/expectations/index.ts';
+import type { ConditionName } from '../sim/conditions/index.ts';
+import type { NamedCondition } from '../sim/conditions/parse.ts';
+import { listed } from '../sim/english.ts';
+import type { Question } from './types.ts';
+
+/** `server`: the one that an event changes. `cluster`: all that run, when one takes a role or applies an entry. */
+type Sight = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
+
+/** A condition that is not listed is refused. */
+export const LOOKS_AT: Readonly<Partial<Record<ConditionName, Sight>>> = {
+  leaderElected: 'server',
+  startsElection: 'server',
+  asksFirst: 'server',
+  voteRefused: 'messages',
+  splitVote: 'server',
+  twoLeaders: 'cluster',
+  leaderResigns: 'server',
+  successorStarts: 'server',
+  termReaches: 'server',
+  commits: 'server',
+  applies: 'server',
+  logsAgree: 'cluster',
+  entryRemoved: 'server',
+  snapshotInstalled: 'server',
+  waitsForOwnTerm: 'server',
+  membersChange: 'server',
+  becomesVoter: 'server',
+  messageArrives: 'messages',
+  clientHears: 'clients',
+  serverCrashes: 'crashes',
+  serverRestarts: 'crashes',
+  violation: 'checks',
+};
+
+/** Those that speak of a state. The others count events, or follow clients. */
+export const JUDGED_EXPECTATIONS: readonly string[] = [
+  ...(['log', 'leader', 'leaders', 'role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const),
+  ...(['lastIncludedIndex', 'nextIndex', 'matchIndex', 'members', 'learners', 'goesBy', 'committed'] as const),
+  ...(['store', 'holds', 'breaks'] as const),
+] satisfies readonly ExpectationName[];
+
+/** Null where it can be judged. */
+export function whyNotJudged(question: Question): string | null {
+  const { without } = question;
+  if (without?.name === 'violation')
+    return 'To leave out runs that break a property, ask for an expectation with “holds”.';
+  return (without && whyNotCondition(without)) ?? whyNotSought(question);
+}
+
+function whyNotSought(question: Question): string | null {
+  switch (question.kind) {
+    case 'condition':
+      return whyNotCondition(question.condition);
+    case 'expect': {
+      const names = Object.keys(question.expect);
+      const other = names.find((name) => !JUDGED_EXPECTATIONS.includes(name));
+      if (names.length > 0 && other === undefined) return null;
+      const what = other === undefined ? 'an empty expectation' : `“${other}”`;
+      return `The search cannot judge ${what}. It judges what a state shows: ${listed(JUDGED_EXPECTATIONS, 'and')}.`;
+    }
+    case 'staleRead':
+      if (question.way === 'lease')
+        return 'A lease rests on clocks, and the search has no time. Choose another way to read.';
+      return question.way === 'log'
+        ? 'A read through the log is an entry like any other. Ask whether a safety property can be broken.'
+        : null;
+    default:
+      return null;
+  }
+}
+
+function whyNotCondition({ name, args }: NamedCondition): string | null {
+  if (name === 'networkParts' || name === 'networkHeals') {
+    return 'The search cuts no links. It may lose any message, which covers every partition.';
+  }
+  if (name === 'clientWrites' || args['kind'] === 'clientRequest') {
+    return 'A client can send a request at any time. Ask what comes of it, or bound the writes.';
+  }
+  if (name === 'clientHears' && args['outcome'] !== 'done') {
+    return 'When a client stops waiting depends on time, and the search has none. It can judge the outcome “done”.';
+  }
+  if (LOOKS_AT[name] !== undefined && !String(args['kind']).startsWith('readIndex')) return null;
+  return 'The search cannot judge that: its clients send each write once, and read only to look for an old value.';
+}

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { checkHistory } from '../linearizability/index.ts';
+import { MUTANT_IDS } from '../raft/mutants.ts';
+import { entryNamed } from '../scenarios/library/index.ts';
+import { clientHistory } from '../sim/clients/history.ts';
+import { checkOf, toArray } from '../sim/index.ts';
+import { LEVELS, needOf, withAllRules, worldAfter } from './index.ts';
+import { answer, found, relived } from './testing/asking.ts';
+
+const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
+
+test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed for', (rule) => {
+  const need = needOf(rule);
+  if (need.kind !== 'search') {
+    expect(need.scenario === null ? read(`../${need.file}`) : entryNamed(need.scenario)!.text).toContain(rule);
+    return;
+  }
+  const { run, question, bounds } = need.inquiry;
+  const played = found(worldAfter(run), question, bounds);
+  expect(played.steps).toHaveLength(need.steps);
+  const world = relived(played);
+  if (question.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
+  else {
+    const first = toArray(world.violations).find(({ check }) => checkOf(check).label === need.property);
+    expect(first?.event).toBeGreaterThanOrEqual(played.steps.at(-2)!.end.events);
+  }
+});
+
+test.each([...LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirectly'] as const)(
+  '%s: with the rule on, the same search finds nothing',
+  (rule) => {
+    const need = needOf(rule);
+    if (need.kind !== 'search') throw new Error('A level needs a search.');
+    const { run, question, bounds } = withAllRules(need.inquiry);
+    expect(answer(worldAfter(run), question, bounds).ending?.kind).toBe('none');
+  },
+);

@@ -1,0 +1,66 @@
+/**
+ * Which message of the simulator stands for which of a found run. Knowing the whole run, it drops at once what will never
+ * arrive, and duplicates what will arrive twice.
+ */
+import type { Flight } from '../explorer/choice.ts';
+import { inNoRound } from '../explorer/rounds.ts';
+import type { MessageId, SimEvent, World } from '../sim/index.ts';
+import { choose } from './by-hand.ts';
+import { earlierFlight, flightIn } from './model.ts';
+
+/** A run needs a message to arrive, or is sure to send it. */
+export interface Use {
+  readonly flight: Flight;
+  readonly arrives: boolean;
+}
+
+export interface Post {
+  holds(flight: Flight): boolean;
+  /** The event has sent these in the search. */
+  note(event: SimEvent, sent: readonly Flight[]): void;
+  deliver(flight: Flight, later: readonly Use[]): SimEvent;
+  dropNeedless(later: readonly Use[]): void;
+}
+
+/** The simulator fills in what the search leaves open: values, and the numbers of requests. */
+const OPEN = ['command', 'data', 'request'];
+const labelOf = (flight: Flight): string =>
+  JSON.stringify(flight, (key, value) => (OPEN.includes(key) ? undefined : value));
+
+export function createPost(world: World): Post {
+  const labels = new Map<MessageId, string>();
+  for (const envelope of world.held) {
+    const flight = earlierFlight(envelope);
+    if (flight !== null) labels.set(envelope.id, labelOf(flight));
+  }
+  const copiesOf = (label: string): MessageId[] =>
+    world.held.map(({ id }) => id).filter((id) => labels.get(id) === label);
+
+  return {
+    holds: (flight) => copiesOf(labelOf(flight)).length > 0,
+    note({ id }, sent) {
+      for (const envelope of world.held) {
+        const flight = envelope.sentBy === id ? flightIn(envelope) : null;
+        const same = flight && sent.find((other) => labelOf(inNoRound(other)) === labelOf(inNoRound(flight)));
+        if (same) labels.set(envelope.id, labelOf(same));
+      }
+    },
+    deliver(flight, later) {
+      const label = labelOf(flight);
+      const [message, ...others] = copiesOf(label);
+      if (message === undefined) throw new Error(`The simulator has not sent what the search has: ${label}`);
+      if (others.length === 0 && later.find((use) => labelOf(use.flight) === label)?.arrives) {
+        labels.set(choose(world, 'duplicate', { message }).firstSent, label);
+      }
+      return choose(world, 'deliver', { message });
+    },
+    dropNeedless(later) {
+      const needed = later.filter(({ arrives }) => arrives).map(({ flight }) => labelOf(flight));
+      for (const { id } of world.held.toReversed()) {
+        const place = needed.indexOf(labels.get(id) ?? '');
+        if (place >= 0) needed.splice(place, 1);
+        else choose(world, 'drop', { message: id });
+      }
+    },
+  };
+}

@@ -1,0 +1,53 @@
+/** Bounds that give a question its chance, and let a search end within seconds. */
+import { lastIndex } from '../raft/index.ts';
+import type { World } from '../sim/index.ts';
+import { ELECTIONS_ONLY } from './bounds.ts';
+import { boundsForLogs } from './logs/inquiry.ts';
+import type { Bounds, Question } from './types.ts';
+
+/** By the number of servers: each one more multiplies the steps that are possible. */
+const STEPS = [16, 16, 16, 14, 11, 10, 8, 7, 7, 6];
+
+export function boundsFor({ nodes, dials }: World, question: Question): Bounds {
+  const term = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
+  const last = Math.max(...nodes.map(({ server }) => lastIndex(server.persistent.log)));
+  const steps = STEPS[nodes.length] ?? STEPS.at(-1)!;
+  const usual = {
+    ...ELECTIONS_ONLY,
+    steps,
+    term: term + 2,
+    writes: 2,
+    crashes: 1,
+    snapshots: Number(dials.compactAfter > 0),
+  };
+  switch (question.kind) {
+    case 'staleRead':
+      return { ...usual, writes: 1, reads: 1 };
+    case 'logs':
+      return boundsForLogs(question.logs);
+    case 'expect': {
+      const asks = (...names: string[]) => names.some((name) => name in question.expect);
+      const snapshots = asks('lastIncludedIndex') ? 1 : usual.snapshots;
+      return {
+        ...usual,
+        writes: asks('store') ? 0 : usual.writes,
+        snapshots,
+        changes: Number(asks('members', 'goesBy')),
+      };
+    }
+    case 'condition': {
+      const { name, args } = question.condition;
+      const about = `${name} ${args['kind']}`;
+      return {
+        ...usual,
+        term: Math.max(usual.term, Number(args['term'] ?? 0)),
+        writes: Math.min(steps, Math.max(usual.writes, Number(args['index'] ?? 0) - last)),
+        snapshots: /snapshot/.test(about) ? 1 : usual.snapshots,
+        changes: Number(/membersChange|becomesVoter/.test(about)),
+        transfers: Number(/successorStarts|timeoutNow/.test(about)),
+      };
+    }
+    default:
+      return usual;
+  }
+}

@@ -1,0 +1,115 @@
+/** The steps of a search as commands of the simulator. They are carried out as they are made, and both must agree. */
+import { WRITE } from '../explorer/acts.ts';
+import type { Flight } from '../explorer/choice.ts';
+import { feed, isRepeated } from '../explorer/feed.ts';
+import { HEARTBEAT } from '../explorer/rounds.ts';
+import type { Event, Taken } from '../explorer/types.ts';
+import { lastIndex, lastTerm, type Options, type Server } from '../raft/index.ts';
+import { clientHistory } from '../sim/clients/history.ts';
+import { MOST_CLIENTS } from '../sim/dials.ts';
+import { type CommandArgs, forkWorld, type Moment, nodeOf, type SimEvent, type World } from '../sim/index.ts';
+import { choose, type Prepared } from './by-hand.ts';
+import { decisiveAmong } from './decisive.ts';
+import { createPost, type Post, type Use } from './post.ts';
+import { stepOf } from './says.ts';
+import type { Played, PlayedStep } from './types.ts';
+
+/** `kept`: what is to be in flight still at the end. */
+export function replay(prepared: Prepared, run: readonly Taken[], kept: readonly Flight[] = []): Played {
+  const world = forkWorld(prepared.world);
+  const post = createPost(world);
+  /** By event, what is still to come. */
+  const uses = run.flatMap((taken) => taken.events.map((event) => usesOf(event, taken, world.options)));
+  uses.push(kept.map((flight) => ({ flight, arrives: true })));
+  if (run.length > 0) post.dropNeedless(uses.flat());
+  const prepare = world.run.commands.slice(prepared.commandsBefore);
+  const start = momentIn(world);
+  const events: SimEvent[][] = [];
+  const steps = run.map((taken): PlayedStep => {
+    const first = world.nextCommand;
+    events.push(
+      taken.events.flatMap((event) => {
+        uses.shift();
+        return isNeedless(event, taken, post) ? [] : play(world, post, event, uses.flat());
+      }),
+    );
+    post.dropNeedless(uses.flat());
+    return { ...stepOf(taken, world.options), commands: world.run.commands.slice(first), end: momentIn(world) };
+  });
+  return { run: world.run, prepare, start, steps, decisive: decisiveAmong(events) };
+}
+
+const momentIn = ({ events, now }: World): Moment => ({ events, now });
+
+function usesOf({ input, before }: Event, { choice }: Taken, options: Options): Use[] {
+  if (input === HEARTBEAT && 'flight' in choice) return [{ flight: choice.flight, arrives: false }];
+  const { server, sent } = feed(before.server, input, options);
+  const sure = sent.filter((flight) => !isRepeated(flight, server)).map((flight) => ({ flight, arrives: false }));
+  if (input.type !== 'message') return sure;
+  return [{ flight: { from: input.from, to: server.id, message: input.message }, arrives: true }, ...sure];
+}
+
+/** A heartbeat that would only send again what is in flight. */
+const isNeedless = ({ input, before, after }: Event, { choice }: Taken, post: Post): boolean =>
+  input === HEARTBEAT && before === after && 'flight' in choice && post.holds(choice.flight);
+
+function play(world: World, post: Post, event: Event, later: readonly Use[]): SimEvent {
+  const { input, before, after } = event;
+  const { sent, told } = feed(before.server, input, world.options);
+  const played = commandFor(world, post, event, later);
+  post.note(played, sent);
+  const [found, simulated] = [after.server, nodeOf(world, after.server.id).server].map(outline);
+  if (found !== simulated) throw new Error(`The search comes to ${found}, and the simulator to ${simulated}.`);
+  const reads = told.some(({ answer }) => answer.status === 'read');
+  for (const { id, sentBy, body } of world.held.slice()) {
+    const status = sentBy === played.id && body.type === 'ClientAnswer' ? body.answer.status : null;
+    if (status === 'applied' || (status === 'read' && reads)) choose(world, 'deliver', { message: id });
+  }
+  return played;
+}
+
+const outline = ({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex } }: Server): string =>
+  JSON.stringify({ id, role: role.name, currentTerm, votedFor, commitIndex, last: [lastIndex(log), lastTerm(log)] });
+
+/** Returns the event in which the server takes the input. */
+function commandFor(world: World, post: Post, { input, before }: Event, later: readonly Use[]): SimEvent {
+  const server = before.server.id;
+  const ask = (name: 'write' | 'read', args: CommandArgs) =>
+    choose(world, 'deliver', { message: choose(world, name, { ...args, target: server }).firstSent });
+  switch (input.type) {
+    case 'message':
+      return post.deliver({ from: input.from, to: server, message: input.message }, later);
+    case 'timeout': {
+      if (input.timer !== 'election') return choose(world, input.timer, { server });
+      const checks = before.server.volatile.role.name === 'leader' && world.options.checkQuorum === true;
+      return choose(world, checks ? 'checkQuorum' : 'timeout', { server });
+    }
+    case 'clientRequest':
+      return ask('write', { ...WRITE, value: freshValue(world) });
+    case 'read':
+      // A new client has seen nothing that could protect it (RI-6).
+      return ask('read', {
+        key: WRITE.key,
+        way: input.way,
+        client: Math.min(world.clients.all.length + 1, MOST_CLIENTS),
+      });
+    case 'transfer':
+      return choose(world, 'transfer', { server, to: input.to });
+    case 'changeMembers':
+      return choose(world, 'changeMembers', { voters: input.voters, learners: input.learners, leader: server });
+    case 'compact':
+    case 'crash':
+      return choose(world, input.type, { server });
+    default:
+      if (!before.down) choose(world, 'crash', { server });
+      return choose(world, 'restart', { server });
+  }
+}
+
+/** Each as long as the value that the search writes, so that a snapshot is cut into the same parts. */
+const VALUES = [...'123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'];
+
+function freshValue(world: World): string {
+  const written = new Set(clientHistory(world).recorded.map((operation) => operation.op === 'put' && operation.value));
+  return VALUES.find((value) => !written.has(value)) ?? WRITE.value;
+}

@@ -1,0 +1,103 @@
+/** A step of a search in one sentence. */
+import type { Act, Arrive, Flight, Request } from '../explorer/choice.ts';
+import { answers, feed } from '../explorer/feed.ts';
+import type { Event, Taken } from '../explorer/types.ts';
+import { lastIndex, type Options } from '../raft/index.ts';
+import { serverNames } from '../sim/english.ts';
+import { messageKind, messageName, shortMessageName } from '../sim/index.ts';
+import { differencesOf, entriesText } from './differences.ts';
+import type { Step } from './types.ts';
+
+export const stepOf = (taken: Taken, options: Options): Step => ({
+  choice: taken.choice,
+  says: sentenceOf(taken, options),
+});
+
+function sentenceOf({ choice, events }: Taken, options: Options): string {
+  switch (choice.do) {
+    case 'transfer':
+      return `S${choice.server} is asked to hand over to S${choice.to}`;
+    case 'changeMembers':
+      return `S${choice.server} is asked to make ${serverNames(choice.voters)} the ${choice.voters.length > 1 ? 'voters' : 'only voter'}`;
+    case 'send':
+      return `${messageName(sortOf(choice.flight))} is delayed`;
+    case 'lose':
+      return `${messageName(sortOf(choice.flight))} (${contentOf(choice.flight)}) is lost`;
+    case 'request':
+    case 'arrive':
+    case 'duplicate':
+      return exchange(
+        choice,
+        events.filter(({ input }) => input.type === 'message'),
+        options,
+      );
+    default:
+      return act(choice, events[0]!, options);
+  }
+}
+
+function act({ do: name, server }: Act, event: Event, options: Options): string {
+  const { before, after } = event;
+  const { log } = after.server.persistent;
+  const effect = effectOf(event, options);
+  const then = effect === undefined ? '' : ` and ${effect}`;
+  const leads = before.server.volatile.role.name === 'leader';
+  switch (name) {
+    case 'timeout':
+      if (!leads) return `S${server} times out${then}`;
+      return `S${server} ${options.checkQuorum === true ? 'checks its quorum' : 'gives up its transfer'}${then}`;
+    case 'silence':
+      return `S${server} loses patience with ${leads ? 'those that catch up' : 'its leader'}`;
+    case 'crash':
+      return `S${server} crashes`;
+    case 'restart':
+      return `S${server} ${before.down ? 'restarts' : 'crashes and restarts'}`;
+    case 'write':
+      return before === after
+        ? `S${server} turns a write away`
+        : `A client writes entry ${lastIndex(log)} at S${server}`;
+    case 'read':
+      return `A client reads at S${server}${effect === undefined ? '' : ', which answers at once'}`;
+    default:
+      return `S${server} takes a snapshot up to entry ${log.base.index}`;
+  }
+}
+
+const FATES = { arrives: '', lost: '; its answer is lost', late: '; its answer is delayed' } as const;
+
+function exchange(choice: Request | Arrive, [arrival, heard]: readonly Event[], options: Options): string {
+  const { flight } = choice;
+  const effect = heard && effectOf(heard, options);
+  const end = `${effect ? `, so S${flight.from} ${effect}` : ''}${FATES[choice.answer]}`;
+  const name = shortMessageName(sortOf(flight));
+  const late = `${choice.do === 'duplicate' ? 'a copy of ' : ''}${name} (${contentOf(flight)})`;
+  return `S${flight.to} ${reception(arrival!, choice.do === 'request' ? null : late, flight, options)}${end}`;
+}
+
+/** `late`: what to call a message that was in flight. */
+function reception(arrival: Event, late: string | null, flight: Flight, options: Options): string {
+  const { before, input } = arrival;
+  const answer = feed(before.server, input, options).sent.find((sent) => answers(sent, input))?.message;
+  const effect = effectOf(arrival, options);
+  const name = late ?? shortMessageName(sortOf(flight));
+  if (answer !== undefined && 'voteGranted' in answer && answer.voteGranted) {
+    const votes = `${answer.type === 'PreVoteResponse' ? 'would vote' : 'votes'} for S${flight.from}`;
+    return late === null ? votes : `gets ${late} and ${votes}`;
+  }
+  const refuses = answer !== undefined && ('voteGranted' in answer || ('success' in answer && !answer.success));
+  return `${refuses ? 'refuses' : 'gets'} ${name}${effect ? ` ${refuses ? 'but' : 'and'} ${effect}` : ''}`;
+}
+
+function effectOf({ before, after, input }: Event, options: Options): string | undefined {
+  if (feed(before.server, input, options).told.some(({ answer }) => answer.status === 'read'))
+    return 'answers the read';
+  return differencesOf(before.server, after.server)[0]?.does;
+}
+
+const sortOf = ({ from, to, message }: Flight) => ({ from, to, kind: messageKind({ body: message }) });
+
+/** Enough to tell it from others between the same servers. */
+function contentOf({ message }: Flight): string {
+  if (message.type !== 'AppendEntriesRequest' || message.entries.length === 0) return `term ${message.term}`;
+  return `term ${message.term}, ${entriesText(message.prevLogIndex + 1, message.prevLogIndex + message.entries.length)}`;
+}

@@ -1,0 +1,69 @@
+/** Questions that bring their own start, as a run that the page can open. */
+import { type ClaimId, claimNamed } from '../explorer/claims/index.ts';
+import type { Claim } from '../explorer/claims/claim.ts';
+import { type Cue, followAll } from '../explorer/follow.ts';
+import { NO_GHOST } from '../explorer/known.ts';
+import { Space } from '../explorer/space.ts';
+import { clusterOf, optionsOf, type Start } from '../explorer/start.ts';
+import { defaultRun, type Run } from '../sim/index.ts';
+import { ELECTIONS_ONLY } from './bounds.ts';
+import { prepare, worldAfter } from './by-hand.ts';
+import { modelOf } from './model.ts';
+import { replay } from './replay.ts';
+import type { Bounds, Inquiry } from './types.ts';
+
+const ANYTHING: Bounds = {
+  ...ELECTIONS_ONLY,
+  term: Infinity,
+  writes: Infinity,
+  crashes: Infinity,
+  snapshots: Infinity,
+  flights: 2,
+};
+
+/** Under the manual clock. What the steps `after` have sent and may still arrive stays in flight. */
+export function runFrom(start: Start, after: readonly Cue[] = []): Run {
+  const { noop, fastBacktrack, maxEntries, snapshotParts } = optionsOf(start);
+  const { servers, unsafe, logs } = start;
+  const usual = defaultRun(1, servers);
+  const initial = clusterOf(start).servers.map(({ id, persistent: { currentTerm, votedFor, log } }) => {
+    return { id, currentTerm, votedFor, log: log.entries.map(({ term }) => term) };
+  });
+  const options = {
+    ...usual.options,
+    noop,
+    fastBacktrack,
+    maxEntries,
+    ...(unsafe && { unsafe }),
+    ...(snapshotParts && { snapshotParts }),
+  };
+  const begun: Run = { ...usual, clock: 'manual', options, ...(logs && { initial }) };
+  if (after.length === 0) return begun;
+  const prepared = prepare(worldAfter(begun));
+  const space = new Space(modelOf(prepared.world, ANYTHING, { observer: NO_GHOST, goal: {}, seesMessages: true }));
+  const { run, state } = followAll(space, after);
+  const { nodes, flights } = space.cluster(state);
+  return replay(prepared, run, [...flights, ...nodes.flatMap(({ outbox }) => outbox)]).run;
+}
+
+/** Three servers, three terms, two entries, two messages in flight, all rules on: every run, however long. */
+export const SMALL_CLUSTER: Inquiry = {
+  run: runFrom({ servers: 3 }),
+  question: { kind: 'breaks', property: 'any' },
+  bounds: { ...ELECTIONS_ONLY, term: 3, writes: 2, flights: 2 },
+};
+
+/** `asks`: a question that the search's "yes" or "no" answers. */
+export function claimInquiry(id: ClaimId): Inquiry & Pick<Claim, 'says' | 'holds'> & { readonly asks: string } {
+  const { says, holds, start, after, bounds } = claimNamed(id);
+  const { term, steps = Infinity, flights = 0, entries } = bounds;
+  const within = { ...ELECTIONS_ONLY, term, steps, flights, writes: entries === 0 ? 0 : Infinity, crashes: Infinity };
+  const asks = `Does any run ${holds === 'can' ? 'show' : 'refute'} this? “${says}”`;
+  return { says, holds, asks, run: runFrom(start, after), question: { kind: 'claim', claim: id }, bounds: within };
+}
+
+/** The same start and question in Raft as published. */
+export function withAllRules(inquiry: Inquiry): Inquiry {
+  const { unsafe: _unsafe, ...options } = inquiry.run.options;
+  return { ...inquiry, run: { ...inquiry.run, options } };
+}
