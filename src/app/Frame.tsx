@@ -97,7 +97,8 @@ export function useLayout(): { readonly layout: Layout; readonly screen: Screen 
 export function useHeights(screen: Screen): CSSProperties {
   const size = useStore((state) => state.size || 5);
   const branches = useStore((state) => state.branches.length);
-  const { height, overview, visible } = rowLayout(size, screen, useTimelineRoom());
+  const clients = useStore((state) => state.verdict.clients);
+  const { height, overview, visible } = rowLayout(size, screen, useTimelineRoom(), clients);
   const above = branchesHeight(branches, screen);
   return {
     '--branches-height': `${above}px`,

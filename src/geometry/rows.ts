@@ -18,7 +18,10 @@ export interface RowLayout {
   readonly gutter: number;
   /** Rows that are seen at once. */
   readonly visible: number;
-  /** header + visible rows + axis. */
+  /** Rows of clients below those of the servers, and the pixels of each. */
+  readonly clients: number;
+  readonly clientRow: number;
+  /** header + visible rows + those of clients + axis. */
   readonly height: number;
   /** Pixels below the axis for the whole run. */
   readonly overview: number;
@@ -72,7 +75,31 @@ export function timelineRoom(height: number): number {
 }
 
 /** How high the rows of a cluster are on a screen; `room` is what the cluster leaves them. */
-export function rowLayout(servers: number, screen: Screen, room = PLENTY): RowLayout {
+export function rowLayout(servers: number, screen: Screen, room = PLENTY, clientCount = 0): RowLayout {
+  const alone = serverRows(servers, screen, room);
+  if (clientCount === 0) return { ...alone, clients: 0, clientRow: 0 };
+  const isRoomy = (screen === 'desktop' || screen === 'wide') && room >= TIGHT;
+  const clients = Math.min(clientCount, isRoomy ? MOST_CLIENTS : FEW_CLIENTS);
+  const clientRow = isRoomy && clients < MOST_CLIENTS ? CLIENT_ROW : SMALL_CLIENT_ROW;
+  // The servers move closer together before the cluster gives up any room.
+  const { header, axis, visible } = alone;
+  const least = Math.min(alone.row, isRoomy || visible === 1 ? SMALLEST_ROW : SMALLEST_TIGHT_ROW);
+  const row = Math.max(least, alone.row - Math.ceil((clients * clientRow) / visible));
+  return { ...alone, row, clients, clientRow, height: header + visible * row + clients * clientRow + axis };
+}
+
+/** Other clients are folded. Two rows hold a stale read and the write that it missed. */
+const MOST_CLIENTS = 4;
+const FEW_CLIENTS = 2;
+const CLIENT_ROW = 36;
+const SMALL_CLIENT_ROW = 27;
+
+/** Pixels of all rows, of servers and clients. */
+export const allRowsHeight = ({ height, header, axis }: RowLayout): number => height - header - axis;
+
+type ServerRows = Omit<RowLayout, 'clients' | 'clientRow'>;
+
+function serverRows(servers: number, screen: Screen, room: number): ServerRows {
   const count = Math.max(1, servers);
   switch (screen) {
     case 'short':
@@ -120,7 +147,7 @@ function fitted(
   least: number,
   around: Pick<RowLayout, 'header' | 'axis' | 'gutter' | 'overview'>,
   budget: number,
-): RowLayout {
+): ServerRows {
   const room = budget - around.header - around.axis;
   const row = Math.max(least, Math.min(most, Math.floor(room / count)));
   const visible = Math.min(count, Math.floor(Math.max(room, row) / row));

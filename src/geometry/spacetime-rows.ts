@@ -7,6 +7,8 @@ export interface DiagramLayout {
   readonly gutter: number;
   /** Of the client's row, which is the last and has its room before it is there. */
   readonly clientRow: number;
+  /** The clients whose history is drawn, each in such a row; none where a lone writer has it. */
+  readonly clients: readonly number[];
   /** header + rows. */
   readonly height: number;
   /** Half the height of a message's box. */
@@ -32,12 +34,18 @@ const CLIENT_ROW = 36;
 const SMALL_CLIENT_ROW = 32;
 
 /** `height` is what there is for header and rows; more rows than fit are scrolled to. */
-export function diagramLayout(servers: number, height: number, compact: boolean): DiagramLayout {
+export function diagramLayout(
+  servers: number,
+  height: number,
+  compact: boolean,
+  clients: readonly number[] = [],
+): DiagramLayout {
   const header = compact ? 48 : 62;
   const clientRow = compact ? SMALL_CLIENT_ROW : CLIENT_ROW;
+  const below = clientRow * Math.max(1, clients.length);
   const row = Math.max(
     LEAST_ROW,
-    Math.min(height > TALL ? TALL_ROW : MOST_ROW, Math.floor((height - header - clientRow) / Math.max(1, servers))),
+    Math.min(height > TALL ? TALL_ROW : MOST_ROW, Math.floor((height - header - below) / Math.max(1, servers))),
   );
   const gutter = compact ? 52 : 112;
   return {
@@ -45,7 +53,8 @@ export function diagramLayout(servers: number, height: number, compact: boolean)
     row,
     gutter,
     clientRow,
-    height: header + row * Math.max(1, servers) + clientRow,
+    clients,
+    height: header + row * Math.max(1, servers) + below,
     unit: Math.max(9, Math.min(13, row * 0.17)),
     bullet: Math.max(9.5, Math.min(15, row * 0.2)),
     // A candidate's outline is 1.45 times as wide.
@@ -59,6 +68,17 @@ export function diagramLayout(servers: number, height: number, compact: boolean)
 /** y of the client's line, below the rows of so many servers; below it is room for words. */
 export const clientMiddle = ({ row, clientRow }: Pick<DiagramLayout, 'row' | 'clientRow'>, servers: number): number =>
   servers * row + clientRow / 3;
+
+/** How many clients get a row: they take up to a third of the height. */
+export const clientRowsIn = (height: number, clients: number): number =>
+  Math.min(clients, Math.max(2, Math.floor(height / 3 / CLIENT_ROW)));
+
+/** y at which the messages of a client begin and end: the top of its bars. Undefined while it is folded. */
+export function clientLevel(layout: DiagramLayout, servers: number, client: number): number | undefined {
+  const { clients, clientRow, row } = layout;
+  if (clients.length === 0) return clientMiddle(layout, servers);
+  return clients.includes(client) ? servers * row + (clients.indexOf(client) + 1 / 6) * clientRow : undefined;
+}
 
 /** y of the middle of a row that is the i-th from the top, below the header. */
 export const middleOf = (place: number, row: number): number => (place + 0.5) * row;

@@ -3,7 +3,7 @@ import { least } from 'd3';
 import type { Micros, Stroke } from '../sim/index.ts';
 import { crossesPath } from './paths.ts';
 import { distanceToSegment, type Point } from './plane.ts';
-import { type FoldedRounds, foldRounds, roundsAreClose, type RowY } from './rounds.ts';
+import { type FoldedRounds, foldRounds, roundsAreClose } from './rounds.ts';
 import {
   endOfLost,
   isRoutine,
@@ -30,7 +30,7 @@ export interface PlaceInput {
   /** Time at x = 0. */
   readonly base: Micros;
   readonly scale: number;
-  readonly rowY: RowY;
+  readonly rowY: (server: number, client?: number) => number | undefined;
   readonly stopY: StopY;
   /** The reader wants heartbeat rounds and their answers folded. */
   readonly fold: boolean;
@@ -49,8 +49,8 @@ export function placeStrokes({ strokes, base, scale, rowY, stopY, fold, tick, ne
   const placed: PlacedStroke[] = [];
   const beats: Stroke[] = [];
   for (const stroke of strokes) {
-    const y0 = rowY(stroke.from);
-    const y1 = rowY(stroke.to);
+    const y0 = rowY(stroke.from, stroke.client);
+    const y1 = rowY(stroke.to, stroke.client);
     if (y0 === undefined || y1 === undefined) continue;
     const x0 = (stroke.sentAt - base) * scale;
     if ((fold || close) && isRoutine(stroke.kind)) {

@@ -24,5 +24,5 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   return `${verb} ${act !== undefined && act.length <= LONGEST_ACT ? act : label.toLowerCase()}`;
 }
 
-const switchName = (id: SwitchId): string =>
+export const switchName = (id: SwitchId): string =>
   isMutantId(id) ? MUTANT_RULES[id] : (isWayId(id) ? wayOf(id) : optionOf(id)).label;

@@ -36,16 +36,17 @@ export function useRows(screen: Screen): Rows {
   const size = useStore((state) => state.size);
   const pinned = useStore(selectPinned);
   const first = useFirst(selectFirst);
+  const clients = useStore((state) => state.verdict.clients);
   const room = useTimelineRoom();
   return useMemo(() => {
-    const layout = rowLayout(size || USUAL_SIZE, screen, room);
+    const layout = rowLayout(size || USUAL_SIZE, screen, room, clients);
     const up = new Set(pinned.split(' ').filter(Boolean).map(Number));
     const servers = range(1, size + 1).map((id) => ({ id, pinned: up.has(id) }));
     const ids = shownRows(servers, layout.visible, first);
     const hidden = size - ids.length;
     const pinnedRows = hidden > 0 ? ids.filter((id) => up.has(id)).length : 0;
     return { layout, ids, hidden, above: Math.min(first, hidden), pinned: pinnedRows };
-  }, [size, screen, room, pinned, first]);
+  }, [size, screen, room, clients, pinned, first]);
 }
 
 /** Scrolls the rows of timeline and logs by some rows. */

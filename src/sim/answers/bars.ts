@@ -10,10 +10,11 @@ import { placedBefore } from './record.ts';
 import type { Bar, OrderEnd, Stretch } from './types.ts';
 
 /** More bars than this the eye cannot part. */
-export const MOST_BARS = 240;
+const MOST_BARS = 240;
 /** In a history this short the operations after a conflict get points too. That takes a check of the whole. */
 const SHORT = 150;
 const MOST_LISTED = 8;
+const MOST_WAITING = 3;
 
 /** The bars of `clients` that touch the stretch, in the order of their calls; null if there are too many. */
 export function barsIn(history: History, { from, to }: Stretch, clients: readonly number[]): Bar[] | null {
@@ -75,5 +76,13 @@ export function orderEnd(history: History): OrderEnd {
     .flatMap(({ id, operation }) => waiting.get(id) ?? operation ?? [])
     .filter(hasEffect);
   const earlier = orders.reduce((sum, { end }) => sum + end, -ends.length);
-  return { last: listed.slice(-MOST_LISTED).map(barOf), length: earlier + listed.length };
+  return {
+    last: listed.slice(-MOST_LISTED).map(barOf),
+    length: earlier + listed.length,
+    waiting: world.clients.open
+      .filter((one) => !listed.includes(one))
+      .slice(0, MOST_WAITING)
+      .map(barOf),
+    wrongAhead: answers.conflict !== null && answers.conflict.event >= world.events ? answers.conflict.event : null,
+  };
 }

@@ -72,7 +72,7 @@ export type Reason =
   | { readonly kind: 'way'; readonly way: WayId }
   | { readonly kind: 'rule'; readonly rule: MutantId }
   /** `act` broke what a lease assumes. */
-  | { readonly kind: 'lease'; readonly act: (RunCommand & { readonly event: EventId }) | null }
+  | { readonly kind: 'lease'; readonly act: RunCommand | null }
   | { readonly kind: 'noSession' };
 
 export interface Stretch {
@@ -84,4 +84,8 @@ export interface Stretch {
 export interface OrderEnd {
   readonly last: readonly Bar[];
   readonly length: number;
+  /** The oldest of those that wait and have no place in it. */
+  readonly waiting: readonly Bar[];
+  /** The first wrong answer, if the line is known to have one after the present. */
+  readonly wrongAhead: EventId | null;
 }

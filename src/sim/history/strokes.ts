@@ -48,7 +48,8 @@ export function dotsIn(history: History, from: Micros, to: Micros, most: number)
     if (at < from || (server === CLIENT && operation === null)) continue;
     if (dots.length === most) return null;
     const client = server === CLIENT ? newsToClient(event) : undefined;
-    dots.push({ event: id, at, server, marks, ...(client && { client }) });
+    const where = server === CLIENT && { atClient: operation!.client };
+    dots.push({ event: id, at, server, marks, ...where, ...(client && { client }) });
   }
   return dots;
 }
@@ -89,6 +90,7 @@ function strokeOf(envelope: Envelope, end: SimEvent | null): Stroke {
     end: end === null ? 'flying' : (end.lost ?? 'arrived'),
     sentBy,
     endedBy: end === null ? NO_EVENT : end.id,
+    ...('client' in body && { client: body.client }),
     ...(end?.fired.some(isIgnored) && { ignored: true }),
   };
 }

@@ -24,7 +24,7 @@ import { countWhile } from './sorted.ts';
 export interface TimelineRecord {
   /** By server, position id - 1. */
   readonly tracks: Recent<TrackPoint>[];
-  /** By kind, since some are many and others tell more. Clients' writes are commands of the run and need no list. */
+  /** By kind, since some are many and others tell more. Clients' writes and reads are commands of the run and need no list. */
   readonly marks: Readonly<Record<RecordedKind, Recent<TimelineMark>>>;
   readonly cuts: Recent<CutPoint>;
   /** The first holds from the beginning. */
@@ -118,7 +118,7 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
     const args = name === 'compact' ? { ...command.args, upTo: packed } : command.args;
     const { server, envelope } = event;
     const message = 'message' in args && envelope !== null ? { message: messageSort(envelope) } : {};
-    if (name !== 'write')
+    if (!isOperation(command))
       remember(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
     if (refusal === null && changesLinks(name)) addCut(timeline, { at, event: id, sides: sidesOf(world) });
   } else if (kind === 'timeout' && (marks & Mark.term) !== 0) mark(timeline, event, 'timeout');
@@ -190,6 +190,8 @@ export function forkTimeline(
 function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: RecordedKind): void {
   remember(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
 }
+
+export const isOperation = ({ name }: RunCommand): boolean => name === 'write' || name === 'read';
 
 /** Whatever is done to a link or to the network may change who reaches whom. */
 function changesLinks(name: string): boolean {

@@ -6,7 +6,13 @@ import { commitsIn, type TimelineCommit } from './commits.ts';
 import type { History } from './history.ts';
 import { countWhile, evenly } from './sorted.ts';
 import { dotsIn, strokesIn } from './strokes.ts';
-import type { CutPoint, MembersPoint, TimelineMark, TrackPiece } from './timeline-record.ts';
+import {
+  type CutPoint,
+  isOperation,
+  type MembersPoint,
+  type TimelineMark,
+  type TrackPiece,
+} from './timeline-record.ts';
 
 export interface TimelineQuery {
   readonly from: Micros;
@@ -46,6 +52,8 @@ export interface Stroke {
   readonly id: MessageId;
   readonly from: ServerId;
   readonly to: ServerId;
+  /** Which client is at one end; absent between servers. */
+  readonly client?: number;
   readonly sentAt: Micros;
   /** When it arrived or was lost; when it will arrive while it flies. */
   readonly endAt: Micros;
@@ -67,6 +75,8 @@ export interface Dot {
   readonly server: ServerId;
   /** Bits of `Mark`. */
   readonly marks: number;
+  /** At which client it happened; absent at a server. */
+  readonly atClient?: number;
   /** What the client knows from here on. */
   readonly client?: ClientKnows;
 }
@@ -103,7 +113,7 @@ export function timeline(history: History, { from, to, maxStrokes, maxDots }: Ti
     from,
     to,
     tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, most) })),
-    marks: [...recorded, ...writesIn(history, from, to)].sort((a, b) => a.event - b.event),
+    marks: [...recorded, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
     commits: commitsIn(commits, from, to, MOST_COMMITS),
     strokes: strokes ?? [],
     strokesLeftOut: strokes === null,
@@ -134,16 +144,16 @@ function piecesIn(points: readonly TrackPiece[], from: Micros, to: Micros, most:
   });
 }
 
-/** Clients' writes, from the commands of the run. */
-function writesIn({ end, commandEvents }: History, from: Micros, to: Micros): TimelineMark[] {
+/** Clients' writes and reads, from the commands of the run. */
+function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros): TimelineMark[] {
   const { commands } = end.run;
   const marks: TimelineMark[] = [];
   let before = -1;
   for (const place of evenly(timeOf(commands), commandEvents.length, from, to, MOST_MARKS)) {
-    // Of neighbours that are drawn as one, the last that is a write; none where all are something else.
+    // Of neighbours that are drawn as one, the last that is an operation; none where all are something else.
     let last = place;
-    while (last > before && commands[last]!.name !== 'write' && commands[last]!.at >= from) last--;
-    if (last > before && commands[last]!.name === 'write') {
+    while (last > before && !isOperation(commands[last]!) && commands[last]!.at >= from) last--;
+    if (last > before && isOperation(commands[last]!)) {
       const { at, name, args } = commands[last]!;
       marks.push({ at, event: commandEvents[last]!, server: CLIENT, kind: 'client', name, args });
     }

@@ -1,5 +1,6 @@
 import { range } from 'd3';
 import { memo, useMemo, useRef } from 'react';
+import { later } from '../../components/Later.tsx';
 import { useAlone, useScreen } from '../../components/measuring/useScreen.ts';
 import { useWidth } from '../../components/measuring/useSize.ts';
 import { RowHead, useRows } from '../../components/timeline/Rows.tsx';
@@ -29,6 +30,8 @@ const selectAskedLeader = (state: State): number => {
   const inspecting = state.panelTab === 'inspect' && state.panelOpen && selection.kind === 'none';
   return inspecting ? (leaderOf(state)?.id ?? 0) : 0;
 };
+
+const BarLegend = later(async () => (await import('../../components/bars/BarLegend.tsx')).BarLegend);
 
 /** The side panel's width on the main screen, until it is measured. */
 const USUAL_WIDTH = 420;
@@ -120,6 +123,11 @@ export const Logs = memo(function Logs() {
           axis >= 20 && <Legend seen={seen} ids={ids} leader={leader} width={width - 34} height={axis} />
         )}
       </div>
+      {!alone && shared.layout.clients > 0 && (
+        <div className={styles.bars}>
+          <BarLegend />
+        </div>
+      )}
     </section>
   );
 });

@@ -15,6 +15,7 @@ export function ExportPart() {
   const [offered] = useState(motifs);
   const [motif, setMotif] = useState<Motif>(offered.at(-1) ?? 'all');
   const { said, busy, act } = useSaving();
+  const hasHistory = useStore((state) => state.clients.length > 0);
   return (
     <div className={styles.part}>
       <h3>{words.export}</h3>
@@ -37,6 +38,7 @@ export function ExportPart() {
         <Button onClick={act(saveScenario)}>{words.scenario}</Button>
         <Button onClick={act(saveTable)}>{words.table}</Button>
         <Button onClick={act(saveTrace)}>{words.trace}</Button>
+        {hasHistory && <Button onClick={act(saveHistory)}>{words.history}</Button>}
         <Button onClick={act(handout)}>{words.handout}</Button>
       </div>
       <p role="status" className={styles.note}>
@@ -117,11 +119,19 @@ const saveTrace = (): Promise<string> =>
     return pieces;
   });
 
+/** Up to the present, so that `raftarium history` gives the verdict that the page shows. */
+const saveHistory = (): Promise<string> =>
+  save('jsonl', async () => {
+    const text = await actions.fetchHistoryFile();
+    return text ? [text] : null;
+  });
+
 const TYPES = {
   png: 'image/png',
   svg: 'image/svg+xml',
   json: 'application/json',
   csv: 'text/csv',
+  jsonl: 'application/jsonl',
   ndjson: 'application/x-ndjson',
 } as const;
 

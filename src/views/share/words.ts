@@ -92,6 +92,7 @@ export const words = {
   svg: 'SVG',
   scenario: 'Scenario file',
   table: 'Table (CSV)',
+  history: 'Client history (JSONL)',
   trace: 'Trace (NDJSON)',
   handout: 'Print a handout',
   saved: (name: string) => `Saved ${name}.`,

@@ -8,9 +8,9 @@ import type { Drawing } from './diagram.ts';
 import styles from './SpaceTime.module.css';
 import { words } from './words.ts';
 
-/** When the client writes for the first time on this branch; null: never. */
-export const selectFirstWrite = ({ run }: State): Micros | null =>
-  run?.commands.find(({ name }) => name === 'write')?.at ?? null;
+/** When a lone writer first writes on this branch; null: never, or the clients have rows of bars. */
+export const selectFirstWrite = ({ run, verdict }: State): Micros | null =>
+  verdict.clients > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
 
 const SIZE = 13.5;
 /** Between the words of one moment and the next. */

@@ -41,7 +41,7 @@ export const Front = memo(function Front(props: FrontProps) {
   const size = compact ? 13 : 15;
   const { glyphs, ignored, texts } = useMemo(() => arrange(props, size), [props, size]);
   const event = story?.event;
-  const ring = event && (ids.includes(event.server) || isClients(event)) ? pointOf(props, event) : null;
+  const ring = event && (ids.includes(event.server) || isClients(event)) ? pointOf(props, dotOf(props, event)) : null;
   return (
     <g>
       <Ignored at={ignored} radius={layout.bullet * 0.45} />
@@ -110,6 +110,7 @@ function arrange(props: FrontProps, size: number) {
     right: now,
   }));
   if (firstWrite !== null) walls.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
+  if (layout.clients.length > 0) walls.push({ ...frame, top: row * ids.length, bottom: layout.height });
   // Terms at the left edge, and where the now-line says what is dotted.
   for (let i = 0; i < ids.length; i++) taken.push(around({ x: frame.left + 17, y: middleOf(i, row) }, bullet));
   for (const { y } of props.bands)
@@ -127,7 +128,7 @@ function arrange(props: FrontProps, size: number) {
       key: `event ${one.id}`,
       strong: one.id === story?.event?.id,
       text: plain(sentenceOf(one).headline),
-      at: isClients(one) ? pointOf(props, one) : where(one.server, one.at),
+      at: isClients(one) ? pointOf(props, dotOf(props, one)) : where(one.server, one.at),
       reach: one.id === story?.event?.id ? bullet * 1.8 : bullet,
       ...level,
     }));
@@ -229,3 +230,6 @@ function bulletsOf({ diagram, ids, layout, base, scale }: FrontProps): readonly 
   });
   return [...asks, ...terms];
 }
+
+/** The dot of an event knows at which client it happened. */
+const dotOf = ({ diagram }: FrontProps, row: EventRow) => diagram.dots.find(({ event }) => event === row.id) ?? row;

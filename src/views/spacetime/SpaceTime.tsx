@@ -1,11 +1,13 @@
 import { range } from 'd3';
-import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
-import { CLIENT, clientMiddle, diagramLayout } from '../../geometry/spacetime-rows.ts';
+import { CLIENT, clientLevel, clientRowsIn, diagramLayout } from '../../geometry/spacetime-rows.ts';
 import { strokeAt } from '../../geometry/spacetime-strokes.ts';
-import { following } from '../../geometry/spacetime-window.ts';
+import { following, NOW_SHARE } from '../../geometry/spacetime-window.ts';
 import { WINDOW_STEPS } from '../../geometry/timeline-window.ts';
-import { actions, useStore } from '../../store/index.ts';
+import { actions, live, useStore } from '../../store/index.ts';
+import { ClientRows } from '../../components/bars/ClientRows.tsx';
+import { useShownClients } from '../../components/bars/shown.ts';
 import { useAutomaticStep } from '../../components/timeline/standing.ts';
 import { baseOf } from '../../components/timeline/tiles.ts';
 import { selectFirstWrite } from './ClientRow.tsx';
@@ -53,7 +55,8 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const firstWrite = useStore(selectFirstWrite);
   const hasClient = firstWrite !== null;
   const rows = useMemo(() => (hasClient ? [...ids, CLIENT] : ids), [ids, hasClient]);
-  const layout = useMemo(() => diagramLayout(size, height - 8, compact), [size, height, compact]);
+  const clients = useShownClients(useStore((state) => clientRowsIn(height, state.verdict.clients)));
+  const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
   const width = Math.max(120, whole - layout.gutter - (compact ? 8 : MARGIN));
 
   const automatic = Math.max(CLOSEST_SPAN, WINDOW_STEPS[useAutomaticStep()]! / CLOSER);
@@ -63,12 +66,16 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const { diagram, tile, at } = useDiagram();
   const window = useMemo(() => fixed ?? following(at, span ?? automatic), [fixed, at, span, automatic]);
   const scale = width / window.span;
+  const leftEdge = useCallback(() => fixed?.from ?? live.playhead - NOW_SHARE * window.span, [fixed, window.span]);
   const base = baseOf(diagram.from, tile);
 
   const story = useStory();
   const fold = collapsed || diagram.strokes.length > MOST_UNFOLDED;
   const [row, next] = [layout.row, manual ? at + STEP : null];
-  const clientY = hasClient ? clientMiddle(layout, size) : undefined;
+  const clientY = useCallback(
+    (client: number) => (hasClient || layout.clients.length > 0 ? clientLevel(layout, size, client) : undefined),
+    [hasClient, layout, size],
+  );
   const { bands, placed } = usePlacing({ diagram, ids, row, clientY, base, scale, fold, tick: row * 0.2, next });
   const sides = useStore((state) => state.network.sides);
   const letters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
@@ -127,6 +134,17 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
             focusRing={focusRing}
           />
           <EventGrid diagram={diagram} ids={rows} layout={layout} letters={letters} onRing={setFocusRing} />
+          {clients.length > 0 && (
+            <ClientRows
+              rows={clients.length}
+              row={layout.clientRow}
+              top={layout.header + size * row}
+              gutter={layout.gutter}
+              width={width}
+              scale={scale}
+              left={leftEdge}
+            />
+          )}
         </div>
       </div>
       {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={window.span} />}

@@ -1,7 +1,7 @@
 /** What is known of the stretch in view, as one diagram: whole lives, each message once, each event once. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
-import { CLIENT, clientMiddle, type DiagramLayout, middleOf } from '../../geometry/spacetime-rows.ts';
+import { CLIENT, clientLevel, type DiagramLayout, middleOf } from '../../geometry/spacetime-rows.ts';
 import { type PlaceInput, placeStrokes } from '../../geometry/spacetime-strokes.ts';
 import { tilingOf } from '../../geometry/spacetime-window.ts';
 import { type Band, bandsOf, type CutFacts, stopAtBands } from '../../geometry/timeline-hatching.ts';
@@ -45,13 +45,17 @@ export interface Places {
   readonly scale: number;
 }
 /** Where on its server's row, or on the client's, something stands that happened then. */
-export const pointOf = ({ ids, layout, base, scale }: Places, { server, at }: Happened): Point => ({
+export const pointOf = ({ ids, layout, base, scale }: Places, { server, at, atClient = 0 }: Happened): Point => ({
   x: (at - base) * scale,
-  y: server === CLIENT ? clientMiddle(layout, ids.length) : middleOf(ids.indexOf(server), layout.row),
+  y:
+    server === CLIENT
+      ? (clientLevel(layout, ids.length, atClient) ?? ids.length * layout.row)
+      : middleOf(ids.indexOf(server), layout.row),
 });
 export interface Happened {
   /** Or `CLIENT`. */
   readonly server: number;
+  readonly atClient?: number;
   readonly at: Micros;
 }
 
@@ -67,7 +71,7 @@ export interface Telling extends Drawing {
   /** The present, when the diagram was made. */
   readonly at: Micros;
   readonly compact: boolean;
-  /** The client has a row from then on; null: it has none. */
+  /** A lone writer has a row from then on; null: it has none. */
   readonly firstWrite: Micros | null;
   /** Nothing is said of cuts and of what is not selected. */
   readonly bare: boolean;
@@ -156,16 +160,16 @@ interface PlacingInput extends Omit<PlaceInput, 'strokes' | 'rowY' | 'stopY'> {
   readonly diagram: Diagram;
   readonly ids: readonly number[];
   readonly row: number;
-  /** y of the client's row; left out: its messages are not drawn. */
-  readonly clientY?: number | undefined;
+  /** y of a client's row; without one its messages are not drawn. */
+  readonly clientY?: (client: number) => number | undefined;
 }
 
 /** Where cuts, messages and folded heartbeats lie between rows. */
 export function usePlacing({ diagram, ids, row, clientY, base, scale, fold, tick, next }: PlacingInput) {
   const bands = useMemo(() => bandsOf(diagram.cuts, ids, row), [diagram, ids, row]);
   const placed = useMemo(() => {
-    const rowY = (server: number) =>
-      server === CLIENT ? clientY : ids.includes(server) ? (server - 0.5) * row : undefined;
+    const rowY = (server: number, client = 0) =>
+      server === CLIENT ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * row : undefined;
     return placeStrokes({
       strokes: diagram.strokes,
       base,

@@ -83,4 +83,4 @@ export function usePointer(
 }
 
 const isControl = ({ target }: MouseEvent): boolean =>
-  target instanceof Element && target.closest('button, [role=slider], [role=grid]') !== null;
+  target instanceof Element && target.closest('button, [role=slider], [role=grid], [data-outcome]') !== null;

@@ -1,5 +1,6 @@
 import { max, min } from 'd3';
 import { memo, useMemo, useReducer } from 'react';
+import { allRowsHeight } from '../../geometry/rows.ts';
 import { bandsOf } from '../../geometry/timeline-hatching.ts';
 import { pieceAfter, pieceAt } from '../../geometry/timeline-rows.ts';
 import { leftEdge, placeOf } from '../../geometry/timeline-standing.ts';
@@ -45,6 +46,7 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
   const { scale, width, tile: length } = time;
   const { row, header, axis } = layout;
   const rowsHeight = layout.visible * row;
+  const bottom = header + allRowsHeight(layout);
 
   const from = tiles[0]?.from ?? 0;
   const to = (tiles.at(-1)?.to ?? 0) + length;
@@ -87,7 +89,7 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
     const nowX = (still - base) * scale;
     return Number.isNaN(still) ? null : { from: nowX - 2, to: nowX + flagStart(yields) + flagWidth(layout) };
   }, [still, base, scale, layout, yields]);
-  const ruler = axis >= 20 && <Axis base={base} from={from} to={to} scale={scale} y={header + rowsHeight} />;
+  const ruler = axis >= 20 && <Axis base={base} from={from} to={to} scale={scale} y={bottom} />;
   const hatching = (
     <g transform={`translate(${x(from)} 0)`}>
       <Bands bands={bands} from={from} to={to} scale={scale} row={row} />
@@ -105,7 +107,7 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
       <div className={styles.part} ref={strips.known} style={layer}>
         <Strip moving={strips.knownStrip} dim={tells}>
           {ruler}
-          <ForkLine base={base} scale={scale} height={header + rowsHeight} />
+          <ForkLine base={base} scale={scale} height={bottom} />
           {header > 0 && (
             <Header
               tiles={tiles}
@@ -154,8 +156,8 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
       {header > 0 && <i className={styles.leaving} style={{ top: 0, height: header }} />}
       {axis >= 20 && (
         <>
-          <i className={styles.leaving} style={{ top: header + rowsHeight + 1, height: axis }} />
-          <i className={styles.coming} style={{ top: header + rowsHeight + 1, height: axis }} />
+          <i className={styles.leaving} style={{ top: bottom + 1, height: axis }} />
+          <i className={styles.coming} style={{ top: bottom + 1, height: axis }} />
         </>
       )}
       <Still layout={layout} edgeTerms={edgeTerms} />

@@ -1,6 +1,6 @@
 import { memo, type RefCallback } from 'react';
 import { bulletReach, TermBulletShape } from '../../design/glyphs/index.ts';
-import type { RowLayout } from '../../geometry/rows.ts';
+import { allRowsHeight, type RowLayout } from '../../geometry/rows.ts';
 import { useStore } from '../../store/index.ts';
 import { bulletRadius } from '../../components/timeline/Tile.tsx';
 import lines from '../../components/timeline/Lines.module.css';
@@ -72,8 +72,8 @@ export const flagWidth = ({ screen }: RowLayout): number => (screen === 'phone' 
 
 /** The present: a line down the rows with a flag; x = 0 is the present. */
 export function NowLine({ layout, box, yields }: Props) {
-  const { row, header, visible, screen, axis, height } = layout;
-  const bottom = header + visible * row + (axis > 0 ? 6 : 0);
+  const { header, screen, axis, height } = layout;
+  const bottom = header + allRowsHeight(layout) + (axis > 0 ? 6 : 0);
   const aside = yields ? ASIDE : 0;
   const [x, width] = [flagStart(yields), flagWidth(layout)];
   const [y, high] = screen === 'phone' ? [0, 19] : [1, 22];

@@ -2,18 +2,20 @@ import { max, range } from 'd3';
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { Button, useTooltip } from '../../design/controls/index.ts';
 import { TermBullet } from '../../design/glyphs/index.ts';
-import { branchesHeight } from '../../geometry/rows.ts';
+import { branchesHeight, type RowLayout } from '../../geometry/rows.ts';
 import { bandsOf } from '../../geometry/timeline-hatching.ts';
 import { leaderPieces } from '../../geometry/timeline-rows.ts';
-import { clampStep, roundStep, timeScale, WINDOW_STEPS } from '../../geometry/timeline-window.ts';
+import { leftEdge } from '../../geometry/timeline-standing.ts';
+import { clampStep, roundStep, type TimeScale, timeScale, WINDOW_STEPS } from '../../geometry/timeline-window.ts';
 import { leaderOf } from '../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { Later } from '../../components/Later.tsx';
+import { Later, later } from '../../components/Later.tsx';
 import { setUnfolded, useFoldable, useScreen } from '../../components/measuring/useScreen.ts';
 import { useWidth } from '../../components/measuring/useSize.ts';
 import { scrollRows, useRows } from '../../components/timeline/Rows.tsx';
 import {
   backToNow,
+  originNow,
   pan,
   selectAway,
   selectZoom,
@@ -130,6 +132,7 @@ function FullTimeline() {
           </Button>
         )}
         <TimelineGrid rows={rows} tiles={tiles} letters={letters} onRing={setFocusRing} />
+        <Clients layout={layout} time={time} />
         {layout.axis >= 20 && (
           <div className={styles.zoom}>
             <ZoomButton
@@ -159,6 +162,16 @@ function FullTimeline() {
       )}
     </div>
   );
+}
+
+const ClientRows = later(async () => (await import('../../components/bars/ClientRows.tsx')).ClientRows);
+
+function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimeScale }) {
+  const { clients, clientRow, header, visible, row, gutter } = layout;
+  const left = useCallback(() => leftEdge(originNow(time), time), [time]);
+  if (clients === 0) return null;
+  const place = { top: header + visible * row, gutter, width: time.width };
+  return <ClientRows rows={clients} row={clientRow} {...place} scale={time.scale} left={left} />;
 }
 
 function ZoomButton(props: { label: string; sign: string; off: boolean; onClick: () => void }) {
@@ -216,11 +229,12 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
       data-screen={screen}
       aria-label={words.timeline}
     >
-      <div className={styles.leads} style={{ width: layout.gutter }}>
+      <div className={styles.leads} style={{ width: layout.gutter, height: layout.row }}>
         <TermBullet term={term} size={20} />
         {leader === 0 ? words.noLeader : words.leads(leader)}
       </div>
       <Plot rows={rows} time={time} tiles={merged} rings={NO_RINGS} chain={null} onZoom={nothing} onRound={nothing} />
+      <Clients layout={layout} time={time} />
     </section>
   );
 });

@@ -11,7 +11,8 @@ import type { EventId, Violation } from '../../../sim/types.ts';
 import { actions, catalog, useStore, type BranchInfo } from '../../../store/index.ts';
 import { Quiet, Scroll, Title } from '../parts.tsx';
 import { Clashing } from './Clashing.tsx';
-import { Tick } from './SafetyStrip.tsx';
+import { ClientHistory } from './ClientHistory.tsx';
+import { LINEARIZABILITY, Tick } from './SafetyStrip.tsx';
 import styles from './Safety.module.css';
 
 const words = {
@@ -27,6 +28,9 @@ const words = {
   ruleOff: (rule: string, short: string, section: string) => `${rule} is off: ${short} (${section})`,
   replay: 'Switch on and replay',
   compareBoth: 'Compare both',
+  linearizability: 'Linearizability',
+  promise:
+    'The promise to clients: each operation seems to happen once, at one moment between its call and its answer. (§8)',
 } as const;
 
 /** Whether the run is safe: what each property says, and where one broke the two events that exclude each other. */
@@ -37,7 +41,10 @@ export function Safety() {
     // Where it is higher than its room it scrolls by keys too: nothing in it takes the focus.
     <Scroll className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
       {violations.length === 0 ? (
-        <AllHold />
+        <>
+          <ClientHistory />
+          <AllHold />
+        </>
       ) : (
         <Conflicts violations={violations}>
           {unsafe.map((id) => (
@@ -45,6 +52,7 @@ export function Safety() {
           ))}
         </Conflicts>
       )}
+      {violations.length > 0 && <ClientHistory />}
       <ul className={styles.properties}>
         {catalog.checks.map(({ id, label, section, statement }) => {
           const times = violations.filter(({ check }) => check === id).length;
@@ -58,8 +66,24 @@ export function Safety() {
             </li>
           );
         })}
+        <Linearizability />
       </ul>
     </Scroll>
+  );
+}
+
+function Linearizability() {
+  const kind = useStore((state) => state.verdict.kind);
+  if (kind === 'unchecked') return null;
+  const { holds, text } = LINEARIZABILITY[kind];
+  return (
+    <li>
+      <Tick holds={holds} />
+      <div>
+        <b>{words.linearizability}</b> <span>{text}</span>
+        <p>{words.promise}</p>
+      </div>
+    </li>
   );
 }
 

@@ -10,13 +10,25 @@ const words = {
   broken: 'Safety broken',
   checkedAt: (events: string) => `checked at ${events} events`,
   showMe: 'Show me',
+  sixth: (text: string) => `Linearizability ${text}`,
+  notLinearizable: 'Not linearizable',
+  undecided: 'answers undecided',
 } as const;
 
-/** Always there: five ticks in a fixed order, and the way to what broke. */
+export const LINEARIZABILITY = {
+  checking: { holds: null, text: 'is being checked' },
+  undecided: { holds: null, text: 'is undecided' },
+  linearizable: { holds: true, text: 'holds' },
+  notLinearizable: { holds: false, text: 'is broken' },
+} as const;
+
+/** Always there: five ticks in a fixed order, a sixth where clients' answers are checked, and the way to what broke. */
 export function SafetyStrip() {
   const violations = useStore((state) => state.violations);
   const broken = new Set(violations.map(({ check }) => check));
-  const [first] = violations;
+  const verdict = useStore((state) => state.verdict);
+  const sixth = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
+  const first = violations[0] ?? (verdict.kind === 'notLinearizable' ? verdict.conflict : undefined);
   return (
     <section className={styles.strip} aria-label={words.properties} data-broken={first !== undefined}>
       <ul className={styles.ticks}>
@@ -25,8 +37,13 @@ export function SafetyStrip() {
             <Tick holds={!broken.has(id)} label={words.tick(label, !broken.has(id))} />
           </li>
         ))}
+        {sixth && (
+          <li className={styles.sixth} title={words.sixth(sixth.text)}>
+            <Tick holds={sixth.holds} label={words.sixth(sixth.text)} />
+          </li>
+        )}
       </ul>
-      <b>{first === undefined ? words.holds : words.broken}</b>
+      <b>{first === undefined ? words.holds : broken.size > 0 ? words.broken : words.notLinearizable}</b>
       {first === undefined ? (
         <CheckedAt />
       ) : (
@@ -34,7 +51,9 @@ export function SafetyStrip() {
           className={styles.show}
           onClick={() => {
             actions.setPanelTab('safety');
-            actions.select({ kind: 'event', event: first.event });
+            // The bars that conflict are seen only about their time.
+            if (broken.size === 0) actions.seekEvent(first.event);
+            else actions.select({ kind: 'event', event: first.event });
           }}
         >
           {words.showMe}
@@ -45,11 +64,16 @@ export function SafetyStrip() {
 }
 
 function CheckedAt() {
-  return <span className={styles.checked}>{words.checkedAt(formatCount(useStore((state) => state.events)))}</span>;
+  const text = useStore(({ verdict, events }) =>
+    verdict.kind === 'undecided' ? words.undecided : words.checkedAt(formatCount(events)),
+  );
+  return <span className={styles.checked}>{text}</span>;
 }
 
-/** A box with a tick, or a cross on danger. */
-export const Tick = ({ holds, label }: { holds: boolean; label?: string }) => (
+const QUESTION_MARK = 'M7 7.5c0-4 6-4 6 0c0 2-3 2-3 4.5M10 13.8v2';
+
+/** A box with a tick, a cross on danger, or a question mark where nobody knows. */
+export const Tick = ({ holds, label }: { holds: boolean | null; label?: string }) => (
   <svg
     className={styles.tick}
     data-holds={holds}
@@ -59,6 +83,6 @@ export const Tick = ({ holds, label }: { holds: boolean; label?: string }) => (
     {...(label ? { role: 'img', 'aria-label': label } : { 'aria-hidden': true })}
   >
     <rect x="0.75" y="0.75" width="18.5" height="18.5" rx="4" />
-    <path d={holds ? 'M5.5 10.5l3 3 6-7.5' : 'M6 6l8 8M14 6l-8 8'} />
+    <path d={holds === null ? QUESTION_MARK : holds ? 'M5.5 10.5l3 3 6-7.5' : 'M6 6l8 8M14 6l-8 8'} />
   </svg>
 );

@@ -1,0 +1,52 @@
+import { ARROW, BADGE, BAR_TEXT, type PlacedBar } from '../../geometry/client-bars.ts';
+import { actions } from '../../store/index.ts';
+import styles from './bars.module.css';
+
+interface Props {
+  readonly placed: PlacedBar;
+  readonly name: string;
+  readonly focused: boolean;
+}
+
+/** One operation from its call to its answer. Without an answer it stays open: it may yet take effect. */
+export function BarShape({ placed, name, focused }: Props) {
+  const { bar, number, left, right, y, height, point, badge, label } = placed;
+  const half = height / 2;
+  const tip = Math.min(half, 6);
+  return (
+    <g
+      className={styles.bar}
+      data-outcome={bar.outcome}
+      data-conflict={number > 0 || undefined}
+      transform={`translate(0 ${y})`}
+      onClick={() => actions.seekEvent(bar.event)}
+    >
+      <title>{name}</title>
+      {bar.outcome === 'unknown' ? (
+        <>
+          <path className={styles.box} d={`M${right},${-half}H${left}V${half}H${right}`} />
+          <path className={styles.arrow} d={`M${right + 2},${-tip}L${right + ARROW - 1},0L${right + 2},${tip}`} />
+        </>
+      ) : (
+        <rect className={styles.box} x={left} y={-half} width={right - left} height={height} rx="3" />
+      )}
+      {point !== null && <path className={styles.point} d={`M${point},${-half - 3}V${half + 3}`} />}
+      {number > 0 && (
+        <g className={styles.badge} transform={`translate(${badge} 0)`}>
+          <rect x={-BADGE / 2} y={-BADGE / 2} width={BADGE} height={BADGE} rx="3" />
+          <text y="4.6" fontSize={BAR_TEXT} textAnchor="middle">
+            {number}
+          </text>
+        </g>
+      )}
+      {label && (
+        <text className={styles.label} x={label.x} y="4.6" fontSize={BAR_TEXT} textAnchor={label.anchor}>
+          {label.text}
+        </text>
+      )}
+      {focused && (
+        <rect className={styles.ring} x={left - 5} y={-half - 3} width={right - left + 10} height={height + 6} rx="6" />
+      )}
+    </g>
+  );
+}

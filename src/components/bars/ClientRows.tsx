@@ -1,0 +1,173 @@
+import { range } from 'd3';
+import { memo, useCallback, useMemo } from 'react';
+import { placeBars } from '../../geometry/client-bars.ts';
+import { barLabels, barName } from '../../narration/barWords.ts';
+import type { Bar } from '../../sim/answers/types.ts';
+import type { Micros } from '../../sim/types.ts';
+import { actions, live, useStore } from '../../store/index.ts';
+import { useRoving } from '../keyboard/useRoving.ts';
+import { selectJudges } from '../question/look.ts';
+import { Strip } from '../timeline/Lines.tsx';
+import { useMoving } from '../timeline/standing.ts';
+import { BarShape } from './BarShape.tsx';
+import { selectChosenClient, selectConflicting, useShownClients } from './shown.ts';
+import { useBars } from './useBars.ts';
+import lines from '../timeline/Lines.module.css';
+import styles from './bars.module.css';
+
+const words = {
+  grid: 'What the clients asked and were told',
+  more: (count: number) => `+${count}: show the next clients`,
+  tooMany: 'Too many operations to draw. Zoom in.',
+  earlier: (label: string) => `earlier: ${label}`,
+} as const;
+
+interface Props {
+  /** How many rows there is room for. All else is in pixels. */
+  readonly rows: number;
+  readonly row: number;
+  readonly top: number;
+  readonly gutter: number;
+  readonly width: number;
+  /** Per microsecond. */
+  readonly scale: number;
+  /** The time at the left edge of the plot; asked in every frame. */
+  readonly left: () => Micros;
+}
+
+const STRIPS = ['past', 'strip'] as const;
+const withoutPoint = ({ point: _, ...bar }: Bar): Bar => bar;
+
+/** The clients' history up to the present, below the servers of a picture and on its time axis. */
+export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, width, scale, left }: Props) {
+  const clients = useShownClients(rows);
+  const { bars, base, now } = useBars(clients, left, width / scale);
+  const conflicting = useStore(selectConflicting);
+  const judges = useStore(selectJudges);
+  const selected = useStore(selectChosenClient);
+  const unseen = useStore((state) => state.viewAs !== 0);
+
+  const placed = useMemo(() => {
+    const told = (bars ?? conflicting.toSorted((a, b) => a.id - b.id)).map((bar) => {
+      const number = conflicting.findIndex(({ id }) => id === bar.id) + 1;
+      return { bar: judges && number === 0 ? bar : withoutPoint(bar), texts: barLabels(bar), number };
+    });
+    const room = { base, scale, row, right: Math.min(width, (now - base) * scale) };
+    return clients.map((client) =>
+      placeBars(
+        told.filter(({ bar }) => bar.client === client),
+        room,
+      ),
+    );
+  }, [bars, conflicting, judges, clients, base, now, scale, row, width]);
+
+  // The frame ends at the now-line, so a bar that waits grows with it.
+  const places = useCallback(() => {
+    const edge = left();
+    const end = Math.max(0, Math.min(width, Math.round((live.playhead - edge) * scale) + 1));
+    return { past: end - width, strip: width - end + Math.round((base - edge) * scale) };
+  }, [left, base, scale, width]);
+  const { past, strip } = useMoving(STRIPS, places);
+
+  const { at, focused, gridProps, cellProps } = useRoving(
+    clients.length,
+    (i) => 1 + (placed[i]?.length ?? 0),
+    ({ key, target }) => {
+      if (key !== 'Enter' && key !== ' ') return false;
+      (target as HTMLElement).click();
+      return true;
+    },
+  );
+
+  return (
+    <div className={styles.rows} style={{ top, height: rows * row }} data-narrow={gutter < 80 || undefined}>
+      <div className={styles.plot} style={{ left: gutter, width }} data-unseen={unseen || undefined} aria-hidden="true">
+        <div className={styles.past} ref={past}>
+          <Strip moving={strip}>
+            {placed.map((own, i) => (
+              <g key={clients[i]} transform={`translate(0 ${i * row})`}>
+                {own.map((one, j) => (
+                  <BarShape
+                    key={one.bar.id}
+                    placed={one}
+                    name={barName(one.bar, conflicting)}
+                    focused={focused && at.row === i && at.column === j + 1}
+                  />
+                ))}
+              </g>
+            ))}
+          </Strip>
+        </div>
+        {clients.map((client, i) => (
+          <div key={client} className={styles.earlier} style={{ top: i * row, height: row }}>
+            <Earlier client={client} base={base} />
+          </div>
+        ))}
+      </div>
+      {bars === null && <p className={styles.tooMany}>{words.tooMany}</p>}
+      <div {...gridProps} role="grid" aria-label={words.grid} className={styles.grid} style={{ width: gutter }}>
+        {clients.map((client, i) => (
+          <div key={client} role="row" className={lines.row} style={{ height: row }}>
+            <span
+              role="rowheader"
+              className={styles.head}
+              aria-selected={client === selected}
+              onClick={() => actions.select({ kind: 'client', client })}
+              {...cellProps(i, 0)}
+            >
+              <b>C{client}</b>
+            </span>
+            {placed[i]!.map(({ bar }, j) => (
+              <span
+                key={bar.id}
+                role="gridcell"
+                className="visually-hidden"
+                onClick={() => actions.seekEvent(bar.event)}
+                {...cellProps(i, j + 1)}
+              >
+                {barName(bar, conflicting)}
+              </span>
+            ))}
+          </div>
+        ))}
+      </div>
+      <Folded shown={clients} />
+    </div>
+  );
+});
+
+/** While the wrong answer is in sight, what it conflicts with stays at the left edge. */
+function Earlier({ client, base }: { readonly client: number; readonly base: Micros }) {
+  const conflicting = useStore(selectConflicting);
+  if (conflicting.every(({ to }) => to < base)) return null;
+  return conflicting.map(
+    (bar, i) =>
+      bar.client === client &&
+      bar.to < base && (
+        <span key={bar.id}>
+          <b>{i + 1}</b> {words.earlier(barLabels(bar)[0]!)}
+        </span>
+      ),
+  );
+}
+
+/** How many clients have no row. It selects the next of them, which gives it one. */
+function Folded({ shown }: { readonly shown: readonly number[] }) {
+  const count = useStore((state) => state.network.clients.length);
+  const selected = useStore(selectChosenClient);
+  const folded = range(1, count + 1).filter((id) => !shown.includes(id));
+  const client = folded.find((id) => id > selected) ?? folded[0];
+  if (client === undefined) return null;
+  const label = words.more(folded.length);
+  return (
+    <button
+      type="button"
+      className={styles.folded}
+      aria-label={label}
+      title={label}
+      onClick={() => actions.select({ kind: 'client', client })}
+    >
+      +{folded.length}
+    </button>
+  );
+}

@@ -1,0 +1,40 @@
+import { useEffect, useState } from 'react';
+import type { Bar } from '../../sim/answers/types.ts';
+import type { Micros } from '../../sim/types.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
+import { keepAsking, paceAt } from '../timeline/asking.ts';
+import { useStanding } from '../timeline/standing.ts';
+
+interface Seen {
+  /** Null: too many to draw. */
+  readonly bars: readonly Bar[] | null;
+  /** The left edge of the window, and the present, when they came. */
+  readonly base: Micros;
+  readonly now: Micros;
+}
+
+const NOTHING: Seen = { bars: [], base: 0, now: 0 };
+const isSameMoment = (a: State, b: State): boolean =>
+  a.events === b.events && a.clock === b.clock && a.epoch === b.epoch;
+
+function pace(): number {
+  const { playing, speed } = useStore.getState();
+  return playing ? paceAt(speed) : 0;
+}
+
+/** The bars in the window that begins at `left()` and is `span` wide, fresh a few times a second. */
+export function useBars(clients: readonly number[], left: () => Micros, span: Micros): Seen {
+  const [seen, setSeen] = useState(NOTHING);
+  useEffect(() => {
+    const ask = async (stopped: () => boolean): Promise<void> => {
+      const base = left();
+      const answer = await actions.fetchBars({ from: base, to: base + span }, clients);
+      if (answer !== null && !stopped()) setSeen({ bars: answer.bars, base, now: useStore.getState().clock });
+    };
+    return keepAsking(ask, pace, (onChange) => [
+      useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
+      useStanding.subscribe(onChange),
+    ]);
+  }, [clients, left, span]);
+  return seen;
+}

@@ -1,0 +1,140 @@
+/** The operations of one client as bars in its row: their lanes where they overlap, and where their words fit. */
+import { range } from 'd3';
+import type { Bar } from '../sim/answers/types.ts';
+import type { Micros } from '../sim/types.ts';
+import { firstThatFits, textWidth } from './text.ts';
+
+export interface BarRoom {
+  /** Time at x = 0, the left edge of what is seen. */
+  readonly base: Micros;
+  /** Pixels per microsecond. */
+  readonly scale: number;
+  /** Words end here: at the present, or at the right edge. */
+  readonly right: number;
+  readonly row: number;
+}
+
+export interface ToldBar {
+  readonly bar: Bar;
+  /** The longest first. */
+  readonly texts: readonly string[];
+  /** Its place in the conflict; 0 for none. */
+  readonly number: number;
+}
+
+export interface PlacedBar extends ToldBar {
+  readonly left: number;
+  readonly right: number;
+  /** Its middle, from the top of the row. */
+  readonly y: number;
+  readonly height: number;
+  readonly point: number | null;
+  /** The middle of its number. */
+  readonly badge: number;
+  readonly label: Label | null;
+}
+
+interface Label {
+  readonly text: string;
+  readonly x: number;
+  readonly anchor: 'start' | 'end';
+}
+
+export const BAR_TEXT = 13;
+export const BADGE = 16;
+/** Behind a bar whose outcome is unknown. */
+export const ARROW = 10;
+const HIGHEST = 24;
+const NARROWEST = 3;
+const GAP = 5;
+/** Words keep further from another bar than from their own. */
+const APART = 12;
+/** Bars are cut so far outside of what is seen: more than slides into view until they are placed again. */
+const OUTSIDE = 2000;
+
+/** `bars`: in the order of their calls. */
+export function placeBars(bars: readonly ToldBar[], room: BarRoom): PlacedBar[] {
+  const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(room.right + OUTSIDE, (at - room.base) * room.scale));
+  const placed = overlapping(bars).flatMap((lanes) => {
+    const pitch = (room.row - 2) / lanes.length;
+    const height = lanes.length === 1 ? Math.min(HIGHEST, pitch - 4) : Math.min(HIGHEST, 0.88 * pitch);
+    return lanes.flatMap((lane, i) =>
+      lane.map((told): PlacedBar => {
+        const { from, to, point } = told.bar;
+        const [left, right] = [Math.min(x(from), x(to) - NARROWEST), x(to)];
+        const badge = Math.min(Math.max(BADGE / 2, (left + right) / 2), right - BADGE / 2);
+        const y = 1 + (i + 0.5) * pitch;
+        return { ...told, left, right, y, height, badge, point: point === undefined ? null : x(point), label: null };
+      }),
+    );
+  });
+  return labelled(placed, room.right).sort((a, b) => a.bar.id - b.bar.id);
+}
+
+/** Groups of bars that overlap in time, each in as few lanes as it takes. */
+function overlapping(bars: readonly ToldBar[]): ToldBar[][][] {
+  const groups: ToldBar[][][] = [];
+  for (const told of bars) {
+    const isFree = (lane: readonly ToldBar[]): boolean => lane.at(-1)!.bar.to <= told.bar.from;
+    const lanes = groups.at(-1) ?? [];
+    const free = lanes.find(isFree);
+    if (lanes.every(isFree)) groups.push([[told]]);
+    else if (free) free.push(told);
+    else lanes.push([told]);
+  }
+  return groups;
+}
+
+type Span = Pick<PlacedBar, 'left' | 'right' | 'y' | 'height'>;
+
+/** Those of the conflict choose first. */
+function labelled(bars: readonly PlacedBar[], edge: number): PlacedBar[] {
+  const taken: Span[] = bars.map(reachOf);
+  return bars
+    .toSorted((a, b) => b.number - a.number)
+    .map((bar) => {
+      const label = labelOf(bar, taken, edge);
+      if (label === null) return bar;
+      const width = textWidth(label.text, BAR_TEXT, true);
+      const left = label.anchor === 'end' ? label.x - width : label.x;
+      taken.push({ left, right: left + width, y: bar.y, height: bar.height });
+      return { ...bar, label };
+    });
+}
+
+const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedBar): Span => ({
+  left: number > 0 ? Math.min(left, badge - BADGE / 2) : left,
+  right: bar.outcome === 'unknown' ? right + ARROW : right,
+  y,
+  height,
+});
+
+/** Inside and clear of its point, else before it, where there is room already when it is called, else behind it. */
+function labelOf(bar: PlacedBar, taken: readonly Span[], edge: number): Label | null {
+  if (bar.height < BAR_TEXT - 3 || bar.right < 0 || bar.left > edge) return null;
+  const own = reachOf(bar);
+  const beside = taken.filter(({ y, height }) => Math.abs(y - bar.y) < (height + bar.height) / 2);
+  const before = Math.max(0, ...beside.filter(({ left }) => left < own.left).map(({ right }) => right + APART));
+  const behind = Math.min(edge, ...beside.filter(({ right }) => right > own.right).map(({ left }) => left - APART));
+  const [first, last] = [Math.max(0, bar.left) + GAP, Math.min(edge, bar.right) - 2];
+  const [mark, reach] = bar.number > 0 ? [bar.badge, BADGE / 2 + 3] : [bar.point ?? Infinity, 4];
+  const places = [
+    [first, Math.min(last, mark - reach), 'start'],
+    [Math.max(first, mark + reach), last, 'start'],
+    [before, own.left - GAP, 'end'],
+    [own.right + GAP, behind, 'start'],
+  ] as const;
+  for (const [from, to, anchor] of places) {
+    const text = firstThatFits(bar.texts, to - from, BAR_TEXT, true);
+    if (text !== '') return { text, x: anchor === 'end' ? to : from, anchor };
+  }
+  return null;
+}
+
+/** Of `count` clients those that get one of the `rows`: the chosen one (0 for none), its rivals, then its neighbours. */
+export function shownClients(count: number, rows: number, chosen: number, rivals: readonly number[]): number[] {
+  if (rows === 0) return [];
+  const first = Math.min(count - rows, Math.floor(Math.max(0, chosen - 1) / rows) * rows) + 1;
+  const wanted = new Set([chosen, ...rivals, ...range(first, first + rows)].filter((id) => id >= 1 && id <= count));
+  return [...wanted].slice(0, rows).sort((a, b) => a - b);
+}

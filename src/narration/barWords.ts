@@ -1,0 +1,50 @@
+/** What a client asked and was told: on its bar, on a card, and aloud. */
+import type { Bar } from '../sim/answers/types.ts';
+import { askedText } from './conflictWords.ts';
+import { formatClock } from './numbers.ts';
+
+/** The longest first: the one that fits is shown. */
+export function barLabels(bar: Bar): readonly string[] {
+  const { client, op, key, value, outcome } = bar;
+  const asked = askedText(bar);
+  switch (outcome) {
+    case 'pending':
+      return [`${asked}, no answer yet`, asked];
+    case 'gaveUp':
+      return [`${asked}, refused`, 'refused'];
+    case 'unknown': {
+      const short = [`${asked}, no answer`, `${asked}?`];
+      return op === 'get' ? short : [`${asked}, no answer: C${client} cannot know if it happened`, ...short];
+    }
+    case 'done':
+      if (op === 'get') return [value === null ? `reads no ${key}` : `reads ${key}=${value}`];
+      return op === 'increment' ? [`${asked} gives ${value}`, asked] : [asked];
+  }
+}
+
+const UNANSWERED = { pending: 'waits', unknown: 'gets no answer', gaveUp: 'is refused' } as const;
+
+/** "C1 asks for x and gets 1". */
+export function barSentence({ client, op, key, value, outcome }: Bar): string {
+  const shown = value === '' ? 'an empty text' : (value ?? 'nothing');
+  const [does, hears] = {
+    set: [`sets ${key} to ${shown}`, 'has its answer'],
+    get: [`asks for ${key}`, `gets ${shown}`],
+    increment: [`adds 1 to ${key}`, `gets ${shown}`],
+    delete: [`deletes ${key}`, `hears that it held ${shown}`],
+  }[op];
+  return `C${client} ${does} and ${outcome === 'done' ? hears : UNANSWERED[outcome]}`;
+}
+
+export const barTimes = ({ from, to }: Bar): string =>
+  to === Infinity ? `since ${formatClock(from)} s` : `from ${formatClock(from)} to ${formatClock(to)} s`;
+
+/** `conflict`: the operations that no order explains, if there are any. */
+export function barName(bar: Bar, conflict: readonly Bar[]): string {
+  const told = `${barSentence(bar)}, ${barTimes(bar)}.`;
+  const others = conflict.filter(({ id }) => id !== bar.id);
+  if (others.length === conflict.length) {
+    return bar.point === undefined ? told : `${told} It can have happened at ${formatClock(Math.round(bar.point))} s.`;
+  }
+  return `${told} ${others.length === 0 ? 'No order explains it' : `Conflicts with: ${others.map(barSentence).join('; ')}`}.`;
+}

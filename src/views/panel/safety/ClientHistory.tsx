@@ -1,0 +1,106 @@
+import { useState } from 'react';
+import { BarLegend } from '../../../components/bars/BarLegend.tsx';
+import { useAnswer } from '../../../components/useAnswer.ts';
+import { FigureForm } from '../../../design/controls/FigureForm.tsx';
+import { Button } from '../../../design/controls/index.ts';
+import { barSentence } from '../../../narration/barWords.ts';
+import { formatClock, formatCount } from '../../../narration/index.ts';
+import type { Finding, Stretch } from '../../../sim/answers/types.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { LineButton, Quiet, Title } from '../parts.tsx';
+import { askAbout, Misled } from './Misled.tsx';
+import styles from './Safety.module.css';
+
+const words = {
+  checking: 'Checking the clients’ answers…',
+  undecided: 'Undecided',
+  tooHard: (key: string) => `The checker ran out of steps on ${key}. It found neither an order nor a conflict.`,
+  noAnswer: 'No answers yet',
+  explained: 'One order explains all answers',
+  asOneStore: 'A single store, doing one thing at a time, could have given them.',
+  order: 'The order that explains the answers',
+  waiting: 'Operations that wait',
+  ahead: 'Go to the wrong answer ahead',
+  stretch: 'Only reads of the last',
+  check: 'Check',
+  noLength: 'Give a number of milliseconds above 0.',
+  failed: 'It could not be checked. Try again.',
+  between: ({ from, to }: Stretch) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
+  found: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
+} as const;
+
+const MS = 1000;
+
+/** Whether one order explains what the clients were told up to the present. */
+export function ClientHistory() {
+  const verdict = useStore((state) => state.verdict);
+  const epoch = useStore((state) => state.epoch);
+  if (verdict.kind === 'unchecked') return null;
+  return (
+    <>
+      {verdict.kind === 'checking' && <Quiet size="lead">{words.checking}</Quiet>}
+      {verdict.kind === 'linearizable' && <Order />}
+      {verdict.kind === 'undecided' && <Title title={words.undecided} lead={words.tooHard(verdict.key)} />}
+      {verdict.kind === 'notLinearizable' && <Misled conflict={verdict.conflict} />}
+      {/* Every stretch of a linearizable history is linearizable. */}
+      {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && <StretchCheck key={epoch} />}
+      <BarLegend />
+    </>
+  );
+}
+
+function Order() {
+  const order = useAnswer(actions.fetchOrder, true);
+  if (!order) return null;
+  const { last, length, waiting, wrongAhead } = order;
+  return (
+    <section>
+      {length === 0 ? <Title title={words.noAnswer} /> : <Title title={words.explained} lead={words.asOneStore} />}
+      <ol className={styles.order} aria-label={words.order}>
+        {last.map((bar, i) => (
+          <li key={bar.id}>
+            <LineButton onClick={() => askAbout(bar)}>
+              <span>{formatCount(length - last.length + i + 1)}.</span> {barSentence(bar)}
+            </LineButton>
+          </li>
+        ))}
+      </ol>
+      <ul className={styles.order} aria-label={words.waiting}>
+        {waiting.map((bar) => (
+          <li key={bar.id}>
+            <LineButton onClick={() => askAbout(bar)}>
+              <span aria-hidden="true">…</span> {barSentence(bar)}
+            </LineButton>
+          </li>
+        ))}
+      </ul>
+      {wrongAhead !== null && (
+        <div className={styles.acts}>
+          <Button onClick={() => actions.seekEvent(wrongAhead)}>{words.ahead}</Button>
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** One wrong answer spoils a history for good. A later stretch, which ends at the present, can be judged by itself. */
+function StretchCheck() {
+  const [checked, setChecked] = useState<{ readonly stretch: Stretch; readonly finding: Finding } | null>(null);
+  const check = async (length: number): Promise<string> => {
+    if (!(length > 0)) return words.noLength;
+    const to = useStore.getState().clock;
+    const stretch = { from: Math.max(0, to - Math.round(length * MS)), to };
+    const finding = await actions.fetchFinding(stretch);
+    setChecked(finding && { stretch, finding });
+    return finding === null ? words.failed : '';
+  };
+  return (
+    <div>
+      <FigureForm label={words.stretch} initial={300} unit="ms" submit={words.check} onSubmit={check} />
+      <p role="status" className={styles.found}>
+        {checked && `${words.between(checked.stretch)} ${words.found[checked.finding.kind]}`}
+      </p>
+      {checked?.finding.kind === 'notLinearizable' && <Misled conflict={checked.finding.conflict} />}
+    </div>
+  );
+}

@@ -1,0 +1,102 @@
+import { useState } from 'react';
+import { Button } from '../../../design/controls/index.ts';
+import { barSentence, barTimes } from '../../../narration/barWords.ts';
+import { causeText, causeTitle, conflictTitle, whyNoOrder } from '../../../narration/conflictReasons.ts';
+import { formatClock } from '../../../narration/index.ts';
+import { switchName } from '../../../narration/undoing.ts';
+import type { AnswerConflict, Bar, Cause, Reason } from '../../../sim/answers/types.ts';
+import type { SwitchId, WayId } from '../../../sim/index.ts';
+import { actions } from '../../../store/index.ts';
+import { Ways } from '../clients/Ways.tsx';
+import { Title } from '../parts.tsx';
+import styles from './Safety.module.css';
+
+const words = {
+  operations: 'The operations that no order explains',
+  why: (times: string) => `Ran ${times}. Click to ask why.`,
+  goThere: 'Go to this event',
+  replay: (cure: SwitchId) => REPLAY[cure] ?? `Replay with ${switchName(cure)}`,
+  compareBoth: 'Compare both',
+} as const;
+const REPLAY: Partial<Record<SwitchId, string>> = {
+  sessions: 'Replay with sessions',
+  any: 'Replay at any server',
+  leader: 'Replay from a leader’s store',
+  log: 'Replay through the log',
+  lease: 'Replay with a lease',
+  follower: 'Replay with follower reads',
+};
+
+/** Answers that no order explains, the event in Raft behind them, and the same run with a cure. */
+export function Misled({ conflict }: { readonly conflict: AnswerConflict }) {
+  const { operations, cause } = conflict;
+  return (
+    <section className={styles.misled}>
+      <Title title={conflictTitle(conflict)} />
+      <ol className={styles.pair} aria-label={words.operations}>
+        {operations.map((bar, i) => (
+          <li key={bar.id}>
+            <OperationCard bar={bar} number={i + 1} />
+          </li>
+        ))}
+      </ol>
+      <p>{whyNoOrder(conflict)}</p>
+      {cause && <CauseCard cause={cause} />}
+      {cause?.reason && <Cures key={cause.event} reason={cause.reason} />}
+    </section>
+  );
+}
+
+export const askAbout = ({ id }: Bar): void => actions.askWhy({ about: 'operation', operation: id });
+
+function OperationCard({ bar, number }: { readonly bar: Bar; readonly number: number }) {
+  return (
+    <button type="button" className={styles.card} title={words.why(barTimes(bar))} onClick={() => askAbout(bar)}>
+      <span className={styles.number}>{number}</span>
+      <span className={styles.text}>
+        <b>{barSentence(bar)}</b>
+      </span>
+      <span className={styles.clock}>{formatClock(bar.to)}</span>
+    </button>
+  );
+}
+
+function CauseCard({ cause }: { readonly cause: Cause }) {
+  const goThere = () => {
+    actions.seekEvent(cause.event);
+    actions.askWhy(null);
+    actions.setPanelTab('why');
+  };
+  return (
+    <button type="button" className={styles.card} data-cause="" title={words.goThere} onClick={goThere}>
+      <span className={styles.text}>
+        <b>{causeTitle(cause)}</b> {causeText(cause)}
+      </span>
+      <span className={styles.clock}>{formatClock(cause.at)}</span>
+    </button>
+  );
+}
+
+function Cures({ reason }: { readonly reason: Reason }) {
+  const [chosen, setChosen] = useState<WayId | null>(null);
+  if (reason.kind === 'rule') return <Replay cure={reason.rule} />;
+  if (reason.kind === 'noSession') return <Replay cure="sessions" />;
+  const used = reason.kind === 'way' ? reason.way : 'lease';
+  return (
+    <>
+      <Ways value={chosen ?? used} onChange={setChosen} />
+      <Replay cure={chosen === null || chosen === used ? 'readIndex' : chosen} />
+    </>
+  );
+}
+
+function Replay({ cure }: { readonly cure: SwitchId }) {
+  return (
+    <div className={styles.acts}>
+      <Button look="primary" onClick={() => actions.replayWith(cure)}>
+        {words.replay(cure)}
+      </Button>
+      <Button onClick={() => actions.replayWith(cure, true)}>{words.compareBoth}</Button>
+    </div>
+  );
+}
