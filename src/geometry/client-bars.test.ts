@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { placeBars, shownClients, type ToldBar } from './client-bars.ts';
 import { rowLayout } from './rows.ts';
 
-const ROOM = { base: 0, scale: 1, right: 600, row: 36 };
+const ROOM = { base: 0, scale: 1, width: 600, now: 600, playing: true, row: 36 };
 
 const told = (from: number, to: number, number = 0): ToldBar => ({
   bar: { id: from, client: 1, op: 'get', key: 'x', value: '1', outcome: 'done', from, to, event: to },
@@ -18,18 +18,30 @@ test('bars that overlap in time share the row in lanes, and the next one has it 
 
 test('words stand inside a bar, else before it, else behind it', () => {
   const labels = placeBars([told(0, 20), told(200, 400), told(580, 600)], ROOM).map(({ label }) => label);
-  expect(labels).toMatchObject([{ x: 25, anchor: 'start' }, { x: 205, anchor: 'start' }, { x: 575, anchor: 'end' }]);
+  expect(labels).toMatchObject([
+    { x: 25, anchor: 'start' },
+    { x: 205, anchor: 'start' },
+    { x: 575, anchor: 'end' },
+  ]);
 });
 
 test('room for one label goes to the bar of the conflict', () => {
   const labelled = (number: number) =>
-    placeBars([told(0, 20), told(120, 140, number)], { ...ROOM, right: 140 }).map(({ label }) => label !== null);
-  expect([labelled(0), labelled(1)]).toEqual([[true, false], [false, true]]);
+    placeBars([told(0, 20), told(120, 140, number)], { ...ROOM, now: 140 }).map(({ label }) => label !== null);
+  expect([labelled(0), labelled(1)]).toEqual([
+    [true, false],
+    [false, true],
+  ]);
 });
 
 test('a bar that waits reaches beyond the present, and its words stay in sight', () => {
   const [waiting] = placeBars([told(-1e9, Infinity)], ROOM);
   expect(waiting).toMatchObject({ left: -2000, right: 2600, label: { x: 5 } });
+});
+
+test('while time stands still a bar that waits ends at the present, and words may stand behind it', () => {
+  const [, waiting] = placeBars([told(0, 280), told(290, Infinity)], { ...ROOM, now: 300, playing: false });
+  expect(waiting).toMatchObject({ right: 300, label: { x: 305 } });
 });
 
 test('many clients fold to the chosen one, its rivals and its neighbours', () => {

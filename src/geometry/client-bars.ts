@@ -9,8 +9,10 @@ export interface BarRoom {
   readonly base: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
-  /** Words end here: at the present, or at the right edge. */
-  readonly right: number;
+  readonly width: number;
+  readonly now: Micros;
+  /** Bars that wait reach beyond the present then, for the picture to uncover them, and no words stand there. */
+  readonly playing: boolean;
   readonly row: number;
 }
 
@@ -54,13 +56,14 @@ const OUTSIDE = 2000;
 
 /** `bars`: in the order of their calls. */
 export function placeBars(bars: readonly ToldBar[], room: BarRoom): PlacedBar[] {
-  const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(room.right + OUTSIDE, (at - room.base) * room.scale));
+  const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(room.width + OUTSIDE, (at - room.base) * room.scale));
   const placed = overlapping(bars).flatMap((lanes) => {
     const pitch = (room.row - 2) / lanes.length;
     const height = lanes.length === 1 ? Math.min(HIGHEST, pitch - 4) : Math.min(HIGHEST, 0.88 * pitch);
     return lanes.flatMap((lane, i) =>
       lane.map((told): PlacedBar => {
-        const { from, to, point } = told.bar;
+        const { from, point } = told.bar;
+        const to = room.playing ? told.bar.to : Math.min(told.bar.to, room.now);
         const [left, right] = [Math.min(x(from), x(to) - NARROWEST), x(to)];
         const badge = Math.min(Math.max(BADGE / 2, (left + right) / 2), right - BADGE / 2);
         const y = 1 + (i + 0.5) * pitch;
@@ -68,7 +71,9 @@ export function placeBars(bars: readonly ToldBar[], room: BarRoom): PlacedBar[] 
       }),
     );
   });
-  return labelled(placed, room.right).sort((a, b) => a.bar.id - b.bar.id);
+  const nowLine = { left: x(room.now), right: x(room.now), y: room.row / 2, height: room.row };
+  const edge = room.playing ? Math.min(room.width, nowLine.left) : room.width;
+  return labelled(placed, nowLine, edge).sort((a, b) => a.bar.id - b.bar.id);
 }
 
 /** Groups of bars that overlap in time, each in as few lanes as it takes. */
@@ -88,8 +93,8 @@ function overlapping(bars: readonly ToldBar[]): ToldBar[][][] {
 type Span = Pick<PlacedBar, 'left' | 'right' | 'y' | 'height'>;
 
 /** Those of the conflict choose first. */
-function labelled(bars: readonly PlacedBar[], edge: number): PlacedBar[] {
-  const taken: Span[] = bars.map(reachOf);
+function labelled(bars: readonly PlacedBar[], nowLine: Span, edge: number): PlacedBar[] {
+  const taken: Span[] = [nowLine, ...bars.map(reachOf)];
   return bars
     .toSorted((a, b) => b.number - a.number)
     .map((bar) => {
@@ -109,7 +114,10 @@ const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedBar): Spa
   height,
 });
 
-/** Inside and clear of its point, else before it, where there is room already when it is called, else behind it. */
+/**
+ * Inside and clear of its point, else before it, where there is room already when it is called, else behind it.
+ * A bar of the conflict goes where its whole text fits.
+ */
 function labelOf(bar: PlacedBar, taken: readonly Span[], edge: number): Label | null {
   if (bar.height < BAR_TEXT - 3 || bar.right < 0 || bar.left > edge) return null;
   const own = reachOf(bar);
@@ -124,11 +132,11 @@ function labelOf(bar: PlacedBar, taken: readonly Span[], edge: number): Label | 
     [before, own.left - GAP, 'end'],
     [own.right + GAP, behind, 'start'],
   ] as const;
-  for (const [from, to, anchor] of places) {
+  const labels = places.flatMap(([from, to, anchor]): Label | [] => {
     const text = firstThatFits(bar.texts, to - from, BAR_TEXT, true);
-    if (text !== '') return { text, x: anchor === 'end' ? to : from, anchor };
-  }
-  return null;
+    return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };
+  });
+  return (bar.number > 0 && labels.find(({ text }) => text === bar.texts[0])) || (labels[0] ?? null);
 }
 
 /** Of `count` clients those that get one of the `rows`: the chosen one (0 for none), its rivals, then its neighbours. */

@@ -17,8 +17,9 @@ export function barLabels(bar: Bar): readonly string[] {
       return op === 'get' ? short : [`${asked}, no answer: C${client} cannot know if it happened`, ...short];
     }
     case 'done':
-      if (op === 'get') return [value === null ? `reads no ${key}` : `reads ${key}=${value}`];
-      return op === 'increment' ? [`${asked} gives ${value}`, asked] : [asked];
+      if (op === 'get')
+        return value === null ? [`reads no ${key}`, `no ${key}`] : [`reads ${key}=${value}`, `${key} is ${value}`];
+      return op === 'increment' ? [`${asked} gives ${value}`, `${asked}: ${value}`] : [asked];
   }
 }
 

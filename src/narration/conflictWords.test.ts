@@ -8,10 +8,17 @@ const DEPOSED = 'S1 answered from its own store. It did not know that S3 was ele
 test.each<[string, string, readonly Step[]]>([
   ['Stale read: C1 gets x=1, but x is 2', DEPOSED, readAtOldLeader('leader')],
   ['Stale read: C1 gets x=1 after x=2', DEPOSED, [...readAtOldLeader('leader'), set('1', 3), 60]],
-  ['Stale read: C1 gets no x, but x is 1', 'S5 answered from its own store. It had not applied entry 2.', [['partition', { sides: [[5]] }], set('1', 1), 50, get('any', 5), 30]],
+  [
+    'Stale read: C1 gets no x, but x is 1',
+    'S5 answered from its own store. It had not applied entry 2.',
+    [['partition', { sides: [[5]] }], set('1', 1), 50, get('any', 5), 30],
+  ],
   ['Executed twice: C1’s x+1', 'It arrived twice, and became entries 3 and 4.', INCREMENT_AGAIN],
 ])('%s', (headline, support, steps) => {
   const finding = findingOf(lineOf(steps));
-  const told = finding.kind === 'notLinearizable' && [conflictHeadline(finding.conflict), conflictSupport(finding.conflict)];
+  const told = finding.kind === 'notLinearizable' && [
+    conflictHeadline(finding.conflict),
+    conflictSupport(finding.conflict),
+  ];
   expect(told).toEqual([headline, support]);
 });

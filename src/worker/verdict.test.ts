@@ -14,11 +14,15 @@ const LATER = 2_000_000;
 async function opened(at: number): Promise<Line> {
   const line = openLine();
   onTestFinished(line.close);
-  expect((await line.frame({ type: 'open', run: stale.end.run, at })).verdict).toEqual({ kind: 'checking', clients: 2 });
+  expect((await line.frame({ type: 'open', run: stale.end.run, at })).verdict).toEqual({
+    kind: 'checking',
+    clients: 2,
+  });
   await line.ask({ type: 'verdict' });
   return line;
 }
-const play = (line: Line): Promise<Frame> => line.frame({ type: 'frame', to: LATER, budgetMs: 1000, stopOnKey: false, view });
+const play = (line: Line): Promise<Frame> =>
+  line.frame({ type: 'frame', to: LATER, budgetMs: 1000, stopOnKey: false, view });
 
 test('playing stops at the first wrong answer, once each time that it is passed', async () => {
   const line = await opened(0);
@@ -44,7 +48,10 @@ test('a replay with ReadIndex has a verdict of its own, and differs first in the
   const line = await opened(wrong.now);
   expect((await line.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
   const compared = await line.ask({ type: 'compare', with: 1 });
-  expect(compared.type === 'compare' && compared.comparison?.differences[0]).toMatchObject({ a: 'C1’s get x: no answer', b: 'C1’s get x: 1' });
+  expect(compared.type === 'compare' && compared.comparison?.differences[0]).toMatchObject({
+    a: 'C1’s get x: no answer',
+    b: 'C1’s get x: 1',
+  });
   expect((await line.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
 });
 

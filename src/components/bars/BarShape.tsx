@@ -5,11 +5,12 @@ import styles from './bars.module.css';
 interface Props {
   readonly placed: PlacedBar;
   readonly name: string;
-  readonly focused: boolean;
+  /** It has the focus, or its end is selected. */
+  readonly ringed: boolean;
 }
 
 /** One operation from its call to its answer. Without an answer it stays open: it may yet take effect. */
-export function BarShape({ placed, name, focused }: Props) {
+export function BarShape({ placed, name, ringed }: Props) {
   const { bar, number, left, right, y, height, point, badge, label } = placed;
   const half = height / 2;
   const tip = Math.min(half, 6);
@@ -44,7 +45,7 @@ export function BarShape({ placed, name, focused }: Props) {
           {label.text}
         </text>
       )}
-      {focused && (
+      {ringed && (
         <rect className={styles.ring} x={left - 5} y={-half - 3} width={right - left + 10} height={height + 6} rx="6" />
       )}
     </g>

@@ -41,10 +41,11 @@ const withoutPoint = ({ point: _, ...bar }: Bar): Bar => bar;
 /** The clients' history up to the present, below the servers of a picture and on its time axis. */
 export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, width, scale, left }: Props) {
   const clients = useShownClients(rows);
-  const { bars, base, now } = useBars(clients, left, width / scale);
+  const { bars, base, now, playing } = useBars(clients, left, width / scale);
   const conflicting = useStore(selectConflicting);
   const judges = useStore(selectJudges);
   const selected = useStore(selectChosenClient);
+  const event = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
   const unseen = useStore((state) => state.viewAs !== 0);
 
   const placed = useMemo(() => {
@@ -52,21 +53,21 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
       const number = conflicting.findIndex(({ id }) => id === bar.id) + 1;
       return { bar: judges && number === 0 ? bar : withoutPoint(bar), texts: barLabels(bar), number };
     });
-    const room = { base, scale, row, right: Math.min(width, (now - base) * scale) };
+    const room = { base, scale, row, width, now, playing };
     return clients.map((client) =>
       placeBars(
         told.filter(({ bar }) => bar.client === client),
         room,
       ),
     );
-  }, [bars, conflicting, judges, clients, base, now, scale, row, width]);
+  }, [bars, conflicting, judges, clients, base, now, playing, scale, row, width]);
 
-  // The frame ends at the now-line, so a bar that waits grows with it.
+  // While time goes on the frame ends at the now-line, so a bar that waits grows with it.
   const places = useCallback(() => {
     const edge = left();
-    const end = Math.max(0, Math.min(width, Math.round((live.playhead - edge) * scale) + 1));
+    const end = !playing ? width : Math.max(0, Math.min(width, Math.round((live.playhead - edge) * scale) + 1));
     return { past: end - width, strip: width - end + Math.round((base - edge) * scale) };
-  }, [left, base, scale, width]);
+  }, [left, playing, base, scale, width]);
   const { past, strip } = useMoving(STRIPS, places);
 
   const { at, focused, gridProps, cellProps } = useRoving(
@@ -91,7 +92,7 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
                     key={one.bar.id}
                     placed={one}
                     name={barName(one.bar, conflicting)}
-                    focused={focused && at.row === i && at.column === j + 1}
+                    ringed={focused ? at.row === i && at.column === j + 1 : one.bar.event === event}
                   />
                 ))}
               </g>

@@ -11,11 +11,12 @@ interface Seen {
   /** The left edge of the window, and the present, when they came. */
   readonly base: Micros;
   readonly now: Micros;
+  readonly playing: boolean;
 }
 
-const NOTHING: Seen = { bars: [], base: 0, now: 0 };
+const NOTHING: Seen = { bars: [], base: 0, now: 0, playing: false };
 const isSameMoment = (a: State, b: State): boolean =>
-  a.events === b.events && a.clock === b.clock && a.epoch === b.epoch;
+  a.events === b.events && a.clock === b.clock && a.epoch === b.epoch && a.playing === b.playing;
 
 function pace(): number {
   const { playing, speed } = useStore.getState();
@@ -29,7 +30,8 @@ export function useBars(clients: readonly number[], left: () => Micros, span: Mi
     const ask = async (stopped: () => boolean): Promise<void> => {
       const base = left();
       const answer = await actions.fetchBars({ from: base, to: base + span }, clients);
-      if (answer !== null && !stopped()) setSeen({ bars: answer.bars, base, now: useStore.getState().clock });
+      const { clock: now, playing } = useStore.getState();
+      if (answer !== null && !stopped()) setSeen({ bars: answer.bars, base, now, playing });
     };
     return keepAsking(ask, pace, (onChange) => [
       useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),

@@ -156,9 +156,10 @@ const NO_BANDS: readonly Band[] = [];
 
 /** Where a cut begins, or at the left edge as long as it lasts. */
 function CutWords({ bands, x }: { readonly bands: readonly Band[]; readonly x: (band: Band) => number }) {
+  const hasClients = useStore((state) => state.verdict.clients > 0);
   return bands.map((band) => (
     <text key={`${band.at} ${band.y}`} className={styles.cutWords} x={x(band) + 14} y={band.y - 9}>
-      {words.cut}
+      {hasClients ? words.cutOfServers : words.cut}
     </text>
   ));
 }

@@ -20,6 +20,7 @@ export const words = {
   chosen: ['Dotted: on its way,', 'it arrives when you choose'],
   known: ['Light: known already,', 'up to the end of this branch'],
   noAnswer: 'no answer',
+  cutOfServers: 'The cut: only clients cross',
   cut: 'The cut: nothing crosses',
   tooMany: 'Too many messages to draw here. Zoom in.',
   folded: 'Heartbeats are ticks at this width.',

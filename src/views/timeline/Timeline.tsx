@@ -193,13 +193,16 @@ function ZoomButton(props: { label: string; sign: string; off: boolean; onClick:
 function useSelectedRing(tiles: readonly Tile[], ids: readonly number[], chain: ReturnType<typeof useChain>) {
   const selection = useStore((state) => state.selection);
   const feed = useStore((state) => state.feed.rows);
+  const hasBars = useStore((state) => state.verdict.clients > 0);
   return useMemo((): RingAt | null => {
     if (selection.kind !== 'event') return null;
     const row = feed.find(({ id }) => id === selection.event);
     const mark = [...marksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
     const found = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
+    // What a client hears has no mark above the rows: its bar gets the ring.
+    if (hasBars && !mark && found?.server === 0) return null;
     return found ? { key: 'selected', row: ids.indexOf(found.server), at: found.at } : null;
-  }, [selection, feed, tiles, ids, chain]);
+  }, [selection, feed, tiles, ids, chain, hasBars]);
 }
 
 const selectLeader = (state: State) => leaderOf(state)?.id ?? 0;

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { BarLegend } from '../../../components/bars/BarLegend.tsx';
+import { useAlone } from '../../../components/measuring/useScreen.ts';
 import { useAnswer } from '../../../components/useAnswer.ts';
 import { FigureForm } from '../../../design/controls/FigureForm.tsx';
 import { Button } from '../../../design/controls/index.ts';
@@ -35,6 +36,9 @@ const MS = 1000;
 export function ClientHistory() {
   const verdict = useStore((state) => state.verdict);
   const epoch = useStore((state) => state.epoch);
+  const alone = useAlone();
+  // Under the logs, where they stand beside the timeline.
+  const hasLegend = useStore((state) => state.dock === 'timeline') && !alone;
   if (verdict.kind === 'unchecked') return null;
   return (
     <>
@@ -44,7 +48,7 @@ export function ClientHistory() {
       {verdict.kind === 'notLinearizable' && <Misled conflict={verdict.conflict} />}
       {/* Every stretch of a linearizable history is linearizable. */}
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && <StretchCheck key={epoch} />}
-      <BarLegend />
+      {!hasLegend && <BarLegend />}
     </>
   );
 }

@@ -70,9 +70,10 @@ function CauseCard({ cause }: { readonly cause: Cause }) {
   return (
     <button type="button" className={styles.card} data-cause="" title={words.goThere} onClick={goThere}>
       <span className={styles.text}>
-        <b>{causeTitle(cause)}</b> {causeText(cause)}
+        <b>{causeTitle(cause)}</b>
       </span>
       <span className={styles.clock}>{formatClock(cause.at)}</span>
+      <span>{causeText(cause)}</span>
     </button>
   );
 }

@@ -52,7 +52,7 @@ export function SafetyStrip() {
           onClick={() => {
             actions.setPanelTab('safety');
             // The bars that conflict are seen only about their time.
-            if (broken.size === 0) actions.seekEvent(first.event);
+            if (broken.size === 0) actions.seekMoment({ events: first.event + 1, now: 0 });
             else actions.select({ kind: 'event', event: first.event });
           }}
         >
