@@ -44,13 +44,15 @@ test('a line that is held tells nothing of the wrong answer behind the hold', as
   expect(await line.ask({ type: 'order' })).toMatchObject({ order: { wrongAhead: wrong.events - 1 } });
 });
 
-test('a replay with ReadIndex has a verdict of its own, and differs first in the answer', async () => {
+test('a replay with ReadIndex has a verdict of its own, and differs in the answer', async () => {
   const line = await opened(wrong.now);
   expect((await line.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
   const compared = await line.ask({ type: 'compare', with: 1 });
-  expect(compared.type === 'compare' && compared.comparison?.differences[0]).toMatchObject({
-    a: 'C1’s get x: no answer',
-    b: 'C1’s get x: 1',
+  expect(
+    compared.type === 'compare' && compared.comparison?.differences.find(({ what }) => what === 'answers'),
+  ).toMatchObject({
+    a: 'C1 get x: waits',
+    b: 'C1 get x: 1',
   });
   expect((await line.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
 });

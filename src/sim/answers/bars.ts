@@ -9,8 +9,8 @@ import { checkAnswers } from './ordering.ts';
 import { placedBefore } from './record.ts';
 import type { Bar, OrderEnd, Stretch } from './types.ts';
 
-/** More bars than this the eye cannot part. */
-const MOST_BARS = 240;
+/** The eye cannot part more bars, and the answer stays about as small as a frame. */
+const MOST_BARS = 200;
 /** In a history this short the operations after a conflict get points too. That takes a check of the whole. */
 const SHORT = 150;
 const MOST_LISTED = 8;
