@@ -56,16 +56,16 @@ const RARE: readonly MutantId[] = [
 
 /** Where a look at seeds from 1 on would take long, the seed that shows it. Another one follows if that is so no more. */
 const SHOWN_BY: Partial<Record<MutantId, number>> = {
-  forgetsVote: 1573,
-  countsLateVotes: 159,
-  dropsLogForSnapshot: 1008,
-  leadsUnheard: 218,
-  switchesDirectly: 218,
-  countsUnion: 277,
-  newMembersDecide: 80,
-  changesAgainAtOnce: 206,
-  changesBeforeCommit: 3264,
-  resignsEarly: 240,
+  forgetsVote: 394,
+  countsLateVotes: 76,
+  installsOlder: 151,
+  dropsLogForSnapshot: 2119,
+  leadsUnheard: 325,
+  switchesDirectly: 133,
+  countsUnion: 85,
+  newMembersDecide: 310,
+  changesAgainAtOnce: 57,
+  changesBeforeCommit: 2666,
 };
 
 function caught(off: MutantId): boolean {
