@@ -12,6 +12,7 @@ const FIGURE_8 = [
   ...stands(5),
   ...stands(5, 3, 4),
   ...writes(5),
+  ...restarts(5),
   ...restarts(1),
   ...stands(1, 2),
   ...stands(1, 2, 3),
