@@ -54,13 +54,18 @@ function registersOf(history: readonly Operation[], initial: Value): Register[] 
 /** Each key gets its share first, so that a hard one cannot hide a plain failure. Hard ones then get what is left. */
 function decideAll(registers: readonly Register[], budget: Budget): Map<Register, Decision> {
   const decisions = new Map<Register, Decision>();
-  const perBar = budget.left / registers.reduce((sum, { bars }) => sum + bars.length, 0);
-  for (const register of registers) {
-    decisions.set(register, decide(register, register.answered, budget.part(perBar * register.bars.length)));
-  }
+  const bySize = registers.toSorted((a, b) => a.bars.length - b.bars.length);
+  let bars = registers.reduce((sum, register) => sum + register.bars.length, 0);
+  const given = bySize.map((register, i) => {
+    // By size, but a short history can be hard, too.
+    const share = (budget.left * (register.bars.length / bars + 1 / (bySize.length - i))) / 2;
+    decisions.set(register, decide(register, register.answered, budget.part(share)));
+    bars -= register.bars.length;
+    return share;
+  });
   if ([...decisions.values()].some(({ outcome }) => outcome === 'impossible')) return decisions;
-  for (const [register, { outcome }] of decisions) {
-    if (outcome !== 'unknown' || budget.left <= perBar * register.bars.length) continue;
+  for (const [i, register] of bySize.entries()) {
+    if (decisions.get(register)!.outcome !== 'unknown' || budget.left <= given[i]!) continue;
     decisions.set(register, decide(register, register.answered, budget));
   }
   return decisions;

@@ -2,7 +2,7 @@
  * Decides one key. Where the search is stuck, the operations around that place are tried alone: if no order explains
  * those few, none explains all, and the many orders of the rest need not be tried.
  */
-import { type Bar, Bars, byClosing, precedes } from './bars.ts';
+import { type Bar, type Bars, precedes } from './bars.ts';
 import type { Budget } from './budget.ts';
 import type { Register } from './register.ts';
 import { Search } from './search.ts';
@@ -15,18 +15,40 @@ export type Decision =
   | { readonly outcome: 'unknown'; readonly at: Bar };
 
 const FIRST_PATIENCE = 20_000;
+const SHORTEST_BEGINNING = 16;
 
 export function decide(register: Register, trusted: readonly Bar[], budget: Budget): Decision {
   const search = new Search(register, trusted, budget);
-  const bars = new Bars(trusted.toSorted(byClosing));
+  const { orphan } = search.space.readers;
+  if (orphan !== null && new Search(register, orphan, budget.part(FIRST_PATIENCE)).run() === 'impossible') {
+    return { outcome: 'impossible', suspects: orphan };
+  }
+  const bars = search.space.trusted;
   for (let patience = FIRST_PATIENCE; budget.left > 0; patience *= 2) {
     const outcome = search.run(patience);
     if (outcome === 'possible') return { outcome, order: search.order() };
-    const steps = outcome === 'impossible' ? budget.left / 4 : patience;
-    const suspects = refuteNear(register, bars, search.furthest, budget.part(steps));
-    if (suspects !== null || outcome === 'impossible') return { outcome: 'impossible', suspects: suspects ?? trusted };
+    const suspects =
+      outcome === 'impossible'
+        ? (refuteNear(register, bars, search.furthest, budget.part(budget.left / 4)) ?? trusted)
+        : (refuteNear(register, bars, search.furthest, budget.part(patience)) ??
+          refuteEarlier(register, bars, search.furthest, budget.part(patience)));
+    if (suspects !== null) return { outcome: 'impossible', suspects };
   }
   return { outcome: 'unknown', at: register.bars[search.furthest.position] ?? register.bars.at(-1)! };
+}
+
+/** A hard place must not hide a plain failure before it. Early ones are plainest: few outcomes are unknown by then. */
+function refuteEarlier(register: Register, trusted: Bars, stuck: State, budget: Budget): readonly Bar[] | null {
+  const unreached = trusted.all.length - trusted.closedAt(stuck.position);
+  for (let count = SHORTEST_BEGINNING; count < unreached && budget.left > 0; count *= 2) {
+    const beginning = trusted.all.slice(-count);
+    const search = new Search(register, beginning, budget.part(budget.left / 2));
+    const outcome = search.run();
+    if (outcome === 'possible') continue;
+    const suspects = refuteNear(register, trusted, search.furthest, budget.part(budget.left / 2));
+    if (suspects !== null || outcome === 'impossible') return suspects ?? beginning;
+  }
+  return null;
 }
 
 function refuteNear(register: Register, trusted: Bars, stuck: State, budget: Budget): readonly Bar[] | null {

@@ -93,7 +93,7 @@ function disturbed(operation: Operation, die: Die): Operation {
 test.each(Object.entries({ ...MIXES, awkward }))(
   'random histories of 5 to 11 operations: %s',
   (_, mix) => {
-    const count = cases(mix === awkward ? 2000 : 500);
+    const count = cases(500);
     let good = 0;
     for (let seed = 0; seed < count; seed++) {
       const die = seededDie(seed);

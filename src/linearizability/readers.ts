@@ -24,6 +24,8 @@ export class Readers {
   readonly byWrite = new Map<Bar, Reader[]>();
   /** Values that were seen although only an increment of unknown result can have written them. */
   readonly gaps = new Set<Condition>();
+  /** The earliest result that has no source, with the operation that rules out older ones. Most failures are such. */
+  orphan: readonly Bar[] | null = null;
   readonly #register: Register;
   readonly #budget: Budget;
   /** Increments by their results. */
@@ -55,13 +57,15 @@ export class Readers {
     for (const bar of trusted) if (bar.answer !== bar.request) this.#trace(bar);
   }
 
-  /** Follows what `bar` saw back to the writes that can have made it. */
-  #trace(bar: Bar): void {
+  /** Follows what `observer` saw back to the writes that can have made it. */
+  #trace(observer: Bar): void {
+    let bar = observer;
     const { writes, precondition } = this.#register;
     let seen = precondition(bar.answer, ANYTHING);
     for (let certain = true, gaps = 0; seen.rule === null && this.#budget.left > 0;) {
       this.#budget.spend(stepsFor(seen));
-      const sources = this.#sourcesFor(bar, seen);
+      const fence = this.#lastOtherValue(bar, seen);
+      const sources = this.#sourcesFor(bar, seen, fence?.closes ?? Infinity);
       if (sources === null) return;
       const uncounted = this.#firstUncounted;
       const mayBeCounted =
@@ -72,6 +76,7 @@ export class Readers {
 
       const [source] = sources;
       if (source === undefined) {
+        if (certain) this.orphan = fence === null || fence === observer ? [observer] : [observer, fence];
         if (!mayBeCounted || ++gaps > writes.unansweredIncrements || (gaps > MOST_RETRACED && this.gaps.has(seen)))
           return;
         this.gaps.add(seen);
@@ -86,9 +91,8 @@ export class Readers {
   }
 
   /** The writes of `seen` that are neither too late for `bar` nor overwritten before it. Null if many, or none needed. */
-  #sourcesFor(bar: Bar, seen: Condition): Bar[] | null {
+  #sourcesFor(bar: Bar, seen: Condition, horizon: number): Bar[] | null {
     const { writes, initial } = this.#register;
-    const horizon = this.#lastOtherValue(bar, seen);
     if (horizon === Infinity && holds(seen, initial)) return null;
     const sources: Bar[] = [];
     for (const group of writes.sourcesOf(seen)) {
@@ -101,16 +105,16 @@ export class Readers {
     return sources;
   }
 
-  /** The position of the latest call of an operation that precedes `bar` and left another value than `seen`. */
-  #lastOtherValue(bar: Bar, seen: Condition): number {
+  /** The last called operation that precedes `bar` and left another value than `seen`. */
+  #lastOtherValue(bar: Bar, seen: Condition): Bar | null {
     const known = this.#known;
     for (let i = firstWhere(known.length, (k) => known[k]!.bar.closes > bar.closes); i < known.length;) {
       const other = known[i]!;
       this.#budget.spend(1);
       if (holds(seen, other.value)) i = other.nextOther;
-      else if (precedes(other.bar, bar)) return other.bar.closes;
+      else if (precedes(other.bar, bar)) return other.bar;
       else i++;
     }
-    return Infinity;
+    return null;
   }
 }

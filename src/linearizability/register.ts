@@ -25,7 +25,7 @@ export function createRegister(history: readonly Operation[], indexes: readonly 
     const operation = history[index]!;
     const end = operation.return ?? Infinity;
     const asked = requestOf(operation);
-    const request = remembered(requests, JSON.stringify(asked), () => asked);
+    const request = remembered(requests, nameOf(asked), () => asked);
     const result = operation.return === undefined ? undefined : resultOf(operation);
     let answer = request;
     if (result !== undefined) {
@@ -46,3 +46,9 @@ export function createRegister(history: readonly Operation[], indexes: readonly 
 }
 
 const isPadded = (value: Value | undefined): boolean => /^(-0|0\d)/.test(value ?? '');
+
+/** Equal for equal requests. */
+function nameOf(request: Action): string {
+  if (request.op === 'cas') return JSON.stringify([request.from, request.to]);
+  return 'value' in request && request.value !== null ? `${request.op} ${request.value}` : request.op;
+}

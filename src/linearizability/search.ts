@@ -19,7 +19,7 @@ interface Task {
 export class Search {
   /** The first state that got as far back in time as any; the goal, once that is found. */
   furthest: State;
-  readonly #space: StateSpace;
+  readonly space: StateSpace;
   readonly #budget: Budget;
   /** A stack of tasks for each rank. */
   readonly #tasks = new Map<number, Task[]>();
@@ -28,9 +28,9 @@ export class Search {
   readonly #visited = new Map<number, State[]>();
 
   constructor(register: Register, trusted: readonly Bar[], budget: Budget) {
-    this.#space = new StateSpace(register, trusted, budget);
+    this.space = new StateSpace(register, trusted, budget);
     this.#budget = budget;
-    this.furthest = this.#space.start;
+    this.furthest = this.space.start;
     this.#push({ state: this.furthest, moves: 'plain' });
   }
 
@@ -41,7 +41,7 @@ export class Search {
       const { left } = this.#budget;
       if (left <= 0 || leftAtProgress - left > patience || this.furthest.position > horizon) return 'unknown';
       const task = this.#pop();
-      const isGoal = this.#space.isGoal(task.state);
+      const isGoal = this.space.isGoal(task.state);
       if (isGoal || task.state.position > this.furthest.position) {
         this.furthest = task.state;
         leftAtProgress = left;
@@ -57,7 +57,7 @@ export class Search {
     const path: State[] = [];
     for (let state: State | null = this.furthest; state !== null; state = state.parent) path.push(state);
     const taken = new Set(path.map(({ placed }) => placed));
-    const unseen = this.#space.trusted.all.filter((bar) => !taken.has(bar));
+    const unseen = this.space.trusted.all.filter((bar) => !taken.has(bar));
     const order: Bar[] = [];
     // Each goes to the first such place after its call.
     for (const { position, condition, placed } of path) {
@@ -68,18 +68,18 @@ export class Search {
   }
 
   #expand({ state, moves }: Task): (State | null)[] {
-    if (moves === 'other') return this.#space.otherMoves(state);
-    const free = this.#space.freeMove(state);
+    if (moves === 'other') return this.space.otherMoves(state);
+    const free = this.space.freeMove(state);
     if (free !== null) return [free];
     if (!this.#visit(state)) return [];
     this.#push({ state, moves: 'other' });
-    return this.#space.plainMoves(state);
+    return this.space.plainMoves(state);
   }
 
   /** False if a state that is at least as good has been visited. */
   #visit(state: State): boolean {
     let hash = mixed(mixed(1, state.position), state.condition.id);
-    for (const bar of state.taken) if (this.#space.observes(bar)) hash = mixed(hash, bar.closes);
+    for (const bar of state.taken) if (this.space.observes(bar)) hash = mixed(hash, bar.closes);
     let exact = mixed(hash, state.unseenAt);
     for (const bar of state.taken) exact = mixed(exact, bar.closes);
     for (const key of [hash, exact]) {
@@ -100,7 +100,7 @@ export class Search {
       a.condition === b.condition &&
       a.unseenAt >= b.unseenAt &&
       a.taken.every((bar) => isTaken(b, bar)) &&
-      b.taken.every((bar) => isTaken(a, bar) || !this.#space.isOwed(a, bar))
+      b.taken.every((bar) => isTaken(a, bar) || !this.space.isOwed(a, bar))
     );
   }
 

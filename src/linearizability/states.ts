@@ -27,7 +27,12 @@ export interface State {
 /** A step is a look at one bar. Making a state costs about as much as this many. */
 const STEPS_PER_STATE = 20;
 /** Doubt is measured in positions: the search goes back so far for a plainer order before it accepts the move. */
-const DOUBT = { unanswered: 16, readerLeftBehind: 48 };
+const DOUBT = {
+  unanswered: 16,
+  // A cas fits in fewer places than a put, so it is used up first.
+  unansweredCas: 10,
+  readerLeftBehind: 48,
+};
 
 export const isTaken = ({ taken }: State, bar: Bar): boolean => taken[placeAmong(taken, bar)] === bar;
 const placeAmong = (bars: readonly Bar[], { closes }: Bar): number =>
@@ -39,7 +44,7 @@ export class StateSpace {
   readonly trusted: Bars;
   readonly #isTrusted: ReadonlySet<Bar>;
   readonly #reads: Bars;
-  readonly #readers: Readers;
+  readonly readers: Readers;
   readonly #register: Register;
   readonly #budget: Budget;
 
@@ -47,7 +52,7 @@ export class StateSpace {
     this.trusted = new Bars(trusted.toSorted(byClosing));
     this.#isTrusted = new Set(this.trusted.all);
     this.#reads = new Bars(this.trusted.all.filter(({ answer }) => onlyReads(answer)));
-    this.#readers = new Readers(register, this.#isTrusted, budget);
+    this.readers = new Readers(register, this.#isTrusted, budget);
     this.#register = register;
     this.#budget = budget;
     budget.spend(STEPS_PER_STATE * (1 + trusted.length));
@@ -152,22 +157,23 @@ export class StateSpace {
     this.#budget.spend(stepsFor(state.condition));
     if (condition === IMPOSSIBLE || (isSpare && implies(condition, state.condition))) return null;
     if (isSpare && action.op === 'increment' && this.#isTooLow(state, condition)) return null;
-    const doubt = isSpare && this.#isGuess(state, bar) ? DOUBT.unanswered : 0;
+    const doubt =
+      isSpare && this.#isGuess(state, bar) ? DOUBT[action.op === 'cas' ? 'unansweredCas' : 'unanswered'] : 0;
     return this.#next(state, bar, condition, doubt + this.#doubtWithout(state, bar));
   }
 
   /** Whether this uses up a write that is open to the end, although no result shows that it took effect. */
   #isGuess({ position, condition }: State, write: Bar): boolean {
     if (write.opens > 0 || write.closes === position) return false;
-    if (write.request.op === 'increment') return !this.#readers.gaps.has(condition);
-    return !this.#readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
+    if (write.request.op === 'increment') return !this.readers.gaps.has(condition);
+    return !this.readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
   }
 
   /** A write that is taken or closes is lost to those of its readers that have no place yet. */
   #doubtWithout(state: State, write: Bar): number {
     const isLeft = (bar: Bar): boolean => bar !== write && bar.closes >= state.position && !isTaken(state, bar);
     let doubt = 0;
-    for (const { bar, sources, certain } of this.#readers.byWrite.get(write) ?? []) {
+    for (const { bar, sources, certain } of this.readers.byWrite.get(write) ?? []) {
       this.#budget.spend(1);
       if (!isLeft(bar) || sources.some(isLeft)) continue;
       if (certain) return Infinity;

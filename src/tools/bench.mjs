@@ -11,6 +11,7 @@ const parts = {
   'engine-browser': './bench/engine-browser.mjs',
   'history-node': './bench/history-node.mjs',
   'history-browser': './bench/history-browser.mjs',
+  linearizability: './bench/linearizability.mjs',
   page: './bench/page.mjs',
   phone: './bench/phone.mjs',
   size: './bench/size.mjs',

@@ -7,6 +7,7 @@ import { liveFor, type Worker as Lived } from './weight.ts';
 declare global {
   interface Window {
     runEngineBenchmark(): Promise<unknown>;
+    runLinearizabilityBenchmark(): Promise<unknown>;
     runHistoryBenchmark(): Promise<unknown>;
     /** The same, asked from the page: with the channel and its structured cloning. */
     runChannelBenchmark(): Promise<readonly Journey[]>;
@@ -26,6 +27,8 @@ function answerOf(worker: Worker): Promise<unknown> {
 
 window.runEngineBenchmark = () =>
   answerOf(new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module' }));
+window.runLinearizabilityBenchmark = () =>
+  answerOf(new Worker(new URL('./linearizability.worker.ts', import.meta.url), { type: 'module' }));
 window.runHistoryBenchmark = () =>
   answerOf(new Worker(new URL('./history.worker.ts', import.meta.url), { type: 'module' }));
 window.runChannelBenchmark = async () => {
