@@ -126,12 +126,16 @@ function labelOf(bar: PlacedBar, taken: readonly Span[], edge: number): Label | 
   const behind = Math.min(edge, ...beside.filter(({ right }) => right > own.right).map(({ left }) => left - APART));
   const [first, last] = [Math.max(0, bar.left) + GAP, Math.min(edge, bar.right) - 2];
   const [mark, reach] = bar.number > 0 ? [bar.badge, BADGE / 2 + 3] : [bar.point ?? Infinity, 4];
-  const places = [
+  const inside = [
     [first, Math.min(last, mark - reach), 'start'],
     [Math.max(first, mark + reach), last, 'start'],
+  ] as const;
+  const outside = [
     [before, own.left - GAP, 'end'],
     [own.right + GAP, behind, 'start'],
   ] as const;
+  // Words are higher than a bar in a thin lane.
+  const places = bar.height > BAR_TEXT ? [...inside, ...outside] : [...outside, ...inside];
   const labels = places.flatMap(([from, to, anchor]): Label | [] => {
     const text = firstThatFits(bar.texts, to - from, BAR_TEXT, true);
     return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };

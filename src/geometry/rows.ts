@@ -79,7 +79,7 @@ export function rowLayout(servers: number, screen: Screen, room = PLENTY, client
   const alone = serverRows(servers, screen, room);
   if (clientCount === 0) return { ...alone, clients: 0, clientRow: 0 };
   const isRoomy = (screen === 'desktop' || screen === 'wide') && room >= TIGHT;
-  const clients = Math.min(clientCount, isRoomy ? MOST_CLIENTS : FEW_CLIENTS);
+  const clients = clientCount <= NEVER_FOLDED ? clientCount : isRoomy ? MOST_CLIENTS : FEW_CLIENTS;
   const clientRow = isRoomy && clients < MOST_CLIENTS ? CLIENT_ROW : SMALL_CLIENT_ROW;
   // The servers move closer together before the cluster gives up any room.
   const { header, axis, visible } = alone;
@@ -91,6 +91,7 @@ export function rowLayout(servers: number, screen: Screen, room = PLENTY, client
 /** Other clients are folded. Two rows hold a stale read and the write that it missed. */
 const MOST_CLIENTS = 4;
 const FEW_CLIENTS = 2;
+const NEVER_FOLDED = 3;
 const CLIENT_ROW = 36;
 const SMALL_CLIENT_ROW = 27;
 

@@ -2,6 +2,7 @@
 import type { AnswerConflict, Cause } from '../sim/answers/types.ts';
 import { commandSentence } from '../sim/index.ts';
 import { askedText } from './conflictWords.ts';
+import { formatClock } from './numbers.ts';
 import { ruleOff } from './rulesOff.ts';
 
 export const conflictTitle = ({ size }: AnswerConflict): string =>
@@ -43,8 +44,11 @@ function reasonText({ reason }: Cause): string {
         ? 'A read from any server’s store does not wait for that server to catch up.'
         : 'A read from a leader’s store does not check that it still leads and is up to date.';
     case 'lease': {
-      const act = reason.act === null ? '' : ` ${commandSentence(reason.act.name, reason.act.args)}`;
-      return `Its lease assumes that clocks keep pace and voters wait out their timeout. That did not hold.${act}`;
+      const { act } = reason;
+      const broken = act
+        ? ` At ${formatClock(act.at)} s ${commandSentence(act.name, act.args).replace(/^You/, 'you')}`
+        : '';
+      return `Its lease assumes that clocks keep pace and voters wait out their timeout. That does not hold here.${broken}`;
     }
   }
 }

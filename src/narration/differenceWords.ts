@@ -44,7 +44,7 @@ export const englishDifferences = {
     cuts: { what: 'Cuts', same: 'cuts', value: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))) },
     violations: {
       what: 'Broken',
-      same: 'safety',
+      same: 'Raft’s safety',
       value: (n) => say`${typeof n === 'number' ? count(n, 'property', 'properties') : propertiesText(n)}`,
     },
   } satisfies Readonly<Record<Difference['what'], Kind>> as Readonly<Record<Difference['what'], Kind>>,

@@ -22,6 +22,7 @@ import {
 } from '../sim/index.ts';
 import type { Goal } from './protocol.ts';
 import { type Done, presentOf, type Showing, turn, turnPage } from './showing.ts';
+import { verdictOf } from './verdict.ts';
 
 export interface Search {
   /** Simulated time to which the run goes on beyond what is known. */
@@ -50,8 +51,10 @@ function giveBack(showing: Showing): void {
   const history = presentOf(showing);
   // What is held ends the way on, and there one waits.
   if (history.closed && history.world === history.end) return;
-  // A property that broke on the way is worth more than the way back.
+  // A property that broke on the way, or a wrong answer, is worth more than the way back.
   if (search?.history !== history || history.end.violations.length > search.violations) return;
+  const verdict = verdictOf(showing);
+  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= search.end.events) return;
   const { events, now } = momentOf(history);
   const { from, end } = search;
   const known = endOf(history);

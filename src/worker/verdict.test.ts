@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { findingOf } from '../sim/answers/finding.ts';
-import { momentAfter } from '../sim/index.ts';
+import { Mark, momentAfter } from '../sim/index.ts';
 import { lineOf, readAtOldLeader, set } from '../sim/testing/misled.ts';
 import type { Frame } from './protocol.ts';
 import { type Line, openLine, VIEW as view } from './testing/line.ts';
@@ -55,6 +55,21 @@ test('a replay with ReadIndex has a verdict of its own, and differs in the answe
     b: 'C1 get x: 1',
   });
   expect((await line.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
+});
+
+test('a search in vain keeps the wrong answer that it has passed', async () => {
+  const line = await opened(0);
+  const goal = { kind: 'marks', marks: Mark.truncate } as const;
+  const frame = await line.frame({
+    type: 'find',
+    goal,
+    direction: 1,
+    begins: true,
+    until: LATER,
+    budgetMs: 1000,
+    view,
+  });
+  expect(frame).toMatchObject({ search: { found: false, over: true }, verdict: { kind: 'notLinearizable' } });
 });
 
 test('a lone writer stays unchecked after the checker has come', async () => {

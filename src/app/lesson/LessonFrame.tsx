@@ -31,6 +31,7 @@ export function LessonFrame() {
   const isSent = useStore(({ lesson }) => lesson?.link !== undefined);
   const picture = dock === 'spaceTime' ? <SpaceTime /> : <Stage />;
   const view = useStore((state) => state.phoneView);
+  const hasBars = useStore((state) => state.verdict.clients > 0);
   const regions = {
     desk: {
       main: { stage: picture },
@@ -41,10 +42,10 @@ export function LessonFrame() {
       },
     },
     // One picture at a time above the panel; of the timeline a thin strip: who led, and when. While a question stands
-    // there is none.
+    // there is none, unless it holds the bars of clients.
     phone: {
       main: { stage: view === 'logs' ? <Logs /> : picture },
-      beside: { transport: <PhoneTransport />, timeline: phase !== 'asking' && <LeaderStrip /> },
+      beside: { transport: <PhoneTransport />, timeline: (phase !== 'asking' || hasBars) && <LeaderStrip /> },
     },
   };
   const { main, beside } = loading ? { main: {}, beside: {} } : regions[layout === 'phone' ? 'phone' : 'desk'];

@@ -4,7 +4,7 @@ import styles from './bars.module.css';
 
 const ITEMS = [
   ['done', 'call to answer'],
-  ['point', 'can have happened then'],
+  ['point', 'a moment that fits'],
   ['unknown', 'outcome unknown'],
   ['conflict', 'no order explains it'],
 ] as const;

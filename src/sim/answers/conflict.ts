@@ -2,7 +2,8 @@
 import type { Conflict } from '../../linearizability/types.ts';
 import type { Operation } from '../clients/operation.ts';
 import type { History } from '../history/history.ts';
-import { staleRead, secondExecution } from './cause.ts';
+import { at } from '../tail.ts';
+import { secondExecution, staleRead } from './cause.ts';
 import { barOf } from './operations.ts';
 import type { Call } from './record.ts';
 import type { AnswerConflict } from './types.ts';
@@ -22,7 +23,9 @@ export function refutedBy({ kind, minimal, operations }: Conflict, calls: readon
 export function conflictOf(history: History, { kind, minimal, operations }: Refuted): AnswerConflict {
   const last = operations.at(-1)!;
   // What looks stale to clients may be a write that was executed again, so the log says which it is.
-  const stale = staleRead(history, operations);
+  // Once a safety property is broken, there is no single log to ask.
+  const hasOneLog = (at(history.end.violations, 0)?.event ?? Infinity) > last.returnedBy;
+  const stale = hasOneLog ? staleRead(history, operations) : null;
   const wrong = stale?.read ?? last;
   const isOld = wrong === last && (kind === 'staleRead' || kind === 'backInTime');
   const other = operations.at(-2);
@@ -34,6 +37,6 @@ export function conflictOf(history: History, { kind, minimal, operations }: Refu
     wrong: barOf(wrong),
     missed: isOld && other !== undefined && other.returnedBy < last.invokedBy ? barOf(other) : null,
     newer: null,
-    cause: stale?.cause ?? secondExecution(history, operations),
+    cause: stale?.cause ?? (hasOneLog ? secondExecution(history, operations) : null),
   };
 }

@@ -217,7 +217,7 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
   const { layout } = useRows(screen);
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, 800);
-  const step = useAutomaticStep();
+  const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW ? 1 : 0);
   const time = useMemo(() => timeScale(step, Math.max(120, width - layout.gutter - 12)), [step, width, layout]);
   const tiles = useTiles(time);
   const merged = useMemo(() => tiles.map(onlyLeaders), [tiles]);
