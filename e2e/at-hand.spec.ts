@@ -128,6 +128,11 @@ test('who wants many writes is led to the dial, and gives it up with a click bes
   await expect(dial).toBeFocused();
   await page.keyboard.type('10');
   await page.keyboard.press('Enter');
+  // This field stays in sight whatever is selected.
+  await cluster.openPanel('Network');
+  const latency = page.getByRole('textbox', { name: 'Latency, figure', exact: true });
+  await latency.fill('6');
+  await page.keyboard.press('Enter');
   await cluster.server(1).click();
   await page.keyboard.press('Escape');
   // The next dialog gives the focus to the page, not to the field: keys mean the run.
@@ -136,6 +141,7 @@ test('who wants many writes is led to the dial, and gives it up with a click bes
   await expect(page.getByRole('dialog', { name: 'Go to time' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(dial).not.toBeFocused();
+  await expect(latency).not.toBeFocused();
+  await page.keyboard.press('Shift+W');
   await expect(dial).toHaveValue('10');
 });

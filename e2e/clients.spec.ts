@@ -69,6 +69,8 @@ test('by keyboard: with ReadIndex the old leader gives no answer until the netwo
   await runTo(cluster, 4);
   await expect(cluster.button('C1, asks S1 for x again, no answer yet.')).toBeVisible();
   await expect(page.getByRole('region', { name: 'Cluster' }).getByText(/^3 reads a?wait/)).toBeVisible();
+  await cluster.button(/^C1, asks/).press('Enter');
+  await expect(page.getByText(/^Why no answer yet/)).toBeVisible();
   await press(page, 'h');
   await runTo(cluster, 5);
   await expect(cluster.button('C1, reads x, gets 2.')).toBeVisible();

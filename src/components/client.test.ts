@@ -40,8 +40,13 @@ test.each([
   [{ command: 'get x', state: 'unknown' }, 'C2, reads x, no answer.'],
   [{ registers: true }, 'C2, opens a session at S1, no answer yet.'],
   [{ state: 'repeats' }, 'C2, sends x=8 again to S1, no answer yet.'],
-  [{ state: 'done', remark: 'repeated' }, 'C2, done: x=8, stored answer.'],
+  [{ state: 'done', remark: 'repeated', result: '8' }, 'C2, done: x=8, stored answer 8.'],
   [{ state: 'unknown', remark: 'expired' }, 'C2, unknown: x=8, session expired.'],
 ] as const)('reads and sessions: %j', (changes, name) => {
   expect(nameOfClient(operation(changes), 'C2')).toBe(name);
+});
+
+test('the answer to an increment is shown, and a value that only looks like one is not taken for it', () => {
+  expect(clientLine(operation({ state: 'done', command: 'n+1', result: '2' }))[0]).toBe('n+1 gives 2');
+  expect(clientLine(operation({ state: 'done', command: 'x=n+1', result: 'n+1' }))[0]).toBe('done: x=n+1');
 });

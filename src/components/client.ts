@@ -14,11 +14,9 @@ export const selectClient = ({ clients }: Pick<State, 'clients'>, id = 1): Clien
     (a, b) => a.since - b.since || a.request - b.request,
   );
 
-/** One client that only writes is "the client". Where there are several, or reads, each goes by its number. */
-export const selectNumbered = ({ network, run }: State): boolean =>
-  network.clients.length > 1 ||
-  network.dials.readRate > 0 ||
-  run?.commands.some(({ name }) => name === 'read') === true;
+/** One client that only writes is "the client". Where answers are checked or sessions kept, each goes by its number. */
+export const selectNumbered = ({ network, verdict }: State): boolean =>
+  verdict.clients > 0 || network.clients.length > 1 || network.options.sessions;
 
 /** The first answer that no order explains, if it may be told; else undefined. */
 export const selectConflict = (state: State): AnswerConflict | undefined =>
@@ -51,10 +49,11 @@ type Line = readonly string[];
 
 export const clientLine = (knows: Knows): Line => sessionLine(knows) ?? readLine(knows) ?? writeLine(knows);
 
-function sessionLine({ state, target, command, registers, remark }: Knows): Line | undefined {
+function sessionLine({ state, target, command, registers, remark, result }: Knows): Line | undefined {
   if (remark === 'expired')
     return [`${state === 'unknown' ? state : 'gave up'}: ${command}, session expired`, 'session expired', 'expired'];
-  if (remark === 'repeated') return [`done: ${command}, stored answer`, 'stored answer', 'done'];
+  if (remark === 'repeated')
+    return [`done: ${command}, stored answer ${result}`, `stored answer ${result}`, 'stored answer', 'done'];
   return registers && WAITS.has(state) ? [`opens a session at S${target}`, 'opens a session', 'registers'] : undefined;
 }
 
@@ -69,7 +68,10 @@ function readLine({ state, target, command, result, remark }: Knows): Line | und
   return [`reads ${key} at S${target}`, `asks S${target}`];
 }
 
-function writeLine({ state, target, command }: Knows): Line {
+function writeLine({ state, target, command, result }: Knows): Line {
+  // The answer to an increment shows how often it was executed.
+  if (state === 'done' && result && /^[^=]+\+1$/.test(command))
+    return [`${command} gives ${result}`, `gets ${result}`, state];
   switch (state) {
     case 'asks':
       return [`asks S${target} for ${command}`, `asks S${target}`];

@@ -17,12 +17,14 @@ const LEAST_WITH_WORDS = 120;
 const HIGHEST_ROW = 48;
 const TWO_LINES = 40;
 const NARROW_ROW = 28;
+const MOST_WORDY_ROWS = 2;
 
 /** Where their words have no room, they fold to their tokens. */
 export function listClients(count: number, frame: Box, compact: boolean): ClientList {
   const [width, height] = [frame.right - frame.left - 2 * MARGIN, frame.bottom - frame.top - 2 * MARGIN];
   if (compact) {
-    const rows = Math.ceil(count / Math.max(1, Math.floor(width / CELL.width)));
+    const rowsOf = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(width / cell)));
+    const rows = rowsOf(rowsOf(LEAST_WITH_WORDS) <= MOST_WORDY_ROWS ? LEAST_WITH_WORDS : CELL.width);
     const top = frame.bottom - MARGIN - rows * NARROW_ROW;
     const columns = Math.ceil(count / rows);
     const first = { left: frame.left + MARGIN, top, width: width / columns, height: NARROW_ROW };

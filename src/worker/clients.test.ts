@@ -25,6 +25,12 @@ afterEach(() => line.close());
 test('a read is told at each stop: on its way, waiting for its heartbeats, answered', async () => {
   const { messages } = await command('read', { key: 'x', target: 1, client: 2 });
   expect(messages.at(-1)).toMatchObject({ client: 2, asks: 'read' });
+  expect(await line.ask({ type: 'message', message: messages.at(-1)!.id })).toMatchObject({
+    fields: [
+      ['command', 'get x'],
+      ['way', 'ReadIndex'],
+    ],
+  });
   const waiting = await until(506);
   expect(leaderIn(waiting).reads).toMatchObject({ count: 1, waitsFor: 'round' });
   expect(waiting.messages.filter(({ forRead }) => forRead)).toHaveLength(4);

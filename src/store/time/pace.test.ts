@@ -128,3 +128,11 @@ describe('what was chosen by hand', () => {
         expect(handStep({ ...step, ...changes, pace })).toBeCloseTo(handStep({ ...step, ...changes }) / pace);
   });
 });
+
+test('a heartbeat for which a read waits is followed like the append of a write', () => {
+  const flight = { sentAt: 0, deliverAt: 8000 };
+  const calm = { gap: 8000, toNext: 8000, quiet: 9000, elapsed: 16, speed: 0 };
+  const read = followSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat', forRead: true }] });
+  expect(read).toBe(followSpeed({ ...calm, messages: [{ ...flight, kind: 'append' }] }));
+  expect(read).toBeLessThan(followSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat' }] }));
+});

@@ -19,10 +19,11 @@ import { wayOf } from './Flights.tsx';
 import { words } from './words.ts';
 
 /** A lone client appears when it is first needed. Those that the dial has sent away stay while they wait or are selected. */
-export function selectClients({ clients, selection, network }: State): number {
+export function selectClients(state: State): number {
+  const { clients, selection, network } = state;
   const chosen = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
   const waiting = clients.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
-  const isNeeded = clients.length > 0 || network.dials.clients > 1 || network.clients[0]?.cutFrom !== undefined;
+  const isNeeded = clients.length > 0 || selectNumbered(state) || network.clients[0]?.cutFrom !== undefined;
   return Math.max(isNeeded ? network.dials.clients : 0, chosen, ...waiting);
 }
 
@@ -49,6 +50,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
       <g
         key={id}
         className={styles.client}
+        textAnchor="middle"
         data-alone={isAlone || undefined}
         data-wrong={isWrong || undefined}
         data-outcome={knows?.outcome}
@@ -56,7 +58,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
       >
         <rect className={styles.token} {...rectOf(token, 0)} />
         {selected === id && <rect className={styles.selected} {...rectOf(token, 4)} />}
-        <text className={styles.name} x={x} y={y + size * 0.35} fontSize={size} textAnchor="middle">
+        <text className={styles.name} x={x} y={y + size * 0.35} fontSize={size}>
           {isAlone ? words.client : words.thing({ kind: 'client', client: id })}
         </text>
         {isWrong && (
@@ -101,7 +103,7 @@ function Lines({ place, lines }: { readonly place: ClientPlace; readonly lines: 
       x={beside ? left : (left + right) / 2}
       y={top + (i + 1) * LINE - 5}
       fontSize={size}
-      textAnchor={beside ? 'start' : 'middle'}
+      textAnchor={beside ? 'start' : undefined}
       data-judges=""
     >
       {firstThatFits(texts, right - left, size)}

@@ -41,8 +41,12 @@ export function flawsOf({ poor, clients, cuts }: NetworkState, arrangement: Arra
     const way = wayOf({ ...link, fate: 'arrive', duplicate: false }, arrangement);
     if (!way) continue;
     const half = Math.max(HALF, textWidth(link.text, FLAW_SIZE, true) / 2 + 4);
+    // Words stand on the outer side of their lane, so that those of both directions can be told apart.
+    const [dx, dy] = [-Math.sin(way.angle), Math.cos(way.angle)];
+    const aside = link.text === '' ? 0 : half * Math.abs(dx) + HALF * Math.abs(dy);
     const boxes = SHARES.map((share) => {
-      const { x, y } = pointOn(way, way.length * share);
+      const on = pointOn(way, way.length * share);
+      const [x, y] = [on.x + dx * aside, on.y + dy * aside];
       return { left: x - half, right: x + half, top: y - HALF, bottom: y + HALF };
     });
     flaws.push({ ...link, way, box: boxes.find(isFree) ?? boxes[0]! });

@@ -54,7 +54,7 @@ export function OperationForm({ only, onSent }: Props) {
   const { client = selection.kind === 'client' ? selection.client : 1, way = network.reads } = chosen;
   const needsLeader = op !== 'get' || (way !== 'any' && way !== 'follower');
   const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = chosen;
-  const guesses = target === 0 && needsLeader;
+  const guesses = target === 0 && op !== 'get';
   const at = fieldOf(problem);
 
   const send = async (event: FormEvent) => {
@@ -67,11 +67,6 @@ export function OperationForm({ only, onSent }: Props) {
     setProblem(answer);
     if (answer === '') onSent?.();
   };
-  const sendButton = (
-    <Button look="primary" type="submit">
-      {words.send}
-    </Button>
-  );
   return (
     <form className={styles.form} onSubmit={(event) => void send(event)}>
       {only !== 'read' && (
@@ -95,14 +90,10 @@ export function OperationForm({ only, onSent }: Props) {
           choices={clientChoices(Math.max(network.dials.clients, client - 1))}
           onChange={(id) => setChosen({ ...chosen, client: id })}
         />
-        {only !== 'read' && sendButton}
+        <Button look="primary" type="submit">
+          {words.send}
+        </Button>
       </div>
-      {only === 'read' && (
-        <>
-          <Ways value={way} onChange={(id) => setChosen({ ...chosen, way: id })} />
-          {sendButton}
-        </>
-      )}
       {guesses && (
         <Quiet size="small" id={whyId}>
           {words.leaderWhy}
@@ -111,6 +102,7 @@ export function OperationForm({ only, onSent }: Props) {
       <div id={problemId}>
         <Problem text={problem} />
       </div>
+      {only === 'read' && <Ways value={way} onChange={(id) => setChosen({ ...chosen, way: id })} />}
     </form>
   );
 }
