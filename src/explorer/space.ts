@@ -133,13 +133,18 @@ export class Space<Ghost> {
     }
     for (const offer of acts) {
       const left = this.parts.budgetAfter(budget, offer);
-      if (left === 0) continue;
+      if (left === 0 || (offer.cost === 'transfers' && this.handsToNobody(offer.choice))) continue;
       this.begin(offer.choice, null);
       this.happen(offer.transition);
       // What changes nothing is not counted: the same cluster with less to spend has no other future.
       if (this.changes()) this.next[this.budget] = left;
       this.end();
     }
+  }
+
+  /** Nobody chooses a successor that is down. */
+  private handsToNobody(choice: Choice): boolean {
+    return choice.do === 'transfer' && this.parts.numbered<NodePart>(this.state[choice.to - 1]!).down;
   }
 
   /** A message arrives, from `place` among those in flight. Its answer arrives at once, never, or later. */

@@ -24,7 +24,8 @@ export function differencesOf(before: Server, after: Server): readonly Differenc
   if (change !== null) add('log', change);
   if (commitIndex > before.volatile.commitIndex) {
     const entries = entriesText(before.volatile.commitIndex + 1, commitIndex);
-    add('commit', `${was === 'leader' && !isNewTerm ? 'commits' : 'applies'} ${entries}`);
+    if (commitIndex > lastIndex(log)) add('commit', `takes entry ${commitIndex} for committed without holding it`);
+    else add('commit', `${was === 'leader' && !isNewTerm ? 'commits' : 'applies'} ${entries}`);
   }
   if (was === 'leader' && is !== was) add('leader', 'stops leading');
   const votes = votedFor !== NOBODY && (isNewTerm || votedFor !== before.persistent.votedFor);
@@ -38,7 +39,7 @@ export function differencesOf(before: Server, after: Server): readonly Differenc
 
 function changeOf(before: Log, after: Log): string | null {
   if (before === after) return null;
-  if (after.base.index !== before.base.index) return `keeps a snapshot up to entry ${after.base.index}`;
+  if (after.base.index !== before.base.index) return `installs the state after entry ${after.base.index}`;
   const [had, has] = [lastIndex(before), lastIndex(after)];
   let first = after.base.index + 1;
   while (first <= Math.min(had, has) && sameEntry(entryAt(before, first)!, entryAt(after, first)!)) first++;

@@ -75,12 +75,15 @@ function whyNotCondition({ name, args }: NamedCondition): string | null {
   if (name === 'networkParts' || name === 'networkHeals') {
     return 'The search cuts no links. It may lose any message, which covers every partition.';
   }
-  if (name === 'clientWrites' || args['kind'] === 'clientRequest') {
-    return 'A client can send a request at any time. Ask what comes of it, or bound the writes.';
+  if (name === 'clientWrites' || name === 'clientReads' || args['kind'] === 'clientRequest') {
+    return 'A client can send a request at any time. Ask what comes of it.';
   }
   if (name === 'clientHears' && args['outcome'] !== 'done') {
     return 'When a client stops waiting depends on time, and the search has none. It can judge the outcome “done”.';
   }
+  if (name === 'leaseRenewed') return 'A lease rests on clocks, and the search has no time.';
+  if (name === 'notLinearizable')
+    return 'The search keeps no history of clients. Ask whether a client can read an old value.';
   if (LOOKS_AT[name] !== undefined && !String(args['kind']).startsWith('readIndex')) return null;
-  return 'The search cannot judge that: its clients send each write once, and read only to look for an old value.';
+  return 'The search cannot judge that: its clients have no names and no sessions, send each write once, and read only to look for an old value.';
 }

@@ -4,7 +4,7 @@ import { messagesInFlight, type World } from '../sim/index.ts';
 /** By the search's own estimate. The rest of a gigabyte is for the moment in which the set of fingerprints grows. */
 export const MOST_BYTES = 650_000_000;
 
-const MOST_SERVERS = 9;
+export const MOST_SERVERS = 9;
 const MOST_ENTRIES = 2000;
 const MOST_MESSAGES = 500;
 

@@ -4,7 +4,8 @@
  */
 import type { Flight } from '../explorer/choice.ts';
 import { inNoRound } from '../explorer/rounds.ts';
-import type { MessageId, SimEvent, World } from '../sim/index.ts';
+import { readsOf } from '../raft/read-index.ts';
+import { type MessageId, nodeOf, type SimEvent, type World } from '../sim/index.ts';
 import { choose } from './by-hand.ts';
 import { earlierFlight, flightIn } from './model.ts';
 
@@ -35,6 +36,10 @@ export function createPost(world: World): Post {
   }
   const copiesOf = (label: string): MessageId[] =>
     world.held.map(({ id }) => id).filter((id) => labels.get(id) === label);
+  /** RI-3: while a round for an earlier read is under way, that of the search's read has not begun. */
+  const isEarly = ({ from, message }: Flight): boolean =>
+    message.type === 'AppendEntriesRequest' &&
+    readsOf(nodeOf(world, from).server).some(({ round }) => round > (message.round ?? 0));
 
   return {
     holds: (flight) => copiesOf(labelOf(flight)).length > 0,
@@ -42,12 +47,12 @@ export function createPost(world: World): Post {
       for (const envelope of world.held) {
         const flight = envelope.sentBy === id ? flightIn(envelope) : null;
         const same = flight && sent.find((other) => labelOf(inNoRound(other)) === labelOf(inNoRound(flight)));
-        if (same) labels.set(envelope.id, labelOf(same));
+        if (same && !isEarly(flight)) labels.set(envelope.id, labelOf(same));
       }
     },
     deliver(flight, later) {
       const label = labelOf(flight);
-      const [message, ...others] = copiesOf(label);
+      const [message, ...others] = copiesOf(label).reverse();
       if (message === undefined) throw new Error(`The simulator has not sent what the search has: ${label}`);
       if (others.length === 0 && later.find((use) => labelOf(use.flight) === label)?.arrives) {
         labels.set(choose(world, 'duplicate', { message }).firstSent, label);

@@ -3,6 +3,7 @@ import { check, checkHelp } from './check.ts';
 import { history, historyHelp } from './history.ts';
 import { BadInput } from './options.ts';
 import { run, runHelp } from './run.ts';
+import { search, searchHelp } from './search.ts';
 import { swarm, swarmHelp } from './swarm.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -11,6 +12,7 @@ const COMMANDS = {
   check: { work: check, help: checkHelp },
   swarm: { work: swarm, help: swarmHelp },
   history: { work: history, help: historyHelp },
+  search: { work: search, help: searchHelp },
 } as const;
 
 const HELP = `Raftarium without a browser: the same Raft, the same simulated world.
@@ -19,6 +21,7 @@ const HELP = `Raftarium without a browser: the same Raft, the same simulated wor
   raftarium check <files ...>          hold scenarios to what they expect
   raftarium swarm                      random faults, watched by all checks
   raftarium history <file>             check what clients saw for linearizability
+  raftarium search <run> --can "..."   try all runs from there on, within bounds
 
 Installed it is called npx raftarium, and serves the page where no command follows
 (--port, --host). In its sources it is called npm run raftarium --.

@@ -31,7 +31,7 @@ export async function readTask(name: string): Promise<Task> {
 /** `name`: a link, a file with links in it, a scenario, a trace, or a folder of such files. */
 export function worksIn(name: string): readonly Work[] {
   const found = name === '' ? undefined : foundAt(pathOf(name));
-  if (found === undefined) return [{ name, read: () => readLink(name) }];
+  if (found === undefined) return [{ name, read: () => readAsOpened(name) }];
   if (!found.isDirectory()) return worksInFile(name);
   const files = readdirSync(pathOf(name), { recursive: true, encoding: 'utf8' })
     .filter((path) => !/(^|[\\/])\./.test(path) && foundAt(join(pathOf(name), path))?.isFile() === true)
@@ -52,7 +52,7 @@ function worksInFile(name: string): readonly Work[] {
   const works = text.split('\n').flatMap((line, i) =>
     linksIn(line)
       .filter((link) => !seen.has(link) && seen.add(link))
-      .map((link): Work => ({ name: `${name}:${i + 1}`, read: () => readLink(link) })),
+      .map((link): Work => ({ name: `${name}:${i + 1}`, read: () => readAsOpened(link) })),
   );
   if (works.length > 0) return works;
   return [{ name, read: () => Promise.reject(new BadInput('There is no link to a run in it.')) }];
@@ -69,7 +69,7 @@ function textOf(name: string): string {
 }
 
 /** What a link shows when it is opened has been handed in, not what was tried after it. */
-async function readLink(link: string): Promise<Source> {
+export async function readAsOpened(link: string): Promise<Source> {
   const address = await readAddress(link);
   if (address.kind !== 'run') return readSource(link);
   const { run, title, moment } = address.shared;

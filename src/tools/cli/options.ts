@@ -8,6 +8,9 @@ import { unknownWord } from '../../scenarios/format/nearest.ts';
 /** Something in what was typed or read is wrong: the program says the message and ends with 2. */
 export class BadInput extends Error {}
 
+/** What links begin with unless `--page` says otherwise. */
+export const LOCAL_PAGE = 'http://localhost:5173/';
+
 export interface Given {
   readonly names: readonly string[];
   /** By option; undefined where it was not given. */

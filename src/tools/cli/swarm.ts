@@ -21,7 +21,7 @@ import {
   violationSentence,
 } from '../../sim/index.ts';
 import { swarm as live, type Swarmed, type SwarmOptions } from '../../sim/swarm.ts';
-import { BadInput, readNumber, readOptions, readRange, readRules, readSwitches } from './options.ts';
+import { BadInput, LOCAL_PAGE, readNumber, readOptions, readRange, readRules, readSwitches } from './options.ts';
 import type { Terminal } from './terminal.ts';
 
 export const swarmHelp = `raftarium swarm [options]
@@ -45,7 +45,7 @@ those of several busy clients, and what they saw must be linearizable too.
                      or safe for the last four
   --retries WORD     none, sessions, or blind: sent again without a session
   --clocks WORD      good, or bad: they drift, stop and jump under leases too
-  --page ADDRESS     what links begin with (default http://localhost:5173/)
+  --page ADDRESS     what links begin with (default ${LOCAL_PAGE})
 
 Exit code: 0; 1 if something failed, five times at most; 2 for bad input.`;
 
@@ -78,7 +78,7 @@ export async function swarm(args: readonly string[], terminal: Terminal): Promis
   };
   const clients = clientOptions(values);
   const hasClients = Object.keys(clients).length > 0 || options.unsafe?.some((id) => id in CLIENTS) === true;
-  const page = values['page'] ?? 'http://localhost:5173/';
+  const page = values['page'] ?? LOCAL_PAGE;
   const start = performance.now();
   let [lives, events, failures] = [0, 0, 0];
   for (let seed = from; seed <= to && failures < MOST_FAILURES; seed++) {

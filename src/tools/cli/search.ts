@@ -1,0 +1,174 @@
+/** `search`: asks what can happen from a moment of a run on, and prints the shortest run that shows it. */
+import { writeRun } from '../../address/index.ts';
+import { BOUNDS } from '../../questions/bounds.ts';
+import {
+  type Bounds,
+  boundsFor,
+  logsInquiry,
+  needOf,
+  type Played,
+  type Question,
+  worldAfter,
+} from '../../questions/index.ts';
+import { readQuestion } from '../../questions/read-question.ts';
+import { endingText, questionText, statesText } from '../../questions/words.ts';
+import { MUTANTS } from '../../raft/mutants.ts';
+import { toArray, violationSentence, type World } from '../../sim/index.ts';
+import { BadInput, type Given, LOCAL_PAGE, readNumber, readOptions, readRules } from './options.ts';
+import { ruleTables, shownBy } from './search-rules.ts';
+import { readLogs, startOf, whyImpossible } from './search-start.ts';
+import { searchToEnd } from './search-to-end.ts';
+import type { Terminal } from './terminal.ts';
+
+export const searchHelp = `raftarium search <scenario file, link or library name> --can "..." [options]
+raftarium search --logs "1 2, 1 2, 1 3"    can these logs come about?
+raftarium search --rule votesTwice         is this rule needed? "all" prints the table
+
+Tries every order of events within bounds, from the end of a scenario or the moment of a
+link on. Prints the shortest run that shows what was asked, and a link that plays it.
+
+  --can QUESTION     you expect that it can happen
+  --cannot QUESTION  you expect that it cannot
+
+Questions:
+  entry 2 be lost                   a committed entry be lost
+  S3 win                            S3 win without entry 2
+  a safety property be broken       log matching be broken
+  a client read an old value        S2 applies index 3 (any condition of "Run until")
+  {"leader": "S3"}                  not {"leader": "S3"} (as in "expect" of a scenario)
+  S3 win before S1 crashes          (only runs in which that condition does not happen)
+
+Another start:
+  --at 1.5s          this moment of the run
+  --logs "1 1, 1,"   servers with these logs, in place of a run; leaders append no no-op
+  --servers N        the same with so many empty logs
+  --unsafe A,B       with these rules off from here on
+
+Bounds, chosen to suit the question unless said:
+  --steps N          a step is a timer, a crash, a write, or a message with its answer
+  --term N           the highest term
+  --writes N, --crashes N           these two and --steps may be "any"
+  --flights N        messages overlap: so many may wait while other things happen
+  --snapshots N, --changes N (of the members), --transfers N, --reads N
+  --states N         give up after so many; it does so anyway before it takes 1 GB
+
+  --page ADDRESS     what links begin with (default ${LOCAL_PAGE})
+
+Exit code: 0 if it is as you expect; 1 if not; 2 for bad input; 3 if it is not finished.`;
+
+const OPTIONS = [
+  'can',
+  'cannot',
+  'rule',
+  'at',
+  'logs',
+  'servers',
+  'unsafe',
+  ...BOUNDS.map(({ id }) => id),
+  'states',
+  'page',
+];
+
+export async function search(args: readonly string[], terminal: Terminal): Promise<number> {
+  const given = readOptions(args, OPTIONS);
+  const { can, cannot, rule, logs } = given.values;
+  if (can !== undefined && cannot !== undefined) throw new BadInput('search wants --can or --cannot, not both.');
+  if (rule !== undefined) return isNeeded(rule, given, terminal);
+  const text = can ?? cannot;
+  if (text === undefined && logs !== undefined) return comeAbout(logs, given, terminal);
+  if (text === undefined)
+    throw new BadInput('search wants a question, such as --can "entry 2 be lost". --help lists more.');
+  const world = await startOf(given, terminal);
+  const read = readQuestion(text);
+  if (!read.ok) throw new BadInput(read.problem);
+  return ask(world, read.question, boundsFor(world, read.question), given, terminal);
+}
+
+function isNeeded(name: string, given: Given, terminal: Terminal): number | Promise<number> {
+  demandAlone(
+    '--rule',
+    given,
+    name === 'all' ? OPTIONS.filter((option) => option !== 'rule') : ['can', 'cannot', 'logs'],
+  );
+  if (name === 'all') {
+    for (const line of ruleTables(terminal)) terminal.out(line);
+    return 0;
+  }
+  const [rule, ...more] = readRules('--rule', name);
+  if (rule === undefined || more.length > 0) throw new BadInput('--rule wants one rule, or all.');
+  const need = needOf(rule);
+  terminal.out(`${MUTANTS[rule].rule} is off: ${MUTANTS[rule].label}.`);
+  if (need.kind !== 'search') {
+    terminal.out(`No search shows why it is needed. ${need.why} See ${shownBy(need)}.`);
+    return 0;
+  }
+  terminal.out(`The start: ${need.from}.`);
+  const { run, question, bounds } = need.inquiry;
+  return ask(worldAfter(run), question, bounds, given, terminal);
+}
+
+function comeAbout(text: string, given: Given, terminal: Terminal): number | Promise<number> {
+  demandAlone('--logs without a question', given, []);
+  const logs = readLogs(text);
+  const reason = whyImpossible(logs);
+  if (reason !== null) {
+    terminal.out(`No run of Raft leads to these logs. ${reason}`);
+    return 1;
+  }
+  const { run, question, bounds } = logsInquiry(logs);
+  return ask(worldAfter(run), question, bounds, given, terminal);
+}
+
+function demandAlone(what: string, { names, values }: Given, others: readonly string[]): void {
+  const options = ['at', 'servers', 'unsafe', ...others].filter((option) => option in values);
+  const [extra] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
+  if (extra !== undefined) throw new BadInput(`${what} brings its own start and question, and takes no ${extra}.`);
+}
+
+async function ask(
+  world: World,
+  question: Question,
+  usual: Bounds,
+  { values }: Given,
+  terminal: Terminal,
+): Promise<number> {
+  const bounds = { ...usual, ...boundsIn(values) };
+  const mostStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
+  const { progress, assumes, seconds } = searchToEnd(world, question, bounds, terminal, mostStates);
+  const { ending, states } = progress;
+  terminal.out(questionText(question));
+  terminal.out(endingText(progress, bounds));
+  if (ending?.kind === 'found') await tell(ending.found, question, values['page'] ?? LOCAL_PAGE, terminal);
+  else {
+    for (const sentence of assumes) terminal.out(sentence);
+    if (bounds.flights === 0) terminal.out('Some runs need messages that overlap: --flights 1 tries those, too.');
+  }
+  terminal.out(`${statesText(states)} in ${seconds.toFixed(1)} s.`);
+  if (ending?.kind === 'unfinished') return 3;
+  return (ending?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
+}
+
+function boundsIn(values: Given['values']): Partial<Bounds> {
+  const said = BOUNDS.flatMap(({ id, min, max, endless }) => {
+    const text = values[id]?.trim().toLowerCase();
+    return text === undefined
+      ? []
+      : [[id, endless && text === 'any' ? Infinity : readNumber(`--${id}`, text, min, max)]];
+  });
+  return Object.fromEntries(said);
+}
+
+/** The link opens at the end of the run, so that `check` and another search go on from there. */
+async function tell(
+  { run, start, steps }: Played,
+  question: Question,
+  page: string,
+  terminal: Terminal,
+): Promise<void> {
+  steps.forEach(({ says }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${says}.`));
+  const broken = toArray(worldAfter(run).violations).filter(({ event }) => event >= start.events);
+  for (const sentence of new Set(broken.map(violationSentence))) terminal.out(sentence);
+  const end = steps.at(-1)?.end ?? start;
+  const title = question.kind === 'expect' ? '' : questionText(question);
+  terminal.out(`${page}${await writeRun({ run, branches: null, moment: end, end, look: {}, title })}`);
+}
