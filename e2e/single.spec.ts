@@ -52,6 +52,11 @@ test('one file runs, writes, shows the library and gives away a scenario, from a
   await expect(page.getByRole('heading', { name: 'A normal election' })).toBeVisible();
   await page.keyboard.press('Escape');
 
+  // The search has a worker of its own, which is in the file too.
+  await page.getByRole('button', { name: 'What could come next?' }).click();
+  await expect(page.getByRole('heading', { name: /can be different within two steps/ })).toBeVisible();
+  await page.keyboard.press('Escape');
+
   // A link to a file leads nobody anywhere: the scenario is the way out.
   await page.keyboard.press('s');
   const share = page.getByRole('dialog');

@@ -7,7 +7,7 @@ import { readPlace } from './place.ts';
 import { PARTS } from './read-look.ts';
 import type { Address } from './types.ts';
 import { words } from './words.ts';
-import { CLUSTER, EXPERIMENT, LESSONS } from './write-readable.ts';
+import { CLUSTER, EXPERIMENT, GAME, LESSONS } from './write-readable.ts';
 
 /** By its id, and that of the step. */
 const LESSON = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
@@ -27,6 +27,7 @@ export function readReadable(text: string): Address | { readonly problem: string
   const name = path.replace(/\/$/, '').toLowerCase();
   const parts = query.filter((part) => part !== '' && !isStrange(part));
   if (name === LESSONS) return { kind: 'lessons' };
+  if (name === GAME) return { kind: 'game' };
   if (name === EXPERIMENT) return { kind: 'experiment' };
   const [, lesson, step = ''] = LESSON.exec(name) ?? [];
   if (lesson !== undefined && parts.length === 0) return { kind: 'lesson', lesson, step };

@@ -14,6 +14,8 @@ export type Address =
   | { readonly kind: 'lessons' }
   /** `#experiment`: the page of the trials with random timeouts. */
   | { readonly kind: 'experiment' }
+  /** `#break-it`: the game. */
+  | { readonly kind: 'game' }
   /** `#cluster?seed=7&servers=9&options=etcd`: a fresh cluster. */
   | { readonly kind: 'cluster'; readonly seed?: number; readonly servers?: number; readonly preset?: PresetId }
   | Unreadable;

@@ -6,6 +6,7 @@ import type { Look, Place } from './types.ts';
 
 export const CLUSTER = 'cluster';
 export const LESSONS = 'lessons';
+export const GAME = 'break-it';
 export const EXPERIMENT = 'experiment';
 
 /** `#figure-8?at=1.288.2&view=space-time`. */

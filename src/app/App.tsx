@@ -35,6 +35,8 @@ const pages = {
     import('../views/experiment/Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })),
   ),
   setLogs: lazy(() => import('../views/setlogs/SetLogs.tsx').then(({ SetLogs }) => ({ default: SetLogs }))),
+  asking: lazy(() => import('../views/asking/Asking.tsx').then(({ Asking }) => ({ default: Asking }))),
+  game: lazy(() => import('../views/asking/game/Game.tsx').then(({ Game }) => ({ default: Game }))),
   editor: lazy(() => import('../views/editor/Editor.tsx').then(({ Editor }) => ({ default: Editor }))),
 };
 

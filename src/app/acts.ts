@@ -32,6 +32,7 @@ const OF_THE_PANEL: readonly Key['does'][] = [
 const STOOD_FOR: readonly CatalogCommand['id'][] = ['setDial', 'setOption', 'healOneWay'];
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);
+const ask = (what: State['ask']) => () => actions.askAllRuns(what);
 const openPage = (page: State['page']) => () => actions.setPage(page);
 
 /** Every one under one name. On a Mac, Mod is the command key. */
@@ -82,6 +83,25 @@ const withoutKeys: readonly Act[] = [
   { id: 'branches', title: dialogs.branches.title, help: words.acts.branches, run: openDialog('branches') },
   { id: 'quiz', title: quiz.title, help: quiz.sentence, run: openPage('quiz') },
   { id: 'experiment', title: experiment.title, help: words.acts.experiment, run: openPage('experiment') },
+  { id: 'game', title: 'Break it', help: 'A game: one rule is off, and you play the network.', run: openPage('game') },
+  {
+    id: 'lost',
+    title: 'Can a committed entry be lost?',
+    help: 'Searches all runs from this moment.',
+    run: ask({ question: { kind: 'committedLost' } }),
+  },
+  {
+    id: 'ahead',
+    title: 'What could come next?',
+    help: 'Two steps ahead, by what would be different.',
+    run: ask({ question: 'next' }),
+  },
+  {
+    id: 'small',
+    title: 'Check all runs of three servers',
+    help: 'Model checking: an exhaustive search for a counterexample.',
+    run: ask({ start: { kind: 'small' } }),
+  },
   { id: 'editor', title: editor.title, help: words.acts.editor, run: openPage('editor') },
 ].map((act) => ({ ...act, key: '' }));
 

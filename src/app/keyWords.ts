@@ -67,6 +67,7 @@ export const keyWords = {
     scenarios: 'Scenarios',
     lessons: 'Lessons',
     setLogs: 'Set the logs: who can win, what is safe',
+    ask: 'Can this happen? Search all runs from here',
     why: 'Why?',
     rules: 'Rules',
     inspect: 'Inspect',

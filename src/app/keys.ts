@@ -155,6 +155,7 @@ const own: readonly Key[] = [
     { chords: ['Shift+S'], does: 'scenarios', run: () => actions.setPage('library') },
     { chords: ['Shift+L'], does: 'lessons', run: () => actions.setPage('lessons') },
     { chords: ['Shift+E'], does: 'setLogs', run: () => actions.setPage('setLogs') },
+    { chords: ['Shift+Q'], does: 'ask', run: () => actions.askAllRuns() },
     { chords: ['Y'], does: 'why', run: () => actions.openPanel('why') },
     { chords: ['U'], does: 'rules', run: () => actions.openPanel('rules') },
     { chords: ['I'], does: 'inspect', run: () => actions.openPanel('inspect') },

@@ -53,13 +53,11 @@ export const SMALL_CLUSTER: Inquiry = {
   bounds: { ...ELECTIONS_ONLY, term: 3, writes: 2, flights: 2 },
 };
 
-/** `asks`: a question that the search's "yes" or "no" answers. */
-export function claimInquiry(id: ClaimId): Inquiry & Pick<Claim, 'says' | 'holds'> & { readonly asks: string } {
+export function claimInquiry(id: ClaimId): Inquiry & Pick<Claim, 'says' | 'holds'> {
   const { says, holds, start, after, bounds } = claimNamed(id);
   const { term, steps = Infinity, flights = 0, entries } = bounds;
   const within = { ...ELECTIONS_ONLY, term, steps, flights, writes: entries === 0 ? 0 : Infinity, crashes: Infinity };
-  const asks = `Does any run ${holds === 'can' ? 'show' : 'refute'} this? “${says}”`;
-  return { says, holds, asks, run: runFrom(start, after), question: { kind: 'claim', claim: id }, bounds: within };
+  return { says, holds, run: runFrom(start, after), question: { kind: 'claim', claim: id }, bounds: within };
 }
 
 /** The same start and question in Raft as published. */

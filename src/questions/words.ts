@@ -1,4 +1,5 @@
 /** Questions and the three endings as sentences. */
+import { claimNamed } from '../explorer/claims/index.ts';
 import { wayOf } from '../sim/clients/ways.ts';
 import { checkOf } from '../sim/checks/index.ts';
 import { conditionNamed } from '../sim/conditions/index.ts';
@@ -7,13 +8,17 @@ import { counted } from '../sim/english.ts';
 import { boundsText } from './bounds.ts';
 import type { Bounds, Progress, Question, Sought } from './types.ts';
 
-/** A claim has words of its own: `asks` of `claimInquiry`. */
-export const questionText = (question: Question): string =>
-  `Can ${soughtText(question)}${question.without ? ` before ${conditionText(question.without)}` : ''}?`;
+/** Put so that a run that is found answers it with "yes". */
+export function questionText(question: Question): string {
+  const before = question.without ? ` before ${conditionText(question.without)}` : '';
+  if (question.kind !== 'claim') return `Can ${soughtText(question)}${before}?`;
+  const { says, holds } = claimNamed(question.claim);
+  return `Does any run ${holds === 'can' ? 'show' : 'refute'} this${before}? “${says}”`;
+}
 
 const conditionText = ({ name, args }: NamedCondition): string => conditionNamed(name)!.words.sentence(args);
 
-function soughtText(sought: Sought): string {
+function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
   switch (sought.kind) {
     case 'entryLost':
       return `entry ${sought.index}${sought.term === undefined ? '' : ` of term ${sought.term}`} still be lost`;
@@ -31,8 +36,6 @@ function soughtText(sought: Sought): string {
       return `${JSON.stringify(sought.expect)} ${sought.not ? 'fail' : 'come true'}`;
     case 'logs':
       return 'these logs come about';
-    case 'claim':
-      return 'a run decide this claim';
   }
 }
 

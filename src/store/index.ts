@@ -1,6 +1,7 @@
 /** The door of the store: one zustand store, the live values of the animation loop, the actions, the catalog for the views. */
 import { assemble } from './assemble.ts';
 import { browser } from './browser.ts';
+import type { Parts } from './parts.ts';
 
 export { whyNoAct } from './lessons/refusing.ts';
 export type * from './lessons/state.ts';
@@ -63,6 +64,8 @@ export type {
 
 const assembled = assemble(browser);
 
+/** For the parts of the store that are loaded with their page, never for views. */
+export const parts: Parts = assembled;
 /** Subscribe with a selector that returns the least. */
 export const useStore = assembled.store;
 /** Read by the animation loop only, never by a component while rendering. */

@@ -7,3 +7,6 @@ export const startSimulation = (): WorkerLike =>
 /** It is stopped by ending it, and the run's own is not disturbed. */
 export const startExperiments = (): WorkerLike =>
   new Worker(new URL('../experiments/entry.ts', import.meta.url), { type: 'module' });
+
+export const startSearches = (): WorkerLike =>
+  new Worker(new URL('../questions/worker/entry.ts', import.meta.url), { type: 'module' });

@@ -130,9 +130,9 @@ function replay(showing: Showing, id: unknown, exhausted: () => boolean): Done {
   return { news: 'key' };
 }
 
-function followed(showing: Showing, { name, commands }: Extract<Inquiry, { type: 'follow' }>): Done {
+function followed(showing: Showing, { name, commands, end }: Extract<Inquiry, { type: 'follow' }>): Done {
   const { branches } = showing;
-  if (!follow(branches, commands)) return problem('tooManyBranches', TOO_MANY);
+  if (!follow(branches, commands, end)) return problem('tooManyBranches', TOO_MANY);
   renameBranch(branches, branches.shown, name);
   turnPage(showing);
   return { news: 'key' };

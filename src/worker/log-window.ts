@@ -4,8 +4,8 @@
  */
 import { type Entry, lastIndex, type Log } from '../raft/index.ts';
 import { sameEntry } from '../raft/log.ts';
-import { type Serial, serialOf } from '../raft/sessions.ts';
-import { entryText, heldAt, isCommitted, isDoomed, onMajority, type World } from '../sim/index.ts';
+import { heldAt, type World } from '../sim/index.ts';
+import { logCell } from '../sim/log-cell.ts';
 import type { LogCell, LogWindow, ViewPort } from './protocol.ts';
 
 /** `logs` by server id, slot 0 unused. */
@@ -40,36 +40,4 @@ export function logWindow(
     return row;
   });
   return { revision, first, last, longest, entries, rows };
-}
-
-function logCell(entry: Entry, log: Log, world: World): LogCell {
-  const { index, term, payload } = entry;
-  const repeats = firstCopy(entry, log, world);
-  return {
-    index,
-    term,
-    command: entryText(entry),
-    kind: payload.kind,
-    committed: isCommitted(world, entry),
-    majority: onMajority(world, entry),
-    doomed: isDoomed(world, log, index),
-    ...(repeats > 0 && { repeats }),
-  };
-}
-
-/** A frame must not cost more as the log grows. */
-const SEARCHED = 300;
-
-const serialIn = (entry: Entry | undefined): Serial | null =>
-  entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;
-
-/** CL-3: where the same command of the same session stands before this entry; 0 for nowhere. */
-function firstCopy(entry: Entry, log: Log, world: World): number {
-  const serial = serialIn(entry);
-  if (serial === null) return 0;
-  for (let index = Math.max(serial.clientId, entry.index - SEARCHED); index < entry.index; index++) {
-    const other = serialIn(heldAt(world, log, index));
-    if (other?.clientId === serial.clientId && other.sequenceNum === serial.sequenceNum) return index;
-  }
-  return 0;
 }

@@ -3,6 +3,7 @@
  * one message; a `frame` request is the page's credit, so at most one frame is ever under way. Everything is plain
  * data that structured cloning carries; identity is lost on the way, so servers and lists carry revisions.
  */
+import type { LogCell } from '../sim/log-cell.ts';
 import type { MutantId } from '../raft/mutants.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../raft/types.ts';
 import type { Bar, ClientVerdict, Finding, OrderEnd } from '../sim/answers/types.ts';
@@ -279,21 +280,7 @@ export interface LogWindow {
    */
   readonly rows: readonly Int16Array[];
 }
-export interface LogCell {
-  readonly index: Index;
-  readonly term: Term;
-  /** What it says: a command, or who the members are; '' for a no-op. */
-  readonly command: string;
-  readonly kind: 'noop' | 'command' | 'configuration';
-  /** Truly, whoever knows: every later leader must hold it. */
-  readonly committed: boolean;
-  /** On a majority of disks. */
-  readonly majority: boolean;
-  /** It will be removed: another entry is committed there, or before it. */
-  readonly doomed: boolean;
-  /** CL-3: the earlier entry with the same session and number; absent where none is found. */
-  readonly repeats?: Index;
-}
+export type { LogCell };
 
 export interface NetworkState {
   readonly revision: number;

@@ -3,7 +3,7 @@ import type { RuleId } from '../raft/rule-ids.ts';
 import type { Index, ServerId } from '../raft/types.ts';
 import type { Question as Asked } from '../scenarios/types.ts';
 import type { Stretch } from '../sim/answers/types.ts';
-import type { BranchId, Moment, NamedCommand, Question, SwitchId, TimelineQuery } from '../sim/index.ts';
+import type { BranchId, Moment, Question, RunCommand, SwitchId, TimelineQuery } from '../sim/index.ts';
 import type { CommandArgs, EventId, MessageId, Micros } from '../sim/types.ts';
 
 type RequestNumber = number;
@@ -77,7 +77,8 @@ export type Request =
       readonly type: 'follow';
       readonly n: RequestNumber;
       readonly name: string;
-      readonly commands: readonly NamedCommand[];
+      readonly commands: readonly RunCommand[];
+      readonly end: Moment;
       readonly view: ViewPort;
     }
   | { readonly type: 'branch'; readonly n: RequestNumber; readonly change: BranchChange; readonly view: ViewPort }

@@ -16,9 +16,11 @@ export function OverPage(props: {
   readonly sentence: string;
   /** Other pages, beside the way back. */
   readonly navigation?: ReactNode;
+  /** True where Escape had something to stop, so that the page stays. It must not change. */
+  readonly onEscape?: () => boolean;
   readonly children: ReactNode;
 }) {
-  const { title, sentence, navigation, children } = props;
+  const { title, sentence, navigation, onEscape, children } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const element = dialog.current!;
@@ -27,6 +29,7 @@ export function OverPage(props: {
     const listen = (event: globalThis.KeyboardEvent) => {
       if (event.target instanceof Element && event.target.closest('dialog, [popover]')) return;
       event.stopPropagation();
+      if (event.key === 'Escape' && onEscape?.()) event.preventDefault();
       element.focus();
     };
     window.addEventListener('keydown', listen, true);
@@ -35,7 +38,7 @@ export function OverPage(props: {
       element.close();
       focusHome();
     };
-  }, []);
+  }, [onEscape]);
   const onKeyDown = (event: KeyboardEvent) => {
     // Escape is the dialog's; whoever has another use for it has stopped it. Keys of the run below mean nothing here.
     event.stopPropagation();
@@ -44,7 +47,7 @@ export function OverPage(props: {
     if (event.key !== 'Escape' && !isSearch) return;
     event.preventDefault();
     if (isSearch) toSearch();
-    else toRun();
+    else if (!onEscape?.()) toRun();
   };
   return (
     <dialog

@@ -12,25 +12,20 @@ export type Acted =
   | { readonly ok: true; readonly event: SimEvent }
   | { readonly ok: false; readonly problem: 'tooManyBranches' };
 
-/** Does something at the present of the branch that is shown. */
+/** Does something now; under the manual clock, where time does not pass by itself, a little later than the last act. */
 export function actNow(branches: Branches, name: string, args: CommandArgs): Acted {
   const branch = shownBranch(branches);
   const goesOn = atEnd(branch.history);
   if (!goesOn && branches.list.length >= MOST_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
   const fork = momentOf(branch.history);
   const history = goesOn ? branch.history : forkHistory(branch.history);
-  const event = actIn(history, name, args);
+  awaitStart(history);
+  if (history.world.manual) advance(history, history.world.now + CHOICE_TIME);
+  const event = issue(history, name, args);
   branches.undone = [];
   branches.removed = [];
   if (!goesOn) openBranch(branches, { fork, act: event.command, history });
   return { ok: true, event };
-}
-
-/** At the end of a line; under the manual clock, where time does not pass by itself, a little later than the last act. */
-export function actIn(history: History, name: string, args: CommandArgs): SimEvent {
-  awaitStart(history);
-  if (history.world.manual) advance(history, history.world.now + CHOICE_TIME);
-  return issue(history, name, args);
 }
 
 /** Nothing is done before the servers have started, which they do at time 0 by themselves: a manual clock begins there. */

@@ -31,11 +31,15 @@ function running() {
   return createBranches(history);
 }
 
+const byHand = running();
+for (const { name, args } of COMMANDS) actNow(byHand, name, args);
+const { commands } = present(byHand).end.run;
+const end = endOf(present(byHand));
+
 test('the commands lie ahead in a new branch, and end as if they had been done one by one', () => {
-  const [branches, byHand] = [running(), running()];
+  const branches = running();
   const { events } = present(branches).world;
-  follow(branches, COMMANDS);
-  for (const { name, args } of COMMANDS) actNow(byHand, name, args);
+  follow(branches, commands, end);
   expect([branches.shown, present(branches).world.events]).toEqual([2, events]);
   expect(digest(present(branches).end)).toBe(digest(present(byHand).end));
   const restored = restoreBranches(defaultRun(1, 3), keepBranches(branches), () => false)!;
@@ -45,7 +49,7 @@ test('the commands lie ahead in a new branch, and end as if they had been done o
 test('one undo takes all of it back, and one redo brings it again', () => {
   const branches = running();
   const before = digest(present(branches).world);
-  follow(branches, COMMANDS);
+  follow(branches, commands, end);
   seek(present(branches), endOf(present(branches)));
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: null });
   undo(branches);
@@ -56,7 +60,7 @@ test('one undo takes all of it back, and one redo brings it again', () => {
 
 test('it is refused where no branch fits', () => {
   const branches = running();
-  for (let i = 1; i < MOST_BRANCHES; i++) follow(branches, COMMANDS);
-  expect(follow(branches, COMMANDS)).toBe(false);
+  for (let i = 1; i < MOST_BRANCHES; i++) follow(branches, commands, end);
+  expect(follow(branches, commands, end)).toBe(false);
   expect(branches.list).toHaveLength(MOST_BRANCHES);
 });

@@ -1,19 +1,23 @@
 /** Many acts as one: a run that a search has found becomes a branch, and one undo takes all of it back. */
-import type { NamedCommand } from '../commands/parse.ts';
+import { catchUp } from '../history/catch-up.ts';
 import { forkHistory } from '../history/fork.ts';
+import type { Moment } from '../history/moment.ts';
 import { momentOf, seek } from '../history/moving.ts';
-import { actIn, MOST_BRANCHES } from './act.ts';
+import type { RunCommand } from '../types.ts';
+import { MOST_BRANCHES } from './act.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 
-/** Shows the new branch at the present, with all of the commands ahead. False when there is no room for a branch. */
-export function follow(branches: Branches, commands: readonly NamedCommand[]): boolean {
+/** Shows the new branch at the present, known up to `end`. False when there is no room for a branch. */
+export function follow(branches: Branches, commands: readonly RunCommand[], end: Moment): boolean {
   if (branches.list.length >= MOST_BRANCHES) return false;
   const shown = shownBranch(branches);
   const fork = momentOf(shown.history);
   const history = forkHistory(shown.history);
-  const [first] = commands.map(({ name, args }) => actIn(history, name, args));
+  const { world } = history;
+  world.run = { ...world.run, commands: [...world.run.commands, ...commands] };
+  catchUp(history, end, () => false);
   seek(history, fork);
   const replay = { turnedOn: null, from: shown.id, at: fork, commands: history.end.run.commands.length };
-  openBranch(branches, { fork, act: first?.command ?? null, history, replay });
+  openBranch(branches, { fork, act: commands[0] ?? null, history, replay });
   return true;
 }

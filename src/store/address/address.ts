@@ -203,7 +203,7 @@ export function createAddress(parts: Parts): Address {
     const { stored, look } = read;
     // What lies over the run belongs to the address that was left.
     const { page } = getState();
-    if (page === 'lessons' || page === 'experiment') setState({ page: 'run' });
+    if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'asking') setState({ page: 'run' });
     // Whoever is sent an address sees what its sender saw, and plays it when ready.
     const problem = first
       ? await parts.runs.begin(stored, false)

@@ -51,6 +51,7 @@ export async function reads(
     }
     case 'lessons':
     case 'experiment':
+    case 'game':
       return {
         kind: 'lesson',
         async open(first) {

@@ -1,5 +1,6 @@
 /** What is shown, as the part of an address from behind `#` on: the readable form where there is one, else the run itself. */
 import {
+  GAME,
   writeCluster,
   writeExperiment,
   writeLesson,
@@ -27,9 +28,10 @@ interface Shared {
 /** All servers have started, and nothing else has happened. */
 const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
 
-/** The lesson that is open, the list of them or the page of the experiment, without the `#`; null where the run itself is what is shown. */
+/** The lesson that is open, the list of them, the experiment or the game, without the `#`; null where the run itself is what is shown. */
 export function lessonHash({ page, lesson }: Pick<State, 'page' | 'lesson'>): string | null {
   if (page === 'lessons') return writeLessons().slice(1);
+  if (page === 'game') return GAME;
   if (page === 'experiment') return writeExperiment().slice(1);
   return lesson?.link ?? stepHash(lesson)?.slice(1) ?? null;
 }

@@ -27,6 +27,8 @@ export interface Runs extends RunActions {
   begin(stored: StoredRun, playing: boolean): Promise<string>;
   /** Another run; the present one can be had back. */
   visit(stored: StoredRun, how: Visit): Promise<string>;
+  /** The same, paused. One undo takes it back, together with the acts that it has from the start. */
+  visitWhole(stored: StoredRun): Promise<string>;
   /** Whether nothing was done in it since it was opened. */
   isUntouched(stored: StoredRun): boolean;
   /** Back to the run before this one, as long as nothing was done in this one. */
@@ -123,6 +125,10 @@ export function createRuns(parts: Parts): Runs {
 
   return {
     visit,
+    visitWhole(stored) {
+      whole = stored;
+      return visit(stored, { playing: false, entry: true });
+    },
     begin: open,
     isUntouched: ({ run, branches, bookmarks, scenario }) =>
       run.commands.length === opened?.run.commands.length &&

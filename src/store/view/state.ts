@@ -1,4 +1,5 @@
 /** How the page looks at the run, and what it says of it. */
+import type { Query, Start } from '../../questions/worker/protocol.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { ServerId, Term } from '../../raft/types.ts';
 import type { Question } from '../../sim/index.ts';
@@ -6,7 +7,9 @@ import type { EventId, MessageId } from '../../sim/types.ts';
 
 export interface ViewState {
   /** What lies over the run, which is kept below it as it is. */
-  readonly page: 'run' | 'library' | 'editor' | 'lessons' | 'quiz' | 'experiment' | 'setLogs';
+  readonly page: 'run' | 'library' | 'editor' | 'lessons' | 'quiz' | 'experiment' | 'setLogs' | 'asking' | 'game';
+  /** What "Can this happen?" opens with. */
+  readonly ask: Ask;
   /** A compact picture within somebody else's page; see the README of `app`. */
   readonly embedded: boolean;
   /** For how many servers "Set the logs" has room: the number chosen last, there or for a new run. */
@@ -50,6 +53,12 @@ export interface ViewState {
   readonly hint: 'crashLeader' | 'none';
 }
 
+/** A question about all runs. Without a start it is about the present moment; `next`: what could come next? */
+export interface Ask {
+  readonly start?: Start;
+  readonly question?: Query['question'] | 'next';
+}
+
 export type Selection =
   | { readonly kind: 'none' }
   | { readonly kind: 'server'; readonly server: ServerId }
@@ -83,6 +92,7 @@ export interface Notice {
 
 export const initialView: ViewState = {
   page: 'run',
+  ask: {},
   embedded: false,
   logsToSet: 5,
   headline: { term: 0, text: '', support: '', broken: false },

@@ -4,10 +4,12 @@ import type { ServerId } from '../../raft/types.ts';
 import type { Question } from '../../sim/index.ts';
 import type { ViewPort } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
-import type { Notice, PanelTab, Selection, Tool, ViewState } from './state.ts';
+import type { Ask, Notice, PanelTab, Selection, Tool, ViewState } from './state.ts';
 
 export interface ViewActions {
   setPage(page: ViewState['page']): void;
+  /** Opens "Can this happen?". */
+  askAllRuns(ask?: Ask): void;
   setLogsToSet(servers: number): void;
   select(selection: Selection): void;
   setTool(tool: Tool): void;
@@ -68,6 +70,10 @@ export function createViewing(parts: Parts): Viewing {
       if (page === 'run' && waiting?.epoch === epoch && waiting.jumps === jumps) parts.player.play();
       if (page === 'run') waiting = null;
       setState({ page, asked: null });
+    },
+    askAllRuns(ask = {}) {
+      setState({ ask });
+      parts.actions.setPage('asking');
     },
     setLogsToSet: (logsToSet) => setState({ logsToSet }),
     // A new selection answers for itself: Why? turns to it.

@@ -123,6 +123,7 @@ async function readLink(link: string): Promise<Source> {
     case 'lesson':
     case 'lessons':
     case 'experiment':
+    case 'game':
       throw new BadInput(
         'This link leads to a lesson, which is for the page. Name the scenario that it plays, or a link of a run.',
       );

@@ -1,9 +1,11 @@
 import { type FormEvent, useState } from 'react';
+import { conditionWith, initialOf, optionsOf } from '../../components/conditions.ts';
 import { takesFocus } from '../../components/keyboard/takesFocus.ts';
-import { Button, Dialog } from '../../design/controls/index.ts';
+import { Button, Dialog, ToggleGroup } from '../../design/controls/index.ts';
 import { OFFERED_CONDITIONS, type OfferedCondition } from '../../narration/searching.ts';
+import { whyNotJudged } from '../../questions/judged.ts';
 import type { CommandArgs } from '../../sim/types.ts';
-import { actions, catalog, MOST_CLIENTS, useStore } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { Field } from './Field.tsx';
 import { words } from './words.ts';
 import styles from './dialogs.module.css';
@@ -11,17 +13,25 @@ import styles from './dialogs.module.css';
 const w = words.runUntil;
 type Params = OfferedCondition['params'];
 
+const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
+  ({ kind: 'condition', condition: conditionWith(condition, args) }) as const;
+
 /** Every condition of the registry; one with parameters opens its form. */
 export function RunUntil({ onClose }: { readonly onClose: () => void }) {
   const [open, setOpen] = useState('');
+  const [scope, setScope] = useState<'this' | 'all'>('this');
+  const presenting = useStore((state) => state.presenting);
+  const conditions = OFFERED_CONDITIONS.filter((one) => scope === 'this' || whyNotJudged(questionOf(one)) === null);
   const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
-    actions.runUntil(condition.id, args);
+    if (scope === 'this') actions.runUntil(condition.id, args);
+    else actions.askAllRuns({ question: questionOf(condition, args) });
   };
   return (
     <Dialog title={w.title} closeLabel={words.close} onClose={onClose}>
+      {!presenting && <ToggleGroup label={w.where} choices={w.scopes} value={scope} onChange={setScope} />}
       <ul className={styles.conditions}>
-        {OFFERED_CONDITIONS.map((condition, i) => (
+        {conditions.map((condition, i) => (
           <li key={condition.id}>
             <button
               type="button"
@@ -32,7 +42,13 @@ export function RunUntil({ onClose }: { readonly onClose: () => void }) {
               {condition.words.label}
               {condition.params.length > 0 && '…'}
             </button>
-            {open === condition.id && <Form params={condition.params} onRun={(args) => run(condition, args)} />}
+            {open === condition.id && (
+              <Form
+                verb={scope === 'this' ? w.run : w.search}
+                params={condition.params}
+                onRun={(args) => run(condition, args)}
+              />
+            )}
           </li>
         ))}
       </ul>
@@ -40,7 +56,8 @@ export function RunUntil({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function Form({ params, onRun }: { readonly params: Params; readonly onRun: (args: CommandArgs) => void }) {
+function Form(props: { readonly verb: string; readonly params: Params; readonly onRun: (args: CommandArgs) => void }) {
+  const { verb, params, onRun } = props;
   const size = useStore((state) => state.size);
   const [values, setValues] = useState<Readonly<Record<string, string>>>(() =>
     Object.fromEntries(params.map((param) => [param.name, initialOf(param)])),
@@ -78,7 +95,7 @@ function Form({ params, onRun }: { readonly params: Params; readonly onRun: (arg
         />
       ))}
       <Button look="primary" type="submit">
-        {w.run}
+        {verb}
       </Button>
     </form>
   );
@@ -108,29 +125,3 @@ function Asked(props: {
     </label>
   );
 }
-
-function optionsOf(param: Params[number], size: number): readonly (readonly [string, string])[] | null {
-  const servers = Array.from({ length: size }, (_, i) => [String(i + 1), `S${i + 1}`] as const);
-  switch (param.type) {
-    case 'server':
-      return servers;
-    case 'target':
-      return [['0', param.zero], ...servers];
-    case 'client':
-      return Array.from({ length: MOST_CLIENTS }, (_, i) => [String(i + 1), `C${i + 1}`] as const);
-    case 'choice':
-      return param.choices.map((choice) => [choice, nameOfChoice(choice)] as const);
-    default:
-      return null;
-  }
-}
-
-function initialOf(param: Params[number]): string {
-  if (param.type === 'server' || param.type === 'client') return '1';
-  if (param.type === 'integer') return String(Math.max(1, param.min));
-  if (param.type === 'choice' || param.type === 'text') return param.default;
-  return param.type === 'duration' ? String(param.default / 1000) : '0';
-}
-
-const nameOfChoice = (choice: string): string =>
-  catalog.checks.find(({ id }) => id === choice)?.label ?? w.choices[choice as keyof typeof w.choices] ?? choice;

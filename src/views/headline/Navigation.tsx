@@ -18,6 +18,7 @@ const offers = {
   present: { act: actions.present, only: styles.below },
   newRun: { act: () => actions.openDialog('newRun'), only: styles.narrow },
   setLogs: { act: () => actions.setPage('setLogs'), only: styles.narrow },
+  ask: { act: () => actions.askAllRuns(), only: styles.narrow },
   sameSeed: { act: actions.sameSeedAgain, only: styles.narrow },
   newSeed: { act: actions.newSeed, only: styles.narrow },
   keys: { act: () => actions.openDialog('keys'), only: '' },

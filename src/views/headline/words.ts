@@ -13,6 +13,7 @@ export const words = {
   keys: 'Keys',
   view: 'View',
   menu: 'Menu',
+  ask: 'Can this happen?',
   setLogs: 'Set the logs',
   sameSeed: 'Same seed again',
   newSeed: 'New seed',

@@ -9,6 +9,7 @@ import { words as asking } from '../../components/question/words.ts';
 import { unspelt, words as around } from '../../components/text/Prose.tsx';
 import { Compare } from '../panel/inspect/Compare.tsx';
 import { Answered, Asking, Going, Observing } from './Asking.tsx';
+import { Claims } from './Claims.tsx';
 import { Ended } from './Ended.tsx';
 import { Explaining } from './Explaining.tsx';
 import { markPressed, takePressed } from './pressed.ts';
@@ -47,6 +48,8 @@ function Opened({ open }: { readonly open: OpenLesson }) {
     if (takePressed()) heading.current?.focus({ preventScroll: true });
   }, [here]);
   const step = stepOf(open);
+  // Before that a claim would give the answer away.
+  const isTold = phase === 'explaining' || (phase === 'reading' && !step.question);
   const Phase = phase === 'ended' && step.question?.open ? Answered : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={words.panel} onClickCapture={markOwn}>
@@ -57,6 +60,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
         <Phase key={here} open={open} step={step}>
           <RuleCard />
           {step.compare && other !== 0 && <Compare other={other} />}
+          {isTold && step.claims?.[0] && <Claims ids={step.claims} />}
         </Phase>
       </div>
       <Spoken open={open} />

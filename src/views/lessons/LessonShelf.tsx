@@ -68,6 +68,7 @@ export function LessonShelf(props: Props) {
       <div className={styles.others}>
         <Button onClick={() => actions.setPage('quiz')}>{words.quiz}</Button>
         <Button onClick={() => actions.setPage('experiment')}>{words.experiment}</Button>
+        <Button onClick={() => actions.setPage('game')}>{words.game}</Button>
         <Button onClick={startTour}>{tourWords.tour}</Button>
       </div>
     </nav>

@@ -20,6 +20,7 @@ export const words = {
   partHits: (title: string, hits: number) => `${title}, ${counted(hits, 'hit', 'hits')}`,
   hits: (n: number) => counted(n, 'hit', 'hits'),
   planName: (title: string, minutes: number) => `${title}, ${counted(minutes, 'minute', 'minutes')}`,
+  game: 'Break it: a game',
   experiment: 'Experiment',
 
   goOn: (number: number, step: number) => `Go on: lesson ${number}, step ${step}`,

@@ -106,6 +106,7 @@ export function Shelf(props: {
 
       <div className={styles.others}>
         <Button onClick={actions.surpriseMe}>{words.surprise}</Button>
+        <Button onClick={() => actions.askAllRuns()}>{words.ask}</Button>
         <FileButton label={words.openFile} />
         <Button onClick={bringEmpty}>{words.empty}</Button>
       </div>

@@ -35,6 +35,7 @@ export const words = {
   empty: 'New, empty',
   /** What the editor calls it: "... is here." */
   emptyName: 'An empty scenario',
+  ask: 'Can this happen?',
   surprise: 'Surprise me',
 
   inOrder: (n: number) => `${scenarios(n)}, in teaching order`,

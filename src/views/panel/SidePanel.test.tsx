@@ -70,7 +70,7 @@ describe('Inspect', () => {
   test('shows a server under the names of Figure 2', () => {
     const read = inspect({ kind: 'server', server: 1 });
     expect(read).toMatch(
-      /S1, Leader.*Crash Pause Stall Cut off Hand over… Read here Write here Take a snapshot Make it a learner Send heartbeats now Let its clock drift… Remove from the cluster Replace with a new server /,
+      /S1, Leader.*Crash Pause Stall Cut off Hand over… Read here Write here Can it win\? Take a snapshot Make it a learner Send heartbeats now Let its clock drift… Remove from the cluster Replace with a new server /,
     );
     expect(read).toMatch(/currentTerm 3 votedFor S1 log\[\] 7 entries, last of term 3/);
     expect(read).toMatch(/commitIndex 5 lastApplied 5 leaderId S1/);
@@ -82,7 +82,7 @@ describe('Inspect', () => {
   });
   test('counts a candidate’s votes and offers what makes sense', () => {
     expect(inspect({ kind: 'server', server: 4 })).toMatch(
-      /Crash Pause Stall Cut off Read here Write here Time out now .*votes 1 of the 3 it needs/,
+      /Crash Pause Stall Cut off Read here Write here Can it win\? Time out now .*votes 1 of the 3 it needs/,
     );
     const down = servers.map((one, id) => (id === 2 ? server(2, { status: 'down', since: 1_104_000 }) : one));
     const read = inspect({ kind: 'server', server: 2 }, { servers: down });

@@ -42,6 +42,7 @@ export const words = {
     `“${digits}” is read as two entries, ${digits[0]} and ${digits[1]}. For one of term ${digits} type “${digits},”.`,
   tooLong: (server: string, length: number) => `The log of ${server} has ${length} entries. Here a log has at most 12.`,
 
+  comeAbout: 'Can these logs come about?',
   start: 'Start from here',
   /** In term 0 nobody has voted. */
   startNote: (voted: boolean) =>

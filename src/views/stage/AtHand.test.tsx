@@ -38,6 +38,7 @@ test('a server has what can be done to it now, the shortest names first, in a to
     'Write here',
     'Time out now',
     'Take a snapshot',
+    'Can it win?',
   ]);
   const ofLeader = labels(draw({ kind: 'server', server: 1 }));
   expect(ofLeader).toContain('Hand over…');

@@ -4,7 +4,7 @@ import { useWindow } from '../../components/measuring/useScreen.ts';
 import { Button, focusHome, restOn, rove } from '../../design/controls/index.ts';
 import type { Box } from '../../geometry/plane.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { type Offer, offersAt } from './acts.ts';
+import { type Offer, offersAt, questionsAt } from './acts.ts';
 import type { Barrier } from './barriers.ts';
 import type { Picture } from './Scene.tsx';
 import styles from './AtHand.module.css';
@@ -50,6 +50,7 @@ export function SelectionActs(props: SelectionActsProps) {
   const offers = shortestFirst(offersAt(selection, world)).filter(
     ({ id, key, act }) => (act.kind === 'ask' ? key : commandNamed(id)?.key) !== '',
   );
+  if (!embedded) offers.push(...questionsAt(selection));
   return offers.length > 0 && <Acts key={words.thing(selection)} {...props} thing={selection} offers={offers} />;
 }
 

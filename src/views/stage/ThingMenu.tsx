@@ -4,8 +4,8 @@ import { askedBy } from '../../components/commands.ts';
 import { AmountForm } from '../../components/AmountForm.tsx';
 import { LateMenu, LatePopup } from '../../design/controls/later.tsx';
 import type { CommandArgs } from '../../sim/types.ts';
-import { actions, type CatalogCommand } from '../../store/index.ts';
-import { menuOf, type Offer } from './acts.ts';
+import { actions, type CatalogCommand, useStore } from '../../store/index.ts';
+import { menuOf, type Offer, questionsAt, selectHasPages } from './acts.ts';
 import styles from './Stage.module.css';
 import type { Thing, World } from './things.ts';
 import { words } from './words.ts';
@@ -24,7 +24,8 @@ interface ThingMenuProps {
 /** What can be done to a server, a client, a message or a link; everything here is also a button in the side panel. */
 export function ThingMenu({ thing, world, at, chosen, onClose, say }: ThingMenuProps) {
   const [asking, setAsking] = useState(chosen?.act.kind === 'ask' ? chosen.act : null);
-  const entries = menuOf(thing, world);
+  const hasPages = useStore(selectHasPages);
+  const entries = [...menuOf(thing, world), ...(hasPages ? questionsAt(thing) : [])];
   const name = words.thing(thing);
 
   const choose = ({ act }: Offer) => {
@@ -79,6 +80,7 @@ function OtherServers({ command, args, size, at, onClose, say }: OthersProps) {
 /** Does what needs no figure. */
 export function carryOut(thing: Thing, act: Exclude<Offer['act'], { kind: 'ask' }>, say: (sentence: string) => void) {
   if (act.kind === 'command') return void actions.command(act.name, act.args).then(say);
+  if (act.kind === 'search') return actions.askAllRuns(act.ask);
   actions.select(thing);
   if (act.kind === 'inspect') actions.openPanel('inspect');
   else actions.openDialog(act.kind);

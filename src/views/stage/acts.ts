@@ -4,7 +4,7 @@ import { askedBy, commandNamed, linkActs, offeredAtMessage, offeredAtServer } fr
 import { selectHasPanel, turnedLink } from '../../components/clientSettings.ts';
 import { unsafeWays } from '../../narration/unsafe-ways.ts';
 import type { CommandArgs } from '../../sim/types.ts';
-import { catalog, type CatalogCommand, MOST_CLIENTS, useStore } from '../../store/index.ts';
+import { type Ask, catalog, type CatalogCommand, MOST_CLIENTS, type State, useStore } from '../../store/index.ts';
 import type { Thing, World } from './things.ts';
 import { words } from './words.ts';
 
@@ -16,6 +16,7 @@ export interface Offer {
   readonly act:
     | { readonly kind: 'command'; readonly name: string; readonly args: CommandArgs }
     | { readonly kind: 'ask'; readonly command: CatalogCommand; readonly args: CommandArgs }
+    | { readonly kind: 'search'; readonly ask: Ask }
     | { readonly kind: 'write' | 'read' | 'inspect' };
 }
 
@@ -51,6 +52,16 @@ export function offersAt(thing: Thing, world: World): Offer[] {
         id: `${name} ${Object.values(args).join(' ')}`,
       }));
   }
+}
+
+/** An embed and a presentation have no other pages. */
+export const selectHasPages = ({ embedded, presenting }: State): boolean => !embedded && !presenting;
+
+/** What can be asked about a thing in all runs. */
+export function questionsAt(thing: Thing): Offer[] {
+  if (thing.kind !== 'server') return [];
+  const ask = { question: { kind: 'wins', server: thing.server } } as const;
+  return [{ id: 'wins', label: words.canWin, key: '', act: { kind: 'search', ask } }];
 }
 
 /** A command that needs more than the thing asks for it. */

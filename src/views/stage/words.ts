@@ -164,6 +164,7 @@ export const words = {
   },
   /** Above the servers that it can be done to. */
   to: (label: string) => `${label} to`,
+  canWin: 'Can it win?',
   cutOff: 'Cut off',
   writeHere: 'Write here',
   readHere: 'Read here',

@@ -117,6 +117,8 @@ export function moreOf(state: State, narrow: boolean): readonly Offer[] {
     manual
       ? offer('auto', '', () => void actions.command('setClock', { clock: 'auto' }))
       : offer('manual', '', takeTheClock),
+    offer('ask', 'Shift + Q', () => actions.askAllRuns()),
+    offer('lost', '', () => actions.askAllRuns({ question: { kind: 'committedLost' } })),
     offer('setLogs', 'Shift + E', () => actions.setPage('setLogs')),
     offer('sameSeed', '', actions.sameSeedAgain),
     offer('newSeed', '', actions.newSeed),

@@ -50,6 +50,8 @@ export const words = {
     manual: 'Manual clock: you choose every event',
     auto: 'Running clock: time goes on by itself',
     random: 'Random choice',
+    ask: 'Can this happen?',
+    lost: 'Can a committed entry be lost?',
     setLogs: 'Set the logs…',
     sameSeed: 'Same seed again',
     newSeed: 'New seed',

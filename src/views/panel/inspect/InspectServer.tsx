@@ -46,6 +46,8 @@ const words = {
   writeHereHelp: 'A client sends a command to this server.',
   readHere: 'Read here',
   readHereHelp: 'A client asks this server for a value.',
+  canWin: 'Can it win?',
+  canWinHelp: 'Searches all runs from here for one in which it is elected.',
   roleLabel: 'role',
   votesLabel: 'votes',
   preVotesLabel: 'pre-votes',
@@ -146,6 +148,11 @@ function Actions({ server }: { server: ServerState }) {
     { label: words.cutOff, help: words.cutOffHelp, act: () => void run('partition', { sides: [[id]] }) },
     { label: words.writeHere, help: words.writeHereHelp, act: () => actions.openDialog('write') },
     { label: words.readHere, help: words.readHereHelp, act: () => actions.openDialog('read') },
+    {
+      label: words.canWin,
+      help: words.canWinHelp,
+      act: () => actions.askAllRuns({ question: { kind: 'wins', server: id } }),
+    },
   ];
   return (
     <div>

@@ -23,6 +23,7 @@ const words = {
   litAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
   offLine: (short: string) => `Off: ${short}. `,
+  needed: (short: string) => `Is “${short}” needed?`,
   menu: (rule: string) => `Switch ${rule} off or on`,
   switchOff: (short: string) => `Switch off: ${short}`,
   switchOn: (short: string) => `Switch on: ${short}`,
@@ -69,6 +70,16 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
         </span>
       </LineButton>
       {ways.length > 0 && <RuleSwitch rule={id} ways={ways} unsafe={unsafe} />}
+      {ways.map(({ id: way, short }) => (
+        <LineButton
+          key={way}
+          className={styles.needed}
+          aria-label={`${words.needed(short)} ${id}`}
+          onClick={() => actions.askAllRuns({ start: { kind: 'rule', rule: way } })}
+        >
+          {words.needed(short)}
+        </LineButton>
+      ))}
       {off.map(({ id: way, short, help }) => (
         <p key={way} className={styles.live}>
           <b>{words.offLine(short)}</b>

@@ -15,6 +15,7 @@ import {
 } from '../../../narration/index.ts';
 import type { EventId, Micros } from '../../../sim/types.ts';
 import { actions, useStore, type Explanation, type Question, type Selection } from '../../../store/index.ts';
+import { AllRuns } from '../AllRuns.tsx';
 import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
 import { LineButton, Quiet, Scroll, Section, Title } from '../parts.tsx';
 import { shared } from '../words.ts';
@@ -83,6 +84,7 @@ export function Why() {
       )}
       {membersChange && story?.decision && <WhoMustAgree decision={story.decision} isPart isDone />}
       <Questions asked={asked} absence={story?.absence ?? null} />
+      <AllRuns story={story} />
     </Scroll>
   );
 }

@@ -1,0 +1,42 @@
+/** The page's end of the line to a worker that searches. The worker starts with the first request, and anew after its end. */
+import type { Reply, Service } from '../../questions/worker/protocol.ts';
+import type { WorkerLike } from '../run/connection.ts';
+
+export interface Client {
+  /** Rejects with a sentence for the reader. */
+  ask<Name extends keyof Service>(name: Name, ...args: Parameters<Service[Name]>): Promise<ReturnType<Service[Name]>>;
+  close(): void;
+}
+
+const GONE = {
+  ok: false,
+  problem: 'The search could not be loaded, or ran out of memory. The run is as you left it.',
+} as const;
+
+export function createClient(startWorker: () => WorkerLike): Client {
+  let worker: WorkerLike | null = null;
+  const waiting: ((reply: Reply<never>) => void)[] = [];
+
+  function close(): void {
+    worker?.terminate();
+    worker = null;
+    for (const settle of waiting.splice(0)) settle(GONE);
+  }
+  function connect(): WorkerLike {
+    const fresh = startWorker();
+    fresh.addEventListener('message', ({ data }) => worker === fresh && waiting.shift()?.(data as Reply<never>));
+    for (const end of ['error', 'messageerror'] as const)
+      fresh.addEventListener(end, () => worker === fresh && close());
+    return fresh;
+  }
+
+  return {
+    ask: (name, ...args) =>
+      new Promise((resolve, reject) => {
+        worker ??= connect();
+        waiting.push((reply) => (reply.ok ? resolve(reply.value) : reject(new Error(reply.problem))));
+        worker.postMessage({ name, args });
+      }),
+    close,
+  };
+}

@@ -1,0 +1,48 @@
+import { range } from 'd3';
+import { boundsText } from '../../questions/bounds.ts';
+import type { SearchState } from '../../store/asking/index.ts';
+import { countsText, startText, words } from './words.ts';
+import styles from './Asking.module.css';
+
+const MOST_BARS = 40;
+
+/** A bar for each step, full where all runs of that length are checked; and the counts. */
+export function Depth({ search }: { readonly search: SearchState }) {
+  const { depth, share, ending } = search.progress;
+  const { steps } = search.query.bounds;
+  const bars = ending?.kind === 'none' ? depth : steps <= MOST_BARS ? steps : depth + 1;
+  return (
+    <div className={styles.depth}>
+      {ending?.kind !== 'found' && (
+        <div aria-hidden="true">
+          {range(bars).map((i) => (
+            <progress key={i} value={i < depth ? 1 : i === depth ? share : 0} />
+          ))}
+        </div>
+      )}
+      <p>{countsText(search)}</p>
+    </div>
+  );
+}
+
+/** What a search looks at and what it does not: without this a "no" would say too much. */
+export function Coverage({ search: { query, assumes } }: { readonly search: SearchState }) {
+  const lists = {
+    [words.covered]: [`From ${startText(query.start)}: ${boundsText(query.bounds)}.`, ...assumes],
+    [words.notCovered]: [words.grain(query.bounds), words.beyond],
+  };
+  return (
+    <div className={styles.coverage}>
+      {Object.entries(lists).map(([title, lines]) => (
+        <div key={title}>
+          <h3>{title}</h3>
+          <ul>
+            {lines.map((line) => (
+              <li key={line}>{line}</li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+import { Button } from '../../design/controls/index.ts';
+import { asking } from '../../store/asking/index.ts';
+import { actions } from '../../store/index.ts';
+import { words } from './words.ts';
+import styles from './Asking.module.css';
+
+const SUGGESTIONS = [
+  { label: words.next, act: asking.lookAhead },
+  {
+    label: 'Can a term have two leaders?',
+    act: () => asking.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
+  },
+  {
+    label: 'Is the rule of Figure 8 needed?',
+    act: () => asking.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
+  },
+  { label: 'Check all runs of three servers', act: () => asking.ask({ start: { kind: 'small' } }) },
+  { label: 'Play “Break it”', act: () => actions.setPage('game') },
+];
+
+/** Questions that need no form. */
+export const Suggestions = () => (
+  <div className={styles.part}>
+    <h3>{words.suggestions}</h3>
+    <div className={styles.buttons}>
+      {SUGGESTIONS.map(({ label, act }) => (
+        <Button key={label} onClick={() => void act()}>
+          {label}
+        </Button>
+      ))}
+    </div>
+  </div>
+);

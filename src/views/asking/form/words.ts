@@ -1,0 +1,43 @@
+/** The words of the form. A question's own words stand around its fields, in `Questions.tsx`. */
+export const words = {
+  form: 'Question and bounds',
+  from: 'From',
+  thisMoment: 'this moment of the run',
+  noEntries: 'All logs are empty.',
+  question: 'Question',
+  entry: 'Entry',
+  server: 'Server',
+  lacking: 'Entry that it lacks',
+  way: 'How it reads',
+  usualWay: 'as the clients of this run read',
+  other: 'Something else…',
+  sought: 'Can it happen that',
+  properties: 'Safety',
+  conditions: 'Events',
+  anyProperty: 'any safety property breaks',
+  breaks: (label: string) => `${label} breaks`,
+  expectation: 'As in a scenario file',
+  holds: 'an expectation holds',
+  fails: 'an expectation fails',
+  notJson: 'Write it as “expect” in a scenario file, such as { "leader": "S2" }.',
+  without: 'Leave out runs in which',
+  noneLeftOut: '(none is left out)',
+  bounds: 'Look no further than',
+  more: 'More bounds',
+  any: 'any',
+  whole: (label: string, min: string, max: string, mayBeEmpty: boolean) =>
+    `${label}: type a whole number from ${min} to ${max}${mayBeEmpty ? ', or nothing for no bound' : ''}.`,
+  grain: 'Messages',
+  grains: { single: 'One message at a time', overlap: 'Messages overlap' },
+  grainNotes: {
+    single:
+      'A step is one timer, crash or write, or one message with its answer. This is quick, but misses faults that need a late message.',
+    overlap:
+      'Messages may also stay in flight, arrive late or arrive twice. This is slower, and misses faults that need more of them.',
+  },
+  ruleOff: 'Rule that is off for the search',
+  noRuleOff: 'Turn a rule off…',
+  ruleOn: 'Turn it on again',
+  search: 'Search',
+  again: 'Search again',
+} as const;

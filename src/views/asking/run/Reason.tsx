@@ -1,0 +1,33 @@
+import { Said } from '../../../components/text/Said.tsx';
+import { firedSentence, ruleText, sentenceOf } from '../../../narration/index.ts';
+import type { DrawnRun, DrawnStep } from '../../../store/asking/index.ts';
+import { words } from './words.ts';
+
+interface ReasonProps {
+  readonly step: DrawnStep;
+  readonly number: number;
+  /** Where it is this step that decides. */
+  readonly decisive: DrawnRun['decisive'];
+}
+
+/** The rule behind a step, with the values that it looked at. */
+export function Reason({ step, number, decisive }: ReasonProps) {
+  const firings = step.rows.flatMap((row) => row.fired.map((fired) => ({ row, fired })));
+  // A leader may have to send anew for this step: what counts is what the receiver makes of it.
+  const server = 'flight' in step.choice ? step.choice.flight.to : step.choice.server;
+  const there = firings.filter(({ row }) => row.server === server);
+  const told =
+    firings.find(({ row, fired }) => row.id === decisive?.event && fired.rule === decisive.rule) ??
+    firings.find(({ fired }) => fired.off) ??
+    there.findLast(({ row, fired }) => fired.rule === sentenceOf(row).rule) ??
+    there[0];
+  return (
+    <p aria-live="polite" aria-atomic="true">
+      <b>
+        {words.step(number, decisive !== null)}: {step.says}
+        {told && ` · ${told.fired.rule} (${ruleText(told.fired.rule)!.section})`}
+      </b>{' '}
+      {told && <Said parts={firedSentence(told.fired, told.row)} bullets />}
+    </p>
+  );
+}

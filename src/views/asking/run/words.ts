@@ -1,0 +1,25 @@
+/** The words of a run's picture. */
+import { cellState } from '../../../geometry/logs.ts';
+import type { DrawnServer } from '../../../store/asking/index.ts';
+
+const ROLES = { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' };
+const STATES = { committed: 'committed', removed: 'will be removed', majority: 'on a majority', open: 'not committed' };
+
+export const words = {
+  server: ({ status, role, term }: DrawnServer) => `${status === 'up' ? ROLES[role] : status}, term ${term}`,
+  log: ({ id, entries }: DrawnServer) =>
+    `Log of S${id}: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[cellState(entry)]}`).join('; ') || 'no entry to show'}`,
+  steps: 'Steps of the run',
+  after: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
+  step: (step: number, decides: boolean) => `Step ${step}${decides ? ' decides' : ''}`,
+  par: 'par',
+  noStep: 'Nothing has happened yet. Each step that you choose is drawn above, and its rule is told here.',
+  decides: 'decides',
+  earlier: 'Step before',
+  later: 'Next step',
+  play: 'Play it',
+  copy: 'Copy link',
+  copied: 'Copied',
+  link: 'Link to this run',
+  local: 'This link works on this device only. Play the run and press S to save it as a file.',
+} as const;

@@ -1,0 +1,48 @@
+import { Button } from '../../design/controls/index.ts';
+import { actions, type Ask, type Explanation, type Selection, useStore } from '../../store/index.ts';
+import { Section } from './parts.tsx';
+import styles from './parts.module.css';
+
+type Offer = readonly [label: string, question: NonNullable<Ask['question']>];
+
+const ALWAYS: readonly Offer[] = [
+  ['Can a committed entry be lost?', { kind: 'committedLost' }],
+  ['What could come next?', 'next'],
+];
+const lost = ({ index, term }: { readonly index: number; readonly term: number }): Offer => [
+  `Can entry ${index} still be lost?`,
+  { kind: 'entryLost', index, term },
+];
+
+/** About what is selected; else about what has not happened, or was refused. */
+function offersAbout(selection: Selection, story?: Explanation | null): readonly Offer[] {
+  if (selection.kind === 'entry') return [lost(selection)];
+  if (selection.kind === 'server')
+    return [[`Can S${selection.server} win an election?`, { kind: 'wins', server: selection.server }]];
+  if (story?.absence?.kind === 'notCommitted') return [lost(story.absence)];
+  if (story?.absence?.kind === 'noLeader')
+    return [
+      ['Can a leader be elected?', { kind: 'condition', condition: { name: 'leaderElected', args: { server: 0 } } }],
+    ];
+  return story?.event?.happenings.flatMap((one) => (one.what === 'mustNotCommit' ? [lost(one)] : [])).slice(0, 1) ?? [];
+}
+
+const buttonsOf = (offers: readonly Offer[]) =>
+  offers.map(([label, question]) => (
+    <Button key={label} onClick={() => actions.askAllRuns({ question })}>
+      {label}
+    </Button>
+  ));
+
+/** The way from the selection to "Can this happen?", with the question filled in. */
+export const AskAboutSelection = () => buttonsOf(offersAbout(useStore((state) => state.selection)));
+
+/** Below why it is so in this run: what can happen in all of them. */
+export function AllRuns({ story }: { readonly story: Explanation | null | undefined }) {
+  const selection = useStore((state) => state.selection);
+  return (
+    <Section title="In all runs from here">
+      <div className={styles.commands}>{buttonsOf([...offersAbout(selection, story), ...ALWAYS])}</div>
+    </Section>
+  );
+}
