@@ -20,6 +20,8 @@ function waitText(wait: AnswerWait, now: Micros): Parts {
       return say`${arrives(say`The answer of ${server}`, wait.at - now)}.`;
     case 'question':
       return say`${arrives('The question', wait.at - now)}.`;
+    case 'session':
+      return say`It has asked for one with another write, and keeps this one back.`;
     case 'pause':
       return say`${server} did not take the request, and named no leader. The client tries again shortly.`;
     case 'resume':

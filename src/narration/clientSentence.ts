@@ -24,6 +24,8 @@ export function clientSentence(h: ClientHappening | ServingHappening, me: Server
       return solid(w.clientReads(h), '');
     case 'clientRegisters':
       return solid(w.clientRegisters(h), '');
+    case 'clientQueues':
+      return hollow(w.clientQueues(h), '');
     case 'clientRetries':
       return solid(w.clientRetries(h), '');
     case 'clientEnds':

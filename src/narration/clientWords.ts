@@ -31,6 +31,8 @@ export const clientWords = {
     ]),
   clientRegisters: ({ client, to, command }: Of<'clientRegisters'>): Pair =>
     pair(say`Client ${client} asks ${S(to)} for a session`, say`It needs one to send ${command}.`),
+  clientQueues: ({ client, command }: Of<'clientQueues'>): Pair =>
+    pair(say`Client ${client} keeps ${command} back`, say`It still waits for its session.`),
   clientRetries: ({ client, to, command, waited, as }: Of<'clientRetries'>): Pair =>
     pair(
       say`Client ${client} sends ${command} again, to ${S(to)}`,

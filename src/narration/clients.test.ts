@@ -121,6 +121,14 @@ describe('a write', () => {
     );
   });
 
+  test('that has waited for the session of another has a story of its own', () => {
+    const both = [on('sessions'), dial('clientTimeout', 100_000), at('stall', 2), set('1', 1), set('2', 2)];
+    expect(why(lineOf(both)).missing).toContain('It has asked for one with another write, and keeps this one back.');
+    const { title, story } = why(lineOf([...both, 150]));
+    expect(title).toBe('Client 1 cannot know the fate of x=2');
+    expect(story).toMatch(/You stall S2.*Client 1's request to S2 waits at S2/s);
+  });
+
   test('that is refused leads back to where its session expired', () => {
     const line = lineOf([
       on('sessions'),

@@ -875,6 +875,15 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
+  clientQueues: [
+    [
+      { what: 'clientQueues', client: 2, command: 'n+1' },
+      'Client 2 keeps n+1 back',
+      'It still waits for its session.',
+      '',
+      'hollow',
+    ],
+  ],
   clientRetries: [
     [
       { what: 'clientRetries', client: 2, to: 4, command: 'n+1', waited: 0, as: 'unnumbered' },

@@ -14,6 +14,8 @@ export type ClientHappening = { readonly client: number } & (
     }
   /** CL-2: it asks for a session, in which it will send `command`. */
   | { readonly what: 'clientRegisters'; readonly to: ServerId; readonly command: string }
+  /** It keeps a write back until the session is there that it has asked for already. */
+  | { readonly what: 'clientQueues'; readonly command: string }
   /** It cannot know what became of its last request. `waited` is 0 where a server has said so. */
   | {
       readonly what: 'clientRetries';

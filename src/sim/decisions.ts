@@ -60,11 +60,15 @@ export function copiesIn({
  * By which members the server judged its entry `index`, or with 0 a vote. A change that this very event has brought is
  * judged by its own, since it counts from the log on (MC-3); not so where changes count once applied.
  */
-export function membersFor({ before, after, options }: Judged, index: Index = 0): Configuration {
-  const own = index > 0 && options.membersAtApply !== true && changeIndexOf(after!.persistent.log) <= index;
+export function membersFor({ before, after, options, fired }: Judged, index: Index = 0): Configuration {
+  // With a voter less, the copies of older entries may be enough at once.
+  const changesFirst =
+    fired.find(({ rule }) => rule === 'MC-1' || rule === 'CM-1')?.rule === 'MC-1' && commits({ fired });
+  const own =
+    index > 0 && options.membersAtApply !== true && (changesFirst || changeIndexOf(after!.persistent.log) <= index);
   return configurationOf(own ? after! : before!, options);
 }
-export type Judged = Pick<SimEvent, 'before' | 'after' | 'options'>;
+export type Judged = Pick<SimEvent, 'before' | 'after' | 'options' | 'fired'>;
 
 /** The vote that won is no longer among those that the leader keeps: it is the message's, or the server's own. */
 function votersIn({ server, before, after, envelope }: SimEvent): readonly ServerId[] {

@@ -8,11 +8,12 @@ import type { SimEvent } from '../types.ts';
 type Heard = Extract<ClientHappening, { what: 'clientHears' }>['answer'];
 
 export function clientHappenings(event: SimEvent): ClientHappening[] {
-  const { id, operation, sent } = event;
+  const { id, operation } = event;
   if (event.command?.name === 'duplicate') return [];
   if (operation === null) return hears(event, () => 'tooLate');
   const { outcome, returnedBy } = operation;
-  if (outcome === 'pending') return [...(sent === 0 ? [] : [sends(event, operation)]), ...hears(event, meaningOf)];
+  if (outcome === 'pending')
+    return [...(operation.search === 'looks' ? [] : [sends(event, operation)]), ...hears(event, meaningOf)];
   if (returnedBy !== id) return hears(event, () => 'tooLate');
   return [ends(operation, outcome), ...(outcome === 'gaveUp' ? hears(event, meaningOf) : [])];
 }
@@ -35,6 +36,7 @@ function meaningOf({ answer: { status }, remark }: ClientAnswer): Heard {
 function sends({ kind, at, since }: SimEvent, operation: Operation): ClientHappening {
   const { client, asked: to, attempts: attempt, way, search, registers, clientId } = operation;
   const command = commandText(operation.command);
+  if (search === 'queued') return { what: 'clientQueues', client, command };
   if (registers) return { what: 'clientRegisters', client, to, command };
   if (search === 'repeats' && operation.retries > 0) {
     const as = way !== null ? 'read' : clientId === 0 ? 'unnumbered' : 'numbered';

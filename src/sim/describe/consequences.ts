@@ -11,8 +11,7 @@ import { sessionHappenings } from './sessions.ts';
 export function consequences(event: SimEvent): Happening[] {
   const { before, uncompacted, after, refusal, command } = event;
   // A restart is told as such: that it has forgotten what it knew is no step of the protocol.
-  if (before === null || after === null || before === after || refusal !== null || command?.name === 'restart')
-    return [];
+  if (before === null || after === null || refusal !== null || command?.name === 'restart') return [];
   // What it did with entries that a snapshot then took away.
   const acted = uncompacted ?? after;
   return [

@@ -89,6 +89,7 @@ const RANK: readonly Happening['what'][] = [
   'clientSends',
   'clientReads',
   'clientRegisters',
+  'clientQueues',
   'clientRetries',
   'clientHears',
   'answersClient',

@@ -20,7 +20,7 @@ export interface NoAnswer {
 export type AnswerWait = { readonly server: ServerId } & (
   | { readonly for: 'request' | 'answer' | 'question' | 'readIndex'; readonly at: Micros }
   /** `pause`: the client's own, after a refusal. `crashed`: since it was asked. `cut`: the client's link. */
-  | { readonly for: 'pause' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'questionLost' }
+  | { readonly for: 'session' | 'pause' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'questionLost' }
   /** `number`: of the round, or of the entry; 0 while the leader has no entry of its term. `leader` sends what is missing. */
   | {
       readonly for: 'entry' | 'commit' | 'round' | 'apply';

@@ -8,7 +8,7 @@ import { acted } from '../describe/scene.ts';
 import type { History } from '../history/history.ts';
 import { type EventId, Mark, type SimEvent } from '../types.ts';
 import { cutOf, lastCommand, stillApart } from './faults.ts';
-import { type Answering, answeringOf, isAbout, operationIn } from './operations.ts';
+import { type Answering, answeringOf, isAbout, operationIn, sentIn } from './operations.ts';
 import { creationOf, electionOf, eventOf, lastAt, lastWhere, termAfter } from './reading.ts';
 import { driftOf, poorLinkOf } from './settings.ts';
 import { firstCopy, logIn, stalenessOf, writeShown } from './stale.ts';
@@ -36,7 +36,7 @@ export function clientStory(history: History, event: SimEvent): SimEvent[] {
 
 function ofRead(history: History, answering: Answering): Found {
   const { event, arrival, operation } = answering;
-  if (operation?.way == null) return [];
+  if (!operation?.way) return [];
   const own = [arrival, eventOf(history, operation.invokedBy), writeShown(history, answering)];
   const stale = stalenessOf(history, answering);
   if (stale === null) return own;
@@ -101,8 +101,8 @@ function ofRetry(history: History, operation: Operation | null, before: EventId)
 }
 
 /** How far the request got for which a client has waited in vain, and what stopped it. */
-function ofUnanswered(history: History, { id, cause }: SimEvent): Found {
-  const { request, asked } = eventOf(history, cause)!.operation!;
+function ofUnanswered(history: History, { id, cause, operation }: SimEvent): Found {
+  const { request, asked } = sentIn(history, cause, (sent) => sent.id === operation!.id)!;
   const steps: SimEvent[] = [];
   lastWhere(history, id, Mark.client | Mark.lost | Mark.waits | Mark.act, 0, (other) => {
     if (isAbout(other.envelope, request)) steps.push(other);

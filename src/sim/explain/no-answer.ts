@@ -42,6 +42,7 @@ function patienceEnds({ queue: { heap, size, kind, data, time } }: World, { requ
 function waitOf(history: History, { client, asked: server, request, search, askedBy }: Operation): AnswerWait {
   const { world } = history;
   const node = nodeOf(world, server);
+  if (search === 'queued') return { server, for: 'session' };
   if (search === 'looks') return { server, for: 'pause' };
   if (clientOf(world.clients, client).cutFrom.includes(server)) return { server, for: 'cut' };
   const message = travelling(world, request, 'ClientAnswer') ?? travelling(world, request, 'ClientRequest');

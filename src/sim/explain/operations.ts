@@ -3,6 +3,7 @@ import type { RequestId } from '../../raft/types.ts';
 import type { Operation } from '../clients/operation.ts';
 import type { Envelope } from '../envelope.ts';
 import type { History } from '../history/history.ts';
+import { worldAt } from '../history/past.ts';
 import { toArray } from '../tail.ts';
 import { CLIENT, type EventId, type SimEvent } from '../types.ts';
 import type { World } from '../world.ts';
@@ -51,5 +52,13 @@ export function answeringOf(history: History, about: SimEvent): Answering | null
 
 /** The operation of the client that acts in this event, or whose request it is about. */
 export function operationIn(history: History, { operation, envelope }: SimEvent): Operation | null {
-  return operation ?? (envelope?.from === CLIENT ? (eventOf(history, envelope.sentBy)?.operation ?? null) : null);
+  if (operation !== null || envelope?.from !== CLIENT) return operation;
+  return sentIn(history, envelope.sentBy, ({ request }) => isAbout(envelope, request));
+}
+
+/** An operation as it stood after this event. The event names one, but all writes that waited for a session leave together. */
+export function sentIn(history: History, id: EventId, fits: (operation: Operation) => boolean): Operation | null {
+  const named = eventOf(history, id)?.operation ?? null;
+  if (named === null || fits(named)) return named;
+  return worldAt(history, { events: id + 1, now: 0 }).clients.open.find(fits) ?? null;
 }
