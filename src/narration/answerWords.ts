@@ -55,19 +55,19 @@ function whyBehind(server: ServerId, successor: ServerId, { by }: Stale['answer'
 }
 
 export const answerWords = {
-  nothingAsked: (client: number): Parts => say`Client ${client} has asked for nothing yet`,
-  noAnswer: ({ client, command }: NoAnswer): Parts => say`Client ${client} has no answer to ${command} yet`,
+  nothingAsked: (client: number): Parts => say`C${client} has asked for nothing yet`,
+  noAnswer: ({ client, command }: NoAnswer): Parts => say`C${client} has no answer to ${command} yet`,
   whyNoAnswer: ({ client, asked, registers, wait, until }: NoAnswer, now: Micros): readonly Parts[] => [
-    ...(registers ? [say`Client ${client} must first get a session.`] : []),
+    ...(registers ? [say`C${client} must first get a session.`] : []),
     ...(wait.server === asked ? [] : [say`${S(asked)} has asked ${S(wait.server)} for a readIndex.`]),
     waitText(wait, now),
     ...(until === Infinity || ('at' in wait && wait.at < until)
       ? []
       : [say`The client's timeout ends in ${formatSpan(until - now)}.`]),
   ],
-  stale: ({ answer: { client, key } }: Stale): Parts => say`Client ${client}'s read of ${key} is stale`,
+  stale: ({ answer: { client, key } }: Stale): Parts => say`C${client}'s read of ${key} is stale`,
   whyStale: ({ server, answer, newer, successor }: Stale): readonly Parts[] => [
-    say`Before this read began, client ${newer.client} knew from its own ${newer.isRead ? 'read' : 'write'} that ${valueText(answer.key, newer.value)}.`,
+    say`Before this read began, C${newer.client} knew from its own ${newer.isRead ? 'read' : 'write'} that ${valueText(answer.key, newer.value)}.`,
     say`That is so as of entry ${newer.index}, but ${S(server)} had applied ${answer.index === 0 ? 'nothing' : `only up to ${answer.index}`}.`,
     ...whyBehind(server, successor, answer),
   ],

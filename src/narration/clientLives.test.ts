@@ -13,7 +13,7 @@ import { storyOf } from './why.ts';
 const SEEDS = [1, 2, 3, 4, 5, 6, 10, 11, 28];
 
 const isFaulty = (text: string): boolean =>
-  /undefined|NaN|[SC]0|lient 0|Infinity|null| -\d|Rule \S+ does not/.test(text) ||
+  /undefined|NaN|[SC]0|: c\d|Infinity|null| -\d|Rule \S+ does not/.test(text) ||
   text.split(/(?<=\.) /).some((sentence) => sentence.split(' ').length > 22);
 const faultsIn = (texts: readonly Parts[]): string[] => texts.map(plain).filter(isFaulty);
 

@@ -22,34 +22,34 @@ const REPEATED = {
 
 export const clientWords = {
   clientSends: ({ client, to, command, attempt }: Of<'clientSends'>): Pair =>
-    pair(say`Client ${client} asks ${S(to)} for ${command}`, [
+    pair(say`C${client} asks ${S(to)} for ${command}`, [
       attempt <= 1 ? 'It now waits for an answer.' : attemptText(attempt),
     ]),
   clientReads: ({ client, to, key, way, attempt }: Of<'clientReads'>): Pair =>
-    pair(say`Client ${client} asks ${S(to)} for the value of ${key}`, [
+    pair(say`C${client} asks ${S(to)} for the value of ${key}`, [
       attempt <= 1 ? `It reads ${wayOf(way).how}.` : attemptText(attempt),
     ]),
   clientRegisters: ({ client, to, command }: Of<'clientRegisters'>): Pair =>
-    pair(say`Client ${client} asks ${S(to)} for a session`, say`It needs one to send ${command}.`),
+    pair(say`C${client} asks ${S(to)} for a session`, say`It needs one to send ${command}.`),
   clientQueues: ({ client, command }: Of<'clientQueues'>): Pair =>
-    pair(say`Client ${client} keeps ${command} back`, say`It still waits for its session.`),
+    pair(say`C${client} keeps ${command} back`, say`It still waits for its session.`),
   clientRetries: ({ client, to, command, waited, as }: Of<'clientRetries'>): Pair =>
     pair(
-      say`Client ${client} sends ${command} again, to ${S(to)}`,
+      say`C${client} sends ${command} again, to ${S(to)}`,
       say`${waited === 0 ? 'The leader stepped down without a result' : `No answer came for ${formatSpan(waited)}`}. ${REPEATED[as]}`,
     ),
   clientHears: ({ client, from, answer }: Of<'clientHears'>): Pair => {
     switch (answer) {
       case 'notLeader':
-        return pair(say`Client ${client} hears no from ${S(from)}`, say`${S(from)} has not taken its command.`);
+        return pair(say`C${client} hears no from ${S(from)}`, say`${S(from)} has not taken its command.`);
       case 'tooLate':
-        return pair(say`Client ${client} hears from ${S(from)} too late`, say`It no longer waits for this answer.`);
+        return pair(say`C${client} hears from ${S(from)} too late`, say`It no longer waits for this answer.`);
       case 'unknown':
-        return pair(say`Client ${client} gets no result from ${S(from)}`, say`${S(from)} has stopped leading.`);
+        return pair(say`C${client} gets no result from ${S(from)}`, say`${S(from)} has stopped leading.`);
       case 'registered':
-        return pair(say`Client ${client} has a session`, say`It numbers its writes from now on.`);
+        return pair(say`C${client} has a session`, say`It numbers its writes from now on.`);
       case 'expired':
-        return pair(say`Client ${client} hears that its session has expired`, say`This request was not executed.`);
+        return pair(say`C${client} hears that its session has expired`, say`This request was not executed.`);
     }
   },
   clientEnds: ({ client, command, outcome, result, session }: Of<'clientEnds'>): Pair => {
@@ -67,13 +67,13 @@ export const clientWords = {
       none: 'It got no session to send it in.',
     };
     const [what, why] = ends[outcome];
-    return pair(say`Client ${client} ${what}`, [session === undefined ? why : bySession[session]]);
+    return pair(say`C${client} ${what}`, [session === undefined ? why : bySession[session]]);
   },
   clientSees: ({ client, from, key, value, index }: Of<'clientSees'>): Pair =>
     pair(
-      say`Client ${client} is told that ${valueText(key, value)}`,
+      say`C${client} is told that ${valueText(key, value)}`,
       say`${S(from)} had applied ${index === 0 ? 'no entry' : `the log up to ${index}`}.`,
     ),
   clientStopsReading: ({ client, key, attempts }: Of<'clientStopsReading'>): Pair =>
-    pair(say`Client ${client} gives up reading ${key}`, say`${attempts} requests have brought no value.`),
+    pair(say`C${client} gives up reading ${key}`, say`${attempts} requests have brought no value.`),
 };

@@ -55,9 +55,9 @@ describe('a read', () => {
     ['follower', 2, "It has applied the log as far as the leader's readIndex."],
   ])('by %s leads back to the write that it shows', (way, server, reason) => {
     const { title, missing, story } = why(lineOf([...LEASES, set('7', 1, 2), 150, get(way, server), 70]));
-    expect([title, missing]).toEqual(['Client 1 is told that x is 7', []]);
-    expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 takes x=7 as entry 2: client 2 asked/m);
-    expect(story).toContain(`S${server} tells client 1 that x is 7. ${reason}`);
+    expect([title, missing]).toEqual(['C1 is told that x is 7', []]);
+    expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 takes x=7 as entry 2: C2 asked/m);
+    expect(story).toMatch(new RegExp(`S${server} tells C1 that x is 7[.:] ${reason}`, 'i'));
   });
 
   test('by lease goes by ReadIndex where there is none', () => {
@@ -66,17 +66,17 @@ describe('a read', () => {
 
   test('at a deposed leader is stale, for the cut, the election and the write', () => {
     const { title, missing, story } = why(lineOf(readAtOldLeader('leader')));
-    expect(title).toBe("Client 1's read of x is stale");
+    expect(title).toBe("C1's read of x is stale");
     expect(missing).toEqual([
-      'Before this read began, client 2 knew from its own write that x is 2.',
+      'Before this read began, C2 knew from its own write that x is 2.',
       'That is so as of entry 4, but S1 had applied only up to 2.',
       'S1 had not heard that S3 won a newer term.',
     ]);
-    expect(story).toMatch(/S1 takes x=1.*You cut.*S3 leads term 2.*Client 2 knows that x=2 is done.*C1 reads x/s);
+    expect(story).toMatch(/S1 takes x=1.*You cut.*S3 leads term 2.*C2 knows that x=2 is done.*C1 reads x/s);
   });
 
   test('is not stale for a write that was still under way', () => {
-    expect(why(lineOf([set('1', 1, 2), get('any', 2), 60])).title).toBe('Client 1 is told that x has no value');
+    expect(why(lineOf([set('1', 1, 2), get('any', 2), 60])).title).toBe('C1 is told that x has no value');
   });
 
   test('under a slow clock is stale for that clock', () => {
@@ -98,7 +98,7 @@ describe('a read', () => {
     ],
   ])('waits for %s', (_, steps, reason) => {
     const { title, missing } = why(lineOf(steps));
-    expect(title).toBe('Client 1 has no answer to get x yet');
+    expect(title).toBe('C1 has no answer to get x yet');
     expect(missing.join(' ')).toMatch(reason);
   });
 
@@ -111,7 +111,7 @@ describe('a read', () => {
 describe('a write', () => {
   test('that is sent again leads back to the lost answer', () => {
     expect(why(lineOf(INCREMENT_AGAIN)).story).toMatch(
-      /S1 takes x\+1 as entry 3.*You cut C1 off.*to client 1 is lost.*may be executed twice.*S1 takes x\+1 as entry 4/s,
+      /S1 takes x\+1 as entry 3.*You cut C1 off.*to C1 is lost.*may be executed twice.*S1 takes x\+1 as entry 4/s,
     );
   });
 
@@ -125,8 +125,8 @@ describe('a write', () => {
     const both = [on('sessions'), dial('clientTimeout', 100_000), at('stall', 2), set('1', 1), set('2', 2)];
     expect(why(lineOf(both)).missing).toContain('It has asked for one with another write, and keeps this one back.');
     const { title, story } = why(lineOf([...both, 150]));
-    expect(title).toBe('Client 1 cannot know the fate of x=2');
-    expect(story).toMatch(/You stall S2.*Client 1's request to S2 waits at S2/s);
+    expect(title).toBe('C1 cannot know the fate of x=2');
+    expect(story).toMatch(/You stall S2.*C1's request to S2 waits at S2/s);
   });
 
   test('that is refused leads back to where its session expired', () => {

@@ -41,8 +41,10 @@ export function listOf(items: readonly (Part | Parts)[], and: string): Parts {
   });
 }
 
-/** The sentence with a small first letter, to stand after a colon. */
+/** The sentence with a small first letter, to stand after a colon. A client's name stays as it is. */
 export function lowered(parts: Parts): Parts {
   const [first, ...rest] = parts;
-  return typeof first === 'string' ? [first.charAt(0).toLowerCase() + first.slice(1), ...rest] : parts;
+  return typeof first === 'string' && !/^C\d/.test(first)
+    ? [first.charAt(0).toLowerCase() + first.slice(1), ...rest]
+    : parts;
 }

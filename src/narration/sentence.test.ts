@@ -719,7 +719,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'takesCommand', index: 6, command: 'x=8', term: 4, client: 1 },
       'S3 takes x=8 as entry 6',
-      'Client 1 asked, and S3 leads term 4.',
+      'C1 asked, and S3 leads term 4.',
       'LR-1',
       'solid',
     ],
@@ -773,21 +773,21 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   redirectsClient: [
     [
       { what: 'redirectsClient', client: 1, leader: 4, command: 'x=8' },
-      'S3 sends client 1 to S4',
+      'S3 sends C1 to S4',
       'S3 does not lead. It takes S4 for the leader.',
       'AE-9',
       'hollow',
     ],
     [
       { what: 'redirectsClient', client: 1, leader: 0, command: 'x=8' },
-      'S3 turns client 1 away',
+      'S3 turns C1 away',
       'It does not lead, and it knows no leader.',
       'LR-1',
       'hollow',
     ],
     [
       { what: 'redirectsClient', client: 1, leader: 3, command: 'x=8', transferee: 2 },
-      'S3 turns client 1 away',
+      'S3 turns C1 away',
       'It is handing over to S2, and takes no commands meanwhile.',
       'LT-1',
       'hollow',
@@ -796,14 +796,14 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   answersClient: [
     [
       { what: 'answersClient', client: 1, command: 'x=8', status: 'applied', result: '' },
-      'S3 answers client 1: x=8 is done',
+      'S3 answers C1: x=8 is done',
       'The entry is applied, so the answer can stand.',
       'LR-2',
       'solid',
     ],
     [
       { what: 'answersClient', client: 1, command: 'x=8', status: 'unknown', result: '' },
-      'S3 cannot tell client 1 the fate of x=8',
+      'S3 cannot tell C1 the fate of x=8',
       'It stopped leading before the entry was applied.',
       'LR-2',
       'solid',
@@ -812,7 +812,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientSends: [
     [
       { what: 'clientSends', client: 1, to: 4, command: 'x=8', attempt: 2 },
-      'Client 1 asks S4 for x=8',
+      'C1 asks S4 for x=8',
       'This is attempt 2: it has no final answer yet.',
       '',
       'solid',
@@ -821,14 +821,14 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientHears: [
     [
       { what: 'clientHears', client: 1, from: 2, command: 'x=8', answer: 'notLeader' },
-      'Client 1 hears no from S2',
+      'C1 hears no from S2',
       'S2 has not taken its command.',
       '',
       'hollow',
     ],
     [
       { what: 'clientHears', client: 1, from: 2, command: '', answer: 'tooLate' },
-      'Client 1 hears from S2 too late',
+      'C1 hears from S2 too late',
       'It no longer waits for this answer.',
       '',
       'hollow',
@@ -837,21 +837,21 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientEnds: [
     [
       { what: 'clientEnds', client: 1, command: 'x=8', outcome: 'done', result: '8' },
-      'Client 1 knows that x=8 is done',
+      'C1 knows that x=8 is done',
       'The leader applied it and answered 8.',
       '',
       'solid',
     ],
     [
       { what: 'clientEnds', client: 1, command: 'x=8', outcome: 'unknown', result: '' },
-      'Client 1 cannot know the fate of x=8',
+      'C1 cannot know the fate of x=8',
       'No answer says whether it took effect.',
       '',
       'solid',
     ],
     [
       { what: 'clientEnds', client: 1, command: 'x=8', outcome: 'gaveUp', result: '' },
-      'Client 1 gives up on x=8',
+      'C1 gives up on x=8',
       'Every server that it asked refused, so it has no effect.',
       '',
       'solid',
@@ -860,7 +860,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientReads: [
     [
       { what: 'clientReads', client: 2, to: 4, key: 'x', way: 'lease', attempt: 1 },
-      'Client 2 asks S4 for the value of x',
+      'C2 asks S4 for the value of x',
       'It reads by lease.',
       '',
       'solid',
@@ -869,7 +869,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientRegisters: [
     [
       { what: 'clientRegisters', client: 2, to: 4, command: 'n+1' },
-      'Client 2 asks S4 for a session',
+      'C2 asks S4 for a session',
       'It needs one to send n+1.',
       '',
       'solid',
@@ -878,7 +878,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientQueues: [
     [
       { what: 'clientQueues', client: 2, command: 'n+1' },
-      'Client 2 keeps n+1 back',
+      'C2 keeps n+1 back',
       'It still waits for its session.',
       '',
       'hollow',
@@ -887,7 +887,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientRetries: [
     [
       { what: 'clientRetries', client: 2, to: 4, command: 'n+1', waited: 0, as: 'unnumbered' },
-      'Client 2 sends n+1 again, to S4',
+      'C2 sends n+1 again, to S4',
       'The leader stepped down without a result. Without a session it may be executed twice.',
       '',
       'solid',
@@ -896,7 +896,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientSees: [
     [
       { what: 'clientSees', client: 2, from: 4, key: 'x', value: null, index: 0 },
-      'Client 2 is told that x has no value',
+      'C2 is told that x has no value',
       'S4 had applied no entry.',
       '',
       'solid',
@@ -905,7 +905,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   clientStopsReading: [
     [
       { what: 'clientStopsReading', client: 2, key: 'x', attempts: 20 },
-      'Client 2 gives up reading x',
+      'C2 gives up reading x',
       '20 requests have brought no value.',
       '',
       'solid',
@@ -914,7 +914,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   answersRead: [
     [
       { what: 'answersRead', client: 2, key: 'x', value: '', index: 5, by: 'log' },
-      'S3 tells client 2 that x is empty',
+      'S3 tells C2 that x is empty',
       'The read is entry 5, which it has just applied.',
       'LR-2',
       'solid',
@@ -923,7 +923,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   refusesRead: [
     [
       { what: 'refusesRead', client: 2, leader: 3, because: 'tooMany' },
-      'S3 turns client 2 away',
+      'S3 turns C2 away',
       'Too many reads wait, and this is the oldest.',
       'CL-1',
       'hollow',
@@ -941,7 +941,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
         readIndex: 5,
         round: 0,
       },
-      "S3 lets client 2's read wait",
+      "S3 lets C2's read wait",
       'It must first apply the log up to 5, which the client has seen.',
       'RI-6',
       'hollow',
@@ -1015,7 +1015,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       { what: 'lost', from: 0, to: 7, message: 'clientRequest', why: 'down' },
-      "Client 1's request to S7 is lost",
+      "C1's request to S7 is lost",
       'S7 is down.',
       'lost',
       'fault',

@@ -10,9 +10,7 @@ import { type Parts, S, say } from './parts.ts';
 const CONFIRMED = 'A majority has confirmed it as leader since the read came.';
 
 const sendsAway = (me: ServerId, client: number, leader: ServerId): Parts =>
-  leader === 0 || leader === me
-    ? say`${S(me)} turns client ${client} away`
-    : say`${S(me)} sends client ${client} to ${S(leader)}`;
+  leader === 0 || leader === me ? say`${S(me)} turns C${client} away` : say`${S(me)} sends C${client} to ${S(leader)}`;
 const doesNotLead = (me: ServerId, leader: ServerId): Parts =>
   leader === 0
     ? say`It does not lead, and it knows no leader.`
@@ -29,7 +27,7 @@ export const servingWords = {
   answersClient: (me: ServerId, { client, command, status, result }: Of<'answersClient'>): Pair => {
     if (status === 'unknown')
       return pair(
-        say`${S(me)} cannot tell client ${client} the fate of ${commandName(command)}`,
+        say`${S(me)} cannot tell C${client} the fate of ${commandName(command)}`,
         say`It stopped leading before the entry was applied.`,
       );
     const answers = {
@@ -39,7 +37,7 @@ export const servingWords = {
       expired: [`${command} is refused`, 'It can no longer tell whether this is a repeat.'],
     } as const;
     const [answer, why] = answers[status];
-    return pair(say`${S(me)} answers client ${client}: ${answer}`, [why]);
+    return pair(say`${S(me)} answers C${client}: ${answer}`, [why]);
   },
   answersRead: (me: ServerId, { client, key, value, index, by }: Of<'answersRead'>): Pair => {
     const why = {
@@ -51,7 +49,7 @@ export const servingWords = {
       follower: "It has applied the log as far as the leader's readIndex.",
       applying: `It has now applied the log up to ${index}, far enough for this read.`,
     };
-    return pair(say`${S(me)} tells client ${client} that ${valueText(key, value)}`, [why[by]]);
+    return pair(say`${S(me)} tells C${client} that ${valueText(key, value)}`, [why[by]]);
   },
   refusesRead: (me: ServerId, { client, leader, because }: Of<'refusesRead'>): Pair => {
     const why = {
@@ -68,9 +66,9 @@ export const servingWords = {
     if (waitsFor === 'leader')
       return pair(
         say`${S(me)} asks ${S(leader)} for a readIndex`,
-        say`Client ${client}'s read must see all that is committed.`,
+        say`C${client}'s read must see all that is committed.`,
       );
-    const whose = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a' : `client ${client}'s`;
+    const whose = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a' : `C${client}'s`;
     const why = {
       commit: 'It has not committed an entry of its own term yet.',
       round: `${noLease ? 'It has no valid lease. ' : ''}A majority must first answer its heartbeats of round ${round}.`,

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { type EventRow, Mark } from '../sim/types.ts';
+import { alertOf } from './alert.ts';
 import { nameOfMessage, nameOfServer } from './names.ts';
 import { formatClock, formatCount, formatPerMille, formatSpan } from './numbers.ts';
 import { speakState } from './aloud.ts';
-import { alertOf, politeOf } from './speech.ts';
+import { politeOf } from './speech.ts';
 import { candidate, cluster, message, server, sides } from './testing/clusters.ts';
 
 describe('numbers', () => {

@@ -1,10 +1,8 @@
-/** What is said aloud of its own accord: the newest events politely, a broken property at once. */
-import { checkOf, violationSentence } from '../sim/index.ts';
-import { type EventRow, type Violation, Mark } from '../sim/types.ts';
-import { type Parts, plain } from './parts.ts';
+/** What is said aloud of its own accord: the newest events, politely. */
+import { type EventRow, Mark } from '../sim/types.ts';
+import { plain } from './parts.ts';
 import { sentenceOf, spoken } from './sentence.ts';
 import { englishState, type StateWords } from './stateWords.ts';
-import { english } from './words.ts';
 
 /** How much an event deserves to be the one that is told, by its marks. */
 const INTEREST = [
@@ -30,13 +28,4 @@ export function politeOf(rows: readonly EventRow[], skipped: number, words: Stat
   if (best === undefined) return skipped === 0 ? '' : words.others(skipped);
   if (others === 0) return plain(spoken(sentenceOf(best)));
   return `${plain(sentenceOf(best).headline)}. ${words.others(others)}`;
-}
-
-/** What is wrong, in a few words: "Two leaders in term 4". */
-export const violationHeadline = (violation: Violation): Parts => english.violation(violation);
-
-/** A broken property, to interrupt with. */
-export function alertOf(violation: Violation): string {
-  const { label } = checkOf(violation.check);
-  return `${plain(violationHeadline(violation))}. ${violationSentence(violation)} ${english.isBroken(label)}`;
 }

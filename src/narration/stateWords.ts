@@ -285,6 +285,7 @@ export const englishState = {
     held: 'held',
     willBeLost: 'will be lost',
   },
+  isBroken: (property: string): string => `${property} is broken.`,
   others: (count: number): string => `${count} other ${plural(count, 'event', 'events')}.`,
 };
 

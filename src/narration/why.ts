@@ -45,7 +45,9 @@ export function linkSentence(link: Link, next?: Link, words: WhyWords = englishW
   const silence = link.by === 'silence' && next !== undefined ? silenceOf(link.row, next.row, words) : null;
   if (silence !== null) return { text: say`${headline}. ${silence}`, rule, mark };
   // The event itself is the headline of what follows it, its rule told with its values.
-  return { text: link.by === 'self' ? say`${headline}.` : spoken(sentence), rule, mark };
+  // What a client does or is told may have no rule to speak for it.
+  const isRuleless = link.row.fired.length === 0 && rule === '';
+  return { text: link.by === 'self' && !isRuleless ? say`${headline}.` : spoken(sentence), rule, mark };
 }
 
 /** The headline over a chain: what has not happened, where that was asked; else the event that answers. */

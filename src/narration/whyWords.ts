@@ -80,7 +80,7 @@ export const englishWhy = {
       case 'operation':
         return say`What became of the client's request?`;
       case 'client':
-        return say`What became of client ${question.client}'s last request?`;
+        return say`What became of C${question.client}'s last request?`;
       case 'leader':
         return say`Why is there no leader?`;
       case 'voter':

@@ -23,7 +23,7 @@ const entries = (first: Index, last: Index): Parts =>
       ? say`entries ${first} and ${last}`
       : say`entries ${first} to ${last}`;
 const { fromGroup } = membersWords;
-const end = (id: ServerId, client: number): Part => (id === CLIENT ? `client ${client}` : S(id));
+const end = (id: ServerId, client: number): Part => (id === CLIENT ? `C${client}` : S(id));
 /** What is lost, said of its sender: "The vote from S3". */
 const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId, client: number) => Parts>> = {
   voteRequest: (from) => say`The vote request from ${S(from)}`,
@@ -43,8 +43,8 @@ const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId, clien
   readIndexRequest: (from) => say`The request for a readIndex from ${S(from)}`,
   readIndexGranted: (from) => say`The readIndex from ${S(from)}`,
   readIndexRefused: (from) => say`The refusal from ${S(from)}`,
-  clientRequest: (_, to, client) => say`Client ${client}'s request to ${S(to)}`,
-  clientAnswer: (from, _, client) => say`The answer from ${S(from)} to client ${client}`,
+  clientRequest: (_, to, client) => say`C${client}'s request to ${S(to)}`,
+  clientAnswer: (from, _, client) => say`The answer from ${S(from)} to C${client}`,
 };
 
 const lostBecause: Readonly<Record<LostWhy, (from: Part | Parts, to: Part | Parts) => Parts>> = {
@@ -206,7 +206,7 @@ export const english = {
       ? pair(say`${S(me)} adds a no-op as entry ${index}`, say`A new leader begins with an entry of its own term.`)
       : pair(
           say`${S(me)} takes ${commandName(command)} as entry ${index}`,
-          say`Client ${client} asked, and ${S(me)} leads term ${T(term)}.`,
+          say`C${client} asked, and ${S(me)} leads term ${T(term)}.`,
         ),
   /** `adopts`: the message has brought a new term, which counts all the same (TM-1). */
   ignores: (me: ServerId, from: ServerId, reason: Parts, adopts: boolean) =>
@@ -270,7 +270,6 @@ export const english = {
 
   off: offWords,
   violation: violationWords,
-  isBroken: (property: string): string => `${property} is broken.`,
 };
 
 export type Words = typeof english;

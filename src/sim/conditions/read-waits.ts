@@ -12,7 +12,7 @@ const WORDS = {
 
 export const readWaits = defineCondition({
   id: 'readWaits',
-  params: [{ name: 'for', type: 'choice', label: 'For', choices: Object.keys(WORDS), default: 'any' }, SERVER],
+  params: [{ name: 'for', type: 'choice', label: 'Reason', choices: Object.keys(WORDS), default: 'any' }, SERVER],
   words: {
     label: 'a read has to wait',
     sentence: (args) => `a read waits at ${named(args.server, 'a server')}${WORDS[args.for as keyof typeof WORDS]}`,

@@ -1,12 +1,11 @@
 /** What the live regions say (design §5.4): politely and not too often while playing, each event whole when stepping. */
-import { speakState } from '../../narration/aloud.ts';
 import { conflictAlert } from '../../narration/conflictWords.ts';
-import { alertOf, movedText, newBranchText, politeOf } from '../../narration/index.ts';
+import { alertOf } from '../../narration/index.ts';
 import type { EventRow } from '../../sim/types.ts';
 import type { Frame } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
-import { clusterOf } from './cluster.ts';
+import type * as Sayings from './sayings.ts';
 
 export interface Narration {
   /** A frame has come; the state has not yet seen it. */
@@ -27,8 +26,13 @@ export function createNarration({ store: { getState, setState } }: Parts): Narra
   /** Events taken when the last words were said. */
   let spokenTo = 0;
   let spokeAt = -Infinity;
+  let sayings: typeof Sayings | undefined;
 
-  function polite(text: string): void {
+  /** `say` is given the state as it is now, even if the words have yet to load. */
+  async function polite(say: (words: typeof Sayings, state: State) => string): Promise<void> {
+    const state = getState();
+    sayings ??= await import('./sayings.ts');
+    const text = say(sayings, state);
     const { narration } = getState();
     // A live region stays silent when its text does not change, even where the same is asked for twice.
     setState({ narration: { ...narration, polite: text === narration.polite ? `${text}\u00a0` : text } });
@@ -55,7 +59,8 @@ export function createNarration({ store: { getState, setState } }: Parts): Narra
         setState({ narration: { ...getState().narration, alert: alertOf(first) } });
       }
       if (frame.keyframe) {
-        if (verbosity !== 'off' && frame.news.length > 0) polite(arrivalText(getState(), frame));
+        if (verbosity !== 'off' && frame.news.length > 0)
+          void polite((words, state) => words.arrivalText(state, frame));
         return forget(frame);
       }
       waiting.unshift(...frame.news);
@@ -63,19 +68,11 @@ export function createNarration({ store: { getState, setState } }: Parts): Narra
       if (waiting.length === 0 || verbosity === 'off') return forget(frame);
       if (playing && wall - spokeAt < PAUSE_FOR_BREATH) return;
       const others = verbosity === 'all' ? frame.events - spokenTo - waiting.length : skipped;
-      polite(politeOf(waiting, Math.max(0, others)));
+      const rows = waiting;
+      void polite((words) => words.politeOf(rows, Math.max(0, others)));
       spokeAt = wall;
       forget(frame);
     },
-    sayState: () => polite(speakState(clusterOf(getState()))),
+    sayState: () => void polite((words, state) => words.stateText(state)),
   };
-}
-
-/** What is said of a moment that was gone to, or of an act that opened a branch there. */
-function arrivalText(
-  { epoch, events }: Pick<State, 'epoch' | 'events'>,
-  { epoch: now, news, events: at, now: time }: Frame,
-): string {
-  if (now !== epoch) return `${newBranchText(time)} ${politeOf(news, 0)}`;
-  return movedText(at < events ? 'back' : 'forward', time, news[0] ?? null);
 }

@@ -1,16 +1,16 @@
-import { type ReactNode, Suspense } from 'react';
+import { lazy, type ReactNode, Suspense } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { sentenceOf } from '../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { OptionsChip } from '../../components/rules/OptionsChip.tsx';
 import { RuleChip } from '../../components/rules/RuleChip.tsx';
 import { TourOffer } from '../../components/tour/TourOffer.tsx';
-import { Said } from '../../components/text/Said.tsx';
 import { useAnswer } from '../../components/useAnswer.ts';
 import styles from './phone.module.css';
 import { words } from './words.ts';
 import { Panel } from '../panel/SidePanel.tsx';
 import { ScenarioSheet } from '../scenario/Scenario.tsx';
+
+const Told = lazy(() => import('./Told.tsx').then((loaded) => ({ default: loaded.Told })));
 
 const LATEST = {};
 const openWhy = () => actions.openPanel('why');
@@ -50,17 +50,17 @@ export function SelectionSheet() {
 
 function Latest({ children }: { readonly children: ReactNode }) {
   const row = useAnswer(actions.fetchLatestKeyEvent, LATEST);
-  const sentence = row && sentenceOf(row);
   // Its card lies on the stage, where there is no room for one more button.
   const changes = useStore(({ tool }) => tool === 'members');
   return (
     <>
       <div className={styles.latest}>
-        <h2>{sentence ? <Said parts={sentence.headline} /> : words.nothingYet}</h2>
-        {sentence && (
-          <p>
-            <Said parts={sentence.reason} bullets />
-          </p>
+        {row ? (
+          <Suspense>
+            <Told row={row} />
+          </Suspense>
+        ) : (
+          <h2>{words.nothingYet}</h2>
         )}
       </div>
       <div className={styles.acts}>

@@ -27,7 +27,8 @@ interface ChainProps {
 /** A story in order: what began it, how each step led to the next, the event itself. */
 export function Chain({ causes, title = '', at, onJump }: ChainProps) {
   const [open, setOpen] = useState(false);
-  const hidden = open ? 0 : Math.max(0, causes.length - SHOWN);
+  // The middle of a client's story holds its point: the cut, the slow clock, the lost answer.
+  const hidden = open || causes.some(({ by }) => by === 'client') ? 0 : Math.max(0, causes.length - SHOWN);
   const last = causes.length - 1;
   const story = storyOf(causes);
   const list = (
