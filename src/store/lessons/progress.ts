@@ -1,6 +1,6 @@
 /** What is known of the reader, on this device alone: how far each lesson was gone through, and what was answered. */
 import type { Parts } from '../parts.ts';
-import { cell, LINE_END } from '../sharing/table.ts';
+import { cell, LINE_END } from '../sharing/csv.ts';
 import type { GivenAnswer, Progress } from './state.ts';
 
 const KEY = 'progress';

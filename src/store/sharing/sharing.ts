@@ -2,7 +2,6 @@
 import type { Parts } from '../parts.ts';
 import { hashOf } from '../address/writing.ts';
 import { words } from '../words.ts';
-import { tableOf } from './table.ts';
 
 /**
  * Where whoever opens a link begins; `step`: at that of the open lesson, with its text and its question; `question`: at
@@ -90,7 +89,7 @@ export function createSharing(parts: Parts): SharingActions {
       const answer = await parts.session.ask({ type: 'trace', from, limit: TRACE_PART });
       return answer?.type === 'trace' ? { lines: answer.lines, next: answer.next } : null;
     },
-    fetchTable: () => tableOf(parts),
+    fetchTable: () => import('./table.ts').then(({ tableOf }) => tableOf(parts)),
     async fetchDigest() {
       const answer = await parts.session.ask({ type: 'digest' });
       return answer?.type === 'digest' ? (answer.digest >>> 0).toString(16).padStart(8, '0') : null;

@@ -2,9 +2,9 @@
 import { plain, sentencesOf, spoken } from '../../narration/index.ts';
 import { CLIENT, type EventRow } from '../../sim/index.ts';
 import type { Parts } from '../parts.ts';
+import { cell, LINE_END } from './csv.ts';
 
 const COLUMNS = ['time', 'n', 'kind', 'server', 'message', 'rules', 'sentence'] as const;
-export const LINE_END = '\r\n';
 
 /** Null when the worker is gone. Times are seconds; `n` counts from 1. */
 export async function tableOf({ session }: Parts): Promise<string | null> {
@@ -30,10 +30,3 @@ const plainly = (row: EventRow): string =>
   sentencesOf(row)
     .map((sentence) => plain(spoken(sentence)))
     .join(' ');
-
-/** A spreadsheet takes for a formula what begins like one; an apostrophe before it keeps it text. */
-export function cell(value: string | number): string {
-  const text = String(value);
-  const safe = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-}
