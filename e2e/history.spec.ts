@@ -34,6 +34,7 @@ test('a stale read: the two operations that prove it, its cure, and the way back
 
   await cluster.button('Replay with ReadIndex').press('Enter');
   await expect(page.getByRole('list', { name: 'Operations that wait' })).toContainText('C1 asks for x and waits');
+  await expect(cluster.tab('Safety')).toBeFocused();
   await expect(page.getByRole('img', { name: 'Linearizability holds' })).toBeVisible();
   await expectAccessible(page);
 
@@ -46,7 +47,7 @@ test('a stale read: the two operations that prove it, its cure, and the way back
 
 test('a stretch is judged by itself, and the saved history has the verdict of the page', async ({ page }) => {
   const cluster = await openStaleRead(page);
-  const length = page.getByRole('textbox', { name: 'Only reads of the last' });
+  const length = page.getByRole('textbox', { name: 'Only the last' });
   await length.fill('soon');
   await length.press('Enter');
   await expect(page.getByText('Give a number of milliseconds above 0.')).toBeVisible();

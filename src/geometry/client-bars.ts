@@ -40,6 +40,8 @@ interface Label {
   readonly text: string;
   readonly x: number;
   readonly anchor: 'start' | 'end';
+  /** It lies across the point, of which only the ends are drawn then. */
+  readonly across?: true;
 }
 
 export const BAR_TEXT = 13;
@@ -140,6 +142,8 @@ function labelOf(bar: PlacedBar, taken: readonly Span[], edge: number): Label | 
     const text = firstThatFits(bar.texts, to - from, BAR_TEXT, true);
     return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };
   });
+  const across = bar.number > 0 ? '' : firstThatFits(bar.texts, last - first, BAR_TEXT, true);
+  if (across !== '') labels.push({ text: across, x: first, anchor: 'start', across: true });
   return (bar.number > 0 && labels.find(({ text }) => text === bar.texts[0])) || (labels[0] ?? null);
 }
 

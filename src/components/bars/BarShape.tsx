@@ -13,6 +13,7 @@ interface Props {
 export function BarShape({ placed, name, ringed }: Props) {
   const { bar, number, left, right, y, height, point, badge, label } = placed;
   const half = height / 2;
+  const gap = label?.across ? BAR_TEXT / 2 : 0;
   const tip = Math.min(half, 6);
   return (
     <g
@@ -31,7 +32,9 @@ export function BarShape({ placed, name, ringed }: Props) {
       ) : (
         <rect className={styles.box} x={left} y={-half} width={right - left} height={height} rx="3" />
       )}
-      {point !== null && <path className={styles.point} d={`M${point},${-half - 3}V${half + 3}`} />}
+      {point !== null && (
+        <path className={styles.point} d={`M${point},${-half - 3}V${-gap}m0,${2 * gap}V${half + 3}`} />
+      )}
       {number > 0 && (
         <g className={styles.badge} transform={`translate(${badge} 0)`}>
           <rect x={-BADGE / 2} y={-BADGE / 2} width={BADGE} height={BADGE} rx="3" />

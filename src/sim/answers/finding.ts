@@ -1,5 +1,6 @@
 /** Whether one order explains what the clients were told: up to the present, or within a stretch of time. */
 import { checkHistory } from '../../linearizability/check.ts';
+import { requestOf } from '../../linearizability/model.ts';
 import type { Verdict } from '../../linearizability/types.ts';
 import type { History } from '../history/history.ts';
 import { valueIn } from '../machine.ts';
@@ -29,7 +30,7 @@ function newerValue({ nodes, ghost }: World, { missed }: AnswerConflict): string
   return valueIn(newest.machine, missed.key).result === missed.value ? missed.value : null;
 }
 
-/** About the reads that were answered within the stretch, and all writes up to its end: they made the values. */
+/** About the answers within the stretch. Earlier writes count, since they made the values, but not what they were told. */
 export function findingIn(history: History, stretch: Stretch): Finding {
   const { verdict, calls } = checkStretch(history.world, stretch);
   if (verdict.kind === 'linearizable') return { kind: verdict.kind };
@@ -43,6 +44,15 @@ export function checkStretch({ clients, run }: World, { from, to }: Stretch): { 
   const calls = [...ended, ...clients.open]
     .filter((one) => one.outcome !== 'gaveUp' && one.invokedAt <= to && (isWrite(one) || one.returnedAt >= from))
     .map((operation) => callOf(operation, firstLate))
+    .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
     .concat(initialCalls(run));
   return { verdict: checkHistory(calls.map(({ recorded }) => recorded)), calls };
+}
+
+function withoutResult({ recorded, ...rest }: Call): Call {
+  const { client, key, call, return: answered } = recorded;
+  return {
+    ...rest,
+    recorded: { client, key, call, ...requestOf(recorded), ...(answered !== undefined && { return: answered }) },
+  };
 }

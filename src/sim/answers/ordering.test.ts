@@ -6,7 +6,7 @@ import { clientHistory } from '../clients/history.ts';
 import { forkHistory } from '../history/fork.ts';
 import { advance, createHistory, defaultRun, type History, momentAfter, seek, seekTime, toArray } from '../index.ts';
 import { MS } from '../testing/lives.ts';
-import { busy, dial, get, lineOf, live, readAtOldLeader, set } from '../testing/misled.ts';
+import { busy, dial, get, INCREMENT_AGAIN, lineOf, live, readAtOldLeader, set } from '../testing/misled.ts';
 import { clientsToCheck } from './audience.ts';
 import { barsIn, orderEnd } from './bars.ts';
 import { findingIn, findingOf } from './finding.ts';
@@ -104,6 +104,15 @@ test('a stretch has a verdict of its own', () => {
   expect(findingIn(history, { from: 0, to: from - 29 * MS }).kind).toBe('linearizable');
   expect(findingIn(history, { from, to: from + 60 * MS }).kind).toBe('linearizable');
   expect(findingIn(history, { from, to: Infinity })).toMatchObject({ conflict: { cause: { server: 2 } } });
+});
+
+test('a write that counted twice spoils a later stretch only if somebody sees it there', () => {
+  const history = lineOf(INCREMENT_AGAIN);
+  const later = { from: history.world.now, to: Infinity };
+  expect(findingIn(history, later).kind).toBe('linearizable');
+  expect(findingIn(live(history, [get('log', 1), 60]), later)).toMatchObject({
+    conflict: { cause: { kind: 'twice' } },
+  });
 });
 
 test('bars stand as they do at the present, each point within its bar', () => {

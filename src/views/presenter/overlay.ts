@@ -18,9 +18,10 @@ export const useOverlay = create<Overlay>()(() => ({ why: false, logs: null, typ
 
 export const showWhy = (why: boolean) => useOverlay.setState({ why });
 
-/** The logs are seen as soon as there are entries; beside a question only if it is about them. */
+/** The logs are seen as soon as there are entries; beside a question or the bars of clients only if a lesson is about them. */
 const wantsLogs = (state: State): boolean =>
-  state.logs.longest > 0 && (!selectAsks(state) || (state.lesson !== null && showsOf(state.lesson) === 'logs'));
+  state.logs.longest > 0 &&
+  ((!selectAsks(state) && state.verdict.clients === 0) || (state.lesson !== null && showsOf(state.lesson) === 'logs'));
 
 /** Whether the logs are seen; space-time leaves no room for them. */
 export const selectLogs =

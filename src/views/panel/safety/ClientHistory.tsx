@@ -1,9 +1,10 @@
-import { useState } from 'react';
+import { type MouseEvent, useState } from 'react';
 import { BarLegend } from '../../../components/bars/BarLegend.tsx';
 import { useAlone } from '../../../components/measuring/useScreen.ts';
 import { useAnswer } from '../../../components/useAnswer.ts';
 import { FigureForm } from '../../../design/controls/FigureForm.tsx';
 import { Button } from '../../../design/controls/index.ts';
+import { restOn } from '../../../design/controls/restingFocus.ts';
 import { barSentence } from '../../../narration/barWords.ts';
 import { formatClock, formatCount } from '../../../narration/index.ts';
 import type { Finding, Stretch } from '../../../sim/answers/types.ts';
@@ -22,7 +23,7 @@ const words = {
   order: 'The order that explains the answers',
   waiting: 'Operations that wait',
   ahead: 'Go to the wrong answer ahead',
-  stretch: 'Only reads of the last',
+  stretch: 'Only the last',
   check: 'Check',
   noLength: 'Give a number of milliseconds above 0.',
   failed: 'It could not be checked. Try again.',
@@ -41,7 +42,7 @@ export function ClientHistory() {
   const hasLegend = useStore((state) => state.dock === 'timeline') && !alone;
   if (verdict.kind === 'unchecked') return null;
   return (
-    <>
+    <div className={styles.history} onClick={keepFocus}>
       {verdict.kind === 'checking' && <Quiet size="lead">{words.checking}</Quiet>}
       {verdict.kind === 'linearizable' && <Order />}
       {verdict.kind === 'undecided' && <Title title={words.undecided} lead={words.tooHard(verdict.key)} />}
@@ -49,8 +50,14 @@ export function ClientHistory() {
       {/* Every stretch of a linearizable history is linearizable. */}
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && <StretchCheck key={epoch} />}
       {!hasLegend && <BarLegend />}
-    </>
+    </div>
   );
+}
+
+/** These buttons lead to another tab, moment or branch, where they are gone. The focus waits at this panel's tab. */
+function keepFocus({ target, currentTarget }: MouseEvent): void {
+  const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
+  if (tab && (target as Element).closest('button[type=button]')) restOn(document.getElementById(tab));
 }
 
 function Order() {
