@@ -18,7 +18,9 @@ export function barLabels(bar: Bar): readonly string[] {
     }
     case 'done':
       if (op === 'get')
-        return value === null ? [`reads no ${key}`, `no ${key}`] : [`reads ${key}=${value}`, `${key} is ${value}`];
+        return value === null
+          ? [`reads no ${key}`, `no ${key}`]
+          : [`reads ${key}=${value}`, `got ${key}=${value}`, `got ${value}`];
       return op === 'increment' ? [`${asked} gives ${value}`, `${asked}: ${value}`] : [asked];
   }
 }
