@@ -19,4 +19,7 @@ export class Budget {
   }
 }
 
-export const defaultBudget = (operations: number): number => 50_000_000 + 500 * operations;
+/** The search keeps the states that it has seen, so a longer one could run out of memory. */
+export const MOST_STEPS = 200_000_000;
+
+export const defaultBudget = (operations: number): number => Math.min(50_000_000 + 500 * operations, MOST_STEPS);

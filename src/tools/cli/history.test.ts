@@ -54,7 +54,7 @@ test.each([
   ['There is no file', [files.path('missing')]],
   ['is a folder', [files.path('')]],
   ['bad:2: “op” is missing', [files.file('bad', '\n{}')]],
-  ['more than a million lines', [files.file('long', '{}\n'.repeat(1_000_001))]],
+  ['more than 500000 lines', [files.file('long', '{}\n'.repeat(500_001))]],
 ])('bad input: %s', async (message, args) =>
   expect(await call('history', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) }),
 );

@@ -1,6 +1,7 @@
 /** `history`: checks what the clients of any key-value store saw for linearizability. */
-import { defaultBudget } from '../../linearizability/budget.ts';
+import { defaultBudget, MOST_STEPS } from '../../linearizability/budget.ts';
 import { checkHistory, type Conflict, readHistory } from '../../linearizability/index.ts';
+import { counted } from '../../sim/english.ts';
 import { BadInput, readNumber, readOptions } from './options.ts';
 import { readInput } from './source.ts';
 import type { Terminal } from './terminal.ts';
@@ -20,14 +21,13 @@ times count as concurrent. Without "return" nobody knows whether it happened. A 
 "result" was not answered; "result":null means that the key had no value.
 
   --initial TEXT   the value of keys that nobody has written; none if not given
-  --budget N       give up after N million steps; 50, and more for long histories
+  --budget N       give up after N million steps; by default 50, more for long histories
 
 Exit code: 0 linearizable; 1 not linearizable; 2 bad input; 3 undecided.`;
 
 const MILLION = 1_000_000;
-/** In millions of steps. A longer search could run out of memory. */
-const MOST_BUDGET = 300;
-const MOST_LINES = 1_000_000;
+const MOST_BUDGET = MOST_STEPS / MILLION;
+const MOST_LINES = 500_000;
 const MOST_SHOWN = 20;
 const WIDEST = 240;
 
@@ -38,7 +38,7 @@ export async function history(args: readonly string[], terminal: Terminal): Prom
   const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MOST_BUDGET);
   const text = await readInput(name);
   const written = text.trimEnd().split('\n', MOST_LINES + 1);
-  if (written.length > MOST_LINES) throw new BadInput(`${name} has more than a million lines. Split it by key.`);
+  if (written.length > MOST_LINES) throw new BadInput(`${name} has more than ${MOST_LINES} lines. Split it by key.`);
   const file = readHistory(text);
   if (!file.ok) throw new BadInput(`${name}:${file.line}: ${file.problem}`);
   const { operations, lines, warnings } = file;
@@ -47,7 +47,7 @@ export async function history(args: readonly string[], terminal: Terminal): Prom
   const budget = millions === null ? defaultBudget(operations.length) : millions * MILLION;
   const verdict = checkHistory(operations, { initial: values['initial'] ?? null, budget });
   const keys = new Set(operations.map(({ key }) => key));
-  const size = `${counted(operations.length, 'operation')} on ${counted(keys.size, 'key')}`;
+  const size = `${counted(operations.length, 'operation', 'operations')} on ${counted(keys.size, 'key', 'keys')}`;
   const quote = (heading: string, indexes: readonly number[]): void => {
     if (indexes.length > 0) terminal.out(heading);
     if (indexes.length > MOST_SHOWN) terminal.out(`  (the last ${MOST_SHOWN})`);
@@ -84,10 +84,10 @@ export async function history(args: readonly string[], terminal: Terminal): Prom
     case 'undecided':
       terminal.out(`Undecided: ${size}.`);
       quote(
-        `The budget ended on key ${JSON.stringify(verdict.key)}, with ${counted(verdict.open, 'operation')} open here:`,
+        `The budget ended on key ${JSON.stringify(verdict.key)}, with ${counted(verdict.open, 'operation', 'operations')} open here:`,
         [verdict.at],
       );
-      if (budget < MOST_BUDGET * MILLION) terminal.out(`--budget ${MOST_BUDGET} searches longer.`);
+      if (budget < MOST_STEPS) terminal.out(`--budget ${MOST_BUDGET} searches longer.`);
       return 3;
   }
 }
@@ -105,8 +105,6 @@ function sentenceOf(conflict: Exclude<Conflict, { kind: 'other' }>, lines: reado
       return `No writes that were called until then lead to the answer of ${read}.`;
   }
 }
-
-const counted = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;
 
 /** Values that grow by appends differ at their ends, so the middle is left out. */
 const shortened = (line: string): string =>
