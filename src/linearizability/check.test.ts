@@ -112,6 +112,11 @@ describe('long histories', { timeout: 60_000 }, () => {
     expect(conflictOf(bad)).toMatchObject({ kind: 'staleRead', read, operations: [expect.any(Number), read] });
   });
 
+  test('an unanswered delete that is convenient late in the history is kept for its beginning', () => {
+    const history = record({ mix: MIXES.store, operations: 5000, clients: 10, keys: 1, lost: 2 }, seededDie(3));
+    expect(faultOf(history, null, checkHistory(history))).toBeNull();
+  });
+
   test('100,000 operations on one key need no deep stack, and 100 steps each', () => {
     const history = Array.from({ length: 100_000 }, (_, i) => at(increment(`${i + 1}`), i, i + 3));
     expect(checkHistory(history, { budget: 100 * history.length }).kind).toBe('linearizable');

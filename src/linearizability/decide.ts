@@ -15,6 +15,9 @@ export type Decision =
   | { readonly outcome: 'unknown'; readonly at: Bar };
 
 const FIRST_PATIENCE = 20_000;
+/** What a search costs if nothing is in its way. */
+const STEPS_PER_BAR = 100;
+const MORE_CAUTION = 8;
 const SHORTEST_BEGINNING = 16;
 
 export function decide(register: Register, trusted: readonly Bar[], budget: Budget): Decision {
@@ -24,6 +27,7 @@ export function decide(register: Register, trusted: readonly Bar[], budget: Budg
     return { outcome: 'impossible', suspects: orphan };
   }
   const bars = search.space.trusted;
+  let cautious: Search | undefined;
   for (let patience = FIRST_PATIENCE; budget.left > 0; patience *= 2) {
     const outcome = search.run(patience);
     if (outcome === 'possible') return { outcome, order: search.order() };
@@ -33,6 +37,10 @@ export function decide(register: Register, trusted: readonly Bar[], budget: Budg
         : (refuteNear(register, bars, search.furthest, budget.part(patience)) ??
           refuteEarlier(register, bars, search.furthest, budget.part(patience)));
     if (suspects !== null) return { outcome: 'impossible', suspects };
+    if (search.furthest.doubt === 0 || patience < STEPS_PER_BAR * trusted.length) continue;
+    // An unanswered write that is missing here may have been used up too far away to go back for it.
+    cautious ??= new Search(register, trusted, budget, MORE_CAUTION);
+    if (cautious.run(patience / 2) === 'possible') return { outcome: 'possible', order: cautious.order() };
   }
   return { outcome: 'unknown', at: register.bars[search.furthest.position] ?? register.bars.at(-1)! };
 }

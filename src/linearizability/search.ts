@@ -21,13 +21,16 @@ export class Search {
   furthest: State;
   readonly space: StateSpace;
   readonly #budget: Budget;
+  readonly #caution: number;
   /** A stack of tasks for each rank. */
   readonly #tasks = new Map<number, Task[]>();
   #waiting = 0;
   #bestRank = 0;
   readonly #visited = new Map<number, State[]>();
 
-  constructor(register: Register, trusted: readonly Bar[], budget: Budget) {
+  /** `caution`: the weight of a state's doubt against its progress. */
+  constructor(register: Register, trusted: readonly Bar[], budget: Budget, caution = 1) {
+    this.#caution = caution;
     this.space = new StateSpace(register, trusted, budget);
     this.#budget = budget;
     this.furthest = this.space.start;
@@ -105,7 +108,7 @@ export class Search {
   }
 
   #push(task: Task): void {
-    const rank = task.state.position - task.state.doubt;
+    const rank = task.state.position - this.#caution * task.state.doubt;
     addTo(this.#tasks, rank, task);
     this.#bestRank = Math.max(this.#bestRank, rank);
     this.#waiting++;
