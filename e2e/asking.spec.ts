@@ -115,5 +115,5 @@ test('a level is solved by hand and with a hint, resists with all rules on, and 
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(page.getByText('Break it: Election safety in 4 steps').first()).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByRole('banner')).toContainText(/Election safety/i);
+  await expect(page.getByRole('banner')).toContainText('two leaders in term 1');
 });

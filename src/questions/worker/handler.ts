@@ -1,7 +1,7 @@
 /** Request in, reply out. What cannot be done is answered with a sentence, and the worker lives on. */
 import type { Parsed } from '../../sim/index.ts';
 import { boundsFor, LEVELS, needOf, openSearch, playSteps, walk, whatNext } from '../index.ts';
-import type { Search } from '../types.ts';
+import type { Question, Search } from '../types.ts';
 import { clusterIn, drawRun } from './drawing.ts';
 import type { Level, Reply, Request, Service, Start } from './protocol.ts';
 import { begin, type Begun } from './starts.ts';
@@ -22,7 +22,8 @@ export function createHandler(wall: () => number): (request: Request) => Reply {
 
 function createService(wall: () => number): Service {
   let last: { readonly key: string; readonly begun: Begun } | null = null;
-  let opened: { readonly search: Search; readonly start: Start; took: number } | null = null;
+  let opened: { readonly search: Search; readonly start: Start; readonly question: Question; took: number } | null =
+    null;
 
   /** A long run takes seconds to live again, and the page asks about the same start many times. */
   function at(start: Start): Begun {
@@ -42,7 +43,7 @@ function createService(wall: () => number): Service {
     need: needOf,
     open({ start, question, bounds, after = [] }) {
       const { search } = accepted(openSearch(at(start).searched, question, bounds, { after }));
-      opened = { search, start, took: 0 };
+      opened = { search, start, question, took: 0 };
       const need = start.kind === 'rule' ? needOf(start.rule) : null;
       return need?.kind === 'search' ? [`It begins with ${need.from}.`, ...search.assumes] : search.assumes;
     },
@@ -54,7 +55,9 @@ function createService(wall: () => number): Service {
       opened.took += wall() - began;
       const { ending } = progress;
       const found = ending?.kind === 'found' ? drawRun(at(opened.start).world, ending.found) : null;
-      return { progress, took: opened.took, found };
+      // On the way to given logs no step matters more than another.
+      const drawn = found && opened.question.kind === 'logs' ? { ...found, decisive: null } : found;
+      return { progress, took: opened.took, found: drawn };
     },
     prospects: (start) => accepted(whatNext(at(start).searched)).prospects,
     play(start, choices) {

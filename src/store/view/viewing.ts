@@ -72,7 +72,8 @@ export function createViewing(parts: Parts): Viewing {
       setState({ page, asked: null });
     },
     askAllRuns(ask = {}) {
-      setState({ ask });
+      // A new object, so that the same question is answered anew while the page is open.
+      setState({ ask: { ...ask } });
       parts.actions.setPage('asking');
     },
     setLogsToSet: (logsToSet) => setState({ logsToSet }),

@@ -102,7 +102,7 @@ export function outcomeOf({ phase, progress, query, problem, found }: SearchStat
       return {
         kind: 'found',
         title: length === 0 ? 'Yes. It is so already.' : `Yes. ${run}: ${steps(length)}.`,
-        detail: found?.broken ?? '',
+        detail: found?.broken || (ending.shortest ? '' : 'There may be a shorter one.'),
       };
     }
   }

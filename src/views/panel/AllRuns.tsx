@@ -15,7 +15,7 @@ const lost = ({ index, term }: { readonly index: number; readonly term: number }
 ];
 
 /** About what is selected; else about what has not happened, or was refused. */
-function offersAbout(selection: Selection, story?: Explanation | null): readonly Offer[] {
+function offersAbout(selection: Selection, story?: Explanation): readonly Offer[] {
   if (selection.kind === 'entry') return [lost(selection)];
   if (selection.kind === 'server')
     return [[`Can S${selection.server} win an election?`, { kind: 'wins', server: selection.server }]];
@@ -27,22 +27,28 @@ function offersAbout(selection: Selection, story?: Explanation | null): readonly
   return story?.event?.happenings.flatMap((one) => (one.what === 'mustNotCommit' ? [lost(one)] : [])).slice(0, 1) ?? [];
 }
 
-const buttonsOf = (offers: readonly Offer[]) =>
-  offers.map(([label, question]) => (
-    <Button key={label} onClick={() => actions.askAllRuns({ question })}>
-      {label}
-    </Button>
-  ));
+const buttonsOf = (offers: readonly Offer[]) => (
+  <div className={styles.commands}>
+    {offers.map(([label, question]) => (
+      <Button key={label} onClick={() => actions.askAllRuns({ question })}>
+        {label}
+      </Button>
+    ))}
+  </div>
+);
 
-/** The way from the selection to "Can this happen?", with the question filled in. */
-export const AskAboutSelection = () => buttonsOf(offersAbout(useStore((state) => state.selection)));
+/** The way from the selection, or from what Why? tells, to "Can this happen?", with the question filled in. */
+export function AskAbout({ story }: { readonly story?: Explanation }) {
+  const offers = offersAbout(
+    useStore((state) => state.selection),
+    story,
+  );
+  return offers.length > 0 && buttonsOf(offers);
+}
 
 /** Below why it is so in this run: what can happen in all of them. */
-export function AllRuns({ story }: { readonly story: Explanation | null | undefined }) {
-  const selection = useStore((state) => state.selection);
-  return (
-    <Section title="In all runs from here">
-      <div className={styles.commands}>{buttonsOf([...offersAbout(selection, story), ...ALWAYS])}</div>
-    </Section>
-  );
-}
+export const AllRuns = () => (
+  <Section title="Can this happen?" note="A search tries every order of events from here on.">
+    {buttonsOf(ALWAYS)}
+  </Section>
+);

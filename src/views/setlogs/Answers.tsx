@@ -27,6 +27,14 @@ export function Answers(props: {
           <Votes electable={answer.electable} holders={holders} />
           <h3>{words.fates}</h3>
           <Fates stretches={answer.stretches} />
+          {answer.stretches.length > 0 && (
+            <Button
+              className={styles.comeAbout}
+              onClick={() => actions.askAllRuns({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
+            >
+              {words.comeAbout}
+            </Button>
+          )}
         </>
       )}
     </section>

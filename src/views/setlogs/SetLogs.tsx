@@ -107,13 +107,6 @@ export function SetLogs() {
           >
             {words.start}
           </Button>
-          <Button
-            unavailable={refusal !== null}
-            aria-describedby={refusal ? 'start-note' : undefined}
-            onClick={() => actions.askAllRuns({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
-          >
-            {words.comeAbout}
-          </Button>
           <p id="start-note">
             {refusal ? words.changeFirst(servers) : words.startNote(holders.some(({ currentTerm }) => currentTerm > 0))}
           </p>

@@ -17,7 +17,7 @@ function rowOf(question: Question): string {
 }
 
 /** The questions that are asked most, each with its fields, and one row for all the others. */
-export function Questions({ form: { question, cluster } }: { readonly form: Form }) {
+export function Questions({ form: { start, question, cluster } }: { readonly form: Form }) {
   const name = useId();
   const { index, server } = subjectsOf(question, cluster);
   const row = (own: Question, text: ReactNode = questionText(own)) => {
@@ -49,15 +49,42 @@ export function Questions({ form: { question, cluster } }: { readonly form: Form
       <Options of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
     </Select>
   );
-  const lost = (index: number): Question => ({ kind: 'entryLost', index });
+  const lost = (index: number): Question => {
+    const [term, other] = termsAt(cluster, index);
+    return { kind: 'entryLost', index, ...(term && other && { term }) };
+  };
+  const terms = termsAt(cluster, index);
   const wins = (server: number): Question => ({ kind: 'wins', server });
   const lacks = (server: number, lacking = index): Question => ({ kind: 'wins', server, lacking });
   return (
     <fieldset>
       <legend>{words.question}</legend>
-      {(question.kind === 'logs' || question.kind === 'claim') && row(question)}
+      {start.kind === 'claim' && row({ kind: 'claim', claim: start.claim })}
+      {start.kind === 'logs' && (
+        <>
+          {row({ kind: 'logs', logs: start.logs })}
+          <ul className={styles.other}>
+            {start.logs.map((log, i) => (
+              <li key={i} className="mono">
+                {words.wanted(i + 1, log)}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
       {row({ kind: 'committedLost' })}
       {cluster.longest > 0 && row(lost(index), <>Can entry {entryField(words.entry, lost)} still be lost?</>)}
+      {question.kind === 'entryLost' && terms.length > 1 && (
+        <div className={styles.other}>
+          <Select
+            label={words.whichEntry}
+            value={String(question.term)}
+            onChange={(to) => void asking.setQuestion({ ...question, term: Number(to) })}
+          >
+            <Options of={terms.map((term) => [String(term), words.ofTerm(term)])} />
+          </Select>
+        </div>
+      )}
       {row(wins(server), <>Can {serverField(wins)} still win an election?</>)}
       {cluster.longest > 0 &&
         row(
@@ -86,6 +113,11 @@ export function Questions({ form: { question, cluster } }: { readonly form: Form
       {rowOf(question) === 'other' && <OtherQuestion question={question} size={cluster.servers.length} />}
     </fieldset>
   );
+}
+
+/** Where logs differ, an index alone names no entry. */
+function termsAt({ servers }: ClusterState, index: number): readonly number[] {
+  return [...new Set(servers.flatMap(({ entries }) => entries.find((entry) => entry.index === index)?.term ?? []))];
 }
 
 /** What the fields stand at: as in the question, else the last entry and a server that does not lead. */

@@ -18,7 +18,7 @@ const hinted = (hints: number): string => (hints === 0 ? '' : `, ${counted(hints
 
 export const words = {
   title: 'Break it',
-  sentence: 'One rule is off, and you are the network. Choose what happens until Raft fails.',
+  sentence: 'One rule is off. You are the network: make Raft fail.',
   loading: 'Loading the levels…',
   levels: 'Levels',
   par: ({ par }: Level) => `Par ${par}`,

@@ -7,35 +7,45 @@ import styles from './Lanes.module.css';
 /** In percent of a step's width: where a request leaves, where it arrives, and where its answer does. */
 const [LEAVES, ARRIVES, RETURNS] = [20, 50, 80];
 
+/** A little beyond the strip: rounding must leave no gap before the next one. */
+const END = 101;
+
+/** A message that stays in flight waits between the rows, and goes on from there in a later step. */
+const IN_FLIGHT = <circle className={styles.late} r={4.5} />;
+const beside = (from: number, to: number): number => from + Math.sign(to - from) / 2;
+
 /** One step as a strip of a space-time diagram, as wide and as high as it is given room. `rows`: the servers of the run. */
 export function Lanes(props: { readonly before: ClusterState; readonly step: DrawnStep; readonly rows: number }) {
   const { before, rows } = props;
   const { choice, messages, after } = props.step;
   const y = (row: number) => `${((row - 0.5) / rows) * 100}%`;
   const [request, answer] = messages;
+  const isLate = choice.do === 'arrive' || choice.do === 'duplicate';
   const changesAt = (id: number) => (id === answer?.to ? RETURNS : ARRIVES);
   const hasNewTerm = (id: number) => before.servers[id - 1]?.term !== after.servers[id - 1]!.term;
   const mark = (x: number, row: number, shape: ReactNode) => (
-    <svg key={row} x={`${x}%`} y={y(row)}>
+    <svg key={`${x} ${row}`} x={`${x}%`} y={y(row)}>
       {shape}
     </svg>
   );
   const stroke = (x: number, from: number, toX: number, to: number, term: number) => (
     <line className={styles.message} data-term={termSlot(term)} x1={`${x}%`} y1={y(from)} x2={`${toX}%`} y2={y(to)} />
   );
-  /** A message that does not arrive in this step ends between the rows. */
+  /** A message that does not arrive in this step. */
   const stub = (x: number, from: number, to: number, isLost: boolean) => {
-    const end = from + Math.sign(to - from) / 2;
+    const end = beside(from, to);
     return (
       <>
         {stroke(x, from, x + 24, end, after.servers[from - 1]!.term)}
-        {mark(x + 24, end, isLost ? <FaultShape kind="lost" unit={6} /> : <circle className={styles.late} r={4.5} />)}
+        {mark(x + 24, end, isLost ? <FaultShape kind="lost" unit={6} /> : IN_FLIGHT)}
       </>
     );
   };
   return (
     <svg className={styles.lanes} aria-hidden="true">
-      {request && stroke(LEAVES, request.from, ARRIVES, request.to, request.term)}
+      {request &&
+        stroke(LEAVES, isLate ? beside(request.from, request.to) : request.from, ARRIVES, request.to, request.term)}
+      {request && isLate && mark(LEAVES, beside(request.from, request.to), IN_FLIGHT)}
       {answer && <g strokeDasharray="4 3">{stroke(ARRIVES, answer.from, RETURNS, answer.to, answer.term)}</g>}
       {'answer' in choice && choice.answer === 'late' && stub(ARRIVES, choice.flight.to, choice.flight.from, false)}
       {(choice.do === 'send' || choice.do === 'lose') &&
@@ -43,7 +53,7 @@ export function Lanes(props: { readonly before: ClusterState; readonly step: Dra
       {after.servers.map((server, i) => (
         <svg key={server.id} y={y(server.id)}>
           <Life server={before.servers[i]} from={0} to={changesAt(server.id)} />
-          <Life server={server} from={changesAt(server.id)} to={100} />
+          <Life server={server} from={changesAt(server.id)} to={END} />
         </svg>
       ))}
       {request &&

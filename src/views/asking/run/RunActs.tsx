@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import { copyByHand, onMac, useCopy } from '../../../components/sharing/useCopy.ts';
 import { Button, icons } from '../../../design/controls/index.ts';
 import { type Found, foundRuns } from '../../../store/asking/index.ts';
-import { isLocal } from '../../../store/index.ts';
+import { isLocal, useStore } from '../../../store/index.ts';
 import { words } from './words.ts';
 import styles from '../Asking.module.css';
 
@@ -11,6 +11,7 @@ export function RunActs(found: Found) {
   const [problem, setProblem] = useState('');
   const field = useRef<HTMLInputElement>(null);
   const { copied, of: link, copy } = useCopy(field);
+  const leavesLesson = useStore(({ lesson }) => lesson !== null) && found.start.kind !== 'moment';
   const isRefused = copied === 'refused';
   const note = isRefused ? copyByHand(onMac()) : link !== '' && isLocal(link) ? words.local : '';
   return (
@@ -33,7 +34,7 @@ export function RunActs(found: Found) {
         </Button>
       </div>
       <p className={styles.note}>
-        <span role="status">{problem || note}</span>
+        <span role="status">{problem || note || (leavesLesson && words.leavesLesson)}</span>
         <input
           ref={field}
           readOnly

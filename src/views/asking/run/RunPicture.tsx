@@ -26,7 +26,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
   const picked = pick?.of === run ? pick.step : null;
   const go = (step: number) => setPick({ of: run, step });
   const decisive = isOpen ? null : run.decisive;
-  const told = picked ?? decisive?.step ?? steps.length - 1;
+  const told = picked ?? decisive?.step ?? (isOpen || steps.length === 0 ? steps.length - 1 : 0);
   const clusters = [before, ...steps.map(({ after }) => after)];
   const rows = clusters.at(-1)!.servers.length;
 
@@ -60,7 +60,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
         <b>
           {i + 1} {i === decisive?.step && !board && <small>{words.decides}</small>}
         </b>{' '}
-        <span className={board && !isList ? 'visually-hidden' : undefined}>{step.says}</span>
+        <span className={board && !isList ? 'visually-hidden' : undefined}>{words.caption(step.says)}</span>
         <Lanes before={clusters[i]!} step={step} rows={rows} />
       </label>
     );
@@ -70,6 +70,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       ref={box}
       className={styles.run}
       style={{ '--rows': rows, '--places': perLine } as CSSProperties}
+      data-roomy={(perLine === places && !board && !isOpen) || undefined}
       role="group"
       aria-label={words.steps}
     >

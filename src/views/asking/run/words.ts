@@ -14,6 +14,9 @@ export const words = {
   step: (step: number, decides: boolean) => `Step ${step}${decides ? ' decides' : ''}`,
   par: 'par',
   noStep: 'Nothing has happened yet. Each step that you choose is drawn above, and its rule is told here.',
+  /** In a narrow column a number stays with its word. */
+  caption: (says: string) => says.replaceAll(/ (?=\d)/g, '\u00a0'),
+  leavesLesson: 'Playing it leaves the lesson. The browser’s Back returns to it.',
   decides: 'decides',
   earlier: 'Step before',
   later: 'Next step',

@@ -7,7 +7,7 @@ import { TermBullet } from '../../../design/glyphs/index.ts';
 import { entryAt } from '../../../geometry/logs.ts';
 import { holdersOf, leaderOf, plain, questionText } from '../../../narration/index.ts';
 import { actions, useStore, type State } from '../../../store/index.ts';
-import { AskAboutSelection } from '../AllRuns.tsx';
+import { AskAbout } from '../AllRuns.tsx';
 import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
 import { Field, Fields, Gone, Quiet, Title } from '../parts.tsx';
 import { explain } from '../why/explain.ts';
@@ -86,7 +86,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
               ? words.whyHere(index)
               : words.whyNot(index)}
         </Button>
-        <AskAboutSelection />
+        <AskAbout />
         <SnapshotHere server={server} index={index} />
       </div>
       {!entry.committed && <Agreeing index={index} term={term} />}

@@ -15,7 +15,7 @@ import {
 } from '../../../narration/index.ts';
 import type { EventId, Micros } from '../../../sim/types.ts';
 import { actions, useStore, type Explanation, type Question, type Selection } from '../../../store/index.ts';
-import { AllRuns } from '../AllRuns.tsx';
+import { AllRuns, AskAbout } from '../AllRuns.tsx';
 import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
 import { LineButton, Quiet, Scroll, Section, Title } from '../parts.tsx';
 import { shared } from '../words.ts';
@@ -73,6 +73,7 @@ export function Why() {
       {story ? (
         <Story
           story={story}
+          asks
           at={astray ? walking.step : -1}
           onJump={(step) => {
             setWalk({ story, step });
@@ -84,17 +85,19 @@ export function Why() {
       )}
       {membersChange && story?.decision && <WhoMustAgree decision={story.decision} isPart isDone />}
       <Questions asked={asked} absence={story?.absence ?? null} />
-      <AllRuns story={story} />
+      <AllRuns />
     </Scroll>
   );
 }
 
 interface StoryProps {
+  /** It offers the question about all runs that goes with it. */
+  readonly asks?: boolean;
   readonly story: Explanation;
   readonly at: EventId;
   readonly onJump: (event: EventId) => void;
 }
-export function Story({ story, at, onJump }: StoryProps) {
+export function Story({ story, asks = false, at, onJump }: StoryProps) {
   const { now, event, causes, absence } = story;
   return (
     <div className={styles.story} key={event?.id}>
@@ -102,6 +105,7 @@ export function Story({ story, at, onJump }: StoryProps) {
         title={<Said parts={explanationTitle(story)} />}
         lead={absence === null && event && words.when(formatClock(event.at), formatCount(event.id + 1))}
       />
+      {asks && <AskAbout story={story} />}
       {absence && <Absent absence={absence} now={now} />}
       {event && (
         <>
