@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright/test';
+import { Cluster } from './cluster.ts';
 import { Keyboard } from './keyboard.ts';
 import { expectAccessible } from './support/axe.ts';
 import { hurry } from './support/hurry.ts';
@@ -125,6 +126,20 @@ test('by keyboard alone: the lesson from its first step to its end', async ({ pa
   await lesson.expectTo('Read');
   await keyboard.press('Backspace');
   await lesson.expectTo('Predict');
+});
+
+test('the reader gets a stale answer by hand, and the lesson notices', async ({ page }) => {
+  const [lesson, cluster] = [new Lesson(page), new Cluster(page)];
+  await page.goto('./#lesson/stale-read/your-turn');
+  await lesson.expectTo('Your turn');
+  await cluster.server(4).click();
+  await cluster.button('Client read').click();
+  await page.getByRole('radio', { name: /^Any server/ }).check();
+  await cluster.button('Send').click();
+  await cluster.button('Play').click();
+  await expect(lesson.panel).toContainText('That server had not applied x=2 yet');
+  // The scenario's own stale read comes at 0.623 s.
+  await expect(cluster.clock).toHaveText(/^0\.59\d s$/);
 });
 
 test('while it asks, a lesson covers the future, and its way on is within any window', async ({ page }) => {

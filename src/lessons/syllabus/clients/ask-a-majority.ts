@@ -67,27 +67,32 @@ export const askAMajority: Lesson = {
       text: 'A cheaper cure is ReadIndex. C1’s read has just reached S1. S1 notes its commitIndex as the readIndex (RI-2), and sends heartbeats. If a majority accepts them, S1 had no successor when the read came (RI-3).',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        ask: 'Click every other server that will answer these heartbeats.',
+        ask: 'What does C1 get while the network is split?',
         prompt: {
-          kind: 'server',
-          right: [2],
-          wrong: [
+          kind: 'choice',
+          options: [
             {
-              answer: [2, 3, 4, 5],
-              misconception: 'The others will at least refuse, and so warn S1.',
-              because: 'The heartbeats are lost at the cut. S1 hears no yes and no refusal from there.',
+              text: 'The old value, once S2 has answered',
+              wrong: {
+                misconception: 'One witness is enough.',
+                because: 'The other three have elected S3 without S2. It takes a majority to rule that out.',
+              },
             },
+            {
+              text: 'A hint that S3 leads',
+              wrong: {
+                misconception: 'The others will refuse the heartbeats, and so warn S1.',
+                because: 'The heartbeats are lost at the cut. S1 hears no refusal.',
+              },
+            },
+            { text: 'No answer', wrong: null },
           ],
-          otherwise: {
-            misconception: 'Heartbeats get through where entries do not.',
-            because: 'They take the same links. S1 reaches S2 and nobody else.',
-          },
         },
         hint: 'Whom does S1 reach?',
         until: 'waits',
         observe: {
-          ask: 'What has C1 been told?',
-          options: [{ text: 'That x is 1.' }, { text: 'That S3 leads.' }, { text: 'Nothing.', right: true }],
+          ask: 'Who has answered S1?',
+          options: [{ text: 'Nobody.' }, { text: 'S2 alone.', right: true }, { text: 'All four.' }],
         },
         because:
           'S1 and S2 are two of five, so the read waits. Any third server would be one of S3’s voters, and would refuse.',
@@ -95,6 +100,7 @@ export const askAMajority: Lesson = {
     },
     {
       id: 'cost',
+      shows: 'logs',
       text: 'Now C2 asks S3, whose log has four entries.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
@@ -128,6 +134,7 @@ export const askAMajority: Lesson = {
     {
       id: 'healed',
       at: 'fresh',
+      shows: 'timeline',
       text: 'The network heals. S1 steps down and sends C1 to S3, where it gets 2. C1 has waited long, but the history is linearizable.',
     },
     {
@@ -137,7 +144,6 @@ export const askAMajority: Lesson = {
       jump: true,
       text: 'The same with RI-3 off: S1 skips the heartbeats, and the stale read is back. Nothing in S1’s own state shows that it has been replaced.',
       highlight: [{ kind: 'server', server: 1 }],
-      compare: 'rule',
     },
     {
       id: 'summary',

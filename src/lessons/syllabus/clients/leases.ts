@@ -26,7 +26,6 @@ export const leases: Lesson = {
       at: 'parted',
       jump: true,
       text: 'A loyal voter ignores candidates for 150 ms after a heartbeat. So a heartbeat that a majority answers gives the leader a lease: 136 ms from its sending, to allow for drift (LL-1). S1 has renewed its lease, and is cut off just now.',
-      highlight: [{ kind: 'server', server: 1 }],
       question: {
         ask: 'C1 asks S1 for x at once. What happens?',
         prompt: {
@@ -64,7 +63,6 @@ export const leases: Lesson = {
       id: 'over',
       at: 'expired',
       text: 'Later S3 leads, x=2 is done, and C1 asks S1 again. By now the lease is over. S1 falls back on ReadIndex, and gives no stale answer.',
-      highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'slow',
@@ -72,10 +70,6 @@ export const leases: Lesson = {
       at: 'x-is-2',
       jump: true,
       text: 'The same, but since the cut S1’s clock runs at a quarter of the right speed. About 240 ms have passed, and x=2 is done at S3.',
-      highlight: [
-        { kind: 'server', server: 1 },
-        { kind: 'server', server: 3 },
-      ],
       question: {
         ask: 'Click every server that now believes it holds a lease.',
         prompt: {
@@ -114,7 +108,6 @@ export const leases: Lesson = {
       at: 'stale',
       jump: true,
       text: 'A clock that stops does the same harm. Here S1 was paused with its clock, like a suspended virtual machine. It woke up, trusted its lease, and answered 1.',
-      highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'stalled',
@@ -122,7 +115,6 @@ export const leases: Lesson = {
       at: 'expired',
       jump: true,
       text: 'Here S1 stood still for as long, but its clock ran on, as in a garbage collection. It sees that the lease is over, and C1 waits.',
-      highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'disloyal',
@@ -132,7 +124,7 @@ export const leases: Lesson = {
       text: 'Now all clocks are right, but voters are not loyal, and S1 uses a lease all the same. S2 has just renewed it. S3 is cut off from S1, and starts an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'Click every server that will be a leader 15 ms from now.',
+        ask: 'Click every server that will be a leader when S3 has S2’s answer.',
         prompt: {
           kind: 'server',
           right: [1, 3],

@@ -19,13 +19,13 @@ export const newLeaderWaits: Lesson = {
       at: 'x-is-2',
       jump: true,
       shows: 'logs',
-      text: 'S1 has committed x=2 with S2, and has told C2 that it is done. Then it has crashed, before its next heartbeat.',
+      text: 'S1 does not reach S3. It has committed x=2 with S2, and has told C2 that it is done. Then it has crashed, before its next heartbeat.',
       highlight: [{ kind: 'entry', server: 2, index: 3 }],
     },
     {
       id: 'elected',
       at: 's2-leads',
-      text: 'S2 leads term 2, and holds every committed entry. In this run it begins ReadIndex as soon as a read comes: the rule RI-1 is off.',
+      text: 'S2 leads term 2, and holds every committed entry, up to x=2 in entry 3. In this run it begins ReadIndex as soon as a read comes: the rule RI-1 is off.',
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['later-leaders-hold-it'],
       question: {
@@ -56,7 +56,7 @@ export const newLeaderWaits: Lesson = {
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['commits-older-entries-with-its-own'],
       question: {
-        ask: 'Click the entry of S2 that must be on a majority before the read goes on.',
+        ask: 'Click the last entry of S2 that must be on a majority before the read goes on.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 4 }],

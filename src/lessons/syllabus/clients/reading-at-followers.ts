@@ -22,6 +22,7 @@ export const readingAtFollowers: Lesson = {
       run: 'any',
       at: 'reads-2',
       jump: true,
+      shows: 'logs',
       text: 'To spread the load, let any server answer from its store. Nothing has failed here, though the link to S3 is slow. x=2 is done, and C1 has just read 2 at S1.',
       highlight: [{ kind: 'server', server: 1 }],
       claims: ['followers-learn-of-commits'],
@@ -35,6 +36,7 @@ export const readingAtFollowers: Lesson = {
               answer: 3,
               misconception: 'A follower applies an entry as soon as it has it.',
               because: 'S2 had stored x=2, but had not yet heard that it is committed.',
+              proof: 'reads-2',
             },
           ],
           otherwise: {
@@ -56,6 +58,7 @@ export const readingAtFollowers: Lesson = {
       run: 'monotonic',
       at: 'reads-2',
       jump: true,
+      shows: 'timeline',
       text: 'Now each answer names the index that it comes from. A client sends along the highest it has seen, and a server that is behind it waits (RI-6). C1 has seen index 3. C3 is new.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {

@@ -62,11 +62,14 @@ export const sendItAgain: Lesson = {
     {
       id: 'session',
       run: 'session',
-      at: 's2-leads',
+      at: 'again',
       jump: true,
       shows: 'logs',
-      text: 'The same with sessions. C1 has registered with entry 2 (CL-2), and numbers its commands. A server that applies a command keeps its number and its answer. The retry will carry the same number.',
-      highlight: [{ kind: 'entry', server: 2, index: 2 }],
+      text: 'The same with sessions. Entry 2 has opened one (CL-2), and C1 numbers its commands. A server that applies a command keeps its number and its answer. S2 now holds x+1 as entries 4 and 6, with the same number.',
+      highlight: [
+        { kind: 'entry', server: 2, index: 4 },
+        { kind: 'entry', server: 2, index: 6 },
+      ],
       question: {
         ask: 'C1 will get an answer from S2. Click the entry of S2 whose execution has produced that answer.',
         prompt: {
@@ -80,11 +83,10 @@ export const sendItAgain: Lesson = {
         hint: 'Which entry has made x=1?',
         until: 'once',
         observe: {
-          ask: 'x+1 is in S2’s log twice. What is x?',
+          ask: 'x+1 is in S2’s log twice. Which value was C1 told?',
           options: [{ text: '1.', right: true }, { text: '2.' }],
         },
-        because:
-          'The retry became entry 6. Applying it, S2 found its number in the session and gave the answer of entry 4 (CL-3).',
+        because: 'Applying entry 6, S2 found its number in the session and gave the answer of entry 4 (CL-3).',
       },
     },
     {
@@ -100,7 +102,7 @@ export const sendItAgain: Lesson = {
     },
     {
       id: 'at-applying',
-      at: 'once',
+      at: 'end',
       jump: true,
       text: 'So the check is made at applying. Entry 4 is executed and entry 5 is skipped, by each server alike.',
       highlight: [{ kind: 'entry', server: 1, index: 5 }],
@@ -145,8 +147,12 @@ export const sendItAgain: Lesson = {
         hint: 'What do the servers still know of C1?',
         until: 'refused',
         observe: {
-          ask: 'What is x in S1’s store?',
-          options: [{ text: '0.' }, { text: '1.', right: true }, { text: '2.' }],
+          ask: 'What was C1 told?',
+          options: [
+            { text: 'That x is 1.' },
+            { text: 'That x is 2.' },
+            { text: 'That its session has expired.', right: true },
+          ],
         },
         because:
           'Without the session, the servers refuse the retry (CL-4). Nothing is executed twice, but the outcome stays unknown.',

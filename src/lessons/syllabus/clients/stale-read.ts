@@ -6,11 +6,11 @@ export const staleRead: Lesson = {
   title: 'Can a leader give a stale answer?',
   goal: 'Tell from calls and answers alone whether a history is linearizable.',
   misconception: 'whoever reads from the leader gets the latest value.',
-  minutes: 7,
+  minutes: 8,
   sections: ['§8', 'diss. §6.4'],
   teacher:
     'Two reads here miss a write, and one of them is allowed. Draw the bars on the board, and let the class put a point on each. ' +
-    'Collect cures before you go on. 7 minutes. Next: Ask a majority first.',
+    'Collect cures before you go on. 8 minutes. Next: Ask a majority first.',
   runs: { main: { scenario: 'stale-read' } },
   steps: [
     {
@@ -26,7 +26,7 @@ export const staleRead: Lesson = {
           kind: 'choice',
           options: [
             {
-              text: '1, and nothing else',
+              text: '“x is 1”, and nothing else',
               wrong: {
                 misconception: 'A write takes effect when it is sent.',
                 because:
@@ -56,7 +56,7 @@ export const staleRead: Lesson = {
     {
       id: 'linearizable',
       at: 'reads-1',
-      text: 'C2 asks again after the write is done, and must get 1. Each operation has to seem to happen at one point of its bar, on a single copy of the data. If such points exist, the history is linearizable.',
+      text: 'C2 asks again after the write is done, and must get 1. Each operation has to seem to happen at one point of its bar, on a single copy of the data. The marks on the bars are such points. If they exist, the history is linearizable.',
       speaker: 'The history is all calls and answers with their times. The definition says nothing of servers.',
     },
     {
@@ -81,19 +81,26 @@ export const staleRead: Lesson = {
       ],
       claims: ['two-leaders-at-once'],
       question: {
-        ask: 'C1 now asks S1 for x. Click the entry whose value it will get.',
+        ask: 'C1 now asks S1 for x. Which value will it get?',
         prompt: {
-          kind: 'entry',
-          right: [
-            { server: 1, index: 2 },
-            { server: 2, index: 2 },
-            { server: 3, index: 2 },
-            { server: 4, index: 2 },
-            { server: 5, index: 2 },
+          kind: 'number',
+          right: 1,
+          unit: '',
+          wrong: [
+            {
+              answer: 2,
+              misconception: 'Whoever reads from a leader gets the latest value.',
+              because: 'Nothing of term 2 has reached S1.',
+            },
+            {
+              answer: 5,
+              misconception: 'A read returns the last entry of the log.',
+              because: 'S1 has not committed x=5, so it is not in its store.',
+            },
           ],
           otherwise: {
-            misconception: 'A read returns the newest entry that there is.',
-            because: 'S1’s store holds what S1 has applied. It has not committed x=5, and has not heard of x=2.',
+            misconception: 'A read can return a value that nobody has written.',
+            because: 'The store holds what S1 has applied last, and that is x=1.',
           },
         },
         hint: 'How far has S1 committed?',
@@ -109,8 +116,12 @@ export const staleRead: Lesson = {
       id: 'no-order',
       shows: 'timeline',
       text: 'The bar of x=2 ends before the bar of this read begins. Wherever you put the two points, the read comes later, so it must not return 1. The history is not linearizable.',
+    },
+    {
+      id: 'properties',
+      text: 'A client has had a wrong answer. Now the network will heal, and S1 will hear of term 2.',
       question: {
-        ask: 'The network will heal. Which of Raft’s five safety properties is broken in this run?',
+        ask: 'Which of Raft’s five safety properties is broken in this run?',
         prompt: {
           kind: 'choice',
           options: [
@@ -134,11 +145,28 @@ export const staleRead: Lesson = {
         hint: 'Has the read changed any log?',
         until: 'repaired',
         observe: {
-          ask: 'What does S1’s store say in the end?',
-          options: [{ text: 'x=1.' }, { text: 'x=2.', right: true }, { text: 'x=5.' }],
+          ask: 'Which entry has S1 removed from its log?',
+          options: [
+            { text: 'x=1, which was committed.' },
+            { text: 'x=5, which was not committed.', right: true },
+            { text: 'None.' },
+          ],
         },
         because:
           'The five properties speak of leaders and logs. This read has bypassed the log, so they do not protect it.',
+      },
+    },
+    {
+      id: 'your-turn',
+      at: 'x-is-2',
+      jump: true,
+      text: 'Back to the moment when x=2 is done. Even on the majority side, some stores are still behind. Get a stale answer there yourself.',
+      highlight: [{ kind: 'server', server: 4 }],
+      task: {
+        does: 'Select S4, choose Read, and send it with the way “Any server”. Then press Play.',
+        until: { condition: 'notLinearizable', args: {} },
+        hint: 'Read before the next heartbeat of S3 tells S4 of the commit. If you are late, go back a step.',
+        because: 'That server had not applied x=2 yet, and it asked nobody.',
       },
     },
     {
