@@ -5,6 +5,14 @@ import { formatClock } from './numbers.ts';
 
 /** The longest first: the one that fits is shown. */
 export function barLabels(bar: Bar): readonly string[] {
+  const labels = outcomeLabels(bar);
+  return bar.retries === undefined ? labels : [`${labels[0]}${timesSent(bar)}`, ...labels];
+}
+
+const timesSent = ({ retries = 0 }: Bar): string =>
+  retries === 0 ? '' : ` (sent ${retries === 1 ? 'twice' : `${retries + 1} times`})`;
+
+function outcomeLabels(bar: Bar): readonly string[] {
   const { client, op, key, value, outcome } = bar;
   const asked = askedText(bar);
   switch (outcome) {
@@ -13,13 +21,14 @@ export function barLabels(bar: Bar): readonly string[] {
     case 'gaveUp':
       return [`${asked}, refused`, 'refused'];
     case 'unknown': {
-      const short = [`${asked}, no answer`, `${asked}?`];
-      return op === 'get' ? short : [`${asked}, no answer: C${client} cannot know if it happened`, ...short];
+      const told = `${asked}, ${bar.expired ? 'session expired' : 'no answer'}`;
+      const short = [told, `${asked}?`];
+      return op === 'get' ? short : [`${told}: C${client} cannot know if it happened`, ...short];
     }
     case 'done':
       if (op === 'get')
         return value === null
-          ? [`reads no ${key}`, `no ${key}`]
+          ? [`reads ${key}: no value`, 'no value']
           : [`reads ${key}=${value}`, `got ${key}=${value}`, `got ${value}`];
       return op === 'increment' ? [`${asked} gives ${value}`, `${asked}: ${value}`] : [asked];
   }
@@ -28,7 +37,7 @@ export function barLabels(bar: Bar): readonly string[] {
 const UNANSWERED = { pending: 'waits', unknown: 'gets no answer', gaveUp: 'is refused' } as const;
 
 /** "C1 asks for x and gets 1". */
-export function barSentence({ client, op, key, value, outcome }: Bar): string {
+export function barSentence({ client, op, key, value, outcome, expired }: Bar): string {
   const shown = value === '' ? 'an empty text' : (value ?? 'nothing');
   const [does, hears] = {
     set: [`sets ${key} to ${shown}`, 'has its answer'],
@@ -36,15 +45,19 @@ export function barSentence({ client, op, key, value, outcome }: Bar): string {
     increment: [`adds 1 to ${key}`, `gets ${shown}`],
     delete: [`deletes ${key}`, `hears that it held ${shown}`],
   }[op];
+  if (expired) return `C${client} ${does} and hears that its session has expired`;
   return `C${client} ${does} and ${outcome === 'done' ? hears : UNANSWERED[outcome]}`;
 }
+
+/** Of an operation in a conflict of `size`. Alone it needs no number, which could be taken for a value. */
+export const conflictSign = (number: number, size: number): string => (size === 1 ? '!' : String(number));
 
 export const barTimes = ({ from, to }: Bar): string =>
   to === Infinity ? `since ${formatClock(from)} s` : `from ${formatClock(from)} to ${formatClock(to)} s`;
 
 /** `conflict`: the operations that no order explains, if there are any. */
 export function barName(bar: Bar, conflict: readonly Bar[]): string {
-  const told = `${barSentence(bar)}, ${barTimes(bar)}.`;
+  const told = `${barSentence(bar)}${timesSent(bar)}, ${barTimes(bar)}.`;
   const others = conflict.filter(({ id }) => id !== bar.id);
   if (others.length === conflict.length) {
     return bar.point === undefined ? told : `${told} It can have happened at ${formatClock(Math.round(bar.point))} s.`;

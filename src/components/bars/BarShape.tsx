@@ -1,16 +1,19 @@
 import { ARROW, BADGE, BAR_TEXT, type PlacedBar } from '../../geometry/client-bars.ts';
+import { barName, conflictSign } from '../../narration/barWords.ts';
+import type { Bar } from '../../sim/answers/types.ts';
 import { actions } from '../../store/index.ts';
 import styles from './bars.module.css';
 
 interface Props {
   readonly placed: PlacedBar;
-  readonly name: string;
+  /** The operations that no order explains. */
+  readonly conflicting: readonly Bar[];
   /** It has the focus, or its end is selected. */
   readonly ringed: boolean;
 }
 
 /** One operation from its call to its answer. Without an answer it stays open: it may yet take effect. */
-export function BarShape({ placed, name, ringed }: Props) {
+export function BarShape({ placed, conflicting, ringed }: Props) {
   const { bar, number, left, right, y, height, point, badge, label } = placed;
   const half = height / 2;
   const gap = label?.across ? BAR_TEXT / 2 : 0;
@@ -23,7 +26,7 @@ export function BarShape({ placed, name, ringed }: Props) {
       transform={`translate(0 ${y})`}
       onClick={() => actions.seekEvent(bar.event)}
     >
-      <title>{name}</title>
+      <title>{barName(bar, conflicting)}</title>
       {bar.outcome === 'unknown' ? (
         <>
           <path className={styles.box} d={`M${right},${-half}H${left}V${half}H${right}`} />
@@ -39,7 +42,7 @@ export function BarShape({ placed, name, ringed }: Props) {
         <g className={styles.badge} transform={`translate(${badge} 0)`}>
           <rect x={-BADGE / 2} y={-BADGE / 2} width={BADGE} height={BADGE} rx="3" />
           <text y="4.6" fontSize={BAR_TEXT} textAnchor="middle">
-            {number}
+            {conflictSign(number, conflicting.length)}
           </text>
         </g>
       )}

@@ -91,7 +91,7 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
                   <BarShape
                     key={one.bar.id}
                     placed={one}
-                    name={barName(one.bar, conflicting)}
+                    conflicting={conflicting}
                     ringed={focused ? at.row === i && at.column === j + 1 : one.bar.event === event}
                   />
                 ))}

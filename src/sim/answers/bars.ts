@@ -3,10 +3,11 @@ import type { Operation } from '../clients/operation.ts';
 import type { History } from '../history/history.ts';
 import { countWhile } from '../history/sorted.ts';
 import type { EventId, Micros } from '../types.ts';
+import type { World } from '../world.ts';
 import { checkStretch, findingOf } from './finding.ts';
 import { barOf, endedOperations, isWrite } from './operations.ts';
 import { checkAnswers } from './ordering.ts';
-import { placedBefore } from './record.ts';
+import { type Placed, placedBefore } from './record.ts';
 import type { Bar, OrderEnd, Stretch } from './types.ts';
 
 /** The eye cannot part more bars, and the answer stays about as small as a frame. */
@@ -36,6 +37,15 @@ export function barsIn(history: History, { from, to }: Stretch, clients: readonl
 /** A read that still waits may have a place already, because of an answer that lies ahead. */
 const hasEffect = (operation: Operation): boolean => isWrite(operation) || operation.outcome === 'done';
 
+/** How much of an order the answers up to the present need. Writes behind the last of them owe their place to the future. */
+function neededIn(order: readonly Placed[], { events, clients }: World): number {
+  const isAnswered = ({ id, recorded }: Placed): boolean =>
+    recorded.return !== undefined && clients.open.every((waiting) => waiting.id !== id);
+  let end = placedBefore(order, events);
+  while (end > 0 && !isAnswered(order[end - 1]!)) end--;
+  return end;
+}
+
 /** By the id of the operation. */
 function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
   const { world, answers } = history;
@@ -44,7 +54,7 @@ function pointsBetween(history: History, first: EventId, before: EventId): Map<n
     return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
   }
   const placed = [...answers.keys.values()].flatMap(({ order }) =>
-    order.slice(placedBefore(order, first), placedBefore(order, before)),
+    order.slice(placedBefore(order, first), Math.min(placedBefore(order, before), neededIn(order, world))),
   );
   return new Map(placed.map(({ id, point }) => [id, point]));
 }
@@ -69,7 +79,7 @@ export function orderEnd(history: History): OrderEnd {
   checkAnswers(history);
   const { world, answers } = history;
   const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
-  const orders = [...answers.keys.values()].map(({ order }) => ({ order, end: placedBefore(order, world.events) }));
+  const orders = [...answers.keys.values()].map(({ order }) => ({ order, end: neededIn(order, world) }));
   const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MOST_LISTED - waiting.size), end));
   const listed = ends
     .sort((a, b) => a.point - b.point)

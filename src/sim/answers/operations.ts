@@ -36,5 +36,7 @@ export function barOf(operation: Operation): Bar {
   const hasValue = outcome === 'done' && (op === 'get' ? remark !== 'noValue' : result !== '');
   const value = op === 'set' ? String(command['value']) : hasValue ? result : null;
   const end = outcome === 'pending' ? { to: Infinity, event: invokedBy } : { to: returnedAt, event: returnedBy };
-  return { id, client, op, key: keyOf(operation), value, outcome, from: invokedAt, ...end };
+  const { retries } = operation;
+  const trouble = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { expired: true as const }) };
+  return { id, client, op, key: keyOf(operation), value, outcome, from: invokedAt, ...end, ...trouble };
 }

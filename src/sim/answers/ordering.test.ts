@@ -126,6 +126,14 @@ test('bars stand as they do at the present, each point within its bar', () => {
   expect(done.filter(({ from, point, to }) => !(from <= point! && point! <= to))).toEqual([]);
 });
 
+test('a write that waits has no point from an answer that lies ahead', () => {
+  const history = lineOf(INCREMENT_AGAIN.with(-1, 300).with(4, set('2', 1)));
+  const answered = barsIn(history, ALWAYS, [1])!.at(-1)!;
+  expect(answered).toMatchObject({ outcome: 'done', retries: 1 });
+  seekTime(history, answered.to - 1);
+  expect(barsIn(history, ALWAYS, [1])!.map(({ point }) => point !== undefined)).toEqual([true, false]);
+});
+
 test('a lone writer is not checked, unless it reads or repeats', () => {
   const lines = [[dial('writeRate', 5), set('1', 1)], [get('log', 1)], [dial('retries', 1)], [set('1', 1, 3)]];
   expect(lines.map((steps) => clientsToCheck(lineOf(steps)))).toEqual([0, 1, 1, 3]);

@@ -14,6 +14,10 @@ export interface Bar {
   /** What a `set` writes, and what the others were told; null for no value or no answer. */
   readonly value: string | null;
   readonly outcome: Outcome;
+  /** How often it was sent again; absent for never. */
+  readonly retries?: number;
+  /** CL-4: it ended because its session was gone. */
+  readonly expired?: true;
   readonly from: Micros;
   /** Infinity while the client waits. */
   readonly to: Micros;

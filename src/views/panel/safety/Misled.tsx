@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Button } from '../../../design/controls/index.ts';
-import { barSentence, barTimes } from '../../../narration/barWords.ts';
+import { barSentence, barTimes, conflictSign } from '../../../narration/barWords.ts';
 import { causeText, causeTitle, conflictTitle, whyNoOrder } from '../../../narration/conflictReasons.ts';
 import { formatClock } from '../../../narration/index.ts';
 import { switchName } from '../../../narration/undoing.ts';
@@ -36,7 +36,7 @@ export function Misled({ conflict }: { readonly conflict: AnswerConflict }) {
       <ol className={styles.pair} aria-label={words.operations}>
         {operations.map((bar, i) => (
           <li key={bar.id}>
-            <OperationCard bar={bar} number={i + 1} />
+            <OperationCard bar={bar} sign={conflictSign(i + 1, operations.length)} />
           </li>
         ))}
       </ol>
@@ -49,10 +49,10 @@ export function Misled({ conflict }: { readonly conflict: AnswerConflict }) {
 
 export const askAbout = ({ id }: Bar): void => actions.askWhy({ about: 'operation', operation: id });
 
-function OperationCard({ bar, number }: { readonly bar: Bar; readonly number: number }) {
+function OperationCard({ bar, sign }: { readonly bar: Bar; readonly sign: string }) {
   return (
     <button type="button" className={styles.card} title={words.why(barTimes(bar))} onClick={() => askAbout(bar)}>
-      <span className={styles.number}>{number}</span>
+      <span className={styles.number}>{sign}</span>
       <span className={styles.text}>
         <b>{barSentence(bar)}</b>
       </span>

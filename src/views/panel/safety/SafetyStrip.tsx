@@ -1,7 +1,7 @@
 import { Button } from '../../../design/controls/index.ts';
 import { formatCount } from '../../../narration/index.ts';
 import { actions, catalog, useStore } from '../../../store/index.ts';
-import styles from './Safety.module.css';
+import styles from './SafetyStrip.module.css';
 
 const words = {
   properties: 'Safety properties',
