@@ -67,7 +67,7 @@ export function placeBars(bars: readonly ToldBar[], room: BarRoom): PlacedBar[] 
         const { from, point } = told.bar;
         const to = room.playing ? told.bar.to : Math.min(told.bar.to, room.now);
         const [left, right] = [Math.min(x(from), x(to) - NARROWEST), x(to)];
-        const badge = Math.min(Math.max(BADGE / 2, (left + right) / 2), right - BADGE / 2);
+        const badge = Math.min(Math.max(right - BADGE, (left + right) / 2), right - BADGE / 2);
         const y = 1 + (i + 0.5) * pitch;
         return { ...told, left, right, y, height, badge, point: point === undefined ? null : x(point), label: null };
       }),
