@@ -1,6 +1,7 @@
 /** What is done with a run that was found, or played by hand: it is shown in the page, or given to others. */
 import { writeRun } from '../../address/write.ts';
 import type { DrawnRun, Start } from '../../questions/worker/protocol.ts';
+import { MOST } from '../../scenarios/format/limits.ts';
 import { isBefore, type Moment } from '../../sim/index.ts';
 import { isSame } from '../address/same.ts';
 import { whyNoAct } from '../lessons/refusing.ts';
@@ -21,6 +22,8 @@ export interface FoundActions {
   fetchLink(found: Found): Promise<string>;
 }
 
+/** The run may be saved as a scenario file. */
+const fitted = (title: string): string => (title.length > MOST.title ? `${title.slice(0, MOST.title - 1)}…` : title);
 const endOf = ({ start, steps }: DrawnRun): Moment => steps.at(-1)?.end ?? start;
 const storyOf = ({ steps }: DrawnRun) =>
   steps.map(({ end, says }, index) => ({ index, moment: end, note: `${says}.`, question: null }));
@@ -41,7 +44,7 @@ export function createFound(parts: Parts): FoundActions {
 
   function open({ run: drawn, title }: Found): Promise<string> {
     const { run, start } = drawn;
-    const scenario = { name: '', title, story: storyOf(drawn), acts: run.commands, text: '' };
+    const scenario = { name: '', title: fitted(title), story: storyOf(drawn), acts: run.commands, text: '' };
     return parts.runs.visitWhole({
       ...atStart(run),
       at: start.now,
@@ -71,7 +74,7 @@ export function createFound(parts: Parts): FoundActions {
         moment: run.start,
         end: endOf(run),
         look: {},
-        title,
+        title: fitted(title),
         story: storyOf(run),
       };
       return parts.actions.addressForOthers() + (await writeRun(shared));

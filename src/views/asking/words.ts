@@ -28,6 +28,7 @@ export const words = {
   withRule: 'Search with the rule on',
   show: 'Show',
   old: 'This answer is for what the form said before. Search again for the new one.',
+  lost: 'An entry is lost when no server holds it any more, or another one is committed in its place.',
   covered: 'What is covered',
   notCovered: 'What is not',
   beyond: 'Runs beyond these bounds, and what only slow disks or clocks bring about.',
@@ -98,11 +99,12 @@ export function outcomeOf({ phase, progress, query, problem, found }: SearchStat
     }
     case 'found': {
       const { length } = ending.found.steps;
+      const meaning = query.question.kind === 'entryLost' ? words.lost : '';
       const run = ending.shortest ? 'Here is the shortest run' : 'Here is a run';
       return {
         kind: 'found',
         title: length === 0 ? 'Yes. It is so already.' : `Yes. ${run}: ${steps(length)}.`,
-        detail: found?.broken || (ending.shortest ? '' : 'There may be a shorter one.'),
+        detail: found?.broken || (ending.shortest ? meaning : 'There may be a shorter one.'),
       };
     }
   }

@@ -49,6 +49,6 @@ export function AskAbout({ story }: { readonly story?: Explanation }) {
 /** Below why it is so in this run: what can happen in all of them. */
 export const AllRuns = () => (
   <Section title="Can this happen?" note="A search tries every order of events from here on.">
-    {buttonsOf(ALWAYS)}
+    <div className={styles.allRuns}>{buttonsOf(ALWAYS)}</div>
   </Section>
 );

@@ -7,9 +7,6 @@ import styles from './Lanes.module.css';
 /** In percent of a step's width: where a request leaves, where it arrives, and where its answer does. */
 const [LEAVES, ARRIVES, RETURNS] = [20, 50, 80];
 
-/** A little beyond the strip: rounding must leave no gap before the next one. */
-const END = 101;
-
 /** A message that stays in flight waits between the rows, and goes on from there in a later step. */
 const IN_FLIGHT = <circle className={styles.late} r={4.5} />;
 const beside = (from: number, to: number): number => from + Math.sign(to - from) / 2;
@@ -53,7 +50,7 @@ export function Lanes(props: { readonly before: ClusterState; readonly step: Dra
       {after.servers.map((server, i) => (
         <svg key={server.id} y={y(server.id)}>
           <Life server={before.servers[i]} from={0} to={changesAt(server.id)} />
-          <Life server={server} from={changesAt(server.id)} to={END} />
+          <Life server={server} from={changesAt(server.id)} to={100} />
         </svg>
       ))}
       {request &&
