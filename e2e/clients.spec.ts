@@ -58,6 +58,7 @@ test('by mouse: the old leader answers from its store, and the answer is called 
   await expect(dialog).toBeHidden();
   await cluster.playUntil(/^Stale read/);
   await expect(cluster.button('C1, reads x, gets 1, stale: x is 2 by now.')).toBeVisible();
+  await expect(page.getByRole('rowheader', { name: /Its store has/ })).toHaveText([/x=1/, /x=1/, /x=2/, /x=2/, /x=2/]);
 });
 
 test('by keyboard: with ReadIndex the old leader gives no answer until the network is healed', async ({ page }) => {

@@ -36,7 +36,7 @@ test('it waits for those that it has asked and has not heard from', () => {
 test.each([
   [{ command: 'get x' }, 'C2, reads x at S1, no answer yet.'],
   [{ command: 'get x', state: 'done', result: '1' }, 'C2, reads x, gets 1.'],
-  [{ command: 'get x', state: 'done', remark: 'noValue' }, 'C2, reads x, gets nothing.'],
+  [{ command: 'get x', state: 'done', remark: 'noValue' }, 'C2, reads x: it has no value.'],
   [{ command: 'get x', state: 'unknown' }, 'C2, reads x, no answer.'],
   [{ registers: true }, 'C2, opens a session at S1, no answer yet.'],
   [{ state: 'repeats' }, 'C2, sends x=8 again to S1, no answer yet.'],

@@ -24,15 +24,17 @@ export const selectConflict = (state: State): AnswerConflict | undefined =>
 
 /** What we know of that answer, and its client cannot. */
 export function wrongLine({ wrong, newer, cause }: AnswerConflict): Line {
+  if (cause?.kind === 'twice' && cause.write.id === wrong.id) return ['executed twice', 'twice'];
   if (cause?.kind !== 'stale') return ['no order explains it', 'wrong'];
   return newer === null
     ? ['stale']
     : [`stale: ${wrong.key} is ${newer} by now`, `stale: ${wrong.key} is ${newer}`, 'stale'];
 }
 
-/** For screen readers, no more than these eyes see; a question of a lesson may be about what it knows. */
+/** For screen readers, no more than these eyes see; a question of a lesson may be about what a lone writer knows. */
 export function selectClientName(state: State, id = 1): string {
-  const knows = state.viewAs === 0 && selectJudges(state) ? selectClient(state, id) : undefined;
+  const knows =
+    state.viewAs === 0 && (selectNumbered(state) || selectJudges(state)) ? selectClient(state, id) : undefined;
   const name = nameOfClient(knows, selectNumbered(state) ? `C${id}` : 'Client');
   const conflict = selectConflict(state);
   return conflict && conflict.wrong.id === knows?.request ? `${name.slice(0, -1)}, ${wrongLine(conflict)[0]}.` : name;
@@ -60,7 +62,8 @@ function sessionLine({ state, target, command, registers, remark, result }: Know
 function readLine({ state, target, command, result, remark }: Knows): Line | undefined {
   const key = /^get (\S+)$/.exec(command)?.[1];
   if (key === undefined) return undefined;
-  const value = remark === 'noValue' ? 'nothing' : result || '“”';
+  if (remark === 'noValue') return [`reads ${key}: it has no value`, `${key} has no value`, 'no value'];
+  const value = result || '“”';
   if (state === 'done') return [`reads ${key}, gets ${value}`, `gets ${value}`, 'has read'];
   if (state === 'unknown' || state === 'gaveUp') return [`reads ${key}, no answer`, 'no answer'];
   if (state === 'looks') return [`looks for a server to read ${key}`, 'waits to retry', 'waits'];

@@ -1,4 +1,4 @@
-/** Where a few clients stand: outside the ring, on nothing that is there already, so that no server moves for them. */
+/** Where a lone writer stands: outside the ring, on nothing that is there already, so that no server moves for it. */
 import { range } from 'd3';
 import type { Band } from './partition.ts';
 import { boxesOverlap, distanceToBox, distanceToSegment, segmentMeetsBox, type Box, type Point } from './plane.ts';
@@ -13,7 +13,7 @@ export interface ClientPlace extends Box {
   readonly port?: Point;
 }
 
-export interface ClientProblem {
+interface ClientProblem {
   readonly ring: Pick<Ring, 'centre' | 'rx' | 'ry' | 'radius'>;
   /** Of all servers. */
   readonly tokens: readonly Point[];
@@ -26,7 +26,6 @@ export interface ClientProblem {
 }
 
 interface Size {
-  readonly lines: ClientPlace['lines'];
   readonly width: number;
   readonly height: number;
   readonly token: { readonly width: number; readonly height: number };
@@ -37,25 +36,10 @@ interface Size {
 }
 /** From the most generous to the least. */
 const SIZES: readonly Size[] = [
-  { lines: 1, width: 124, height: 62, token: { width: 84, height: 38 }, gap: 12, cost: 0 },
-  { lines: 1, width: 92, height: 47, token: { width: 60, height: 25 }, gap: 6, cost: 80 },
-  { lines: 0, width: 56, height: 24, token: { width: 56, height: 24 }, gap: 4, cost: 500 },
+  { width: 124, height: 62, token: { width: 84, height: 38 }, gap: 12, cost: 0 },
+  { width: 92, height: 47, token: { width: 60, height: 25 }, gap: 6, cost: 80 },
+  { width: 56, height: 24, token: { width: 56, height: 24 }, gap: 4, cost: 500 },
 ];
-
-/** Among others a client goes by its number, and says whom it has asked. */
-const NUMBERED: readonly Size[] = [
-  { lines: 2, width: 132, height: 68, token: { width: 48, height: 29 }, gap: 4, cost: 0 },
-  { lines: 1, width: 112, height: 50, token: { width: 48, height: 29 }, gap: 4, cost: 300 },
-  { lines: 0, width: 40, height: 24, token: { width: 40, height: 24 }, gap: 4, cost: 1500 },
-];
-
-/** By client, in radii of the ring. The first is at the lower left, where no side of a partition has its caption first. */
-const HOMES: readonly Point[] = [
-  { x: -1.15, y: 0.55 },
-  { x: 1.15, y: 0.55 },
-];
-/** More would take the corners, which the captions of a partition need. */
-export const MOST_AROUND = HOMES.length;
 
 const STEP = 12;
 /** Half a message, with its lane. */
@@ -65,10 +49,9 @@ const SERVER = 200;
 const WORDS = 60;
 
 /** Null where nothing is free. */
-export function placeClient(problem: ClientProblem, id: number, isAlone: boolean): ClientPlace | null {
-  const sizes = isAlone ? SIZES : NUMBERED;
+export function placeClient(problem: ClientProblem): ClientPlace | null {
   let best: Found | null = null;
-  for (const size of problem.compact ? sizes.slice(-1) : sizes) best = cheaper(problem, id, size, best);
+  for (const size of problem.compact ? SIZES.slice(-1) : SIZES) best = cheaper(problem, size, best);
   return best?.place ?? null;
 }
 
@@ -80,13 +63,13 @@ interface Found {
 /** The best place of this size, unless the one that is known is better. */
 function cheaper(
   problem: ClientProblem,
-  id: number,
-  { lines, width, height, token, gap, ...size }: Size,
+  { width, height, token, gap, ...size }: Size,
   known: Found | null,
 ): Found | null {
   const { ring, tokens, frame, texts } = problem;
   const { centre, rx, ry, radius } = ring;
-  const home = { x: centre.x + rx * HOMES[id - 1]!.x, y: centre.y + ry * HOMES[id - 1]!.y };
+  // At the lower left, where no side of a partition has its caption first.
+  const home = { x: centre.x - rx * 1.15, y: centre.y + ry * 0.55 };
   let best = known;
   for (const left of range(frame.left + gap, frame.right - gap - width + 1, STEP)) {
     for (const top of range(frame.top + gap, frame.bottom - gap - height + 1, STEP)) {
@@ -105,7 +88,7 @@ function cheaper(
       if (best && best.cost <= cost) continue;
       const edge = middle.x - token.width / 2;
       const drawn = { left: edge, top, right: edge + token.width, bottom: top + token.height };
-      best = { place: { ...box, id, token: drawn, lines }, cost };
+      best = { place: { ...box, id: 1, token: drawn, lines: height > token.height ? 1 : 0 }, cost };
     }
   }
   return best;

@@ -6,7 +6,7 @@ interface CellFacts {
   readonly term: Term;
   readonly command: string;
   /** The earlier entry of which it is a copy that is not executed. */
-  readonly repeats?: Index;
+  readonly repeats?: Index | undefined;
   /** Left out, a command. */
   readonly kind?: 'noop' | 'command' | 'configuration';
   readonly committed: boolean;
@@ -71,7 +71,6 @@ export function shortCommand(command: string): string {
   if (set) return `${set[1]}${set[2]}`;
   const remove = /^del (\S+)$/.exec(command);
   if (remove) return `−${remove[1]}`;
-  if (command === 'register') return 'reg';
   return command.replace(/^get (\S+)$/, '$1?').replace(/\+1$/, '+');
 }
 
@@ -82,8 +81,9 @@ export function shortMembers(members: string): string {
 }
 
 type Said = Pick<CellFacts, 'command' | 'kind' | 'repeats'>;
-/** A copy stands in brackets. */
-const marked = (text: string, { repeats }: Said): string => (repeats === undefined ? text : `(${text})`);
+/** A copy has a star. One long word would make every cell short, so `register` never stands whole. */
+const marked = (text: string, { repeats }: Said): string =>
+  text === 'register' ? 'reg' : repeats === undefined ? text : `${text}*`;
 /** What an entry says, where there is room for commands as they are written; members are written in short everywhere. */
 export const wholeText = (entry: Said): string =>
   entry.kind === 'configuration' ? shortMembers(entry.command) : marked(entry.command, entry);

@@ -4,6 +4,8 @@ import type { LogColumns } from './log-columns.ts';
 import { CELL_GAP, shortText, wholeText, type WindowFacts } from './logs.ts';
 
 export interface WallLogs {
+  /** Only so many entries are seen, with their commands: where clients' answers matter, terms alone tell nothing. */
+  readonly newest?: number;
   /** Pixels per row, and of a cell in it. */
   readonly row: number;
   readonly cell: number;
@@ -26,9 +28,12 @@ export function wallRows(height: number, servers: number): WallLogs {
 }
 
 /** With commands as small as it takes to tell them, so long as the last row can read them. */
-export function withCommands(room: number, window: WindowFacts, rows: WallLogs): WallLogs {
+export function withCommands(room: number, window: WindowFacts, rows: WallLogs, mayHideOld = false): WallLogs {
   const sizes = range(rows.command, COMMAND.least - 1, -1).map((command) => ({ ...rows, command }));
-  return sizes.find((smaller) => !wallColumns(room, window, smaller).termsOnly) ?? rows;
+  const fewer = mayHideOld
+    ? [WITH_COMMANDS, WITH_COMMANDS - 1].flatMap((newest) => sizes.map((size) => ({ ...size, newest })))
+    : [];
+  return [...sizes, ...fewer].find((smaller) => !wallColumns(room, window, smaller).termsOnly) ?? rows;
 }
 
 /** So many entries have room for their commands. */
@@ -40,12 +45,12 @@ const PADDING = 12;
 const WIDEST_TERM = 64;
 
 /** Up to four entries tell their commands; from five on cells tell terms alone, as many as fit. */
-export function wallColumns(room: number, window: WindowFacts, { term, command }: WallLogs): LogColumns {
+export function wallColumns(room: number, window: WindowFacts, { term, command, newest }: WallLogs): LogColumns {
   const { entries, longest } = window;
   const digits = Math.max(1, ...entries.map((entry) => String(entry.term).length)) * term * LETTER + PADDING;
-  const termsOnly = longest > WITH_COMMANDS;
+  const termsOnly = newest === undefined && longest > WITH_COMMANDS;
   const most = Math.max(1, Math.floor((room + CELL_GAP) / (digits + CELL_GAP)));
-  const columns = termsOnly ? Math.min(most, longest) : WITH_COMMANDS;
+  const columns = termsOnly ? Math.min(most, longest) : (newest ?? WITH_COMMANDS);
   const stretched = Math.floor((room + CELL_GAP) / columns);
   const pitch = termsOnly ? Math.min(stretched, WIDEST_TERM + CELL_GAP) : stretched;
   const cell = pitch - CELL_GAP;

@@ -8,7 +8,7 @@ import { words } from './words.ts';
 /** Pixels of the column. */
 export const GOES_BY_WIDTH = 74;
 
-interface GoesByProps {
+export interface GoesByProps {
   readonly ids: readonly number[];
   readonly header: number;
   readonly row: number;

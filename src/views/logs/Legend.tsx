@@ -13,13 +13,24 @@ import { blockText, Hatching } from './Snapshots.tsx';
 import type { Seen } from './useSeen.ts';
 import { words } from './words.ts';
 
-type Item = CellState | 'known' | 'applied' | 'noop' | 'missing' | 'members' | 'snapshot' | 'arriving' | 'copy';
+type Item =
+  | CellState
+  | 'known'
+  | 'applied'
+  | 'noop'
+  | 'missing'
+  | 'members'
+  | 'snapshot'
+  | 'arriving'
+  | 'copy'
+  | 'register';
 
 /** Width of the little picture with the gap behind it, where it is not the usual one. */
 const SWATCH: Readonly<Partial<Record<Item, number>>> = {
   noop: 0,
 
   copy: 0,
+  register: 0,
   known: 10,
   applied: 22,
   removed: 28,
@@ -82,7 +93,7 @@ const MembersSwatch = () => (
 
 /** The most telling first. */
 const ORDER: readonly Item[] = [
-  ...(['copy', 'members', 'arriving', 'majority', 'removed', 'committed', 'open', 'known'] as const),
+  ...(['copy', 'register', 'members', 'arriving', 'majority', 'removed', 'committed', 'open', 'known'] as const),
   ...(['snapshot', 'applied', 'noop', 'missing'] as const),
 ];
 
@@ -105,7 +116,8 @@ function metIn({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, n
       const entry = entryAt(window, id, index);
       meet(entry ? cellState(entry, judges) : 'missing', entry?.term ?? 0);
       if (entry?.command === '') meet('noop', entry.term);
-      if (entry?.repeats !== undefined) meet('copy', 0);
+      if (entry?.command === 'register') meet('register', 0);
+      if (judges && entry?.repeats !== undefined) meet('copy', 0);
       if (entry?.kind === 'configuration') meet('members', 0);
     }
   }

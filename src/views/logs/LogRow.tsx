@@ -10,6 +10,7 @@ import { type State, useStore } from '../../store/index.ts';
 import { Cell, CoveredCell, MissingCell } from './Cells.tsx';
 import styles from './Logs.module.css';
 import { ArrivingBar, Beginning, useArriving } from './Snapshots.tsx';
+import { selectHasStores, storedAt } from './Stores.tsx';
 import { type Known, useKnowledge } from './useKnowledge.ts';
 import type { Seen } from './useSeen.ts';
 import { words } from './words.ts';
@@ -102,14 +103,16 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           return <CoveredCell key={index} {...common} {...look} name={words.packedEntry(index, id, snapshot)} />;
         if (!entry) return <MissingCell key={index} {...common} name={words.missing(index, id)} />;
         const state = cellState(entry, judges);
+        // Whether a copy is executed may be what a lesson asks.
+        const said = judges ? entry : { ...entry, repeats: undefined };
         return (
           <Cell
             key={index}
             {...common}
             {...look}
-            name={words.entry(index, id, entry.term, saidIn(entry), state, index <= lastApplied)}
+            name={words.entry(index, id, entry.term, saidIn(said), state, index <= lastApplied)}
             term={entry.term}
-            text={textOf(entry, layout)}
+            text={textOf(said, layout)}
             isMembers={entry.kind === 'configuration'}
             height={props.cell}
             state={state}
@@ -153,9 +156,11 @@ function RowName({ id, known, snapshot, durable }: RowNameProps) {
   const members = useStore((state) =>
     selectMembersChange(state) ? configurationText(membersAt(state, id).configuration) : '',
   );
+  const stored = useStore((state) => (selectHasStores(state) ? storedAt(state, id) : ''));
   const told = [
     words.server(id, known.commitIndex, known.lastApplied, known.status),
     members && words.goesByMembers(members),
+    stored && words.holds(stored),
     snapshot > 0 && words.packed(snapshot),
     arriving && words.arriving(arriving),
     durable && `${durable}.`,

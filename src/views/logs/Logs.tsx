@@ -18,6 +18,7 @@ import styles from './Logs.module.css';
 import { useKnowledge } from './useKnowledge.ts';
 import { scrollTo } from './useScroll.ts';
 import { selectPacked, useSeen } from './useSeen.ts';
+import { selectHasStores, Stores, STORES_WIDTH } from './Stores.tsx';
 import { words } from './words.ts';
 
 /** The leader whose nextIndex and matchIndex are asked for: the selected one, else, in Inspect, whoever leads; 0 = none. */
@@ -63,7 +64,9 @@ export const Logs = memo(function Logs() {
   const tight = !alone && width < TERMS_ONLY_BELOW;
   const left = alone ? 88 : tight ? 14 : 24;
   const hasGoesBy = useStore(selectMembersChange);
-  const aside = hasGoesBy ? GOES_BY_WIDTH + 12 : broken ? FACTS_WIDTH : alone ? 12 : 24;
+  const hasStores = useStore(selectHasStores);
+  const column = hasGoesBy ? GOES_BY_WIDTH : hasStores ? STORES_WIDTH : 0;
+  const aside = column > 0 ? column + 12 : broken ? FACTS_WIDTH : alone ? 12 : 24;
   const room = Math.max(60, width - left - aside);
   const beside = useStore(selectDisks) ? DISK_ROOM + CELL_GAP + 1 : 0;
   const packed = useStore(selectPacked);
@@ -110,6 +113,7 @@ export const Logs = memo(function Logs() {
           room={room}
           leader={leader}
         />
+        {hasStores && <Stores ids={ids} header={header} row={row} />}
         {hasGoesBy ? (
           <GoesBy ids={ids} header={header} row={row} />
         ) : (

@@ -12,6 +12,7 @@ import { Legend } from './Legend.tsx';
 import { LogGrid } from './LogGrid.tsx';
 import { useSeen } from './useSeen.ts';
 import styles from './WallLogs.module.css';
+import { selectHasStores, Stores, STORES_WIDTH } from './Stores.tsx';
 import { words } from './words.ts';
 
 /** What is drawn before the box has been measured. */
@@ -40,10 +41,11 @@ export const WallLogs = memo(function WallLogs() {
   const ids = useMemo(() => range(1, size + 1), [size]);
   const legend = legendOf(width);
   const hasGoesBy = useStore(selectMembersChange);
-  const room = Math.max(60, width - HEAD - (hasGoesBy ? GOES_BY_WIDTH + BEHIND : BEHIND));
+  const hasStores = useStore(selectHasStores);
+  const room = Math.max(60, width - HEAD - BEHIND - (hasGoesBy ? GOES_BY_WIDTH : hasStores ? STORES_WIDTH : 0));
   const rows = useMemo(
-    () => withCommands(room, window, wallRows(height - HEADER - legend.height, size)),
-    [room, window, height, legend.height, size],
+    () => withCommands(room, window, wallRows(height - HEADER - legend.height, size), hasStores),
+    [room, window, height, legend.height, size, hasStores],
   );
   const layout = useMemo(() => wallColumns(room, window, rows), [room, window, rows]);
   const seen = useSeen(window, layout, rows.command);
@@ -70,6 +72,7 @@ export const WallLogs = memo(function WallLogs() {
           room={room}
           leader={0}
         />
+        {hasStores && <Stores ids={ids} header={HEADER} row={rows.row} />}
         {hasGoesBy && <GoesBy ids={ids} header={HEADER} row={rows.row} />}
         {window.longest === 0 ? (
           <p className={styles.empty}>{words.empty}</p>

@@ -45,7 +45,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
     const knows = unknown ? undefined : selectClient({ clients }, id);
     const isWrong = conflict !== undefined && conflict.wrong.id === knows?.request;
     const { x, y } = middleOf(token);
-    const size = Math.max(isAlone || place.port ? 14 : 17, (token.bottom - token.top) * 0.46);
+    const size = Math.max(place.lines === 2 ? 16 : 14, (token.bottom - token.top) * 0.46);
     return (
       <g
         key={id}
@@ -87,7 +87,7 @@ function sourceOf({ outcome, target }: ClientOperation): readonly string[] {
 }
 
 const LINE = 18;
-const GAP = 8;
+const GAP = 10;
 
 /** As many as have room, each as the first of its texts that fits. */
 function Lines({ place, lines }: { readonly place: ClientPlace; readonly lines: readonly (readonly string[])[] }) {
@@ -104,7 +104,8 @@ function Lines({ place, lines }: { readonly place: ClientPlace; readonly lines: 
       y={top + (i + 1) * LINE - 5}
       fontSize={size}
       textAnchor={beside ? 'start' : undefined}
-      data-judges=""
+      // What a numbered client has asked and been told is the premise of a lesson's question, not its answer.
+      data-judges={beside ? undefined : ''}
     >
       {firstThatFits(texts, right - left, size)}
     </text>

@@ -1,13 +1,7 @@
 /** Everything about the stage that has a place: computed anew when servers, cuts or the size change, never per frame. */
 import { placeCaptions } from '../../geometry/captions.ts';
-import {
-  type ClientPlace,
-  type ClientProblem,
-  isFreeForClient,
-  MOST_AROUND,
-  placeClient,
-} from '../../geometry/client.ts';
-import { listClients } from '../../geometry/client-list.ts';
+import { type ClientPlace, isFreeForClient, placeClient } from '../../geometry/client.ts';
+import { type ClientList, listClients } from '../../geometry/client-list.ts';
 import { hullSpine } from '../../geometry/hulls.ts';
 import { placeLabels, type Slot } from '../../geometry/labels.ts';
 import { BAND_WIDTH, separatingBand, type Band } from '../../geometry/partition.ts';
@@ -63,7 +57,7 @@ export interface Arrangement {
   /** Servers with a wide timer ring: around a diamond, and around the crown of a leader that has a timer. */
   readonly wide: readonly number[];
   readonly slots: readonly Slot[];
-  /** Without those for which nothing is free. */
+  /** A lone writer is left out where nothing is free for it. */
   readonly clients: readonly ClientPlace[];
   /** Where words stand: of servers, of sides, of the run, of the tools, and the clients. */
   readonly texts: readonly Box[];
@@ -119,30 +113,19 @@ export const WIDEST_HULL = 1.65;
 
 export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
 
-const isLone = ({ clients = 0, numbered = false }: ArrangementInput): boolean => clients <= 1 && !numbered;
-
+/** A lone writer takes a free place beside the ring. Numbered clients stand in a list, beyond the end of any partition. */
 export function arrange(input: ArrangementInput): Arrangement {
-  const { width, height, cuts, moved, labelled, clients = 0, hasCard = false } = input;
-  if (clients === 0 || isLone(input))
-    return arrangeAround(input, cuts.length + moved.size + labelled.length === 0 ? [] : homesOf(input));
-  const homes = clients <= MOST_AROUND ? homesOf(input) : [];
-  if (homes.filter(({ lines }) => lines > 0).length === clients) return arrangeAround(input, homes);
-
+  const { width, height, clients = 0, numbered = false, hasCard = false } = input;
+  if (clients === 0 || (clients === 1 && !numbered)) return arrangeAround(input, clientAtRest(input));
   const compact = width < COMPACT;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   // On a phone the card of the tool Members lies where the list would.
-  if (compact && hasCard) return arrangeAround({ ...input, clients: 0 }, []);
-  const { places, rest } = listClients(clients, frame, compact);
-  const servers = arrangeAround({ ...input, width: rest.right, height: rest.bottom, clients: 0 }, [], compact);
-  return { ...servers, frame, clients: places, texts: [...servers.texts, ...places] };
+  if (compact && hasCard) return arrangeAround({ ...input, clients: 0 }, null);
+  return arrangeAround(input, null, listClients(clients, frame, compact));
 }
 
-/** With the clients around the ring. */
-function arrangeAround(
-  input: ArrangementInput,
-  homes: readonly ClientPlace[],
-  compact = input.width < COMPACT,
-): Arrangement {
+/** The ring and all around it. `home`: the place that is kept for a lone writer. */
+function arrangeAround(input: ArrangementInput, home: ClientPlace | null, list?: ClientList): Arrangement {
   const {
     width,
     height,
@@ -158,10 +141,12 @@ function arrangeAround(
     hasCard = false,
   } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
+  const compact = width < COMPACT;
+  const { places: listed = [], rest = frame } = list ?? {};
   const isBare = compact || presentation;
   const cardHeight = compact && !presentation ? TOUCHED_CARD : CARD_HEIGHT;
   const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasCard ? cardHeight : 0);
-  const ring = layOut(size, { ...frame, bottom: height - toolsHeight - (compact ? WORDS_BELOW : 0) });
+  const ring = layOut(size, { ...rest, bottom: rest.bottom - toolsHeight - (compact ? WORDS_BELOW : 0) });
   const positions = ring.positions.map((p, id) => moved.get(id) ?? p);
   const tokens = positions.slice(1);
   const { radius } = ring;
@@ -169,24 +154,26 @@ function arrangeAround(
 
   const band =
     sides.length === 2 && ring.mode === 'ring'
-      ? separatingBand(pointsOf(sides[0]!), pointsOf(sides[1]!), radius * 1.4 + BAND_WIDTH / 2, frame)
+      ? separatingBand(pointsOf(sides[0]!), pointsOf(sides[1]!), radius * 1.4 + BAND_WIDTH / 2, rest)
       : null;
 
-  const button = compact && hasButton && !hasCard ? placeButton(ring, tokens, frame) : null;
+  const button = compact && hasButton && !hasCard ? placeButton(ring, tokens, rest) : null;
   const tools = { left: 20, top: height - toolsHeight, right: hasCard ? CARD_WIDTH : 600, bottom: height - MARGIN };
   const fixed: Box[] = [
+    ...listed,
     ...(button ? [button] : []),
     ...(isBare ? [] : [{ left: 20, top: 14, right: 260, bottom: 60 + chips * CHIP }]),
     ...(toolsHeight > 0 ? [{ ...tools, right: Math.min(width - 20, tools.right) }] : []),
   ];
-  const kept = [...fixed, ...homes];
+  const kept = home ? [...fixed, home] : fixed;
   const captioned = counted ? [...sides, ...groups] : sides;
   const captionsClearOf = (obstacles: readonly Box[]) =>
     placeCaptions({
       sides: captioned.map(pointsOf),
       tokens,
       reach: radius * TOKEN_REACH,
-      frame,
+      // A list that reaches into the corners moves them inwards.
+      frame: compact || listed.some(({ top }) => top < MARGIN + CAPTION.height) ? rest : frame,
       obstacles,
       band,
       compact,
@@ -195,14 +182,13 @@ function arrangeAround(
   const silent = compact && drawing;
   const clear = silent ? captioned.map(() => null) : captionsClearOf(kept);
   // What a side can do is worth more than that a client stays where it is.
-  const captions = homes.length > 0 && !silent && clear.includes(null) ? captionsClearOf(fixed) : clear;
+  const captions = home && !silent && clear.includes(null) ? captionsClearOf(fixed) : clear;
   const obstacles = [...fixed, ...captions.filter((box) => box !== null)];
   const scale = compact ? 0.82 : 1;
   const everyone = ring.mode === 'ring' ? tokens.map((_, i) => i + 1) : ring.mode === 'tokens' ? input.labelled : [];
   const ids = silent ? [] : everyone;
-  const room = { ring, tokens, frame, texts: obstacles, band, compact };
-  const staying = homes.filter((home) => isFreeForClient(room, home));
-  const reserved = [...obstacles, ...staying];
+  const stays = home !== null && isFreeForClient({ ring, tokens, frame, texts: obstacles, band, compact }, home);
+  const reserved = stays ? [...obstacles, home] : obstacles;
   const fences = groups.map((ids) => spineOf(positions, ids, ring.centre)).flat();
   // Letters do not fill their line.
   const fenceReach = WIDEST_HULL * radius - 4;
@@ -220,8 +206,10 @@ function arrangeAround(
     offLinks,
   });
   const said = [...slots.filter(({ lines }) => lines > 0), ...obstacles];
-  const clients = placeClients(input, staying, { ...room, texts: said });
-  const texts = [...said, ...clients];
+  const free = () => placeClient({ ring, tokens, frame, texts: said, band, compact });
+  const client = input.clients === 1 && !list ? (stays ? home : free()) : null;
+  const clients = client ? [client] : listed;
+  const texts = client ? [...said, client] : said;
   const foot = !compact && !presentation ? freeOfFoot(frame, texts) : null;
   const links = size > MOST_LINKED ? [] : linkShapes(input, positions, texts, band, radius);
   const letters = positions.map((_, id) => {
@@ -269,33 +257,17 @@ function freeOfFoot({ right, bottom }: Box, texts: readonly Box[]): Box {
   return { ...row, right: Math.min(row.right, ...next) };
 }
 
-/** Each keeps its home while that is free; the others take what is left. */
-function placeClients(
-  input: ArrangementInput,
-  staying: readonly ClientPlace[],
-  problem: ClientProblem,
-): readonly ClientPlace[] {
-  const count = input.clients ?? 0;
-  const placed = staying.filter(({ id }) => id <= count);
-  for (let id = 1; id <= count; id++) {
-    if (staying.some((home) => home.id === id)) continue;
-    const place = placeClient({ ...problem, texts: [...problem.texts, ...placed] }, id, isLone(input));
-    if (place) placed.push(place);
-  }
-  return placed.sort((a, b) => a.id - b.id);
-}
-
 /** Of the stage that was arranged last: it is asked for again with every cut, and with every step of a drag. */
-let atRest: { readonly stage: string; readonly homes: readonly ClientPlace[] } = { stage: '', homes: [] };
+let atRest: { readonly stage: string; readonly client: ClientPlace | null } = { stage: '', client: null };
 
 /**
- * Where the clients stand, or the first one would, while nothing is cut, moved or said: words and captions keep clear of
- * them, so that they do not jump.
+ * Where the client stands, or would, while nothing is cut, moved or said: words and captions keep clear of it, so that it
+ * does not jump. Null when this is so now.
  */
-function homesOf(input: ArrangementInput): readonly ClientPlace[] {
-  const { width, height, size, chips, presentation, hasButton } = input;
-  const clients = input.clients || 1;
-  const stage = [width, height, size, chips, presentation, hasButton, clients, isLone(input)].join();
+function clientAtRest(input: ArrangementInput): ClientPlace | null {
+  const { width, height, size, cuts, moved, labelled, chips, presentation, hasButton } = input;
+  if (cuts.length + moved.size + labelled.length === 0) return null;
+  const stage = [width, height, size, chips, presentation, hasButton].join();
   if (atRest.stage !== stage) {
     const quiet = {
       ...input,
@@ -304,10 +276,10 @@ function homesOf(input: ArrangementInput): readonly ClientPlace[] {
       groups: [],
       moved: new Map(),
       labelled: [],
-      clients,
+      clients: 1,
       drawing: false,
     };
-    atRest = { stage, homes: arrangeAround(quiet, []).clients };
+    atRest = { stage, client: arrangeAround(quiet, null).clients[0] ?? null };
   }
-  return atRest.homes;
+  return atRest.client;
 }

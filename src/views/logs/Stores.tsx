@@ -1,0 +1,46 @@
+import { memo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { selectConflict } from '../../components/client.ts';
+import { selectMembersChange } from '../../components/quorum/names.ts';
+import { type State, useStore } from '../../store/index.ts';
+import type { GoesByProps } from './GoesBy.tsx';
+import styles from './Logs.module.css';
+import { words } from './words.ts';
+
+/** Pixels of the column. */
+export const STORES_WIDTH = 52;
+
+/** Stores matter where answers are checked. Members and a broken property have the first claim to the column. */
+export const selectHasStores = (state: State): boolean =>
+  state.verdict.clients > 0 && state.violations.length === 0 && !selectMembersChange(state);
+
+/** That of the wrong answer, else the last one that was asked for by hand. */
+const selectKey = (state: State): string =>
+  selectConflict(state)?.wrong.key ??
+  String(state.run?.commands.findLast(({ args }) => 'key' in args)?.args['key'] ?? 'x');
+
+/** `x=1`; '' where it is not known. A frame has only the first keys of a large store. */
+export function storedAt(state: State, id: number): string {
+  const server = state.servers[id];
+  if (!server || server.status === 'down' || (state.viewAs !== 0 && state.viewAs !== id)) return '';
+  const key = selectKey(state);
+  const pair = server.store.find(([name]) => name === key);
+  return pair?.join('=') ?? (server.store.length === server.storeSize ? words.noValue(key) : '');
+}
+
+/** What each server would answer from its own store. The rows of the grid say it too. */
+export const Stores = memo(function Stores({ ids, header, row }: GoesByProps) {
+  const texts = useStore(useShallow((state) => ids.map((id) => storedAt(state, id))));
+  return (
+    <div className={styles.goesBy} style={{ width: STORES_WIDTH }} aria-hidden="true">
+      <span style={{ height: header }}>{words.store}</span>
+      {ids.map((id, i) => (
+        <span key={id} style={{ height: row }}>
+          <b className={styles.stored} style={{ maxWidth: STORES_WIDTH }}>
+            {texts[i]}
+          </b>
+        </span>
+      ))}
+    </div>
+  );
+});
