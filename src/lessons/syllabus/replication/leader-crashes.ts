@@ -186,7 +186,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'told',
       at: 'answered',
-      text: 'Removed, committed, removed: three endings. In each, the client of x=1 heard nothing. So it cannot know whether its write was done.',
+      text: 'Removed, committed, removed: three endings. In each, the client of x=1 heard nothing. So it cannot know whether its write was done. The lesson “May I send it again?” shows what it can do.',
       claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
     },
   ],
