@@ -39,11 +39,15 @@ export const flightShape = shaped<Flight>((shape, { from, to, message }) => {
   if ('lastConfig' in message) describeMembers(shape, message.lastConfig);
 });
 
-export function nodeShape({ server: { id, persistent, volatile }, down, outbox }: Node): Shape {
+export function nodeShape({ server: { id, persistent, volatile }, down, disk, outbox }: Node): Shape {
   const shape = emptyShape();
-  say(shape, down, persistent.currentTerm, volatile.commitIndex, volatile.lastApplied);
-  for (const server of [id, persistent.votedFor, volatile.leaderId]) name(shape, server);
-  include(shape, logShape(persistent.log));
+  say(shape, down, volatile.commitIndex, volatile.lastApplied);
+  for (const server of [id, volatile.leaderId]) name(shape, server);
+  for (const { currentTerm, votedFor, log } of [persistent, disk ?? persistent]) {
+    say(shape, currentTerm);
+    name(shape, votedFor);
+    include(shape, logShape(log));
+  }
   include(shape, ...outbox.map(flightShape));
   for (const { follower, waitsFor, readIndex, round } of volatile.reads ?? []) {
     name(shape, follower);

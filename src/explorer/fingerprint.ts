@@ -72,8 +72,11 @@ export class Fingerprints {
     let high = 0;
     for (let place = 0; place < servers; place++) {
       const at = part * 2 * servers + order[place]!;
-      low = stirLow(low, said[at]!);
-      high = stirHigh(high, said[at + 1]!);
+      // What is said is well stirred already, so one multiplication is enough to make its place count.
+      low = Math.imul(low ^ said[at]!, 0x9e3779b1);
+      high = Math.imul(high ^ said[at + 1]!, 0xc2b2ae35);
+      low ^= low >>> 15;
+      high ^= high >>> 16;
     }
     this.low = (this.low + low) | 0;
     this.high = (this.high + high) | 0;

@@ -13,9 +13,10 @@ export interface Known {
 
 export const knowing = (first: Known): Observer<Known> => ({
   first,
-  notices: ({ before: { server: before }, after: { server: after } }) =>
-    after.volatile.commitIndex > before.volatile.commitIndex ||
-    (after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader'),
+  gistOf: ({ id, before: { server: before }, after: { server: after } }) => {
+    const isElected = after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader';
+    return isElected || after.volatile.commitIndex > before.volatile.commitIndex ? id : null;
+  },
   after: ({ leaders, committed }, { after: { server } }) => {
     const { commitIndex } = server.volatile;
     const known = commitIndex > committed.length ? truncate(server.persistent.log, commitIndex) : committed;
@@ -28,7 +29,7 @@ export const knowing = (first: Known): Observer<Known> => ({
 });
 
 /** For questions that look at the servers alone. */
-export const NO_GHOST: Observer<null> = { first: null, notices: () => false, after: () => null, describe: () => {} };
+export const NO_GHOST: Observer<null> = { first: null, gistOf: () => null, after: () => null, describe: () => {} };
 
 /** The first to lead a term stays in the list: Election Safety is about all who ever led it. */
 function led(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {

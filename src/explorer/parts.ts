@@ -8,9 +8,10 @@ import { actsOf, type Possible } from './acts.ts';
 import { type Budget, priceOf, spend } from './budget.ts';
 import type { Flight } from './choice.ts';
 import { flightShape, logShape, nodeShape } from './describe.ts';
-import { answers, feed, isRepeated } from './feed.ts';
+import { feed } from './feed.ts';
 import { Fingerprints } from './fingerprint.ts';
 import { forgetting } from './forget.ts';
+import { happen } from './happen.ts';
 import { HEARTBEAT, isInFirstRound } from './rounds.ts';
 import { emptyShape, keyOf, say, type Shape } from './shape.ts';
 import { distinctions } from './symmetry.ts';
@@ -30,7 +31,7 @@ export interface FlightPart {
 export interface GhostPart<Ghost> {
   readonly id: number;
   readonly ghost: Ghost;
-  /** By the number of an event, that of the next ghost. */
+  /** By the gist of an event, that of the next ghost. */
   readonly next: Map<number, number>;
 }
 export interface BudgetPart {
@@ -45,7 +46,8 @@ export interface Transition extends Event {
   /** Of its node in a state. */
   readonly place: number;
   readonly answer: FlightPart | null;
-  readonly isNoticed: boolean;
+  /** The number of the first event with the same gist for the observer; -1 where it has none. */
+  readonly gist: number;
   readonly isWithinBounds: boolean;
 }
 
@@ -71,6 +73,7 @@ export class Parts<Ghost> {
   private readonly byNumber: (Part<Ghost> | null)[] = [null, null];
   private readonly byKey = new Map<string, Part<Ghost>>();
   private readonly logs = new Map<string, Log>();
+  private readonly gists = new Map<string | number, number>();
   private events = 0;
 
   constructor(model: Model<Ghost>) {
@@ -84,10 +87,10 @@ export class Parts<Ghost> {
     return this.byNumber[id] as Kind;
   }
 
-  node({ server: whole, down, outbox }: Node): NodePart {
+  node({ server: whole, down, disk, outbox }: Node): NodePart {
     const server = this.forget(whole);
-    return this.once(nodeShape({ server, down, outbox }), (id) => {
-      return { id, server: this.withKnownLog(server), down, outbox, offers: null, arrivals: null };
+    return this.once(nodeShape({ server, down, disk, outbox }), (id) => {
+      return { id, server: this.withKnownLog(server), down, disk, outbox, offers: null, arrivals: null };
     });
   }
 
@@ -135,12 +138,12 @@ export class Parts<Ghost> {
     return transition;
   }
 
-  ghostAfter(id: number, event: Event): number {
+  ghostAfter(id: number, event: Transition): number {
     const { ghost, next } = this.numbered<GhostPart<Ghost>>(id);
-    let after = next.get(event.id);
+    let after = next.get(event.gist);
     if (after === undefined) {
       const changed = this.model.observer.after(ghost, event);
-      next.set(event.id, (after = changed === ghost ? id : this.ghost(changed).id));
+      next.set(event.gist, (after = changed === ghost ? id : this.ghost(changed).id));
       this.bytes += BYTES.memo;
     }
     return after;
@@ -158,24 +161,25 @@ export class Parts<Ghost> {
   }
 
   private transition(before: NodePart, input: Event['input']): Transition {
-    const { options, bounds, observer } = this.model;
-    const { server, sent } = feed(before.server, input, options);
-    const term = server.persistent.currentTerm;
-    const sameTerm = term === before.server.persistent.currentTerm;
-    const down = input.type === 'crash';
-    const goesOn = sameTerm && !down && server.volatile.role.name === before.server.volatile.role.name;
-    const reply = sent.find((flight) => answers(flight, input));
-    const others = sent.filter((flight) => flight !== reply && !isRepeated(flight, server));
-    const outbox = [...new Set([...(goesOn ? before.outbox : []), ...others].map((one) => this.flight(one).flight))];
-    const isSame = server === before.server && !down && others.length === 0;
-    const after = isSame ? before : this.node({ server, down, outbox });
+    const { options, bounds } = this.model;
+    const happened = happen(before, input, options);
+    const after = happened.after === before ? before : this.node(happened.after);
+    const answer = happened.answer === undefined ? null : this.flight(happened.answer);
     const id = this.events++;
-    const answer = reply === undefined ? null : this.flight(reply);
-    const isNoticed = observer.notices({ id, input, before, after });
-    const campaigns = !sameTerm && server.persistent.votedFor === server.id;
-    const isWithinBounds = (!campaigns || term <= bounds.term) && isInFirstRound(server);
+    const gist = this.gistOf({ id, input, before, after, answer });
+    const { server } = after;
+    const { currentTerm, votedFor } = server.persistent;
+    const campaigns = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
+    const isWithinBounds = (!campaigns || currentTerm <= bounds.term) && isInFirstRound(server);
     this.bytes += BYTES.transition;
-    return { id, input, before, after, place: server.id - 1, answer, isNoticed, isWithinBounds };
+    return { id, input, before, after, place: server.id - 1, answer, gist, isWithinBounds };
+  }
+
+  private gistOf(event: Event): number {
+    const gist = this.model.observer.gistOf(event);
+    if (gist === null) return -1;
+    if (!this.gists.has(gist)) this.gists.set(gist, event.id);
+    return this.gists.get(gist)!;
   }
 
   /** Equal logs are one object: a long one is neither kept nor described again. */

@@ -211,7 +211,7 @@ export class Space<Ghost> {
   private happen(transition: Transition): void {
     const { next, ghost } = this;
     next[transition.place] = transition.after.id;
-    if (transition.isNoticed) next[ghost] = this.parts.ghostAfter(next[ghost]!, transition);
+    if (transition.gist >= 0) next[ghost] = this.parts.ghostAfter(next[ghost]!, transition);
     this.events[this.count++] = transition;
   }
 

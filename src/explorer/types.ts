@@ -1,5 +1,5 @@
 /** The words of a search: a cluster without time, how far to go, and what to look for. */
-import type { Index, Input, Log, Options, ReadWay, Server, ServerId, Term } from '../raft/index.ts';
+import type { Index, Input, Log, Options, Persistent, ReadWay, Server, ServerId, Term } from '../raft/index.ts';
 import type { Choice, Flight } from './choice.ts';
 import type { Shape } from './shape.ts';
 
@@ -7,6 +7,8 @@ import type { Shape } from './shape.ts';
 export interface Node {
   readonly server: Server;
   readonly down: boolean;
+  /** Only where a broken rule has let the server start with less than its disk holds, until it writes again. */
+  readonly disk?: Persistent | undefined;
   /** What it has sent in its present role and term, and no heartbeat repeats: each of these may still arrive. */
   readonly outbox: readonly Flight[];
 }
@@ -27,6 +29,8 @@ export interface Event {
   readonly input: Input | { readonly type: 'crash' };
   readonly before: Node;
   readonly after: Node;
+  /** To the request that arrives in it. */
+  readonly answer: { readonly flight: Flight } | null;
 }
 
 /** One choice, its events, and the cluster before and after it. */
@@ -40,9 +44,9 @@ export interface Taken<Ghost = unknown> {
 /** Keeps the ghost: what a question must remember of a run, and no server does. The less that is, the fewer states. */
 export interface Observer<Ghost> {
   readonly first: Ghost;
-  /** Whether this event can change any ghost. */
-  notices(event: Event): boolean;
-  /** Pure: it is asked once for each ghost and event. */
+  /** Events with the same gist do the same to every ghost; null for one that changes none. Its `id` is always a safe gist. */
+  gistOf(event: Event): string | number | null;
+  /** Pure: it is asked once for each ghost and gist. */
   after(ghost: Ghost, event: Event): Ghost;
   /** Ghosts of one shape count as one. */
   describe(shape: Shape, ghost: Ghost): void;

@@ -22,7 +22,7 @@ export function modelOf(
   const nodes = world.nodes.map(({ server, status, durable }): Node => {
     const down = status === 'down';
     const kept = down ? { ...server, persistent: durable } : withWaitingClients(server, world);
-    return { server: beforeAnyRound(kept), down, outbox: [] };
+    return { server: beforeAnyRound(kept), down, outbox: [], disk: durable === kept.persistent ? undefined : durable };
   });
   for (let i = 0; i < newcomers; i++) nodes.push({ server: bootNewcomer(nodes.length + 1), down: false, outbox: [] });
   return {

@@ -1,17 +1,20 @@
-/** Bounds that give a question its chance, and let a search end within seconds. */
+/** Bounds that give a question its chance, and let a search end soon. */
 import { lastIndex } from '../raft/index.ts';
-import type { World } from '../sim/index.ts';
+import { messagesInFlight, type World } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { boundsForLogs } from './logs/inquiry.ts';
 import type { Bounds, Question } from './types.ts';
 
 /** By the number of servers: each one more multiplies the steps that are possible. */
-const STEPS = [16, 16, 16, 14, 11, 10, 8, 7, 7, 6];
+const STEPS = [16, 16, 16, 14, 10, 9];
 
-export function boundsFor({ nodes, dials }: World, question: Question): Bounds {
+export function boundsFor(world: World, question: Question): Bounds {
+  const { nodes, dials } = world;
   const term = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
   const last = Math.max(...nodes.map(({ server }) => lastIndex(server.persistent.log)));
-  const steps = STEPS[nodes.length] ?? STEPS.at(-1)!;
+  // So do messages in flight, which also tell the servers apart.
+  const isBusy = messagesInFlight(world).length >= nodes.length;
+  const steps = (STEPS[nodes.length] ?? STEPS.at(-1)!) - Number(isBusy);
   const usual = {
     ...ELECTIONS_ONLY,
     steps,

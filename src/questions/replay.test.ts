@@ -1,5 +1,6 @@
 /** Random steps from the middle of random lives: the simulator must do each, and judge it as the search does. */
 import { expect, test } from 'vitest';
+import { restarts } from '../explorer/claims/claim.ts';
 import { successors } from '../explorer/follow.ts';
 import { Space } from '../explorer/space.ts';
 import type { Taken } from '../explorer/types.ts';
@@ -8,10 +9,11 @@ import { clientSwarm } from '../sim/client-swarm.ts';
 import { CHECKS, createWorld, digest, takeEvent, toArray, type World } from '../sim/index.ts';
 import { createDice, type Dice, swarm } from '../sim/swarm.ts';
 import { cases } from '../testing/cases.ts';
-import { prepare } from './by-hand.ts';
+import { prepare, worldAfter } from './by-hand.ts';
 import { type Watched, watching } from './goals/watching.ts';
 import { modelOf } from './model.ts';
 import { replay } from './replay.ts';
+import { runFrom } from './starts.ts';
 import { relived } from './testing/asking.ts';
 
 function someWorld(seed: number, dice: Dice): World {
@@ -55,4 +57,9 @@ test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))('life %i', (seed) 
   const broken = properties.filter((id) => violations.some(({ check }) => check === id));
   expect((run.at(-1)?.after.ghost ?? aim.observer.first).broken).toEqual(broken);
   expect(digest(present)).toBe(before);
+});
+
+test('what a broken restart leaves out is still on the disk, so a second one loses no more', () => {
+  const run = runFrom({ servers: 1, logs: ['1 1 1'], unsafe: ['losesTail'] }, [...restarts(1), ...restarts(1)]);
+  expect(worldAfter(run).nodes[0]!.server.persistent.log.length).toBe(2);
 });

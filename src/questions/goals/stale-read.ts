@@ -43,7 +43,7 @@ export function staleRead(world: World, way: ReadWay): Aim<Reading> {
     seesClients: true,
     observer: {
       first: { write: lastAnswered(world), read: 'toCome' },
-      notices: (event) => event.input.type === 'read' || toldIn(event).length > 0,
+      gistOf: (event) => (event.input.type === 'read' || toldIn(event).length > 0 ? event.id : null),
       after,
       describe: (shape, { write, read }) => say(shape, write.index, write.term, read),
     },

@@ -3,6 +3,7 @@
  * that judge a run on the screen judge all runs, too, and nothing is defined twice.
  */
 import { WRITE } from '../../explorer/acts.ts';
+import { takerOf } from '../../explorer/happen.ts';
 import type { Event, Node } from '../../explorer/types.ts';
 import { addNode } from '../../sim/adding.ts';
 import { forkGhost, type Ghost } from '../../sim/checks/ghost.ts';
@@ -27,10 +28,10 @@ export function posed(world: World, nodes: readonly Node[]): World {
   return { ...world, nodes: nodes.map((node) => pose(world, node)) };
 }
 
-function pose(world: World, { server, down }: Node): World['nodes'][number] {
+function pose(world: World, { server, down, disk }: Node): World['nodes'][number] {
   const node = nodeOf(world, server.id);
   node.server = server;
-  node.durable = server.persistent;
+  node.durable = disk ?? server.persistent;
   node.status = down ? 'down' : 'up';
   return node;
 }
@@ -55,6 +56,7 @@ export function retake(world: StandIn, ghost: Ghost, event: Event): SimEvent {
 
   const draft = begin(world);
   happensAt(world, node);
+  node.server = takerOf(before, input);
   if (input.type === 'timeout') draft.timer = input.timer;
   if (input.type === 'crash' || input.type === 'restart')
     draft.command = { at: 0, after: 0, name: input.type, args: { server: id } };

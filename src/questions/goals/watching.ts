@@ -1,9 +1,9 @@
 /** The simulator's ghost and its five checks, as the observer of a search. */
-import { describeMembers, entryShape } from '../../explorer/describe.ts';
+import { describeMembers, entryShape, logShape } from '../../explorer/describe.ts';
 import { leads } from '../../explorer/facts.ts';
-import { include, name, say, sayOfEach, type Shape, shaped } from '../../explorer/shape.ts';
+import { include, keyOf, name, say, sayOfEach, type Shape, shaped } from '../../explorer/shape.ts';
 import type { Event, Observer } from '../../explorer/types.ts';
-import { type Entry, entryAt, type Index, lastIndex } from '../../raft/index.ts';
+import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
 import { allTerms, type Ghost, type LeaderGhost } from '../../sim/checks/ghost.ts';
 import { type CheckId, toArray, type World } from '../../sim/index.ts';
 import type { Tail } from '../../sim/tail.ts';
@@ -41,7 +41,7 @@ export function watching(
   const firstTerm = prepared.astray ? 0 : Math.min(...terms);
   return {
     first: { ghost: world.ghost!, broken: brokenNow([]) },
-    notices: (event) => isPublic(event, prepared.astray),
+    gistOf: (event) => (keeps.size + properties.length === 0 ? null : gistOf(event, prepared)),
     after({ ghost, broken }, event) {
       retake(world, ghost, event);
       return { ghost: world.ghost!, broken: brokenNow(broken) };
@@ -62,17 +62,35 @@ export function watching(
   };
 }
 
-/** Whether a property may speak of it. An acknowledgement counts even where it changes nothing at its sender. */
-function isPublic({ input, before: { server: before }, after: { server: after } }: Event, astray: boolean): boolean {
-  const { currentTerm, log } = before.persistent;
-  const appends = input.type === 'message' && input.message.type === 'AppendEntriesRequest';
-  if (astray && (appends || currentTerm !== after.persistent.currentTerm)) return true;
-  return (
-    (appends && input.message.term >= currentTerm) ||
-    log !== after.persistent.log ||
+/** All of an event that the checks look at. An acknowledgement counts even where it changes nothing at its sender. */
+function gistOf(
+  { id, input, before: { server: before }, after: { server: after }, answer }: Event,
+  start: World,
+): string | number | null {
+  const { to, message } = answer?.flight ?? {};
+  const matchIndex = message?.type === 'AppendEntriesResponse' ? message.matchIndex : 0;
+  const acknowledges = matchIndex > start.ghost!.ledger.length;
+  const isPublic =
+    before.persistent.log !== after.persistent.log ||
     leads(before) !== leads(after) ||
-    before.volatile.commitIndex < after.volatile.commitIndex
-  );
+    before.volatile.commitIndex < after.volatile.commitIndex ||
+    before.volatile.lastApplied < after.volatile.lastApplied ||
+    (start.astray && before.persistent.currentTerm !== after.persistent.currentTerm);
+  if (!acknowledges && !isPublic) return null;
+  // While the members change, the checks look at a leader in the middle of an event, too.
+  if (after.persistent.log.change && (leads(before) || leads(after))) return id;
+  return [after.id, input.type, acknowledges && [to, matchIndex], publicOf(before), publicOf(after)].join();
+}
+
+function publicOf(server: Server): string {
+  const { persistent, volatile } = server;
+  return [
+    leads(server),
+    persistent.currentTerm,
+    volatile.commitIndex,
+    volatile.lastApplied,
+    keyOf(logShape(persistent.log)),
+  ].join();
 }
 
 const rowsShape = shaped<Tail<{ entry: Entry; committedIn?: number; claimed?: boolean }>>((shape, rows) => {
