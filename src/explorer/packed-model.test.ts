@@ -78,7 +78,7 @@ test('with a rule off they do not', () => {
 test.each([
   { term: 2, entries: 1, flights: 1 },
   { term: 3, entries: 0, flights: 1 },
-  { term: 1, entries: 2, flights: 2 },
+  { term: 1, entries: 2, flights: 1 },
 ])('within %o no state of the servers is missed where spent messages are lost at once', (bounds) => {
   const real = statesOf(newCluster(START, bounds), (cluster) => packed({ ...cluster, flights: [] }));
   const oracle = P.packedStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());

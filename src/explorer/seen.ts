@@ -4,8 +4,10 @@ export class Seen {
   /** Two halves a slot. Both 0: empty. */
   private slots = new Int32Array(1024);
 
+  /** Shortly before it grows, with the larger array: both are there for a moment. */
   get bytes(): number {
-    return this.slots.byteLength;
+    const isNearlyFull = this.size > (this.slots.length / 2) * FULLEST * 0.99;
+    return this.slots.byteLength * (isNearlyFull ? 3 : 1);
   }
 
   /** Whether it is new. */

@@ -1,8 +1,8 @@
 /** What is too large to be searched. */
 import { messagesInFlight, type World } from '../sim/index.ts';
 
-/** By the search's own estimate. The rest of a gigabyte is for the moment in which the set of fingerprints grows. */
-export const MOST_BYTES = 650_000_000;
+/** By the search's own estimate. The rest of a gigabyte is for the program and its garbage. */
+export const MOST_BYTES = 800_000_000;
 
 export const MOST_SERVERS = 9;
 const MOST_ENTRIES = 2000;

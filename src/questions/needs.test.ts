@@ -4,7 +4,7 @@ import { checkHistory } from '../linearizability/index.ts';
 import { MUTANT_IDS } from '../raft/mutants.ts';
 import { entryNamed } from '../scenarios/library/index.ts';
 import { clientHistory } from '../sim/clients/history.ts';
-import { checkOf, toArray } from '../sim/index.ts';
+import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../sim/index.ts';
 import { LEVELS, needOf, withAllRules, worldAfter } from './index.ts';
 import { answer, found, relived } from './testing/asking.ts';
 
@@ -12,6 +12,12 @@ const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf
 
 test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed for', (rule) => {
   const need = needOf(rule);
+  const row = read('RULES.md')
+    .split('\n')
+    .find((line) => line.includes(`\`${rule}\``));
+  expect(row?.replace(/ +/g, ' ')).toContain(
+    need.kind === 'search' ? `| ${need.property} | ${need.steps} |` : need.why,
+  );
   if (need.kind !== 'search') {
     expect(need.scenario === null ? read(`../${need.file}`) : entryNamed(need.scenario)!.text).toContain(rule);
     return;
@@ -36,3 +42,9 @@ test.each([...LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirectly'] as c
     expect(answer(worldAfter(run), question, bounds).ending?.kind).toBe('none');
   },
 );
+
+test('fixedTimeouts: servers that start together tie term after term', () => {
+  const world = createWorld(defaultRun(1, 3), { unsafe: ['fixedTimeouts'] });
+  advanceTo(world, 3_000_000);
+  expect([newestLeader(world), world.nodes[0]!.durable.currentTerm]).toEqual([null, 20]);
+});

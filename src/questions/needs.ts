@@ -134,7 +134,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
   ),
   wantsLongerLog: unsearched('progress', 'Where all logs are equal, nobody is elected.', TRAPS),
   timerHearsRefusals: unsearched('progress', 'A server that cannot win keeps the others from trying.', TRAPS),
-  fixedTimeouts: unsearched('progress', 'Servers can tie again and again.', 'raft/paper/mutants.test.ts'),
+  fixedTimeouts: unsearched('progress', 'Servers can tie again and again.', 'questions/needs.test.ts'),
   lowersCommitIndex: unsearched(
     'progress',
     'A follower forgets that an entry is committed, though it has applied it.',

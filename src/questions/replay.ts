@@ -14,8 +14,14 @@ import { createPost, type Post, type Use } from './post.ts';
 import { stepOf } from './says.ts';
 import type { Played, PlayedStep } from './types.ts';
 
-/** `kept`: what is to be in flight still at the end. */
-export function replay(prepared: Prepared, run: readonly Taken[], kept: readonly Flight[] = []): Played {
+export interface AtTheEnd {
+  /** What is to be in flight still. */
+  readonly kept?: readonly Flight[];
+  /** Nothing else is. Otherwise what the last step sends stays, so that the run ends with what it is to show. */
+  readonly only?: boolean;
+}
+
+export function replay(prepared: Prepared, run: readonly Taken[], { kept = [], only = false }: AtTheEnd = {}): Played {
   const world = forkWorld(prepared.world);
   const post = createPost(world);
   /** By event, what is still to come. */
@@ -33,7 +39,7 @@ export function replay(prepared: Prepared, run: readonly Taken[], kept: readonly
         return isNeedless(event, taken, post) ? [] : play(world, post, event, uses.flat());
       }),
     );
-    post.dropNeedless(uses.flat());
+    if (only || taken !== run.at(-1)) post.dropNeedless(uses.flat());
     return { ...stepOf(taken, world.options), commands: world.run.commands.slice(first), end: momentIn(world) };
   });
   return { run: world.run, prepare, start, steps, decisive: decisiveAmong(events) };

@@ -73,9 +73,11 @@ describe('entries and elections', () => {
 
   test('a committed entry is lost only with a rule off', () => {
     const world = worldAfter(runFrom({ servers: 3 }, [...stands(1, 2), ...writes(1), ...brings(1, 2)]));
-    expect(endingOf(world, { kind: 'committedLost' }, { steps: 8 })).toBe('none');
+    expect(endingOf(world, { kind: 'committedLost' }, { term: 2 })).toBe('none');
     act(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
-    expect(logsIn(relived(found(world, { kind: 'committedLost' }))).filter(([term]) => term === 2)).toHaveLength(2);
+    expect(
+      logsIn(relived(found(world, { kind: 'committedLost' }, { term: 2 }))).filter(([term]) => term === 2),
+    ).toHaveLength(2);
   });
 
   test('a request for a vote that was lost before the start is not sent again', () => {

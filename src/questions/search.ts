@@ -75,7 +75,7 @@ export function walk(
   const next = successors(space, state)
     .filter(({ taken }) => taken.after !== taken.before || shows(goal, taken))
     .map(({ taken }) => stepOf(taken, world.options));
-  const played = replay(prepared, run, space.cluster(state).flights);
+  const played = replay(prepared, run, { kept: space.cluster(state).flights });
   return { ok: true, walk: { played, shows: run.length > 0 && shows(goal, run.at(-1)!), next } };
 }
 

@@ -43,7 +43,7 @@ export function runFrom(start: Start, after: readonly Cue[] = []): Run {
   const space = new Space(modelOf(prepared.world, ANYTHING, { observer: NO_GHOST, goal: {}, seesMessages: true }));
   const { run, state } = followAll(space, after);
   const { nodes, flights } = space.cluster(state);
-  return replay(prepared, run, [...flights, ...nodes.flatMap(({ outbox }) => outbox)]).run;
+  return replay(prepared, run, { kept: [...flights, ...nodes.flatMap(({ outbox }) => outbox)], only: true }).run;
 }
 
 /** Three servers, three terms, two entries, two messages in flight, all rules on: every run, however long. */

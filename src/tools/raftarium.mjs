@@ -7,9 +7,18 @@ import { missingPackages, requireNode, root } from './install.mjs';
 requireNode();
 const cache = `${root}/node_modules/.cache/raftarium`;
 const bundle = `${cache}/main.js`;
-const rooms = ['raft', 'linearizability', 'sim', 'address', 'scenarios', 'trace', 'tools/cli'].map(
-  (room) => `${root}/src/${room}`,
-);
+const rooms = [
+  'raft',
+  'linearizability',
+  'sim',
+  'address',
+  'scenarios',
+  'trace',
+  'narration',
+  'explorer',
+  'questions',
+  'tools/cli',
+].map((room) => `${root}/src/${room}`);
 
 if (newest() > timeOf(bundle)) await make();
 await import(pathToFileURL(bundle).href);

@@ -11,9 +11,10 @@ import { ALWAYS, CLAIMS } from './index.ts';
 const start = { servers: 3 };
 
 describe('what always holds', () => {
-  /** The first of them that a choice refutes. */
+  const all = Object.entries(ALWAYS);
+  /** The first of them that a choice refutes. One that changes nothing refutes none. */
   const refuted = (taken: Taken<Known>): string | undefined =>
-    Object.entries(ALWAYS).find(([, { broken }]) => broken(taken))?.[0];
+    taken.after === taken.before ? undefined : all.find(([, { broken }]) => broken(taken))?.[0];
 
   test.each([
     ['four terms, as Figure 8 needs them', { term: 4, entries: 1 }],

@@ -1,9 +1,9 @@
 /** Each kind of question, put to a prepared world. */
-import { NO_GHOST, knowing } from '../../explorer/known.ts';
+import { knowing } from '../../explorer/known.ts';
 import type { Claim } from '../../explorer/claims/claim.ts';
 import { claimNamed } from '../../explorer/claims/index.ts';
 import { beginningOf } from '../../explorer/search.ts';
-import { lastIndex, type Log, type ReadWay, type Term, termAt } from '../../raft/index.ts';
+import type { ReadWay } from '../../raft/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import { counted, serverNames } from '../../sim/english.ts';
 import { type CheckId, CHECKS, type World } from '../../sim/index.ts';
@@ -14,6 +14,7 @@ import { type Aim, demandServer, Unaskable } from './aim.ts';
 import { avoiding, comesTrue } from './conditions.ts';
 import { committedLost, entryLost, wins } from './entries.ts';
 import { expected } from './expectations.ts';
+import { logsAre } from './logs.ts';
 import { staleRead } from './stale-read.ts';
 import { type Watched, watching } from './watching.ts';
 
@@ -75,26 +76,6 @@ function claimed({ options: { voters } }: World, claim: Claim): Aim {
 function breaks(world: World, property: CheckId | 'any'): Aim<Watched> {
   const properties = property === 'any' ? CHECKS.map(({ id }) => id) : [property];
   return { observer: watching(world, properties), goal: { reached: ({ ghost }) => ghost.broken.length > 0 } };
-}
-
-function logsAre({ nodes }: World, logs: readonly (readonly Term[])[], { snapshots }: Bounds): Aim {
-  if (logs.length !== nodes.length) {
-    throw new Unaskable(
-      `The question has ${counted(logs.length, 'log', 'logs')}, and the run ${counted(nodes.length, 'server', 'servers')}.`,
-    );
-  }
-  if (snapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
-    throw new Unaskable(
-      'A snapshot does not show the terms of its entries. Ask for whole logs in a run without snapshots.',
-    );
-  }
-  const has = (log: Log, terms: readonly Term[]) =>
-    lastIndex(log) === terms.length && terms.every((term, i) => termAt(log, i + 1) === term);
-  return {
-    observer: NO_GHOST,
-    named: nodes.map(({ id }) => id),
-    goal: { reached: ({ servers }) => logs.every((terms, i) => has(servers[i]!.persistent.log, terms)) },
-  };
 }
 
 function valid(world: World, given: NamedCondition, bounds: Bounds): NamedCondition {

@@ -2,12 +2,11 @@
 import { ELECTIONS_ONLY } from '../bounds.ts';
 import { runFrom } from '../starts.ts';
 import type { Bounds, Inquiry } from '../types.ts';
-import { planFor, type Terms } from './plan.ts';
+import { entriesIn, planFor, type Terms } from './plan.ts';
 
 /** Each entry takes a write. One more term lets a leader spread what the last one left. */
 export function boundsForLogs(logs: readonly Terms[]): Bounds {
-  const entries = new Set(logs.flatMap((log) => log.map((term, i) => `${i} ${term}`)));
-  return { ...ELECTIONS_ONLY, term: Math.max(0, ...logs.flat()) + 1, writes: entries.size, crashes: Infinity };
+  return { ...ELECTIONS_ONLY, term: Math.max(0, ...logs.flat()) + 1, writes: entriesIn(logs), crashes: Infinity };
 }
 
 export function logsInquiry(logs: readonly Terms[]): Inquiry {

@@ -17,8 +17,12 @@ export interface PlannedTerm {
 
 const MOST_TRIES = 50_000;
 
+/** How many different entries the logs hold. */
+export const entriesIn = (logs: readonly Terms[]): number =>
+  new Set(logs.flatMap((log) => log.map((term, i) => `${i} ${term}`))).size;
+
 /** How long two logs are the same. */
-export function sharedBy(a: Terms, b: Terms): number {
+function sharedBy(a: Terms, b: Terms): number {
   const differs = a.findIndex((term, i) => b[i] !== term);
   return differs < 0 ? a.length : differs;
 }
