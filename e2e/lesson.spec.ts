@@ -132,8 +132,7 @@ test('the reader gets a stale answer by hand, and the lesson notices', async ({ 
   const [lesson, cluster] = [new Lesson(page), new Cluster(page)];
   await page.goto('./#lesson/stale-read/your-turn');
   await lesson.expectTo('Your turn');
-  await cluster.server(4).click();
-  await cluster.button('Client read').click();
+  await cluster.choose(4, 'Read here');
   await page.getByRole('radio', { name: /^Any server/ }).check();
   await cluster.button('Send').click();
   await cluster.button('Play').click();
