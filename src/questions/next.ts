@@ -2,11 +2,12 @@
 import { followAll, successors } from '../explorer/follow.ts';
 import { NO_GHOST } from '../explorer/known.ts';
 import { Space, type State } from '../explorer/space.ts';
-import type { Taken } from '../explorer/types.ts';
+import type { Node, Taken } from '../explorer/types.ts';
+import { bootServer } from '../raft/index.ts';
 import type { Parsed, World } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { prepare } from './by-hand.ts';
-import { differencesOf } from './differences.ts';
+import { type Difference, differencesOf } from './differences.ts';
 import { sizeProblem } from './limits.ts';
 import { modelOf } from './model.ts';
 import { replay } from './replay.ts';
@@ -24,6 +25,16 @@ const spaceOf = (prepared: World): Space<unknown> =>
     ),
   );
 
+/** A server that is down has lost its role already (PS-4). */
+function differencesAt({ server, down }: Node, after: Node): readonly Difference[] {
+  if (!down) return differencesOf(server, after.server);
+  if (after.down) return [];
+  return [
+    { about: 'role', does: 'runs again' },
+    ...differencesOf(bootServer(server.id, server.persistent), after.server),
+  ];
+}
+
 /** The most telling first. */
 export function whatNext(world: World): Parsed<{ prospects: readonly Prospect[] }> {
   const problem = sizeProblem(world);
@@ -33,8 +44,9 @@ export function whatNext(world: World): Parsed<{ prospects: readonly Prospect[] 
   const prospects = new Map<string, Prospect>();
 
   function count(...run: readonly Taken[]): void {
-    for (const [i, server] of run.at(-1)!.after.servers.entries()) {
-      for (const { about, does } of differencesOf(run[0]!.before.servers[i]!, server)) {
+    for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
+      const { server } = node;
+      for (const { about, does } of differencesAt(run[0]!.before.nodes[i]!, node)) {
         const differs = `S${server.id} ${does}`;
         const { runs = 0, steps = run.map((taken) => stepOf(taken, world.options)) } = prospects.get(differs) ?? {};
         prospects.set(differs, { differs, about, server: server.id, runs: runs + 1, steps });

@@ -209,6 +209,14 @@ test('what could come next is grouped by what differs, and can be played', () =>
   expect(newestLeader(relived(playSteps(world, choices)))?.id).toBe(2);
 });
 
+test('a leader that is down runs again, and has no leadership to lose', () => {
+  const world = worldAfter(runFrom({ servers: 3 }, stands(1, 2)));
+  act(world, 'crash', { server: 1 });
+  const next = whatNext(world);
+  const ofS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ differs }) => differs) : [];
+  expect(ofS1).toEqual(['S1 runs again', 'S1 stands for term 2']);
+});
+
 test('what a search takes for granted about its start is said', () => {
   const world = running();
   act(world, 'setDial', { dial: 'diskLatency', value: 5000 });
