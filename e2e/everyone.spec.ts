@@ -138,6 +138,7 @@ test.describe('by touch', () => {
         ['Shift+G', 'Run until'],
         ['s', 'Share this moment'],
         ['Shift+S', 'Scenarios'],
+        ['Shift+Q', 'Ask about all of them'],
       ] as const) {
         await page.keyboard.press(key);
         await expect(page.getByRole('dialog')).toBeVisible();
