@@ -134,6 +134,7 @@ test.describe('by touch', () => {
       for (const [key, name] of [
         ['?', 'Keys'],
         ['w', 'Client write'],
+        ['r', 'Client read'],
         ['g', 'Go to time'],
         ['Shift+G', 'Run until'],
         ['s', 'Share this moment'],

@@ -1,5 +1,5 @@
 /** What the pointer means on the stage: select, act, drag a token, draw a lasso, cut links, open a menu (design §5.1). */
-import { useRef, useState, type MouseEvent, type PointerEvent } from 'react';
+import { useRef, useState, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
 import { placeIn as pointOf } from '../../components/measuring/placeIn.ts';
 import { useFields } from '../../components/useFields.ts';
 import { thingsAt } from '../../geometry/hit.ts';
@@ -91,9 +91,9 @@ export function useGestures(input: GestureInput) {
 
   const handlers = {
     onPointerDown(event: PointerEvent<HTMLElement>) {
+      if (event.isPrimary) spent.current = false;
       if (event.button !== 0 || !event.isPrimary || isControl(event)) return;
       const at = pointOf(event);
-      spent.current = false;
       const first = under(at, event)[0] ?? null;
       const server = first?.kind === 'server' ? first.server : 0;
       const position = positions[server] ?? at;
@@ -149,6 +149,11 @@ export function useGestures(input: GestureInput) {
       end();
     },
     onPointerCancel: end,
+    // A long menu opens under the finger: lifting it must not click an item.
+    onTouchEnd(event: TouchEvent<HTMLElement>) {
+      if (spent.current && event.cancelable) event.preventDefault();
+      spent.current = false;
+    },
     onClick(event: MouseEvent<HTMLElement>) {
       if (spent.current || isControl(event)) return void (spent.current = false);
       const at = pointOf(event);
