@@ -1,6 +1,7 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectConflict } from '../../components/client.ts';
+import { selectJudges } from '../../components/question/look.ts';
 import { selectMembersChange } from '../../components/quorum/names.ts';
 import { type State, useStore } from '../../store/index.ts';
 import type { GoesByProps } from './GoesBy.tsx';
@@ -23,6 +24,8 @@ const selectKey = (state: State): string =>
 export function storedAt(state: State, id: number): string {
   const server = state.servers[id];
   if (!server || server.status === 'down' || (state.viewAs !== 0 && state.viewAs !== id)) return '';
+  // What a store holds may be what a lesson asks.
+  if (!selectJudges(state)) return '';
   const key = selectKey(state);
   const pair = server.store.find(([name]) => name === key);
   return pair?.join('=') ?? (server.store.length === server.storeSize ? words.noValue(key) : '');
