@@ -68,7 +68,7 @@ function Content({ shown }: { readonly shown: Shown }) {
     case 'need': {
       const { kind, why, scenario } = shown.need;
       return (
-        <Heading kicker={words.needed(shown.rule)} title={words.need[kind]} detail={why}>
+        <Heading kicker={words.needed(shown.rule)} title={words.need[kind]} detail={words.withoutIt(why)}>
           {scenario !== null && (
             <Button look="primary" onClick={() => void actions.openScenario(scenario, { playing: true })}>
               {words.scenario}

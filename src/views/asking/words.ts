@@ -37,7 +37,11 @@ export const words = {
       ? 'Messages that overlap, such as an answer that arrives a term late.'
       : `More than ${counted(flights, 'message', 'messages')} in flight while other things happen.`,
   needed: (rule: MutantId) => `Is ${ruleName(rule)} needed?`,
-  need: { progress: 'Not for the five safety properties.', beyond: 'Yes, in runs that this search does not reach.' },
+  need: {
+    progress: 'Yes, but not for the five safety properties.',
+    beyond: 'Yes, in runs that this search does not reach.',
+  },
+  withoutIt: (why: string) => `Without it: ${why}`,
   scenario: 'Play the scenario that shows it',
   next: 'What could come next?',
   prospects: (count: number) =>
