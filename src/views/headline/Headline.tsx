@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode, Suspense } from 'react';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { HeadlineText, Mark } from '../../components/headline/HeadlineText.tsx';
 import { useAnswer } from '../../components/useAnswer.ts';
@@ -6,7 +6,11 @@ import { seenHeadline } from '../../narration/seen.ts';
 import { Navigation } from './Navigation.tsx';
 import styles from '../../components/headline/Headline.module.css';
 import { words } from './words.ts';
-import { EventHeadline } from '../spacetime/Toolbar.tsx';
+
+/** It brings the words of all events, which the first picture does without. */
+const EventHeadline = lazy(() =>
+  import('../spacetime/EventHeadline.tsx').then((loaded) => ({ default: loaded.EventHeadline })),
+);
 
 /** In the space-time diagram the headline tells of the selected event; a broken property comes before it. */
 const selectTold = ({ dock, selection, headline }: State) =>
@@ -28,7 +32,9 @@ export function Headline() {
       ) : told < 0 ? (
         always
       ) : (
-        <EventHeadline event={told} otherwise={always} />
+        <Suspense fallback={always}>
+          <EventHeadline event={told} otherwise={always} />
+        </Suspense>
       )}
       <Navigation />
     </header>

@@ -1,9 +1,5 @@
-import { type ReactNode, useMemo } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { plain, sentenceOf } from '../../narration/index.ts';
-import { actions, type State, useStore } from '../../store/index.ts';
-import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
-import { useEventRow } from '../../components/useEventRow.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { fitTo, followNow, toggleCollapsed, useLook } from './look.ts';
 import { questionAbout } from './useStory.ts';
 import { words } from './words.ts';
@@ -61,14 +57,4 @@ async function fitCauses(question: NonNullable<ReturnType<typeof questionAbout>>
     ...onTheirWay.map(({ deliverAt }) => deliverAt).filter(Number.isFinite),
   ];
   if (times.length > 0) fitTo(Math.min(...times), Math.max(...times));
-}
-
-const selectTerm = (server: number) => (state: State) => state.servers[server]?.currentTerm ?? state.headline.term;
-
-/** The selected event in the largest type; `otherwise` until it is known. */
-export function EventHeadline({ event, otherwise }: { readonly event: number; readonly otherwise: ReactNode }) {
-  const row = useEventRow(event);
-  const term = useStore(useMemo(() => selectTerm(row?.server ?? 0), [row]));
-  if (!row) return otherwise;
-  return <HeadlineText term={term} text={words.title(plain(sentenceOf(row).headline))} support={words.support} />;
 }
