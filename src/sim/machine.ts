@@ -2,6 +2,7 @@
  * The state machine that the log feeds: a small key-value store. Its value depends on the applied entries alone
  * (AP-2), so what one server computed serves all that apply the same entry to the same value.
  */
+import { incremented } from '../linearizability/model.ts';
 import type { Fired } from '../raft/fired.ts';
 import { type Entry, entryAt, type Log, type Snapshot, snapshotOf } from '../raft/log.ts';
 import { executeOnce, registerClient, serialOf, type Sessions, type SessionStep } from '../raft/sessions.ts';
@@ -182,13 +183,6 @@ function withValue(machine: Machine, applied: Index, position: number, key: stri
   const keys = [...machine.keys.slice(0, place), key, ...machine.keys.slice(place)];
   const values = [...machine.values.slice(0, place), value, ...machine.values.slice(place)];
   return machineOf(applied, keys, values, machine.content ^ pairHash(key, value), value, machine.sessions);
-}
-
-/** The next whole number, null where there is none that a double holds exactly. */
-function incremented(value: string): string | null {
-  if (!/^-?[0-9]{1,16}$/.test(value)) return null;
-  const next = Number(value) + 1;
-  return Number.isSafeInteger(next) ? String(next) : null;
 }
 
 const without = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);

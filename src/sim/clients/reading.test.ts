@@ -92,3 +92,12 @@ test('each client works at its own rate, one operation at a time, until the dial
   expect(of(3).length).toBeGreaterThan(200);
   expect(of(3).filter(({ invokedAt }, i, all) => i > 0 && invokedAt < all[i - 1]!.returnedAt)).toEqual([]);
 });
+
+test('choosing leases again switches on what they have lost meanwhile', () => {
+  const world = settledWorld();
+  act(world, 'setReads', { way: 'lease' });
+  expect(act(world, 'setReads', { way: 'lease' }).refusal?.reason).toBe('readsAreSo');
+  act(world, 'setOption', { option: 'stickiness', state: 'off' });
+  act(world, 'setReads', { way: 'lease' });
+  expect(world.options.stickiness).toBe(true);
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo, nodeOf, type SimEvent, takeEvent, toArray, type World } from '../index.ts';
+import { act, advanceTo, isFault, nodeOf, type SimEvent, takeEvent, toArray, type World } from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld } from '../testing/lives.ts';
 
 function during(world: World, millis: number): SimEvent[] {
@@ -59,4 +59,8 @@ test('a cut stops what one client has on its way, and nothing of another', () =>
   act(world, 'write', { target, client: 2 });
   during(world, 100);
   expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
+});
+
+test('to cut a client off from nobody is no fault', () => {
+  expect([[1], []].map((servers) => isFault('cutClient', { servers }))).toEqual([true, false]);
 });

@@ -16,6 +16,7 @@ export const cutClient = defineCommand({
     { name: 'client', type: 'client', label: 'Client' },
     { name: 'servers', type: 'servers', label: 'Cut off from', mayBeEmpty: true },
   ],
+  mends: ({ servers }) => servers.length === 0,
   help: 'The client neither reaches nor hears these servers. Its links to all others work.',
   sentence: ({ client = FIRST_CLIENT, servers }) =>
     servers.length === 0 ? `You heal the links of C${client}.` : `You cut C${client} off from ${serverNames(servers)}.`,

@@ -120,6 +120,8 @@ export interface Definition<Id extends string, Params extends readonly Param[]> 
   readonly key: string;
   /** It breaks something or keeps a message back; other acts mend, bring forward or set. */
   readonly fault?: true;
+  /** With these arguments a fault takes itself back. */
+  mends?(args: ArgsOf<Params>): boolean;
   readonly params: Params;
   /** What it is good for, in one or two sentences. */
   readonly help: string;
@@ -152,6 +154,7 @@ export interface CommandDefinition<Id extends string = string> {
   readonly subject: Subject;
   readonly key: string;
   readonly fault?: true;
+  mends?(args: CommandArgs): boolean;
   readonly params: readonly Param[];
   readonly help: string;
   sentence(args: CommandArgs, message: string): string;

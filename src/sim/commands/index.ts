@@ -98,7 +98,7 @@ const BY_NAME: ReadonlyMap<string, CommandDefinition> = new Map(COMMANDS.map((co
 /** Whether it breaks something, done so; the others are the reader's acts. */
 export function isFault(name: string, args: CommandArgs): boolean {
   const definition = commandNamed(name);
-  if (definition?.fault === true) return true;
+  if (definition?.fault === true) return definition.mends?.(args) !== true;
   return (
     definition?.params.some((param) => 'unsafe' in param && (args[param.name] ?? param.default) !== param.default) ??
     false

@@ -1,4 +1,5 @@
 import { DEFAULT_WAY, switchesFor, WAY_IDS, type WayId, wayOf } from '../clients/ways.ts';
+import type { OptionId } from '../options.ts';
 import { defineCommand } from './define.ts';
 import { refuse } from './refusals.ts';
 import { switchOptions } from './set-option.ts';
@@ -14,7 +15,11 @@ export const setReads = defineCommand({
     `You let clients read ${howOf(way)}${way === 'lease' ? ', with loyal voters and CheckQuorum' : ''}.`,
   name: ({ way }) => `Reads: ${wayOf(way as WayId).label}`,
   then: '',
-  possible: ({ clients }, { way }) => (clients.reads === way ? refuse('readsAreSo', { how: howOf(way) }) : null),
+  possible: ({ clients, options }, { way }) => {
+    const needed = Object.keys(switchesFor(way as WayId)) as OptionId[];
+    const isSo = clients.reads === way && needed.every((id) => options[id] === true);
+    return isSo ? refuse('readsAreSo', { how: howOf(way) }) : null;
+  },
   apply: (world, { way }) => {
     world.clients.reads = way as WayId;
     switchOptions(world, switchesFor(world.clients.reads));
