@@ -39,7 +39,7 @@ async function embed(page: Page, rest: string, { width = 720, height = 420 } = {
   const source = `${host.address}?embed${rest}`.replaceAll('&', '&amp;');
   await writeFile(
     join(folder, 'index.html'),
-    `<!doctype html><title>A course</title><h1>Consensus</h1>
+    `<!doctype html><title>A course</title><link rel="icon" href="data:,"><h1>Consensus</h1>
      <iframe src="${source}" width="${width}" height="${height}" title="Raft"></iframe>`,
   );
   await page.goto(blog.address);

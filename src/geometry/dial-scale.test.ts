@@ -15,7 +15,7 @@ describe.each(DIALS.map((dial) => [dial.id, dial] as const))('the slider of %s',
   });
   test('moves on every press of a key and stays in range', () => {
     let value: number = dial.min;
-    for (let press = 0; press < 50; press++) {
+    for (let press = 0; press < 50 && value < dial.max; press++) {
       const next = moved(dial, value, positionOf(dial, value) + 1);
       expect(next).toBeGreaterThan(value);
       expect(next).toBeLessThanOrEqual(dial.max);

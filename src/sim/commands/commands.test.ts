@@ -89,8 +89,8 @@ test('a message is called by what it is where something is done to it', () => {
   );
   expect(commandSentence('drop', { message: 7 })).toBe('You drop message m7.');
   expect(messageName({ kind: 'voteGranted', from: 3, to: 1 })).toBe('S3’s vote for S1');
-  expect(messageName({ kind: 'clientRequest', from: 0, to: 1 })).toBe('the client’s request to S1');
-  expect(messageName({ kind: 'clientAnswer', from: 1, to: 0 })).toBe('S1’s answer to the client');
+  expect(messageName({ kind: 'clientRequest', from: 0, to: 1 })).toBe('C1’s request to S1');
+  expect(messageName({ kind: 'clientAnswer', from: 1, to: 0, client: 2 })).toBe('S1’s answer to C2');
   expect(shortMessageName(sort)).toBe('S1’s request');
 });
 
