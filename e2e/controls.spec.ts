@@ -15,7 +15,7 @@ test('menus have the focus while they are open, and give it back', async ({ page
     await page.keyboard.press('ArrowDown');
     await expect(item('Pause')).toBeFocused();
     await page.keyboard.press('End');
-    await expect(item('Cut off')).toBeFocused();
+    await expect(item('Can it win?')).toBeFocused();
     await page.keyboard.press('ArrowDown');
     await expect(item('Crash')).toBeFocused();
     await page.keyboard.press('t');

@@ -135,7 +135,6 @@ test('the reader gets a stale answer by hand, and the lesson notices', async ({ 
   await cluster.choose(4, 'Read here');
   await page.getByRole('radio', { name: /^Any server/ }).check();
   await cluster.button('Send').click();
-  await cluster.button('Play').click();
   await expect(lesson.panel).toContainText('That server had not applied x=2 yet');
   // The scenario's own stale read comes at 0.623 s.
   await expect(cluster.clock).toHaveText(/^0\.59\d s$/);

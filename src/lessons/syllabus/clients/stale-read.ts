@@ -163,7 +163,7 @@ export const staleRead: Lesson = {
       text: 'Back to the moment when x=2 is done. Even on the majority side, some stores are still behind. Get a stale answer there yourself.',
       highlight: [{ kind: 'server', server: 4 }],
       task: {
-        does: 'Right-click or long-press S4, and choose “Read here”. Send it with the way “Any server”. Then press Play.',
+        does: 'Right-click or long-press S4, and choose “Read here”. Send it with the way “Any server”, and let the run play.',
         until: { condition: 'notLinearizable', args: {} },
         hint: 'Read before the next heartbeat of S3 tells S4 of the commit. If you are late, go back a step.',
         because: 'That server had not applied x=2 yet, and it asked nobody.',
