@@ -34,10 +34,10 @@ test('a server has what can be done to it now, the shortest names first, in a to
     'Crash',
     'Pause',
     'Cut off',
-    'Read here',
     'Write here',
     'Time out now',
     'Take a snapshot',
+    'Read here',
     'Can it win?',
   ]);
   const ofLeader = labels(draw({ kind: 'server', server: 1 }));

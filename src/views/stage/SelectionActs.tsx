@@ -50,6 +50,8 @@ export function SelectionActs(props: SelectionActsProps) {
   const offers = shortestFirst(offersAt(selection, world)).filter(
     ({ id, key, act }) => (act.kind === 'ask' ? key : commandNamed(id)?.key) !== '',
   );
+  // The last ones give way where room is short. Reading can: the row of tools has it too.
+  if (kind === 'server') offers.sort((a, b) => Number(a.id === 'read') - Number(b.id === 'read'));
   if (!embedded) offers.push(...questionsAt(selection));
   return offers.length > 0 && <Acts key={words.thing(selection)} {...props} thing={selection} offers={offers} />;
 }

@@ -43,7 +43,11 @@ describe('the buttons of a selection', () => {
     const arrangement = arranged();
     const place = placeActs(server(1), buttons, { arrangement, ...nothing });
     expect(place).toMatchObject({ anchor: 'foot', bottom: 506 });
-    expect(placeActs(server(1), buttons, { arrangement, ...nothing, taken: [place!] })).toBeNull();
+    expect(placeActs(server(1), buttons, { arrangement, ...nothing, taken: [place!] })).toMatchObject({
+      anchor: 'start',
+      count: 4,
+    });
+    expect(placeActs(server(1), buttons, { arrangement, ...nothing, taken: [arrangement.frame] })).toBeNull();
   });
 
   test('stand beside the line of a message, and never on it', () => {

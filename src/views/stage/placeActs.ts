@@ -1,5 +1,5 @@
 /** Where the buttons of the selection stand: beside its words or its line, and on nothing that says something. */
-import { range, sum } from 'd3';
+import { sum } from 'd3';
 import { placeBeside } from '../../geometry/beside.ts';
 import type { Slot } from '../../geometry/labels.ts';
 import { BAND_WIDTH, STOP_RADIUS } from '../../geometry/partition.ts';
@@ -67,16 +67,20 @@ export function placeActs(thing: Thing, buttons: readonly ActsButton[], around: 
   const whole = buttons.map(({ width, height, cap }) => ({ width: width + cap, height }));
   const shown = (caps: boolean, count: number, place: Place | null) => place && { ...place, caps, count };
   const all = buttons.length;
+  const fewer = (count: number): ActsPlace | null => {
+    if (count < LEAST) return null;
+    const first = buttons.slice(0, count);
+    return (
+      shown(false, count, placeAtThing(thing, first, around) ?? placeAtFoot(thing, first, around)) ?? fewer(count - 1)
+    );
+  };
   // Their keys are the first to go, then the last of them: Inspect has all.
   return (
     shown(true, all, placeAtThing(thing, whole, around)) ??
     shown(false, all, placeAtThing(thing, buttons, around)) ??
     shown(true, all, placeAtFoot(thing, whole, around)) ??
     shown(false, all, placeAtFoot(thing, buttons, around)) ??
-    range(all - 1, LEAST - 1, -1)
-      .map((count) => shown(false, count, placeAtFoot(thing, buttons.slice(0, count), around)))
-      .find((place) => place !== null) ??
-    null
+    fewer(all - 1)
   );
 }
 
