@@ -16,6 +16,6 @@ export function handOver(turn: Turn, follower: ServerId, options: Options): void
   if (volatile.role.name !== 'leader' || extrasIn(volatile.role).transferee !== follower) return;
   report(turn, LEVEL);
   report(turn, TOLD);
-  if (options.leases === true) giveUpLease(turn);
+  giveUpLease(turn, volatile.role, options);
   sendTerm(turn, follower, timeoutNowRequest(persistent.currentTerm), options);
 }

@@ -7,10 +7,10 @@ import { acted, actedOn } from './fired.ts';
 import { type Count, countOf, isEnough } from './quorum.ts';
 import { extrasIn, withExtras, withSlots } from './state.ts';
 import { changeRole, report, type Turn } from './turn.ts';
-import type { Options, Rounds, Server, ServerId } from './types.ts';
+import type { Leader, Options, Rounds, Server, ServerId } from './types.ts';
 
 const LEASE_GIVEN_UP = acted('LT-5');
-const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0, hasHandedOver: false };
+const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0 };
 
 export function roundsOf({ volatile: { role } }: Server): Rounds {
   return (role.name === 'leader' ? extrasIn(role).rounds : undefined) ?? NO_ROUNDS;
@@ -29,7 +29,7 @@ export function beginRound(turn: Turn, options: Options): void {
   const before = roundsOf(server);
   const round = before.round + 1;
   changeRounds(turn, { round });
-  if (clock !== undefined && usesLeases(options) && !before.hasHandedOver) {
+  if (clock !== undefined && usesLeases(options) && !hasHandedOver(server)) {
     const useful = before.renewals.filter(({ until }) => until > clock.now);
     changeRounds(turn, { renewals: [...useful, { round, until: clock.now + clock.leaseDuration }] });
   }
@@ -55,13 +55,17 @@ export function countRound(server: Server, round: number, options: Options): Cou
 
 /**
  * LT-5: loyal voters do vote for a successor. TimeoutNow may arrive long after the transfer was given up, so there is no
- * lease for the rest of the term.
+ * lease for the rest of the term. That is noted without leases too, since they may be switched on later.
  */
-export function giveUpLease(turn: Turn): void {
-  if (roundsOf(turn.server).hasHandedOver) return;
-  report(turn, LEASE_GIVEN_UP);
-  changeRounds(turn, { renewals: [], leaseUntil: 0, hasHandedOver: true });
+export function giveUpLease(turn: Turn, leader: Leader, options: Options): void {
+  if (hasHandedOver(turn.server)) return;
+  changeRole(turn, withExtras(leader, { hasHandedOver: true }));
+  if (options.leases === true) report(turn, LEASE_GIVEN_UP);
+  if (extrasIn(leader).rounds !== undefined) changeRounds(turn, { renewals: [], leaseUntil: 0 });
 }
+
+const hasHandedOver = ({ volatile: { role } }: Server): boolean =>
+  role.name === 'leader' && extrasIn(role).hasHandedOver === true;
 
 function changeRounds(turn: Turn, changed: Partial<Rounds>): void {
   const { role } = turn.server.volatile;

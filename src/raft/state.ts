@@ -37,9 +37,13 @@ export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending:
 /** The extras with some of them changed. */
 export function extrasWith(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
   const now = { ...extras, ...changed };
-  const { heard, transferee, sending, changes, catchUp, rounds } = now;
-  const isIdle = heard.length === 0 && transferee === NOBODY && sending.length === 0;
-  return isIdle && changes.length === 0 && catchUp === null && rounds === undefined ? NO_EXTRAS : now;
+  return isIdle(now) && now.hasHandedOver === undefined ? NO_EXTRAS : now;
+}
+
+/** Whether a leader does nothing beyond Figure 2 at present. */
+export function isIdle({ heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras): boolean {
+  const areEmpty = heard.length === 0 && sending.length === 0 && changes.length === 0;
+  return areEmpty && transferee === NOBODY && catchUp === null && rounds === undefined;
 }
 
 export function serverOf(id: ServerId, persistent: Persistent, volatile: Volatile): Server {

@@ -134,6 +134,8 @@ export interface LeaderExtras {
   readonly catchUp: CatchUp | null;
   /** Absent until a read or a lease needs them. */
   readonly rounds?: Rounds;
+  /** LT-5: it has told another server to take over. */
+  readonly hasHandedOver?: true;
 }
 
 /** RI-3, LL-1: a leader numbers its heartbeats, so that an answer shows how lately it was still followed. */
@@ -146,8 +148,6 @@ export interface Rounds {
   readonly renewals: readonly { readonly round: number; readonly until: number }[];
   /** When the lease ends by the leader's own clock; 0 without one. */
   readonly leaseUntil: number;
-  /** LT-5: it has told another server to take over. */
-  readonly hasHandedOver: boolean;
 }
 
 /** A server's own clock, in any unit. Only leases look at it. */

@@ -3,7 +3,7 @@
  * through the trail of all events, so its cost does not grow with the run.
  */
 import { lastIndex, lastTerm, snapshotOf } from '../raft/log.ts';
-import { NO_EXTRAS } from '../raft/state.ts';
+import { isIdle } from '../raft/state.ts';
 import type { Persistent, Role, Server } from '../raft/types.ts';
 import type { Operation } from './clients/operation.ts';
 import type { Client } from './clients/state.ts';
@@ -99,7 +99,7 @@ function addRole(add: Add, role: Role): void {
   if (role.name !== 'leader') return;
   for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) slots.forEach(add);
   role.pending.forEach(({ index, request }) => [index, request].forEach(add));
-  if (role.extras === NO_EXTRAS) return;
+  if (isIdle(role.extras)) return;
   const { heard, transferee, sending, changes, catchUp, rounds } = role.extras;
   add(transferee);
   heard.forEach(add);

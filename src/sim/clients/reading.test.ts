@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { roundsOf } from '../../raft/rounds.ts';
 import { checkHistory } from '../../linearizability/index.ts';
 import { act, advanceTo, type CommandArgs, defaultRun, newestLeader, takeEvent, type World } from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
@@ -100,4 +101,26 @@ test('choosing leases again switches on what they have lost meanwhile', () => {
   act(world, 'setOption', { option: 'stickiness', state: 'off' });
   act(world, 'setReads', { way: 'lease' });
   expect(world.options.stickiness).toBe(true);
+});
+
+test.each([
+  [false, 'lease'],
+  [true, 'no lease'],
+])('LT-5: leases that are switched on in a term with a transfer (%s) give %s', (hasTransfer) => {
+  const world = settledWorld();
+  const leader = leaderOf(world);
+  if (hasTransfer) {
+    const to = followerOf(world);
+    // The successor's TimeoutNow is lost here. The leader cannot tell that from one that is late.
+    act(world, 'cutOneWay', { from: leader, to });
+    act(world, 'transfer', { server: leader, to });
+    wait(world, 20);
+    act(world, 'transfer', { server: leader, to: leader });
+    wait(world, 20);
+    act(world, 'healAll', {});
+  }
+  act(world, 'setReads', { way: 'lease' });
+  wait(world, 500);
+  expect(leaderOf(world)).toBe(leader);
+  expect(roundsOf(world.nodes[leader - 1]!.server).leaseUntil > world.now).toBe(!hasTransfer);
 });
