@@ -9,7 +9,9 @@ export const conflictTitle = ({ size }: AnswerConflict): string =>
   `No order explains ${['this answer', 'these two', 'these three'][size - 1] ?? `these ${size}`}`;
 
 /** From what the clients saw alone. */
-export function whyNoOrder({ size, operations, minimal, wrong, missed }: AnswerConflict): string {
+export function whyNoOrder({ size, operations, minimal, withInitial, wrong, missed }: AnswerConflict): string {
+  if (withInitial)
+    return `The logs began with writes to ${wrong.key}. Each is done once a server has applied it, and no later answer may miss it.`;
   if (size === 1) return `No order of the writes to ${wrong.key} leads to it, if each counts at most once.`;
   const core =
     missed === null

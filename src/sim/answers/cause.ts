@@ -6,6 +6,7 @@ import type { Entry } from '../../raft/log.ts';
 import { serialOf } from '../../raft/sessions.ts';
 import { type Command, type Index, NOBODY } from '../../raft/types.ts';
 import { allLeaders } from '../checks/ghost.ts';
+import { initialWrites } from '../clients/history.ts';
 import type { Operation } from '../clients/operation.ts';
 import { creationOf, eventOf } from '../explain/reading.ts';
 import type { History } from '../history/history.ts';
@@ -33,7 +34,8 @@ export function staleRead(
   for (const read of operations.toReversed()) {
     if (isWrite(read) || read.way === 'log') continue;
     const before = ended.filter((other) => other.returnedBy < read.invokedBy && keyOf(other) === keyOf(read));
-    const shown = before.reduce((highest, { index }) => Math.max(highest, index), 0);
+    const initial = initialWrites(history.end, read.invokedBy).length;
+    const shown = before.reduce((highest, { index }) => Math.max(highest, index), initial);
     const lacked = writesTo(history, keyOf(read), read.index, shown).at(-1)?.entry;
     if (lacked === undefined) continue;
     const answer = eventOf(history, read.answeredBy)!;

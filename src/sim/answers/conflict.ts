@@ -11,16 +11,18 @@ import type { AnswerConflict } from './types.ts';
 export interface Refuted extends Pick<Conflict, 'kind' | 'minimal'> {
   /** In the order of their answers. */
   readonly operations: readonly Operation[];
+  readonly withInitial: boolean;
 }
 
 /** A frame stays small, and their numbers have one digit. */
 const MOST_TOLD = 9;
 
 export function refutedBy({ kind, minimal, operations }: Conflict, calls: readonly Call[]): Refuted {
-  return { kind, minimal, operations: operations.map((i) => calls[i]!.operation!) };
+  const ofClients = operations.flatMap((i) => calls[i]!.operation ?? []);
+  return { kind, minimal, operations: ofClients, withInitial: ofClients.length < operations.length };
 }
 
-export function conflictOf(history: History, { kind, minimal, operations }: Refuted): AnswerConflict {
+export function conflictOf(history: History, { kind, minimal, operations, withInitial }: Refuted): AnswerConflict {
   const last = operations.at(-1)!;
   // What looks stale to clients may be a write that was executed again, so the log says which it is.
   // Once a safety property is broken, there is no single log to ask.
@@ -34,6 +36,7 @@ export function conflictOf(history: History, { kind, minimal, operations }: Refu
     operations: operations.slice(-MOST_TOLD).map(barOf),
     size: operations.length,
     minimal,
+    withInitial,
     wrong: barOf(wrong),
     missed: isOld && other !== undefined && other.returnedBy < last.invokedBy ? barOf(other) : null,
     newer: null,

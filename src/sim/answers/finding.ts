@@ -38,14 +38,15 @@ export function findingIn(history: History, stretch: Stretch): Finding {
   return { kind: verdict.kind, conflict: conflictOf(history, refutedBy(verdict.conflict, calls)) };
 }
 
-export function checkStretch({ clients, run }: World, { from, to }: Stretch): { verdict: Verdict; calls: Call[] } {
+export function checkStretch(world: World, { from, to }: Stretch): { verdict: Verdict; calls: Call[] } {
+  const { clients } = world;
   const ended = toArray(clients.closed);
   const firstLate = ended.find(({ returnedAt }) => returnedAt > to)?.returnedBy;
   const calls = [...ended, ...clients.open]
     .filter((one) => one.outcome !== 'gaveUp' && one.invokedAt <= to && (isWrite(one) || one.returnedAt >= from))
     .map((operation) => callOf(operation, firstLate))
     .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
-    .concat(initialCalls(run));
+    .concat(initialCalls(world, firstLate));
   return { verdict: checkHistory(calls.map(({ recorded }) => recorded)), calls };
 }
 

@@ -2,7 +2,7 @@
 import { actionOf, initialWrites } from '../clients/history.ts';
 import type { Operation } from '../clients/operation.ts';
 import { firstNot } from '../history/sorted.ts';
-import type { EventId, Run } from '../types.ts';
+import type { EventId } from '../types.ts';
 import type { World } from '../world.ts';
 import type { Call } from './record.ts';
 import type { Bar } from './types.ts';
@@ -21,8 +21,8 @@ export function callOf(operation: Operation, event: EventId = Infinity): Call {
   return { id, recorded, operation };
 }
 
-export const initialCalls = (run: Run): Call[] =>
-  initialWrites(run).map((recorded, i) => ({ id: -1 - i, recorded, operation: null }));
+export const initialCalls = (world: World, before?: EventId): Call[] =>
+  initialWrites(world, before).map((recorded, i) => ({ id: -1 - i, recorded, operation: null }));
 
 /** Those that have ended, in that order, without the first ones that are `tooEarly`. */
 export function endedOperations({ clients: { closed } }: World, tooEarly: (one: Operation) => boolean): Operation[] {

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { resultFits, valueAfter } from '../../linearizability/model.ts';
 import type { Value } from '../../linearizability/types.ts';
@@ -6,7 +6,7 @@ import { clientHistory } from '../clients/history.ts';
 import { forkHistory } from '../history/fork.ts';
 import { advance, createHistory, defaultRun, type History, momentAfter, seek, seekTime, toArray } from '../index.ts';
 import { MS } from '../testing/lives.ts';
-import { busy, dial, get, INCREMENT_AGAIN, lineOf, live, readAtOldLeader, set } from '../testing/misled.ts';
+import { busy, dial, get, INCREMENT_AGAIN, lineOf, live, readAtOldLeader, set, type Step } from '../testing/misled.ts';
 import { clientsToCheck } from './audience.ts';
 import { barsIn, orderEnd } from './bars.ts';
 import { findingIn, findingOf } from './finding.ts';
@@ -95,6 +95,66 @@ test('a value from the logs that the run began with was written by somebody', ()
   const history = live(createHistory({ ...defaultRun(1, 3), initial }), [500, get('log', 0), 200]);
   expect(findingOf(history).kind).toBe('linearizable');
   expect(orderEnd(history)).toMatchObject({ length: 1, last: [{ op: 'get', value: '2' }] });
+});
+
+describe('the logs that a run began with excuse no stale read', () => {
+  const begun = (logs: number[][], steps: Step[]) => {
+    const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 2, votedFor: 0, log }));
+    return live(createHistory({ ...defaultRun(1, logs.length), initial }), [1, ...steps]);
+  };
+  const verdicts = (history: History) => [
+    findingOf(history).kind,
+    findingIn(history, ALWAYS).kind,
+    wholeCheck(history),
+  ];
+  const WRONG = ['notLinearizable', 'notLinearizable', 'notLinearizable'];
+  const LEADS: Step[] = [['timeout', { server: 1 }], 100];
+  const AWAY: Step = ['partition', { sides: [[3]] }];
+
+  test('of their last value, after a later write', () => {
+    const history = begun(
+      [
+        [1, 1],
+        [1, 1],
+        [1, 1],
+      ],
+      [...LEADS, AWAY, set('9', 1), 60, get('any', 3), 30],
+    );
+    expect(verdicts(history)).toEqual(WRONG);
+    expect(history.answers.conflict).toMatchObject({ wrong: { value: '2' }, missed: { value: '9' } });
+  });
+
+  test('of a value that a replaced entry had too', () => {
+    const steps = [...LEADS, set('2', 1), 200, AWAY, set('9', 1), 60, get('any', 3), 30];
+    expect(verdicts(begun([[2], [2], [1, 1]], steps))).toEqual(WRONG);
+  });
+
+  test('of nothing, once they are applied elsewhere', () => {
+    const history = begun(
+      [
+        [1, 1],
+        [1, 1],
+        [1, 1],
+      ],
+      [AWAY, get('any', 3), ...LEADS],
+    );
+    expect(findingOf(history).kind).toBe('linearizable');
+    expect(verdicts(live(history, [get('any', 3), 30]))).toEqual(WRONG);
+    expect(history.answers.conflict).toMatchObject({ size: 1, withInitial: true, cause: { kind: 'stale', lacked: 2 } });
+  });
+
+  test.each(['log', 'follower', 'any'])('and busy clients that read by %s have one verdict', (way) => {
+    const whole = begun([[1, 1, 2], [1, 1], [1], [1, 1, 1, 1], []], busy(way, 0));
+    const growing = createHistory(whole.end.run);
+    for (let to = 0; to <= whole.end.now; to += 9 * MS) {
+      advance(growing, to);
+      findingOf(growing);
+    }
+    expect(new Set([...verdicts(whole), ...verdicts(growing)])).toEqual(
+      new Set([way === 'any' ? WRONG[0] : 'linearizable']),
+    );
+    expectExplained(growing);
+  });
 });
 
 test('a stretch has a verdict of its own', () => {

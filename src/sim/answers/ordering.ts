@@ -85,7 +85,7 @@ function newsBefore({ end }: Line, unchecked: readonly Operation[], event: Event
   const open = [...unchecked.slice(count), ...end.clients.open]
     .filter((operation) => operation.invokedBy < event)
     .map((operation) => callOf(operation, event))
-    .concat(initialCalls(end.run));
+    .concat(initialCalls(end, event));
   return [...byKey].map(([key, ended]) => [key, { ended, open: open.filter(({ recorded }) => recorded.key === key) }]);
 }
 

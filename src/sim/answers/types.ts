@@ -47,6 +47,8 @@ export interface AnswerConflict {
   readonly size: number;
   /** Whether it is proved that none of them can be left out. */
   readonly minimal: boolean;
+  /** A write in the logs that the run began with belongs to it too. It has no client, and so no bar. */
+  readonly withInitial: boolean;
   /** The stale read if there is one, else the last answer. */
   readonly wrong: Bar;
   /** The one that was answered before `wrong` was called, with a newer value. */

@@ -1,7 +1,7 @@
 /** What the clients have seen so far, as a history that can be checked for linearizability. */
 import type { Action, Operation as Recorded } from '../../linearizability/types.ts';
-import { toArray } from '../tail.ts';
-import type { EventId, Micros, Run } from '../types.ts';
+import { at, toArray } from '../tail.ts';
+import type { EventId, Micros } from '../types.ts';
 import type { World } from '../world.ts';
 import type { Operation } from './operation.ts';
 
@@ -14,27 +14,32 @@ export interface ClientHistory {
 
 export const NANOS_PER_MICRO = 1000;
 
-export function clientHistory({ clients, run }: Pick<World, 'clients' | 'run'>): ClientHistory {
+export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): ClientHistory {
+  const { clients } = world;
   const all = [...toArray(clients.closed), ...clients.open];
   const operations = all.filter(({ outcome }) => outcome !== 'gaveUp').sort((a, b) => a.id - b.id);
-  const times = timesOf(operations);
+  const initial = initialWrites(world);
+  const times = timesOf(operations, initial);
   const recorded = operations.map((operation): Recorded => {
     const { client, command, outcome, invokedBy, returnedBy } = operation;
     const called = { client, ...actionOf(operation), key: String(command['key']), call: times.get(invokedBy)! };
     return outcome === 'done' ? { ...called, return: times.get(returnedBy)! } : called;
   });
-  return { operations, recorded: [...recorded, ...initialWrites(run)] };
+  for (const write of initial) recorded.push({ ...write, return: times.get(write.return!)! });
+  return { operations, recorded };
 }
 
 /** Events of one instant lie a nanosecond apart: whoever pauses at an answer and then reads, reads after that answer. */
-function timesOf(operations: readonly Operation[]): ReadonlyMap<EventId, number> {
+function timesOf(operations: readonly Operation[], initial: readonly Recorded[]): ReadonlyMap<EventId, number> {
   const ends: [EventId, Micros][] = operations.map(({ invokedBy, invokedAt }) => [invokedBy, invokedAt]);
   for (const { outcome, returnedBy, returnedAt } of operations)
     if (outcome === 'done') ends.push([returnedBy, returnedAt]);
+  // Only the place of these among the others is known, and only that matters.
+  for (const write of initial) ends.push([write.return!, 0]);
   const times = new Map<EventId, number>();
   let time = -1;
-  for (const [event, at] of ends.sort(([a], [b]) => a - b)) {
-    time = Math.max(time + 1, at * NANOS_PER_MICRO);
+  for (const [event, micros] of ends.sort(([a], [b]) => a - b)) {
+    time = Math.max(time + 1, micros * NANOS_PER_MICRO);
     times.set(event, time);
   }
   return times;
@@ -47,8 +52,17 @@ export function actionOf({ command, outcome, result, remark }: Operation): Actio
   return op === 'get' && remark === 'noValue' ? { op, result: null } : { op, result };
 }
 
-/** Somebody wrote them before the run began, and nobody knows yet which will be committed. */
-export function initialWrites({ initial = [] }: Run): Recorded[] {
-  const length = Math.max(0, ...initial.map(({ log }) => log.length));
-  return Array.from({ length }, (_, i) => ({ client: 0, op: 'put', key: 'x', value: String(i + 1), call: 0 }));
+/**
+ * The entries of the logs that the run began with, as far as they were applied before the event `before`. Their clients
+ * count as answered by that application. The others have shown nowhere, and could only excuse a wrong answer. The clock
+ * counts events.
+ */
+export function initialWrites({ run, ghost }: Pick<World, 'run' | 'ghost'>, before: EventId = Infinity): Recorded[] {
+  const writes: Recorded[] = [];
+  for (let index = 1; ; index++) {
+    const first = ghost === null ? undefined : at(ghost.applied, index - 1);
+    if (first === undefined || first.event >= before) return writes;
+    if (!run.initial?.some(({ log }) => log[index - 1] === first.entry.term)) return writes;
+    writes.push({ client: 0, op: 'put', key: 'x', value: String(index), call: 0, return: first.event });
+  }
 }
