@@ -19,7 +19,7 @@ function outcomeLabels(bar: Bar): readonly string[] {
     case 'pending':
       return [`${asked}, no answer yet`, asked];
     case 'gaveUp':
-      return [`${asked}, refused`, 'refused'];
+      return [`${asked}, not executed`, 'not executed'];
     case 'unknown': {
       const told = `${asked}, ${bar.expired ? 'session expired' : 'no answer'}`;
       const short = [told, `${asked}?`];
@@ -34,7 +34,7 @@ function outcomeLabels(bar: Bar): readonly string[] {
   }
 }
 
-const UNANSWERED = { pending: 'waits', unknown: 'gets no answer', gaveUp: 'is refused' } as const;
+const UNANSWERED = { pending: 'waits', unknown: 'gets no answer', gaveUp: 'gives up; it was not executed' } as const;
 
 /** "C1 asks for x and gets 1". */
 export function barSentence({ client, op, key, value, outcome, expired }: Bar): string {

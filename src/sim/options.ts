@@ -63,7 +63,7 @@ export const OPTIONS = [
     id: 'sessions',
     rule: 'CL-3',
     label: 'Sessions',
-    words: 'Clients number their writes, and each number is executed once.',
+    words: 'Clients number their writes, and each number is executed at most once.',
     default: false,
     of: 'clients',
   },

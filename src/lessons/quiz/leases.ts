@@ -61,8 +61,9 @@ export const leases: readonly QuizItem[] = [
           {
             text: 'It runs much too fast',
             wrong: {
-              misconception: 'Any wrong speed is dangerous.',
-              because: 'The lease then ends early. That costs time and does no harm.',
+              misconception: 'Any wrong speed of the leader’s clock is dangerous.',
+              because:
+                'The lease then ends early, which costs time and does no harm. A fast clock is dangerous at a voter: its loyalty ends early.',
             },
           },
           { text: 'It runs much too slowly', wrong: null },

@@ -99,7 +99,7 @@ export const reads: readonly QuizItem[] = [
               because: 'The other three may have elected a leader and changed the value.',
             },
           },
-          { text: 'It sends heartbeats, and returns no value', wrong: null },
+          { text: 'It sends heartbeats, and the read waits', wrong: null },
           {
             text: 'It appends the read to its log',
             wrong: {
@@ -108,7 +108,7 @@ export const reads: readonly QuizItem[] = [
             },
           },
         ],
-        because: 'It needs three of five to confirm it (RI-3). It gives no value rather than risk an old one.',
+        because: 'It needs three of five to confirm it (RI-3). It gives no answer rather than risk an old value.',
       },
       {
         ask: 'A majority has answered a leader’s heartbeats. A moment later a read comes. May ReadIndex count those answers?',

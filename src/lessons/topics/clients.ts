@@ -96,7 +96,7 @@ export const clients: Concept = {
     {
       name: 'Read index',
       also: ['ReadIndex', 'quorum read', 'linearizable read'],
-      says: 'A leader that has committed in its term notes its commitIndex, and asks a majority whether it still leads. It answers the read once it has applied so far.',
+      says: 'A leader that has committed in its term notes its commitIndex, and asks a majority whether it still leads. It answers the read once it has applied up to that index.',
       section: '§8, diss. §6.4',
       leads: [
         'lesson/ask-a-majority',
@@ -157,6 +157,7 @@ export const clients: Concept = {
       leads: [
         'lesson/leases/slow',
         'scenario/lease-slow-clock',
+        'scenario/lease-fast-voters',
         'scenario/lease-paused',
         'scenario/lease-stalled',
         'question/q40',

@@ -140,7 +140,7 @@ describe('ReadIndex', () => {
 });
 
 describe('at a follower', () => {
-  test('RI-4, RI-5: it learns the readIndex, and answers when it has applied so far', () => {
+  test('RI-4, RI-5: it learns the readIndex, and answers when it has applied up to that index', () => {
     const cluster = settled();
     write(cluster, 1, 2);
     const request = cluster.read(3, 'follower');

@@ -58,7 +58,7 @@ test('sessions cure the retry', () => {
   expect(outcomeOf('retry-twice', { sessions: true })).toEqual(['linearizable', '1']);
 });
 
-test.each(['lease-slow-clock', 'lease-paused', 'lease-without-loyalty', 'lease-restarted-voter'])(
+test.each(['lease-slow-clock', 'lease-fast-voters', 'lease-paused', 'lease-without-loyalty', 'lease-restarted-voter'])(
   'ReadIndex is not misled in %s',
   (name) => {
     expect(outcomeOf(name, { reads: 'readIndex' })).toEqual(['linearizable', '2']);
@@ -74,6 +74,7 @@ test.each([
   ['lease-read', 's3-leads', []],
   ['lease-read', 'x-is-2', [3]],
   ['lease-slow-clock', 'x-is-2', [1, 3]],
+  ['lease-fast-voters', 's2-leads', [1]],
   ['lease-without-loyalty', 's3-leads', [1]],
   ['lease-restarted-voter', 's3-leads', [1]],
 ])('in %s at %s, the servers %j count on a lease', (name, label, holders) => {

@@ -44,6 +44,7 @@ import leaderIsolated from './leader-isolated.json?raw';
 import leadershipTransfer from './leadership-transfer.json?raw';
 import learnerVotes from './learner-votes.json?raw';
 import learner from './learner.json?raw';
+import leaseFastVoters from './lease-fast-voters.json?raw';
 import leasePaused from './lease-paused.json?raw';
 import leaseRead from './lease-read.json?raw';
 import leaseRestartedVoter from './lease-restarted-voter.json?raw';
@@ -341,6 +342,7 @@ export const LIBRARY: readonly Entry[] = [
   { name: 'session-expired', number: 26, pack: 'retries', text: sessionExpired },
   { name: 'lease-read', number: 14, pack: 'leases', text: leaseRead },
   { name: 'lease-slow-clock', number: 14, pack: 'leases', text: leaseSlowClock },
+  { name: 'lease-fast-voters', number: 14, pack: 'leases', text: leaseFastVoters },
   { name: 'lease-paused', number: 14, pack: 'leases', text: leasePaused },
   { name: 'lease-stalled', number: 14, pack: 'leases', text: leaseStalled },
   { name: 'lease-without-loyalty', number: 14, pack: 'leases', text: leaseWithoutLoyalty },

@@ -1,7 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { roundsOf } from '../../raft/rounds.ts';
 import { checkHistory } from '../../linearizability/index.ts';
-import { act, advanceTo, type CommandArgs, defaultRun, newestLeader, takeEvent, type World } from '../index.ts';
+import { roundsOf } from '../../raft/rounds.ts';
+import {
+  act,
+  advanceTo,
+  type CommandArgs,
+  defaultRun,
+  messagesInFlight,
+  newestLeader,
+  takeEvent,
+  type World,
+} from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
 import { clientHistory } from './history.ts';
 import { WAY_IDS, WAYS } from './ways.ts';
@@ -110,14 +119,13 @@ test.each([
   const world = settledWorld();
   const leader = leaderOf(world);
   if (hasTransfer) {
-    const to = followerOf(world);
-    // The successor's TimeoutNow is lost here. The leader cannot tell that from one that is late.
-    act(world, 'cutOneWay', { from: leader, to });
-    act(world, 'transfer', { server: leader, to });
-    wait(world, 20);
-    act(world, 'transfer', { server: leader, to: leader });
-    wait(world, 20);
-    act(world, 'healAll', {});
+    act(world, 'transfer', { server: leader, to: followerOf(world) });
+    // Every TimeoutNow is lost until the leader gives up. It cannot tell that from one that is late.
+    for (const end = world.now + 400 * MS; world.now < end; takeEvent(world)) {
+      for (const { id, body } of messagesInFlight(world)) {
+        if (body.type === 'TimeoutNowRequest') act(world, 'drop', { message: id });
+      }
+    }
   }
   act(world, 'setReads', { way: 'lease' });
   wait(world, 500);

@@ -13,7 +13,7 @@ export const slowLink = defineCommand({
     { name: 'to', type: 'server', label: 'To' },
     { name: 'by', type: 'duration', label: 'Delay', min: 1000, max: 10_000_000, default: 100_000 },
   ],
-  help: 'Messages from the first to the second take so much longer. The way back stays as it is.',
+  help: 'Messages from the first to the second take this much longer. The way back stays as it is.',
   sentence: ({ from, to, by }) => `You slow the link from S${from} to S${to} by ${by / 1000} ms.`,
   name: ({ from, to }) => `S${from} to S${to} slow`,
   then: 'It holds for what is sent from now on.',

@@ -252,8 +252,8 @@ describe('a client’s card', () => {
   });
   test('warns of leases that cannot work', () => {
     expect(card({ reads: 'lease' })).toContain('Leases are off');
-    expect(card(on({ leases: true }))).toContain('only with loyal voters');
-    expect(card(on({ leases: true, stickiness: true }))).not.toContain('only with loyal voters');
+    expect(card(on({ leases: true }))).toContain('Loyal voters are off, so reads by lease fall back');
+    expect(card(on({ leases: true, stickiness: true }))).not.toContain('Loyal voters are off');
   });
   test('says so where the client has not come yet', () => {
     expect(inspect({ kind: 'client', client: 3 })).toContain('This client is not there');

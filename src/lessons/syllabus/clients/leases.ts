@@ -14,6 +14,7 @@ export const leases: Lesson = {
   runs: {
     good: { scenario: 'lease-read' },
     slow: { scenario: 'lease-slow-clock' },
+    fast: { scenario: 'lease-fast-voters' },
     paused: { scenario: 'lease-paused' },
     stalled: { scenario: 'lease-stalled' },
     disloyal: { scenario: 'lease-without-loyalty' },
@@ -103,6 +104,13 @@ export const leases: Lesson = {
       },
     },
     {
+      id: 'fast',
+      run: 'fast',
+      at: 'stale',
+      jump: true,
+      text: 'Here S1’s clock is right, but those of its voters run four times too fast. Their loyalty ends early, they elect a leader within S1’s lease, and C1 reads a stale 1 again.',
+    },
+    {
       id: 'paused',
       run: 'paused',
       at: 'stale',
@@ -169,7 +177,7 @@ export const leases: Lesson = {
     },
     {
       id: 'summary',
-      text: 'A lease saves a round of heartbeats for each read. It relies on clocks that keep pace, and on voters that stay loyal, across restarts too. ReadIndex relies on neither.',
+      text: 'A lease saves a round of heartbeats for each read. It relies on clocks that keep pace, and on voters that stay loyal, across restarts too. A leader that hands over releases them, so it gives up its lease first (LT-5). ReadIndex relies on none of this.',
     },
   ],
   quiz: ['q16', 'q40'],

@@ -160,7 +160,7 @@ export const sendItAgain: Lesson = {
     },
     {
       id: 'summary',
-      text: 'You may send it again, in the same session and with the same number. If you get its result, it was executed exactly once. If you do not, it was executed once or not at all, or may yet be.',
+      text: 'You may send it again, in the same session and with the same number. If you get its result, it was executed exactly once. If you do not, it may have been executed, or may yet be, but not twice.',
     },
   ],
   quiz: ['q38', 'q39'],

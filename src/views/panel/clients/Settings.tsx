@@ -23,6 +23,7 @@ const OPTIONS = catalog.options.filter(({ of }) => of === 'clients');
 /** The dials and options of clients: those of all, or one client's own. */
 export function Settings({ client }: { readonly client: number }) {
   const network = useStore((state) => state.network);
+  const unsafe = useStore((state) => state.unsafe);
   const [whose, setWhose] = useState<'all' | 'only'>('all');
   const areSeveral = network.clients.length > 1;
   const only = areSeveral && whose === 'only' ? client : 0;
@@ -59,7 +60,7 @@ export function Settings({ client }: { readonly client: number }) {
       <Section title={words.promises}>
         <Switches options={OPTIONS} />
         <p role="status" className={styles.warning}>
-          {leaseWarning(network)}
+          {leaseWarning(network, unsafe)}
         </p>
         {OF_ALL.map(row)}
       </Section>

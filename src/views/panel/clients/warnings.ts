@@ -1,4 +1,5 @@
 /** What the settings of clients mean together, where that may surprise. */
+import type { MutantId } from '../../../raft/mutants.ts';
 import type { DialId } from '../../../sim/types.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import { shared } from '../words.ts';
@@ -9,7 +10,8 @@ const words = {
   own: (clients: readonly string[]) => `Set apart for ${clients.join(', ')}.`,
   noLeases: 'Leases are off, so reads by lease fall back to ReadIndex.',
   disloyal:
-    'A lease is safe only with loyal voters (LL-2), and they are off. Switch them on among the options in Rules.',
+    'Loyal voters are off, so reads by lease fall back to ReadIndex (LL-2). Switch them on among the options in Rules.',
+  unsafe: 'Loyal voters are off, and leaders use leases all the same: LL-2 is off. Reads can be stale.',
 } as const;
 
 /** A sentence or two beside a dial. */
@@ -27,7 +29,8 @@ export function dialNotes({ dials, options, clients }: NetworkState): Partial<Re
 }
 
 /** '' where leases work, or nobody wants them. */
-export function leaseWarning({ options, reads }: NetworkState): string {
+export function leaseWarning({ options, reads }: NetworkState, unsafe: readonly MutantId[]): string {
   if (!options.leases) return reads === 'lease' ? words.noLeases : '';
-  return options.stickiness ? '' : words.disloyal;
+  if (options.stickiness) return '';
+  return unsafe.includes('leasesWithoutLoyalty') ? words.unsafe : words.disloyal;
 }
