@@ -3,6 +3,7 @@ import { Button } from '../../design/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { OptionsChip } from '../../components/rules/OptionsChip.tsx';
 import { RuleChip } from '../../components/rules/RuleChip.tsx';
+import { selectIsBroken, showMe } from '../../components/showMe.ts';
 import { TourOffer } from '../../components/tour/TourOffer.tsx';
 import { useAnswer } from '../../components/useAnswer.ts';
 import styles from './phone.module.css';
@@ -18,12 +19,18 @@ const openWhy = () => actions.openPanel('why');
 /** What is selected and what can be done with it; with nothing selected, what happened last and why. */
 export function SelectionSheet() {
   const nothing = useStore((state) => state.selection.kind === 'none');
+  const isBroken = useStore(selectIsBroken);
   const scenario = useStore((state) => state.scenario !== null);
   return (
     <section aria-label={words.sheet} className={styles.sheet} tabIndex={0}>
       {nothing ? (
         <>
           {scenario && <ScenarioSheet />}
+          {isBroken && (
+            <Button look="primary" className={styles.showMe} onClick={showMe}>
+              {words.showMe}
+            </Button>
+          )}
           <Latest>
             {/* A scenario has them with its own words. */}
             {!scenario && (

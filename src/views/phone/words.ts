@@ -7,5 +7,6 @@ export const words = {
   read: 'Read',
   write: 'Client write',
   members: 'Members',
+  showMe: 'Show me what went wrong',
   why: 'Why?',
 } as const;

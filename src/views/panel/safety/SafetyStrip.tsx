@@ -1,6 +1,7 @@
+import { selectIsBroken, showMe } from '../../../components/showMe.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { formatCount } from '../../../narration/index.ts';
-import { actions, catalog, useStore } from '../../../store/index.ts';
+import { catalog, useStore } from '../../../store/index.ts';
 import styles from './SafetyStrip.module.css';
 
 const words = {
@@ -28,9 +29,9 @@ export function SafetyStrip() {
   const broken = new Set(violations.map(({ check }) => check));
   const verdict = useStore((state) => state.verdict);
   const sixth = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
-  const first = violations[0] ?? (verdict.kind === 'notLinearizable' ? verdict.conflict : undefined);
+  const isBroken = useStore(selectIsBroken);
   return (
-    <section className={styles.strip} aria-label={words.properties} data-broken={first !== undefined}>
+    <section className={styles.strip} aria-label={words.properties} data-broken={isBroken}>
       <ul className={styles.ticks}>
         {catalog.checks.map(({ id, label }) => (
           <li key={id} title={words.tick(label, !broken.has(id))}>
@@ -43,19 +44,11 @@ export function SafetyStrip() {
           </li>
         )}
       </ul>
-      <b>{first === undefined ? words.holds : broken.size > 0 ? words.broken : words.notLinearizable}</b>
-      {first === undefined ? (
+      <b>{!isBroken ? words.holds : broken.size > 0 ? words.broken : words.notLinearizable}</b>
+      {!isBroken ? (
         <CheckedAt />
       ) : (
-        <Button
-          className={styles.show}
-          onClick={() => {
-            actions.setPanelTab('safety');
-            // The bars that conflict are seen only about their time.
-            if (broken.size === 0) actions.seekMoment({ events: first.event + 1, now: 0 });
-            else actions.select({ kind: 'event', event: first.event });
-          }}
-        >
+        <Button className={styles.show} onClick={showMe}>
           {words.showMe}
         </Button>
       )}
