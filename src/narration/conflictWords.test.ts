@@ -9,7 +9,7 @@ test.each<[string, string, readonly Step[]]>([
   ['Stale read: C1 gets x=1, but x is 2', DEPOSED, readAtOldLeader('leader')],
   ['Stale read: C1 gets x=1 after x=2', DEPOSED, [...readAtOldLeader('leader'), set('1', 3), 60]],
   [
-    'Stale read: C1 gets no x, but x is 1',
+    'Stale read: C1 gets no value for x, but x is 1',
     'S5 answered from its own store. It had not applied entry 2.',
     [['partition', { sides: [[5]] }], set('1', 1), 50, get('any', 5), 30],
   ],

@@ -1,11 +1,14 @@
 /** Answers that no order explains, in a headline and its supporting line. */
+import type { MutantId } from '../raft/mutants.ts';
 import type { AnswerConflict, Bar } from '../sim/answers/types.ts';
 import { commandText } from '../sim/machine.ts';
 
 /** What was asked: "x=2", "n+1". */
 export const askedText = ({ op, key, value }: Bar): string => commandText({ op, key, value: value ?? '' });
 
-const seen = ({ key, value }: Bar): string => (value === null ? `no ${key}` : `${key}=${value}`);
+const LEASE_RULES: readonly MutantId[] = ['leasesWithoutLoyalty', 'votesAfterRestart'];
+
+const seen = ({ key, value }: Bar): string => (value === null ? `no value for ${key}` : `${key}=${value}`);
 
 export function conflictHeadline({ wrong, missed, newer, cause }: AnswerConflict): string {
   if (cause === null) return `No order explains the answers about ${wrong.key}`;
@@ -21,7 +24,8 @@ export function conflictSupport({ cause }: AnswerConflict): string {
   if (cause === null) return 'A single store could not have given them.';
   if (cause.kind === 'twice') return `It arrived twice, and became entries ${cause.entries.join(' and ')}.`;
   const { server, successor, lacked, reason } = cause;
-  const how = reason?.kind === 'lease' ? 'trusted its lease' : 'answered from its own store';
+  const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));
+  const how = isLease ? 'trusted its lease' : 'answered from its own store';
   const why = successor === 0 ? `had not applied entry ${lacked}` : `did not know that S${successor} was elected`;
   return `S${server} ${how}. It ${why}.`;
 }
