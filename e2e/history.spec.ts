@@ -45,15 +45,39 @@ test('a stale read: the two operations that prove it, its cure, and the way back
   await expect(wrong).toBeAttached();
 });
 
+test('the six ways stand side by side, and each leads to its run', async ({ page }) => {
+  const cluster = await openStaleRead(page);
+  await cluster.button('Compare all six ways').click();
+  const rows = page.getByRole('dialog').getByRole('row');
+  const [stale, right] = [/gets 1: stale.*not linearizable/, /gets 2 after \d+ ms linearizable/];
+  await expect(rows).toHaveText([/C1 reads x at/, stale, stale, right, right, right, right]);
+  await expect(rows.nth(2)).toContainText('This run');
+  await expectAccessible(page);
+  await cluster.button('Replay with reads by lease').press('Enter');
+  await expect(page.getByRole('heading', { name: 'One order explains all answers' })).toBeInViewport();
+  await cluster.button('Compare all six ways').click();
+  await expect(rows.nth(5)).toHaveText(/^Lease.*This run$/);
+});
+
 test('a stretch is judged by itself, and the saved history has the verdict of the page', async ({ page }) => {
   const cluster = await openStaleRead(page);
-  const length = page.getByRole('textbox', { name: 'Only the last' });
-  await length.fill('soon');
-  await length.press('Enter');
-  await expect(page.getByText('Give a number of milliseconds above 0.')).toBeVisible();
-  await length.fill('50 ms');
-  await length.press('Enter');
-  await expect(page.getByText(/^From [\d.]+ to [\d.]+ s: not linearizable\.$/)).toBeVisible();
+  await cluster.button('Check a stretch…').click();
+  const dialog = page.getByRole('dialog');
+  const [from, to] = ['From', 'To'].map((name) => dialog.getByRole('textbox', { name })) as [Locator, Locator];
+  const check = async (field: Locator, text: string) => {
+    await field.fill(text);
+    await field.press('Enter');
+  };
+  await check(from, 'soon');
+  await expect(from).toHaveAccessibleDescription(/^That is no time/);
+  await check(from, '600 ms');
+  await expect(dialog.getByRole('status')).toHaveText('From 0.600 to 0.622 s: not linearizable.');
+  await expectAccessible(page);
+  await check(to, '0,5');
+  await expect(to).toHaveAccessibleDescription('It must not end before it begins.');
+  await check(from, '0');
+  await expect(dialog.getByRole('status')).toHaveText('From 0.000 to 0.500 s: linearizable.');
+  await page.keyboard.press('Escape');
 
   await cluster.button('Share').click();
   const [download] = await Promise.all([

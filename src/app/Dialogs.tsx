@@ -8,6 +8,8 @@ import { GoTo } from '../views/dialogs/GoTo.tsx';
 import { RunUntil } from '../views/dialogs/RunUntil.tsx';
 import { Stops } from '../views/dialogs/Stops.tsx';
 import { ChangeMembers } from '../views/dialogs/ChangeMembers.tsx';
+import { SixWays } from '../views/dialogs/SixWays.tsx';
+import { Stretch } from '../views/dialogs/Stretch.tsx';
 import { Bookmarks } from '../views/dialogs/Bookmarks.tsx';
 import { Branches } from '../views/dialogs/Branches.tsx';
 import { CodeDialog } from '../views/share/CodeDialog.tsx';
@@ -24,6 +26,8 @@ const dialogs = {
   bookmarks: Bookmarks,
   branches: Branches,
   members: ChangeMembers,
+  sixWays: SixWays,
+  stretch: Stretch,
   share: ShareDialog,
   code: CodeDialog,
 };

@@ -22,8 +22,11 @@ export const selectNumbered = ({ network, verdict }: State): boolean =>
 export const selectConflict = (state: State): AnswerConflict | undefined =>
   state.verdict.kind === 'notLinearizable' && selectJudges(state) ? state.verdict.conflict : undefined;
 
-/** What we know of that answer, and its client cannot. */
-export function wrongLine({ wrong, newer, cause }: AnswerConflict): Line {
+/** What we know of a client's last answer, and it cannot; undefined where nothing is known to be wrong with it. */
+export function wrongLine(conflict: AnswerConflict | undefined, knows: ClientOperation | undefined): Line | undefined {
+  if (conflict === undefined || knows === undefined) return undefined;
+  const { wrong, newer, cause } = conflict;
+  if (wrong.id !== knows.request) return knows.stale && knows.returnedAt >= wrong.to ? ['stale'] : undefined;
   if (cause?.kind === 'twice' && cause.write.id === wrong.id) return ['executed twice', 'twice'];
   if (cause?.kind !== 'stale') return ['no order explains it', 'wrong'];
   return newer === null
@@ -36,8 +39,8 @@ export function selectClientName(state: State, id = 1): string {
   const knows =
     state.viewAs === 0 && (selectNumbered(state) || selectJudges(state)) ? selectClient(state, id) : undefined;
   const name = nameOfClient(knows, selectNumbered(state) ? `C${id}` : 'Client');
-  const conflict = selectConflict(state);
-  return conflict && conflict.wrong.id === knows?.request ? `${name.slice(0, -1)}, ${wrongLine(conflict)[0]}.` : name;
+  const wrong = wrongLine(selectConflict(state), knows);
+  return wrong ? `${name.slice(0, -1)}, ${wrong[0]}.` : name;
 }
 
 /** The servers from which it waits for an answer. */

@@ -56,3 +56,8 @@ test('on a desk two clients take their room from the rows of the servers', () =>
   expect(shared).toMatchObject({ visible: 5, clients: 2 });
   expect(shared!.height - alone!.height).toBeLessThan(10);
 });
+
+test('words keep off what covers the left edge, where half of them would read as a write', () => {
+  const anchors = [0, 120].map((covered) => placeBars([told(150, 160)], ROOM, covered)[0]!.label?.anchor);
+  expect(anchors).toEqual(['end', 'start']);
+});

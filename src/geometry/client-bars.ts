@@ -56,8 +56,8 @@ const APART = 12;
 /** Bars are cut so far outside of what is seen: more than slides into view until they are placed again. */
 const OUTSIDE = 2000;
 
-/** `bars`: in the order of their calls. */
-export function placeBars(bars: readonly ToldBar[], room: BarRoom): PlacedBar[] {
+/** `bars`: in the order of their calls. No words stand on the first `covered` pixels. */
+export function placeBars(bars: readonly ToldBar[], room: BarRoom, covered = 0): PlacedBar[] {
   const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(room.width + OUTSIDE, (at - room.base) * room.scale));
   const placed = overlapping(bars).flatMap((lanes) => {
     const pitch = (room.row - 2) / lanes.length;
@@ -75,7 +75,8 @@ export function placeBars(bars: readonly ToldBar[], room: BarRoom): PlacedBar[] 
   });
   const nowLine = { left: x(room.now), right: x(room.now), y: room.row / 2, height: room.row };
   const edge = room.playing ? Math.min(room.width, nowLine.left) : room.width;
-  return labelled(placed, nowLine, edge).sort((a, b) => a.bar.id - b.bar.id);
+  const cover = covered > 0 ? [{ ...nowLine, left: -2 * OUTSIDE, right: covered }] : [];
+  return labelled(placed, [nowLine, ...cover], edge).sort((a, b) => a.bar.id - b.bar.id);
 }
 
 /** Groups of bars that overlap in time, each in as few lanes as it takes. */
@@ -95,8 +96,8 @@ function overlapping(bars: readonly ToldBar[]): ToldBar[][][] {
 type Span = Pick<PlacedBar, 'left' | 'right' | 'y' | 'height'>;
 
 /** Those of the conflict choose first. */
-function labelled(bars: readonly PlacedBar[], nowLine: Span, edge: number): PlacedBar[] {
-  const taken: Span[] = [nowLine, ...bars.map(reachOf)];
+function labelled(bars: readonly PlacedBar[], others: readonly Span[], edge: number): PlacedBar[] {
+  const taken: Span[] = [...others, ...bars.map(reachOf)];
   return bars
     .toSorted((a, b) => b.number - a.number)
     .map((bar) => {

@@ -6,6 +6,7 @@ import { formatClock } from './numbers.ts';
 /** The longest first: the one that fits is shown. */
 export function barLabels(bar: Bar): readonly string[] {
   const labels = outcomeLabels(bar);
+  if (bar.stale) return [...labels.map((label) => `${label}: stale`), 'stale'];
   return bar.retries === undefined ? labels : [`${labels[0]}${timesSent(bar)}`, ...labels];
 }
 
@@ -58,6 +59,7 @@ export const barTimes = ({ from, to }: Bar): string =>
 /** `conflict`: the operations that no order explains, if there are any. */
 export function barName(bar: Bar, conflict: readonly Bar[]): string {
   const told = `${barSentence(bar)}${timesSent(bar)}, ${barTimes(bar)}.`;
+  if (bar.stale) return `${told} That is stale.`;
   const others = conflict.filter(({ id }) => id !== bar.id);
   if (others.length === conflict.length) {
     return bar.point === undefined ? told : `${told} It can have happened at ${formatClock(Math.round(bar.point))} s.`;

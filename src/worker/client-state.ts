@@ -1,4 +1,5 @@
 /** The clients' operations as the page sees them: the newest, those without an outcome among them. */
+import { isStale } from '../sim/clients/staleness.ts';
 import { knowledgeOf, type Operation, type World } from '../sim/index.ts';
 import type { ClientOperation } from './protocol.ts';
 
@@ -22,7 +23,7 @@ export function newestOperations({ clients }: World): readonly Operation[] {
 
 const byAge = (a: Operation, b: Operation): number => a.id - b.id;
 
-export function clientOperation(operation: Operation): ClientOperation {
+export function clientOperation(world: World, operation: Operation): ClientOperation {
   const { client, id, invokedAt, askedAt, returnedAt, outcome, result, attempts, way, remark, registers } = operation;
   return {
     ...knowledgeOf(operation),
@@ -37,5 +38,6 @@ export function clientOperation(operation: Operation): ClientOperation {
     ...(way !== null && { way }),
     ...(remark !== '' && { remark }),
     ...(registers && { registers }),
+    ...(isStale(world, operation) && { stale: true }),
   };
 }

@@ -192,7 +192,7 @@ function newClients(told: Told, world: World): Frame['clients'] {
   const operations = newestOperations(world);
   if (sameList(told.operations, operations)) return null;
   told.operations = operations;
-  return operations.map(clientOperation);
+  return operations.map((operation) => clientOperation(world, operation));
 }
 
 /** A world shares the list with its forks, and gets another one when a rule is switched. */

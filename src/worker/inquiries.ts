@@ -108,7 +108,7 @@ export async function answerInquiry(showing: Showing, request: Inquiry, within: 
       return { type: 'trace', n, ...traceSlice(history, request.from, request.limit) };
     default: {
       const { answerAboutClients } = await import('./client-history.ts');
-      return answerAboutClients(showing, request);
+      return answerAboutClients(showing, request, within(LONGEST_REPLAY));
     }
   }
 }

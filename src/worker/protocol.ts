@@ -6,7 +6,7 @@
 import type { LogCell } from '../sim/log-cell.ts';
 import type { MutantId } from '../raft/mutants.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../raft/types.ts';
-import type { Bar, ClientVerdict, Finding, OrderEnd } from '../sim/answers/types.ts';
+import type { Bar, ClientVerdict, Finding, OrderEnd, SixWays } from '../sim/answers/types.ts';
 import type {
   BranchId,
   BranchInfo,
@@ -88,6 +88,8 @@ export type Response =
   | { readonly type: 'bars'; readonly n: number; readonly bars: readonly Bar[] | null }
   | { readonly type: 'order'; readonly n: number; readonly order: OrderEnd }
   | { readonly type: 'finding'; readonly n: number; readonly finding: Finding }
+  /** Null: it would take too long. */
+  | { readonly type: 'sixWays'; readonly n: number; readonly compared: SixWays | null }
   | { readonly type: 'historyFile'; readonly n: number; readonly text: string }
   | { readonly type: 'failed'; readonly n: number; readonly problem: Problem };
 
@@ -320,6 +322,8 @@ export interface ClientOperation extends ClientKnows {
   readonly remark?: Exclude<Remark, ''>;
   /** CL-2: what it asks for now is a session. */
   readonly registers?: true;
+  /** A read that missed a finished write. Its client cannot know that. */
+  readonly stale?: true;
 }
 
 /** A message in flight as the page sees it. */

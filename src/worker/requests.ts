@@ -142,6 +142,7 @@ export type HistoryInquiry =
   | { readonly type: 'bars'; readonly n: RequestNumber; readonly stretch: Stretch; readonly clients: readonly number[] }
   | { readonly type: 'order'; readonly n: RequestNumber }
   | { readonly type: 'finding'; readonly n: RequestNumber; readonly stretch: Stretch }
+  | { readonly type: 'sixWays'; readonly n: RequestNumber }
   /** As `raftarium history` reads it. The answer is as long as the history. */
   | { readonly type: 'historyFile'; readonly n: RequestNumber };
 
@@ -180,6 +181,7 @@ const INQUIRIES = [
   'bars',
   'order',
   'finding',
+  'sixWays',
   'historyFile',
 ] as const satisfies readonly Request['type'][];
 /** What asks about runs that are not shown; none need be open. */

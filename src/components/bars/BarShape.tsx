@@ -22,6 +22,7 @@ export function BarShape({ placed, conflicting, ringed }: Props) {
     <g
       className={styles.bar}
       data-outcome={bar.outcome}
+      data-stale={bar.stale}
       data-conflict={number > 0 || undefined}
       transform={`translate(0 ${y})`}
       onClick={() => actions.seekEvent(bar.event)}

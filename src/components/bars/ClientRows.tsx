@@ -1,6 +1,7 @@
-import { range } from 'd3';
+import { range, sum } from 'd3';
 import { memo, useCallback, useMemo } from 'react';
-import { placeBars } from '../../geometry/client-bars.ts';
+import { BAR_TEXT, placeBars } from '../../geometry/client-bars.ts';
+import { textWidth } from '../../geometry/text.ts';
 import { barLabels, barName } from '../../narration/barWords.ts';
 import type { Bar } from '../../sim/answers/types.ts';
 import type { Micros } from '../../sim/types.ts';
@@ -36,7 +37,9 @@ interface Props {
 }
 
 const STRIPS = ['past', 'strip'] as const;
-const withoutPoint = ({ point: _, ...bar }: Bar): Bar => bar;
+const unjudged = ({ point: _point, stale: _stale, ...bar }: Bar): Bar => bar;
+/** Pixels of the chip for an earlier operation, beside its words. */
+const CHIP = 34;
 
 /** The clients' history up to the present, below the servers of a picture and on its time axis. */
 export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, width, scale, left }: Props) {
@@ -51,13 +54,15 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
   const placed = useMemo(() => {
     const told = (bars ?? conflicting.toSorted((a, b) => a.id - b.id)).map((bar) => {
       const number = conflicting.findIndex(({ id }) => id === bar.id) + 1;
-      return { bar: judges && number === 0 ? bar : withoutPoint(bar), texts: barLabels(bar), number };
+      const shown = judges && number === 0 ? bar : unjudged(bar);
+      return { bar: shown, texts: barLabels(shown), number };
     });
     const room = { base, scale, row, width, now, playing };
     return clients.map((client) =>
       placeBars(
         told.filter(({ bar }) => bar.client === client),
         room,
+        sum(earlierOf(conflicting, client, base), (bar) => CHIP + textWidth(earlierLabel(bar), BAR_TEXT, true)),
       ),
     );
   }, [bars, conflicting, judges, clients, base, now, playing, scale, row, width]);
@@ -138,18 +143,17 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
 });
 
 /** While the wrong answer is in sight, what it conflicts with stays at the left edge. */
+const earlierOf = (conflicting: readonly Bar[], client: number, base: Micros): readonly Bar[] =>
+  conflicting.some(({ to }) => to >= base) ? conflicting.filter((bar) => bar.client === client && bar.to < base) : [];
+const earlierLabel = (bar: Bar): string => words.earlier(barLabels(bar)[0]!);
+
 function Earlier({ client, base }: { readonly client: number; readonly base: Micros }) {
   const conflicting = useStore(selectConflicting);
-  if (conflicting.every(({ to }) => to < base)) return null;
-  return conflicting.map(
-    (bar, i) =>
-      bar.client === client &&
-      bar.to < base && (
-        <span key={bar.id}>
-          <b>{i + 1}</b> {words.earlier(barLabels(bar)[0]!)}
-        </span>
-      ),
-  );
+  return earlierOf(conflicting, client, base).map((bar) => (
+    <span key={bar.id}>
+      <b>{conflicting.indexOf(bar) + 1}</b> {earlierLabel(bar)}
+    </span>
+  ));
 }
 
 /** How many clients have no row. It selects the next of them, which gives it one. */

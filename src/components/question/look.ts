@@ -12,9 +12,10 @@ export function showsOf({ lesson, standing }: OpenLesson): NonNullable<LessonSte
   return lesson.steps.slice(0, standing.step + 1).findLast(({ shows }) => shows !== undefined)?.shows ?? 'timeline';
 }
 
-/** While a question is open and while the run decides it, nothing is told that would judge. */
-const UNDECIDED: ReadonlySet<string> = new Set(['asking', 'watching', 'observing', 'replaying']);
-export const selectJudges = ({ lesson }: State): boolean => !UNDECIDED.has(lesson?.standing.phase ?? '');
+/** On the way to a question, while it is open and while the run decides it, nothing is told that would judge. */
+const UNDECIDED: ReadonlySet<string> = new Set(['going', 'asking', 'watching', 'observing', 'replaying']);
+export const selectJudges = ({ lesson }: State): boolean =>
+  !lesson || !UNDECIDED.has(lesson.standing.phase) || stepOf(lesson).question === undefined;
 
 /** While the run is on its way to the step there is nothing yet to point at. */
 const POINTS: ReadonlySet<string> = new Set(['reading', 'doing', 'asking', 'observing', 'explaining']);

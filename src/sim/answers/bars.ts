@@ -1,5 +1,6 @@
 /** The operations up to the present as the page draws and lists them, with the order that explains them. */
 import type { Operation } from '../clients/operation.ts';
+import { isStale } from '../clients/staleness.ts';
 import type { History } from '../history/history.ts';
 import { countWhile } from '../history/sorted.ts';
 import type { EventId, Micros } from '../types.ts';
@@ -28,7 +29,9 @@ export function barsIn(history: History, { from, to }: Stretch, clients: readonl
   const lastEvent = Math.max(...shown.map((one) => (one.outcome === 'done' ? one.returnedBy : world.events - 1)));
   const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
   const timeOf = clockOf(history, all);
-  return shown.map((operation) => {
+  const wrongAt = history.answers.conflict?.event ?? Infinity;
+  return shown.map((operation): Bar => {
+    if (operation.returnedBy > wrongAt && isStale(world, operation)) return { ...barOf(operation), stale: true };
     const point = hasEffect(operation) ? points.get(operation.id) : undefined;
     return { ...barOf(operation), ...(point !== undefined && { point: timeOf(point) }) };
   });

@@ -18,6 +18,8 @@ export interface Bar {
   readonly retries?: number;
   /** CL-4: it ended because its session was gone. */
   readonly expired?: true;
+  /** A read that missed a finished write. In the picture only after the conflict, which speaks for itself. */
+  readonly stale?: true;
   readonly from: Micros;
   /** Infinity while the client waits. */
   readonly to: Micros;
@@ -94,4 +96,26 @@ export interface OrderEnd {
   readonly waiting: readonly Bar[];
   /** The first wrong answer, if the line is known to have one after the present. */
   readonly wrongAhead: EventId | null;
+}
+
+/** One line with each way of reading, up to `until`. */
+export interface SixWays {
+  readonly until: Micros;
+  /** The read that is compared; null where it does not come about with every way. */
+  readonly read: Bar | null;
+  readonly ways: readonly WayOutcome[];
+}
+
+export interface WayOutcome {
+  readonly way: WayId;
+  /** The line that is shown reads so throughout. */
+  readonly isShown: boolean;
+  /** What becomes of the read that is compared. */
+  readonly read: Bar | null;
+  readonly reads: number;
+  readonly answered: number;
+  readonly stale: number;
+  /** The median, from call to answer; null without any. */
+  readonly wait: Micros | null;
+  readonly verdict: Finding['kind'];
 }

@@ -26,8 +26,26 @@ export function replayWith(branches: Branches, id: SwitchId, exhausted: () => bo
   const shown = shownBranch(branches);
   const { history } = shown;
   const at = momentOf(history);
+  const other = lineWith(history, id);
+  if (other === null) return { ok: false, problem: 'isOn' };
+  const { fork, act, line } = other;
+  catchUp(line, { events: Infinity, now: endOf(history).now }, exhausted);
+  seekTime(line, history.world.now);
+  const replay = { turnedOn: id, from: shown.id, at, commands: line.end.run.commands.length };
+  openBranch(branches, { fork, act, history: line, replay });
+  // Without an act of its own it would be called “As it was”.
+  const { name, args } = switchOn(id);
+  if (act === null && isWayId(id)) renameBranch(branches, branches.shown, commandNamed(name)!.name(args, ''));
+  return { ok: true };
+}
+
+/** That line, standing where it parts, with all its acts ahead; null when it is on throughout. */
+export function lineWith(
+  history: History,
+  id: SwitchId,
+): { fork: Moment; act: RunCommand | null; line: History } | null {
   const fork = partingOf(history, id);
-  if (fork === null) return { ok: false, problem: 'isOn' };
+  if (fork === null) return null;
   const line = forkHistory(history, fork);
   const isOff = isOffIn(line.world, id);
   const { name, args } = switchOn(id);
@@ -35,13 +53,7 @@ export function replayWith(branches: Branches, id: SwitchId, exhausted: () => bo
   const { world } = line;
   const rest = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
   world.run = { ...world.run, commands: [...world.run.commands, ...without(id, rest, isOff ? fork.now : -1)] };
-  catchUp(line, { events: Infinity, now: endOf(history).now }, exhausted);
-  seekTime(line, history.world.now);
-  const replay = { turnedOn: id, from: shown.id, at, commands: line.end.run.commands.length };
-  openBranch(branches, { fork, act, history: line, replay });
-  // Without an act of its own it would be called “As it was”.
-  if (act === null && isWayId(id)) renameBranch(branches, branches.shown, commandNamed(name)!.name(args, ''));
-  return { ok: true };
+  return { fork, act, line };
 }
 
 /** Once all servers have started, or just before it is switched off; null when it is on throughout. */

@@ -22,7 +22,15 @@ export interface Connection {
 const PATIENCE = 10_000;
 /** What replays a whole run may take longer. */
 const PATIENCE_OPENING = 60_000;
-const REPLAYING: ReadonlySet<Question['type']> = new Set(['open', 'restore', 'perform', 'trace', 'verdict', 'finding']);
+const REPLAYING: ReadonlySet<Question['type']> = new Set([
+  'open',
+  'restore',
+  'perform',
+  'trace',
+  'verdict',
+  'finding',
+  'sixWays',
+]);
 
 /** `onDeath` is called at most once, with what is known of the cause, after all that was asked has been answered null. */
 export function connect(environment: Environment, onDeath: (cause: string) => void): Connection {

@@ -1,6 +1,6 @@
 /** Questions about the moment that is shown. An answer about another line of events than the one shown now is none. */
 import type { ServerId } from '../../raft/types.ts';
-import type { Bar, Finding, OrderEnd, Stretch } from '../../sim/answers/types.ts';
+import type { Bar, Finding, OrderEnd, SixWays, Stretch } from '../../sim/answers/types.ts';
 import type {
   BranchId,
   Choice,
@@ -36,6 +36,8 @@ export interface QuestionActions {
   fetchBars(stretch: Stretch, clients: readonly number[]): Promise<{ readonly bars: readonly Bar[] | null } | null>;
   fetchOrder(): Promise<OrderEnd | null>;
   fetchFinding(stretch: Stretch): Promise<Finding | null>;
+  /** The run with each way of reading; `compared` is null if it is too long for that. */
+  fetchSixWays(): Promise<{ readonly compared: SixWays | null } | null>;
   /** The clients' history as `raftarium history` reads it. */
   fetchHistoryFile(): Promise<string | null>;
   /** A stretch of the timeline; an empty one where it could not be had. */
@@ -88,6 +90,7 @@ export function createQuestions(parts: Parts): QuestionActions {
     fetchBars: (stretch, clients) => about({ type: 'bars', stretch, clients }),
     fetchOrder: async () => (await about({ type: 'order' }))?.order ?? null,
     fetchFinding: async (stretch) => (await about({ type: 'finding', stretch }))?.finding ?? null,
+    fetchSixWays: () => about({ type: 'sixWays' }),
     fetchHistoryFile: async () => (await about({ type: 'historyFile' }))?.text ?? null,
     fetchTimeline: timelines(parts),
     fetchComparison: async (branch) => (await about({ type: 'compare', with: branch }))?.comparison ?? null,

@@ -48,7 +48,9 @@ export interface ViewState {
     | 'branches'
     | 'share'
     | 'code'
-    | 'members';
+    | 'members'
+    | 'sixWays'
+    | 'stretch';
   readonly notices: readonly Notice[];
   readonly hint: 'crashLeader' | 'none';
 }

@@ -43,7 +43,8 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
   return arrangement.clients.map((place) => {
     const { id, token } = place;
     const knows = unknown ? undefined : selectClient({ clients }, id);
-    const isWrong = conflict !== undefined && conflict.wrong.id === knows?.request;
+    const wrong = wrongLine(conflict, knows);
+    const isWrong = wrong !== undefined;
     const { x, y } = middleOf(token);
     const size = Math.max(place.lines === 2 ? 16 : 14, (token.bottom - token.top) * 0.46);
     return (
@@ -67,7 +68,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
             <path d="M0,-4.5v5.5m0,1.5v2" />
           </g>
         )}
-        {knows && <Lines place={place} lines={[clientLine(knows), isWrong ? wrongLine(conflict) : sourceOf(knows)]} />}
+        {knows && <Lines place={place} lines={[clientLine(knows), wrong ?? sourceOf(knows)]} />}
       </g>
     );
   });

@@ -7,7 +7,7 @@ import styles from './clients.module.css';
 const words = {
   title: 'How clients read',
   lease:
-    'Lease switches on leases, loyal voters and CheckQuorum. Until a majority has answered a heartbeat, it falls back to ReadIndex.',
+    'Lease switches on leases, loyal voters and CheckQuorum, and they stay on. Until a majority has answered a heartbeat, it falls back to ReadIndex.',
 } as const;
 
 /** The six ways side by side. Choosing changes nothing yet: arrow keys pass over Lease, which switches options on. */

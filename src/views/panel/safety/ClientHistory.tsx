@@ -1,16 +1,14 @@
-import { type MouseEvent, useState } from 'react';
+import type { MouseEvent } from 'react';
 import { BarLegend } from '../../../components/bars/BarLegend.tsx';
 import { useAlone } from '../../../components/measuring/useScreen.ts';
 import { useAnswer } from '../../../components/useAnswer.ts';
-import { FigureForm } from '../../../design/controls/FigureForm.tsx';
 import { Button } from '../../../design/controls/index.ts';
 import { restOn } from '../../../design/controls/restingFocus.ts';
 import { barSentence } from '../../../narration/barWords.ts';
-import { formatClock, formatCount } from '../../../narration/index.ts';
-import type { Finding, Stretch } from '../../../sim/answers/types.ts';
+import { formatCount } from '../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { LineButton, Quiet, Title } from '../parts.tsx';
-import { askAbout, Misled } from './Misled.tsx';
+import { askAbout, Misled, SixWaysButton } from './Misled.tsx';
 import styles from './Safety.module.css';
 
 const words = {
@@ -23,20 +21,12 @@ const words = {
   order: 'The order that explains the answers',
   waiting: 'Operations that wait',
   ahead: 'Go to the wrong answer ahead',
-  stretch: 'Only the last',
-  check: 'Check',
-  noLength: 'Give a number of milliseconds above 0.',
-  failed: 'It could not be checked. Try again.',
-  between: ({ from, to }: Stretch) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
-  found: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
+  stretch: 'Check a stretch…',
 } as const;
-
-const MS = 1000;
 
 /** Whether one order explains what the clients were told up to the present. */
 export function ClientHistory() {
   const verdict = useStore((state) => state.verdict);
-  const epoch = useStore((state) => state.epoch);
   const alone = useAlone();
   // Under the logs, where they stand beside the timeline.
   const hasLegend = useStore((state) => state.dock === 'timeline') && !alone;
@@ -48,7 +38,13 @@ export function ClientHistory() {
       {verdict.kind === 'undecided' && <Title title={words.undecided} lead={words.tooHard(verdict.key)} />}
       {verdict.kind === 'notLinearizable' && <Misled conflict={verdict.conflict} />}
       {/* Every stretch of a linearizable history is linearizable. */}
-      {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && <StretchCheck key={epoch} />}
+      {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
+        <div>
+          <Button aria-haspopup="dialog" onClick={() => actions.openDialog('stretch')}>
+            {words.stretch}
+          </Button>
+        </div>
+      )}
       {!hasLegend && <BarLegend />}
     </div>
   );
@@ -57,7 +53,7 @@ export function ClientHistory() {
 /** These buttons lead to another tab, moment or branch, where they are gone. The focus waits at this panel's tab. */
 function keepFocus({ target, currentTarget }: MouseEvent): void {
   const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
-  if (tab && (target as Element).closest('button[type=button]')) restOn(document.getElementById(tab));
+  if (tab && (target as Element).closest('button:not([aria-haspopup])')) restOn(document.getElementById(tab));
 }
 
 function Order() {
@@ -85,33 +81,10 @@ function Order() {
           </li>
         ))}
       </ul>
-      {wrongAhead !== null && (
-        <div className={styles.acts}>
-          <Button onClick={() => actions.seekEvent(wrongAhead)}>{words.ahead}</Button>
-        </div>
-      )}
+      <div className={styles.acts}>
+        {wrongAhead !== null && <Button onClick={() => actions.seekEvent(wrongAhead)}>{words.ahead}</Button>}
+        {[...last, ...waiting].some(({ op }) => op === 'get') && <SixWaysButton />}
+      </div>
     </section>
-  );
-}
-
-/** One wrong answer spoils a history for good. A later stretch, which ends at the present, can be judged by itself. */
-function StretchCheck() {
-  const [checked, setChecked] = useState<{ readonly stretch: Stretch; readonly finding: Finding } | null>(null);
-  const check = async (length: number): Promise<string> => {
-    if (!(length > 0)) return words.noLength;
-    const to = useStore.getState().clock;
-    const stretch = { from: Math.max(0, to - Math.round(length * MS)), to };
-    const finding = await actions.fetchFinding(stretch);
-    setChecked(finding && { stretch, finding });
-    return finding === null ? words.failed : '';
-  };
-  return (
-    <div>
-      <FigureForm label={words.stretch} initial={300} unit="ms" submit={words.check} onSubmit={check} />
-      <p role="status" className={styles.found}>
-        {checked && `${words.between(checked.stretch)} ${words.found[checked.finding.kind]}`}
-      </p>
-      {checked?.finding.kind === 'notLinearizable' && <Misled conflict={checked.finding.conflict} />}
-    </div>
   );
 }

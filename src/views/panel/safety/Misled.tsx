@@ -1,13 +1,11 @@
-import { useState } from 'react';
 import { Button } from '../../../design/controls/index.ts';
 import { barSentence, barTimes, conflictSign } from '../../../narration/barWords.ts';
 import { causeText, causeTitle, conflictTitle, whyNoOrder } from '../../../narration/conflictReasons.ts';
 import { formatClock } from '../../../narration/index.ts';
 import { switchName } from '../../../narration/undoing.ts';
 import type { AnswerConflict, Bar, Cause, Reason } from '../../../sim/answers/types.ts';
-import type { SwitchId, WayId } from '../../../sim/index.ts';
+import type { SwitchId } from '../../../sim/index.ts';
 import { actions } from '../../../store/index.ts';
-import { Ways } from '../clients/Ways.tsx';
 import { Title } from '../parts.tsx';
 import styles from './Safety.module.css';
 
@@ -15,17 +13,10 @@ const words = {
   operations: 'The operations that no order explains',
   why: (times: string) => `Ran ${times}. Click to ask why.`,
   goThere: 'Go to this event',
-  replay: (cure: SwitchId) => REPLAY[cure] ?? `Replay with ${switchName(cure)}`,
+  replay: (cure: SwitchId) => `Replay with ${cure === 'sessions' ? cure : switchName(cure)}`,
   compareBoth: 'Compare both',
+  sixWays: 'Compare all six ways',
 } as const;
-const REPLAY: Partial<Record<SwitchId, string>> = {
-  sessions: 'Replay with sessions',
-  any: 'Replay at any server',
-  leader: 'Replay from a leader’s store',
-  log: 'Replay through the log',
-  lease: 'Replay with a lease',
-  follower: 'Replay with follower reads',
-};
 
 /** Answers that no order explains, the event in Raft behind them, and the same run with a cure. */
 export function Misled({ conflict }: { readonly conflict: AnswerConflict }) {
@@ -42,7 +33,7 @@ export function Misled({ conflict }: { readonly conflict: AnswerConflict }) {
       </ol>
       <p>{whyNoOrder(conflict)}</p>
       {cause && <CauseCard cause={cause} />}
-      {cause?.reason && <Cures key={cause.event} reason={cause.reason} />}
+      {cause?.reason && <Cure reason={cause.reason} />}
     </section>
   );
 }
@@ -78,26 +69,24 @@ function CauseCard({ cause }: { readonly cause: Cause }) {
   );
 }
 
-function Cures({ reason }: { readonly reason: Reason }) {
-  const [chosen, setChosen] = useState<WayId | null>(null);
-  if (reason.kind === 'rule') return <Replay cure={reason.rule} />;
-  if (reason.kind === 'noSession') return <Replay cure="sessions" />;
-  const used = reason.kind === 'way' ? reason.way : 'lease';
-  return (
-    <>
-      <Ways value={chosen ?? used} onChange={setChosen} />
-      <Replay cure={chosen === null || chosen === used ? 'readIndex' : chosen} />
-    </>
-  );
-}
-
-function Replay({ cure }: { readonly cure: SwitchId }) {
+function Cure({ reason }: { readonly reason: Reason }) {
+  const cure = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.acts}>
       <Button look="primary" onClick={() => actions.replayWith(cure)}>
         {words.replay(cure)}
       </Button>
-      <Button onClick={() => actions.replayWith(cure, true)}>{words.compareBoth}</Button>
+      {cure === 'readIndex' ? (
+        <SixWaysButton />
+      ) : (
+        <Button onClick={() => actions.replayWith(cure, true)}>{words.compareBoth}</Button>
+      )}
     </div>
   );
 }
+
+export const SixWaysButton = () => (
+  <Button aria-haspopup="dialog" onClick={() => actions.openDialog('sixWays')}>
+    {words.sixWays}
+  </Button>
+);

@@ -37,9 +37,11 @@ const words = {
 export function Safety() {
   const violations = useStore((state) => state.violations);
   const unsafe = useStore((state) => state.unsafe);
+  // Another branch has another verdict, which stands at the top.
+  const branch = useStore((state) => state.branch);
   return (
     // Where it is higher than its room it scrolls by keys too: nothing in it takes the focus.
-    <Scroll className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
+    <Scroll key={branch} className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
       {violations.length === 0 ? (
         <>
           <ClientHistory />
