@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { CLIENTS } from '../raft/mutants/clients.ts';
 import { cases } from '../testing/cases.ts';
+import { isStale } from './clients/staleness.ts';
+import { advanceTo, createWorld, toArray } from './index.ts';
 import { clientSwarm, type ClientSwarmOptions, SAFE_WAYS } from './client-swarm.ts';
 
 const BATCH = 50;
@@ -32,4 +34,13 @@ test.each(UNSAFE)('a client is misled somewhere, though all five properties hold
   let life = clientSwarm(1, options);
   for (let seed = 2; seed <= 300 && life.verdict.kind === 'linearizable'; seed++) life = clientSwarm(seed, options);
   expect([life.verdict.kind, life.violations]).toEqual(['notLinearizable', []]);
+});
+
+test('no read of a safe way is marked as stale, whatever is repeated or expires', () => {
+  for (let seed = 1; seed <= 30; seed++) {
+    const { run, now } = clientSwarm(seed, { retrying: 'sessions' });
+    const world = createWorld(run);
+    advanceTo(world, now);
+    expect([seed, toArray(world.clients.closed).filter((read) => isStale(world, read))]).toEqual([seed, []]);
+  }
 });

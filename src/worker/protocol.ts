@@ -322,7 +322,7 @@ export interface ClientOperation extends ClientKnows {
   readonly remark?: Exclude<Remark, ''>;
   /** CL-2: what it asks for now is a session. */
   readonly registers?: true;
-  /** A read that missed a finished write. Its client cannot know that. */
+  /** A read that missed what a client knew already. Its client cannot know that. */
   readonly stale?: true;
 }
 

@@ -18,7 +18,7 @@ export interface Bar {
   readonly retries?: number;
   /** CL-4: it ended because its session was gone. */
   readonly expired?: true;
-  /** A read that missed a finished write. In the picture only after the conflict, which speaks for itself. */
+  /** A read that missed what a client knew already. In the picture only after the conflict, which speaks for itself. */
   readonly stale?: true;
   readonly from: Micros;
   /** Infinity while the client waits. */

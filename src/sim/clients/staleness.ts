@@ -6,19 +6,21 @@ import type { Operation } from './operation.ts';
 /** So many operations before a read are looked at: a frame must not cost more as the run grows. */
 const SEARCHED = 200;
 
-/** Whether a read was served from a store that lacked the last write done before it, and got another value for that. */
+/** Whether a client knew of a later state, with another value, before this read began. In doubt it is not called stale. */
 export function isStale({ clients: { closed } }: World, read: Operation): boolean {
   if (read.way === null || read.outcome !== 'done') return false;
   const before = firstNot(0, closed.length, (place) => closed.items[place]!.returnedBy < read.invokedBy);
-  for (let place = before - 1; place >= Math.max(0, before - SEARCHED); place--) {
+  let newest = read;
+  for (let place = Math.max(0, before - SEARCHED); place < before; place++) {
     const other = closed.items[place]!;
-    if (other.way !== null || other.outcome !== 'done' || other.command['key'] !== read.command['key']) continue;
-    return other.index > read.index && valueLeftBy(other) !== (read.remark === 'noValue' ? null : read.result);
+    if (other.index > newest.index && other.command['key'] === read.command['key'] && showsValue(other)) newest = other;
   }
-  return false;
+  // CL-3: a stored answer tells of an earlier state than its index says.
+  return newest.remark !== 'repeated' && valueAfter(newest) !== valueAfter(read);
 }
 
-function valueLeftBy({ command, result }: Operation): string | null {
-  if (command['op'] === 'delete') return null;
-  return command['op'] === 'set' ? String(command['value']) : result;
-}
+export const showsValue = ({ outcome, command, result }: Operation): boolean =>
+  outcome === 'done' && (command['op'] !== 'increment' || result !== 'not a number');
+
+export const valueAfter = ({ command, result, remark }: Operation): string | null =>
+  command['op'] === 'delete' || remark === 'noValue' ? null : result;

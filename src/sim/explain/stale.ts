@@ -3,6 +3,7 @@ import { entryAt, type Log, termAt } from '../../raft/log.ts';
 import type { Index } from '../../raft/types.ts';
 import { allLeaders } from '../checks/ghost.ts';
 import type { Operation } from '../clients/operation.ts';
+import { showsValue, valueAfter } from '../clients/staleness.ts';
 import { answerHappenings } from '../describe/answers.ts';
 import { numberedCommands } from '../describe/sessions.ts';
 import type { History } from '../history/history.ts';
@@ -60,7 +61,7 @@ export function stalenessOf(history: History, { event, place, operation: read }:
       ({ command, index, returnedBy }) =>
         command['key'] === answer.key && index > answer.index && returnedBy < read.invokedBy,
     )
-    .filter(({ command, result }) => command['op'] !== 'increment' || result !== 'not a number')
+    .filter(showsValue)
     .map((other) => ({ other, index: tookEffectAt(history, other), value: valueAfter(other) }))
     .filter(({ index }) => index > answer.index)
     .sort((a, b) => a.index - b.index);
@@ -81,9 +82,6 @@ export function stalenessOf(history: History, { event, place, operation: read }:
 function tookEffectAt(history: History, { remark, index, answeredBy }: Operation): Index {
   return remark === 'repeated' ? firstCopy(logIn(eventOf(history, answeredBy)!), index) : index;
 }
-
-const valueAfter = ({ command, result, remark }: Operation): string | null =>
-  command['op'] === 'delete' || remark === 'noValue' ? null : result;
 
 /** The first election of a term that the server of this event knows nothing of. */
 function electionAfter(history: History, event: SimEvent): SimEvent | null {

@@ -1,3 +1,4 @@
+import { useEffect } from 'react';
 import { useAnswer } from '../../components/useAnswer.ts';
 import { Button, Dialog } from '../../design/controls/index.ts';
 import { formatClock, formatCount, formatSpan } from '../../narration/numbers.ts';
@@ -31,6 +32,8 @@ const words = {
 
 /** What the clients would have been told with each way of reading, and the way into each of these runs. */
 export function SixWays({ onClose }: { readonly onClose: () => void }) {
+  // Each new moment would be played six times.
+  useEffect(() => actions.pause(), []);
   const answer = useAnswer(actions.fetchSixWays, true);
   const compared = answer?.compared;
   return (
