@@ -19,6 +19,7 @@ export function decisiveAmong(steps: readonly (readonly SimEvent[])[]): Played['
     const { step, event } = vote ?? election;
     return { step, event: event.id, rule: vote === undefined ? 'EL-3' : 'RV-3' };
   }
+  // Not the last rule that was asked: what a leader makes of an answer may have nothing to do with the question.
   const last = events.at(-1);
-  return last === undefined ? null : { step: last.step, event: last.event.id, rule: last.fired.at(-1)?.rule ?? null };
+  return last === undefined ? null : { step: last.step, event: last.event.id, rule: null };
 }
