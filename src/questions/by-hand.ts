@@ -52,6 +52,7 @@ export function prepare(present: World): Prepared {
   else choose(world, 'setClock', { clock: 'manual' });
   // A cut needs no word: the search may lose any message.
   if (refusalOf(world, 'healAll', {}) === null) choose(world, 'healAll');
+  if (!world.options.noop) assumes.push('A new leader appends no no-op.');
   if (world.dials.compactAfter > 0) {
     choose(world, 'setDial', { dial: 'compactAfter', value: 0 });
     assumes.push('Servers take no snapshots but those that the bounds allow.');
