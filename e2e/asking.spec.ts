@@ -36,6 +36,27 @@ test('from a server to the run in which it wins, played as a branch and undone',
   await expect(cluster.headline).toHaveText(/^S\d leads term 1/);
 });
 
+test('a found run is presented step by step, and the step that decides names its own rule', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await page.goto('./#figure-8-with-rule');
+  await expect(page.getByText('Figure 8, with the rule').first()).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(page.getByText('16 of 16', { exact: true })).toBeVisible();
+  await page.keyboard.press('Shift+Q');
+  await page.getByRole('radio', { name: /still be lost/ }).check();
+  await page.keyboard.press('Enter');
+  const answer = page.getByRole('region', { name: 'Answer' });
+  await expect(answer).toContainText(/Step 3 decides: .* replaces its entry 2 · AE-3/);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await answer.getByRole('button', { name: 'Present' }).click();
+  const said = page.getByRole('banner');
+  await expect(said).toContainText('Can entry 2 of term 2 still be lost?');
+  for (const step of ['S1 restarts.', 'but learns of term 5.', 'replaces its entry 2.']) {
+    await cluster.button(/^Next step/).click();
+    await expect(said).toContainText(step);
+  }
+});
+
 test('Escape stops a search, which can go on, and then leaves', async ({ page }) => {
   await new Cluster(page).open();
   await page.keyboard.press('Shift+Q');

@@ -18,6 +18,8 @@ export interface Found {
 export interface FoundActions {
   /** As a branch where it begins in the run that is shown, else as a run of its own. The answer is '' or why not. */
   play(found: Found): Promise<string>;
+  /** As a run of its own in front of a class, one step at a time. The answer is '' or why not. */
+  present(found: Found): Promise<string>;
   /** It opens before the first step, and tells each of them. */
   fetchLink(found: Found): Promise<string>;
 }
@@ -25,8 +27,12 @@ export interface FoundActions {
 /** The run may be saved as a scenario file. */
 const fitted = (title: string): string => (title.length > MOST.title ? `${title.slice(0, MOST.title - 1)}…` : title);
 const endOf = ({ start, steps }: DrawnRun): Moment => steps.at(-1)?.end ?? start;
-const storyOf = ({ steps }: DrawnRun) =>
-  steps.map(({ end, says }, index) => ({ index, moment: end, note: `${says}.`, question: null }));
+/** `opening`: what is said at the start, before the first step. */
+function storyOf({ start, steps }: DrawnRun, opening = '') {
+  const notes = steps.map(({ end, says }) => ({ moment: end, note: `${says}.` }));
+  if (opening !== '') notes.unshift({ moment: start, note: opening });
+  return notes.map((note, index) => ({ index, ...note, question: null }));
+}
 
 export function createFound(parts: Parts): FoundActions {
   const { getState } = parts.store;
@@ -42,9 +48,9 @@ export function createFound(parts: Parts): FoundActions {
     return '';
   }
 
-  function open({ run: drawn, title }: Found): Promise<string> {
+  function open({ run: drawn, title }: Found, opening = ''): Promise<string> {
     const { run, start } = drawn;
-    const scenario = { name: '', title: fitted(title), story: storyOf(drawn), acts: run.commands, text: '' };
+    const scenario = { name: '', title: fitted(title), story: storyOf(drawn, opening), acts: run.commands, text: '' };
     return parts.runs.visitWhole({
       ...atStart(run),
       at: start.now,
@@ -54,6 +60,12 @@ export function createFound(parts: Parts): FoundActions {
     });
   }
 
+  function turnToRun(): void {
+    parts.actions.select({ kind: 'none' });
+    parts.actions.setPhoneView('stage');
+    parts.actions.setPage('run');
+  }
+
   return {
     async play(found) {
       const { start } = found;
@@ -61,10 +73,16 @@ export function createFound(parts: Parts): FoundActions {
       const isHere = start.kind === 'moment' && isSame(start.run, run) && !isBefore(end, start.moment);
       const problem = await (isHere ? branchOff(start.moment, found) : open(found));
       if (problem !== '') return problem;
-      parts.actions.select({ kind: 'none' });
-      parts.actions.setPhoneView('stage');
-      parts.actions.setPage('run');
+      turnToRun();
       if (!reducedMotion) parts.actions.play();
+      return '';
+    },
+    async present(found) {
+      // A branch has no steps of its own to tell.
+      const problem = await open(found, found.title);
+      if (problem !== '') return problem;
+      turnToRun();
+      parts.actions.present();
       return '';
     },
     async fetchLink({ run, title }) {

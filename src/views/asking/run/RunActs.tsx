@@ -6,7 +6,7 @@ import { isLocal, useStore } from '../../../store/index.ts';
 import { words } from './words.ts';
 import styles from '../Asking.module.css';
 
-/** Play it, Copy link; and in a line of its own what there is to say of them. */
+/** Play it, Present, Copy link; and in a line of its own what there is to say of them. */
 export function RunActs(found: Found) {
   const [problem, setProblem] = useState('');
   const field = useRef<HTMLInputElement>(null);
@@ -20,6 +20,9 @@ export function RunActs(found: Found) {
         <Button look="primary" onClick={({ detail }) => detail < 2 && void foundRuns.play(found).then(setProblem)}>
           <icons.Play />
           {words.play}
+        </Button>
+        <Button onClick={({ detail }) => detail < 2 && void foundRuns.present(found).then(setProblem)}>
+          {words.present}
         </Button>
         <Button
           aria-live="polite"

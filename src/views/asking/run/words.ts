@@ -21,6 +21,7 @@ export const words = {
   earlier: 'Step before',
   later: 'Next step',
   play: 'Play it',
+  present: 'Present',
   copy: 'Copy link',
   copied: 'Copied',
   link: 'Link to this run',
