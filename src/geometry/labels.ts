@@ -78,21 +78,17 @@ const MOST_TRIALS = 3000;
 /** Slots by server id; servers that want none, or for which there is no room, have one with no lines. */
 export function placeLabels(problem: LabelProblem): Slot[] {
   const slots = problem.positions.map(() => NO_SLOT);
-  // Fewer words outside the ring are better than more words inside, where the messages fly.
-  const tries = (['beside', 'outward', 'outside', 'anywhere'] as const).flatMap((where) =>
-    sizes.filter(({ lines }) => where !== 'beside' || lines === 3).map((size) => ({ size, where })),
-  );
-  const common = tries.findIndex((attempt) => placeAll(problem, attempt, slots));
-  if (common < 0) for (const id of problem.ids) slots[id] = firstFree(problem, id, tries, slots) ?? NO_SLOT;
+  const common = CLOSE.findIndex((attempt) => placeAll(problem, attempt, slots));
+  const astray = common < 0 ? placeLeast(problem, slots) : [];
   // What fits all may be less than what fits one at its place.
   for (const id of problem.ids) {
     const now = slots[id]!;
-    const better = tries.slice(0, Math.max(0, common));
+    const better = common >= 0 ? CLOSE.slice(0, common) : astray.includes(id) ? TRIES : CLOSE;
     slots[id] = firstFree(problem, id, better, slots, (slot) => boxesOverlap(slot, now)) ?? now;
   }
   const { fences = [], fenceReach = 0 } = problem;
   const isClear = (slot: Slot) => fences.every(({ a, b }) => segmentToBox(a, b, slot) >= fenceReach);
-  const outside = tries.filter(({ where }) => where !== 'anywhere');
+  const outside = TRIES.filter(({ where }) => where !== 'anywhere');
   for (const id of problem.ids) {
     if (!isClear(slots[id]!)) slots[id] = firstFree(problem, id, outside, slots, isClear) ?? slots[id]!;
   }
@@ -103,9 +99,32 @@ interface Attempt {
   readonly size: Size;
   /**
    * beside: left or right of the token, and off its own links; outward: on the side of the token that looks away from the
-   * ring; outside: not within the ring.
+   * ring; outside: not within the ring; far: the same, and so far along that it only just belongs to the token.
    */
-  readonly where: 'beside' | 'outward' | 'outside' | 'anywhere';
+  readonly where: 'beside' | 'outward' | 'outside' | 'far' | 'anywhere';
+}
+
+const isClose = (where: Attempt['where']): boolean => where !== 'far' && where !== 'anywhere';
+
+/** Fewer words close to their token are better than more words that float, or that stand inside, where the messages fly. */
+const TRIES: readonly Attempt[] = (['beside', 'outward', 'outside', 'far', 'anywhere'] as const).flatMap((where) =>
+  sizes.filter(({ lines }) => where !== 'beside' || lines === 3).map((size) => ({ size, where })),
+);
+const CLOSE = TRIES.filter(({ where }) => isClose(where));
+
+/** Where not all have room close by, each begins with the least, so that none crowds out its neighbour. Returns who has none. */
+function placeLeast(problem: LabelProblem, slots: Slot[]): readonly number[] {
+  const least = TRIES.filter(({ size }) => size === sizes.at(-1));
+  const close = least.filter(({ where }) => isClose(where));
+  if (!least.some((attempt) => !close.includes(attempt) && placeAll(problem, attempt, slots)))
+    for (const id of problem.ids) slots[id] = firstFree(problem, id, least, slots) ?? NO_SLOT;
+  const astray: number[] = [];
+  for (const id of problem.ids) {
+    const slot = firstFree(problem, id, close, slots);
+    if (slot) slots[id] = slot;
+    else astray.push(id);
+  }
+  return astray;
 }
 
 /** Depth-first over the servers, preferred places first. */
@@ -174,7 +193,8 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   const [ux, uy] = [(p.x - centre.x) / away, (p.y - centre.y) / away];
   // Beside the token the first two lines are centred on its middle.
   const level = p.y - 21 * scale;
-  const shifts = [0, 0.5, 1, 1.5, 2].flatMap((step) => (step === 0 ? [0] : uy < 0 ? [-step, step] : [step, -step]));
+  const steps = isClose(where) ? [0, 0.5, 1] : [0, 0.5, 1, 1.5, 2];
+  const shifts = steps.flatMap((step) => (step === 0 ? [0] : uy < 0 ? [-step, step] : [step, -step]));
 
   const beside = (right: boolean): Slot[] =>
     shifts.map((shift) => {
@@ -182,10 +202,13 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
       const left = right ? p.x + reach : p.x - reach - width;
       return slot(left, top, right ? 'start' : 'end');
     });
+  // Words fill a slot from its top: above the token, an empty third line would lie between them.
+  const floats = (below: boolean, shift: number) =>
+    Math.abs(shift * width) > reach * 0.7 || (!below && size.lines === 3);
   const over = (below: boolean): Slot[] =>
-    [0, -0.2, 0.2, -0.35, 0.35, -0.7, 0.7].map((shift) =>
-      slot(p.x - width / 2 + shift * width, below ? p.y + reach : p.y - reach - height, 'middle'),
-    );
+    [0, -0.2, 0.2, -0.35, 0.35, -0.7, 0.7]
+      .filter((shift) => !isClose(where) || !floats(below, shift))
+      .map((shift) => slot(p.x - width / 2 + shift * width, below ? p.y + reach : p.y - reach - height, 'middle'));
   const slot = (left: number, top: number, anchor: Slot['anchor']): Slot => ({
     left,
     top,

@@ -70,7 +70,7 @@ function tokenRadius(servers: number, width: number, height: number): number {
   const full = servers <= 5 ? 33 : servers <= 7 ? 29 : 25;
   // A narrow stage keeps its tokens big enough to tap; a very low one keeps them apart.
   const wanted = Math.max(servers <= 5 ? 25 : 17, Math.round(full * room));
-  return Math.min(wanted, Math.max(11, Math.round(height / 8)));
+  return Math.min(wanted, Math.max(11, Math.round(4 + height / 12)));
 }
 
 /** Angles at which equal stretches of the ellipse end. */

@@ -77,6 +77,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<Picture, 'arr
     // The band tells the sides apart; without it their letters do.
     const { band, compact } = arrangement;
     const names = band ? words.side[major ? 'majority' : 'minority'] : words.side.lettered(sideLetter(i));
+    const name = arrangement.astray[i] ? words.side.named(side) : names.at(compact ? -1 : 0)!;
     return (
       <div
         key={i}
@@ -85,7 +86,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<Picture, 'arr
         data-majority={major}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
-        <b>{words.side.title(names.at(compact ? -1 : 0)!, agreed, of)}</b>
+        <b>{words.side.title(name, agreed, of)}</b>
         {!compact && <span data-judges="">{sideLine(side, cluster)}</span>}
       </div>
     );

@@ -1,6 +1,15 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
-import { between, boxesOverlap, contains, distanceToBox, segmentMeetsBox } from '../../geometry/plane.ts';
+import {
+  between,
+  boxesOverlap,
+  contains,
+  distance,
+  distanceToBox,
+  middleOf,
+  segmentMeetsBox,
+  side,
+} from '../../geometry/plane.ts';
 import { arrange, type ArrangementInput } from './arrangement.ts';
 
 const stages = {
@@ -88,3 +97,57 @@ describe.each(Object.entries({ ...stages, 'a wall': { width: 1010, height: 330, 
     });
   },
 );
+
+/** Where little height is left: by the bars of clients, by the logs beside a question, by the list at a phone's foot. */
+const low = {
+  'a wall': { width: 960, height: 240, presentation: true },
+  'a wall with a question': { width: 601, height: 246, presentation: true },
+  'a phone': { width: 390, height: 280 },
+};
+const CLIENTS = { size: 5, clients: 2, numbered: true };
+
+describe.each(Object.entries({ ...stages, ...low }))('the caption of a side on %s', (_, stage) => {
+  test.each(range(5))(
+    'stands on that side, names it or is left out, when two neighbours from %i on are cut off',
+    (first) => {
+      const few = [first + 1, ((first + 1) % 5) + 1];
+      const sides = [few, range(1, 6).filter((id) => !few.includes(id))];
+      const { captions, astray, band, positions } = arrange({ ...stage, ...NOTHING, ...CLIENTS, sides });
+      for (const [i, box] of captions.entries()) {
+        if (!box || astray[i]) continue;
+        const away = (ids: readonly number[]) => Math.min(...ids.map((id) => distanceToBox(positions[id]!, box)));
+        const isNearest = away(sides[i]!) <= away(sides[1 - i]!);
+        const own = positions[sides[i]![0]!]!;
+        const isBehind = band !== null && side(band.a, band.b, middleOf(box)) * side(band.a, band.b, own) > 0;
+        expect(isNearest || isBehind, `side ${sides[i]!.join()}`).toBe(true);
+      }
+    },
+  );
+});
+
+test('on a laptop both sides have a caption, and one that finds no corner on its side says so', () => {
+  const cuts = range(1, 6).map((id) => [[id], range(1, 6).filter((other) => other !== id)]);
+  const all = cuts.map((sides) => arrange({ ...stages['a low laptop'], ...NOTHING, size: 5, sides }));
+  expect(all.flatMap(({ captions }) => captions)).not.toContain(null);
+  expect(all.flatMap(({ astray }) => astray)).toContain(true);
+});
+
+describe.each(Object.entries(low))('five servers and two clients on %s', (_, stage) => {
+  test('stand apart, with room for the band of a partition', () => {
+    const { positions, ring, band } = arrange({ ...stage, ...NOTHING, ...CLIENTS, ...partition(5) });
+    expect(distance(positions[2]!, positions[3]!)).toBeGreaterThan(ring.radius * 4);
+    expect(band).not.toBeNull();
+  });
+
+  test('have their words level with them, or straight above or below', () => {
+    const whole = arrange({ ...stage, ...NOTHING, ...CLIENTS });
+    const cut = arrange({ ...stage, ...NOTHING, ...CLIENTS, ...partition(5) });
+    // In a partition S2 stands between the band, the words of S1 and the clients.
+    const looked = [...range(1, 6).map((id) => ({ id, ...whole })), { id: 2, ...cut }];
+    for (const { id, positions, ring, slots } of looked) {
+      const [{ x, y }, { left, right, top, anchor, lines }] = [positions[id]!, slots[id]!];
+      const isClose = anchor === 'middle' ? left < x && x < right : Math.abs(top - y) < ring.radius + 22;
+      expect([id, lines > 0 && isClose]).toEqual([id, true]);
+    }
+  });
+});

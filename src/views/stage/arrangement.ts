@@ -1,5 +1,5 @@
 /** Everything about the stage that has a place: computed anew when servers, cuts or the size change, never per frame. */
-import { placeCaptions } from '../../geometry/captions.ts';
+import { isOnSide, placeCaptions } from '../../geometry/captions.ts';
 import { type ClientPlace, isFreeForClient, placeClient } from '../../geometry/client.ts';
 import { type ClientList, listClients } from '../../geometry/client-list.ts';
 import { hullSpine } from '../../geometry/hulls.ts';
@@ -69,6 +69,8 @@ export interface Arrangement {
   readonly captions: readonly (Box | null)[];
   /** The same for groups of members. */
   readonly groupCaptions: readonly (Box | null)[];
+  /** By side: its caption found no corner on that side. */
+  readonly astray: readonly boolean[];
   readonly links: readonly LinkShape[];
   /** By server id: the letter of its side, '' when there are no sides or the band tells them apart. */
   readonly letters: readonly string[];
@@ -169,7 +171,8 @@ function arrangeAround(input: ArrangementInput, home: ClientPlace | null, list?:
   const captioned = counted ? [...sides, ...groups] : sides;
   const captionsClearOf = (obstacles: readonly Box[]) =>
     placeCaptions({
-      sides: captioned.map(pointsOf),
+      sides: sides.map(pointsOf),
+      groups: counted ? groups.map(pointsOf) : [],
       tokens,
       reach: radius * TOKEN_REACH,
       // A list that reaches into the corners moves them inwards.
@@ -216,6 +219,10 @@ function arrangeAround(input: ArrangementInput, home: ClientPlace | null, list?:
     const side = band ? -1 : sides.findIndex((members) => members.includes(id));
     return side < 0 ? '' : sideLetter(side);
   });
+  const astray = sides.map(pointsOf).map((own, i) => {
+    const others = tokens.filter((p) => !own.includes(p));
+    return captions[i] !== null && !isOnSide(captions[i]!, own, others, band);
+  });
   return {
     frame,
     compact,
@@ -230,6 +237,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlace | null, list?:
     band,
     captions: captions.slice(0, sides.length),
     groupCaptions: captions.slice(sides.length),
+    astray,
     links,
     letters,
     scale,

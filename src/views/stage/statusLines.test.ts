@@ -91,6 +91,14 @@ describe('beyond Figure 2', () => {
     expect(lines(1, writing, { heard: 4, lines: 2 })).toEqual(['entry 6 on 1, needs 3', 'hears 4 of 5, needs 3']);
   });
 
+  test('a count that has just begun does not read as a lost majority, unless the majority is lost', () => {
+    const healthy = open(server(1, leader));
+    expect(lines(1, healthy, { heard: 1 })).toEqual(['new count: 1 of 5 so far', '']);
+    expect(lines(1, healthy, { heard: 2, lines: 2 })).toEqual(['counts answers anew', '2 of 5 so far']);
+    const deaf = { ...healthy, network: cutOff([2, 3, 4, 5].map((id) => [id, 1])) };
+    expect(lines(1, deaf, { heard: 1 })).toEqual(['hears 1 of 5, needs 3', '']);
+  });
+
   test('a leader says to whom it hands over, and where its log begins', () => {
     expect(lines(1, open(server(1, { ...leader, transferee: 2 })))).toEqual(['hands over to S2', '']);
     expect(lines(1, open(server(1, { ...leader, snapshotIndex: 3 })))).toEqual([

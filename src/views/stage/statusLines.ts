@@ -72,10 +72,13 @@ function roleLines(server: ServerState, cluster: Cluster, around: Around): reado
     if (isJoint(cluster)) return [standing, isCommitting(server, cluster) ? words.needsBoth : []];
     return standing.length === 0 ? [line, begins] : [standing, line];
   }
-  const counted = words.heardOf(heard, of, needed);
+  // Each check begins a new count (CQ-2): a leader that a majority can answer has not lost it.
+  const isYoung = heard < needed && whyAlone(cluster, server) === '';
+  const counted = isYoung ? words.newCount(heard, of) : words.heardOf(heard, of, needed);
   if (transferee !== 0) return [words.handsOver(transferee), counted];
   if (isCommitting(server, cluster)) return [leaderLine(server, cluster), counted];
-  return around.lines === 2 ? words.heardLately(heard, of, needed) : [counted, []];
+  if (around.lines !== 2) return [counted, []];
+  return isYoung ? words.countsAnew(heard, of) : words.heardLately(heard, of, needed);
 }
 
 /** EL-3; while old and new members must both agree, the votes of each. */

@@ -87,6 +87,14 @@ export const words = {
     `hears ${heard} of ${of}, needs ${needed}`,
     `hears ${heard} of ${of}`,
   ],
+  /** The same while the count is young, and the answers that it lacks will come. */
+  countsAnew: (heard: number, of: number) =>
+    [['counts answers anew', 'counts anew'], [`${heard} of ${of} so far`]] as const,
+  newCount: (heard: number, of: number) => [
+    `new count: ${heard} of ${of} so far`,
+    `new count: ${heard} of ${of}`,
+    'counts anew',
+  ],
   ignores: (candidates: readonly number[]) => [`ignores ${candidates.map((id) => `S${id}`).join(', ')}`],
   logBegins: (index: number) => [`log begins with entry ${index}`, `log begins with ${index}`, `log from ${index}`],
   logEnds: (index: number) =>
@@ -108,6 +116,7 @@ export const words = {
     majority: ['Majority side', 'Majority'],
     minority: ['Minority side', 'Minority'],
     lettered: (letter: string) => [`Side ${letter}`],
+    named: (servers: readonly number[]) => servers.map((id) => `S${id}`).join(', '),
     title: (name: string, size: number, of: number) => `${name}: ${size} of ${of}`,
     leads: (leader: number) => `S${leader} leads and can commit`,
     canElect: 'can elect a leader and commit',
