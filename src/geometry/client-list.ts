@@ -54,20 +54,22 @@ function atRight(count: number, frame: Box): ClientList {
   const room = frame.bottom - frame.top - 2 * MARGIN;
   const columns = Math.ceil(count / Math.max(1, Math.floor(room / CELL.height)));
   const rows = Math.ceil(count / columns);
+  // The second of two columns stands half a row lower: its lines leave between the tokens of the first.
+  const lower = columns === 2 ? 0.5 : 0;
   const width = columns === 1 ? WITH_WORDS : CELL.width + MARGIN;
-  const height = Math.min(HIGHEST_ROW, Math.floor(room / rows));
-  const corner = Math.min(CORNER, Math.floor((room - rows * height) / 2));
-  const pitch = Math.floor((room - 2 * corner - height) / Math.max(1, rows - 1));
+  const height = Math.min(HIGHEST_ROW, Math.floor(room / (rows + lower)));
+  const corner = Math.min(CORNER, Math.floor((room - (rows + lower) * height) / 2));
+  const pitch = Math.floor((room - 2 * corner - height) / Math.max(1, rows - 1 + lower));
   const left = frame.right - MARGIN - columns * width;
   const places = range(count).map((i) => {
     const place = placeAt(
       i + 1,
       left + (i % columns) * width,
-      frame.top + MARGIN + corner + Math.floor(i / columns) * pitch,
+      frame.top + MARGIN + corner + (Math.floor(i / columns) + (i % columns) * lower) * pitch,
       width,
       height,
     );
-    return { ...place, port: { x: place.left, y: middleOf(place).y } };
+    return { ...place, port: { x: lower > 0 ? left : place.left, y: middleOf(place).y } };
   });
   return { places, rest: { ...frame, right: left } };
 }

@@ -1,4 +1,5 @@
 /** The way of a message: from the edge of one token to the edge of another, a little aside when it has a twin. */
+import { segmentsPath } from './paths.ts';
 import { between, distance, type Point } from './plane.ts';
 
 export interface Route {
@@ -6,6 +7,8 @@ export interface Route {
   readonly length: number;
   /** Radians, 0 = to the right. */
   readonly angle: number;
+  /** It is a parabola, which half-way along `span` lies `height` pixels to the right of the straight line. */
+  readonly bow?: { readonly height: number; readonly span: number };
 }
 
 /** `reach` is how far a token extends around its middle; `aside` shifts the way to its right (duplicates: 8 px). */
@@ -20,15 +23,42 @@ export function route(from: Point, to: Point, reach: number, aside = 0): Route {
   };
 }
 
-/** Without so much of its beginning and of its end. */
+/** A straight way without so much of its beginning and of its end. */
 export const shortened = (way: Route, first: number, last: number): Route => ({
   ...way,
   from: pointOn(way, first),
   length: Math.max(0, way.length - first - last),
 });
 
+/** So far to the right of the straight line a way lies there. */
+export const asideAt = ({ bow }: Route, along: number): number =>
+  bow ? 4 * bow.height * (along / bow.span) * (1 - along / bow.span) : 0;
+
 export function pointOn(way: Route, along: number): Point {
-  return { x: way.from.x + Math.cos(way.angle) * along, y: way.from.y + Math.sin(way.angle) * along };
+  const [cos, sin, aside] = [Math.cos(way.angle), Math.sin(way.angle), asideAt(way, along)];
+  return { x: way.from.x + cos * along - sin * aside, y: way.from.y + sin * along + cos * aside };
+}
+
+/** As a path. Any part of a parabola is a quadratic curve. */
+export function wayPath(way: Route): string {
+  const [a, middle, b] = [way.from, pointOn(way, way.length / 2), pointOn(way, way.length)];
+  if (!way.bow) return segmentsPath([{ a, b }]);
+  const pull = between(between(a, b, 0.5), middle, 2);
+  const [start, control, end] = [a, pull, b].map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
+  return `M${start}Q${control} ${end}`;
+}
+
+/** The same seen from its beginning, along the straight line. */
+export const ownPath = (way: Route): string => wayPath({ ...way, from: { x: 0, y: 0 }, angle: 0 });
+
+/** Straight pieces that are as good as a bow to the eye. */
+const PIECES = 24;
+
+/** A way as segments: one where it is straight. */
+export function piecesOf(way: Route): readonly { readonly a: Point; readonly b: Point }[] {
+  const count = way.bow ? PIECES : 1;
+  const at = (i: number) => pointOn(way, (way.length * i) / count);
+  return Array.from({ length: count }, (_, i) => ({ a: at(i), b: at(i + 1) }));
 }
 
 /** A held message stands here, a lost one ends here: half-way to the eye. */

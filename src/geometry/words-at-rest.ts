@@ -1,6 +1,6 @@
 /** Words of messages that stand still: each beside its glyph where it meets nothing, else it stays silent (design §13). */
 import { boxesOverlap, distanceToBox, segmentMeetsBox, type Box, type Point } from './plane.ts';
-import { pointOn, type Route } from './routes.ts';
+import { piecesOf, pointOn, type Route } from './routes.ts';
 import { boxOf, spots, type WordsAside } from './words-aside.ts';
 
 /** A message with its words, most telling first. */
@@ -29,10 +29,11 @@ export function wordsAtRest(messages: readonly Resting[], around: Around): Reado
   const at = messages.map(({ way, along }) => pointOn(way, along));
   const glyphs = at.map(({ x, y }) => ({ left: x - GLYPH, right: x + GLYPH, top: y - GLYPH, bottom: y + GLYPH }));
   const taken: Box[] = [...around.boxes, ...glyphs];
+  const lines = messages.flatMap(({ way }) => piecesOf(way));
   const isFree = (box: Box) =>
     !taken.some((other) => boxesOverlap(box, other)) &&
     tokens.every((token) => distanceToBox(token, box) >= reach) &&
-    !messages.some(({ way }) => segmentMeetsBox(way.from, pointOn(way, way.length), box, 1));
+    !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, 1));
 
   const said = new Map<number, WordsAside>();
   const groups = new Set<string>();

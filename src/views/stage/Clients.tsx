@@ -10,7 +10,7 @@ import {
 import type { ClientPlace } from '../../geometry/client.ts';
 import { segmentsPath } from '../../geometry/paths.ts';
 import { type Box, middleOf } from '../../geometry/plane.ts';
-import { pointOn } from '../../geometry/routes.ts';
+import { wayPath } from '../../geometry/routes.ts';
 import { firstThatFits } from '../../geometry/text.ts';
 import { type ClientOperation, type State, useStore } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
@@ -116,11 +116,13 @@ function Lines({ place, lines }: { readonly place: ClientPlace; readonly lines: 
 /** Dotted from each client to the servers from which it waits for an answer. */
 export const Waits = memo(function Waits({ arrangement }: Pick<ClientsProps, 'arrangement'>) {
   const operations = useStore((state) => state.clients);
-  const ways = arrangement.clients.flatMap(({ id }) =>
+  const ways = arrangement.clients.flatMap(({ id, token, port }) =>
     awaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
       const way = wayOf({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
-      return way ? [{ a: way.from, b: pointOn(way, way.length) }] : [];
+      // From a second column it leads out of the list first.
+      const out = port && port.x < token.left ? segmentsPath([{ a: { ...port, x: token.left }, b: port }]) : '';
+      return way ? [out + wayPath(way)] : [];
     }),
   );
-  return ways.length > 0 && <path className={styles.waits} d={segmentsPath(ways)} />;
+  return ways.length > 0 && <path className={styles.waits} d={ways.join('')} />;
 });

@@ -2,6 +2,7 @@ import { memo, useMemo } from 'react';
 import { FaultShape } from '../../design/glyphs/index.ts';
 import { middleOf } from '../../geometry/plane.ts';
 import type { NetworkState } from '../../store/index.ts';
+import { ownPath } from '../../geometry/routes.ts';
 import type { Arrangement } from './arrangement.ts';
 import { type Flaw, FLAW_SIZE, flawsOf } from './flaws.ts';
 import styles from './Network.module.css';
@@ -24,7 +25,7 @@ export const Flaws = memo(function Flaws({ flaws }: { readonly flaws: readonly F
     return (
       <g key={`${client} ${from} ${to}`}>
         <g fill="none" transform={`translate(${way.from.x} ${way.from.y}) rotate(${(way.angle * 180) / Math.PI})`}>
-          <path className={text ? styles.poor : styles.manyCut} d={`M0,0H${way.length}`} />
+          <path className={text ? styles.poor : styles.manyCut} d={ownPath(way)} />
           {text && <path className={styles.keyline} d={`M${way.length - 9},-5l9,5 -9,5`} />}
         </g>
         <g transform={`translate(${x} ${y})`}>

@@ -3,13 +3,22 @@ import { flightWords } from '../../components/text/messageWords.ts';
 import { useFields } from '../../components/useFields.ts';
 import { FaultShape, MessageShape } from '../../design/glyphs/index.ts';
 import { termOfMessage, termSlot } from '../../design/terms.ts';
+import { detour, wayBack } from '../../geometry/detour.ts';
 import { byInterest, labelled } from '../../geometry/interest.ts';
-import { segmentsPath } from '../../geometry/paths.ts';
 import type { ClientPlace } from '../../geometry/client.ts';
 import { middleOf, type Point } from '../../geometry/plane.ts';
 import { queues } from '../../geometry/queues.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
-import { HALF_WAY, pointOn, progress, route as routeOf, shortened, type Route } from '../../geometry/routes.ts';
+import {
+  asideAt,
+  HALF_WAY,
+  ownPath,
+  progress,
+  route as routeOf,
+  shortened,
+  type Route,
+  wayPath,
+} from '../../geometry/routes.ts';
 import { textWidth } from '../../geometry/text.ts';
 import { wordsAtRest } from '../../geometry/words-at-rest.ts';
 import { type WordsAside, wordsAside } from '../../geometry/words-aside.ts';
@@ -120,13 +129,47 @@ export function wayOf({ from, to, fate, duplicate, client: number = 1 }: Ends, a
   const whole = !isClients({ from, to })
     ? shortened(routeOf(a, b, 0, LANE + aside), there, here)
     : client
-      ? shortened(
+      ? (bowOf(client, from, to, arrangement) ??
+        shortened(
           routeOf(a, b, 0, aside),
           from === 0 ? edgeOfClient(client, a, b) : there,
           to === 0 ? edgeOfClient(client, b, a) : here,
-        )
+        ))
       : shortened(routeOf(a, b, 0), from === 0 ? 0 : there + UNIT, to === 0 ? 0 : here + UNIT);
   return fate === 'lose' ? { ...whole, length: whole.length * HALF_WAY } : whole;
+}
+
+/** Ways are asked for with every frame, and a bow takes some searching. */
+const bows = new WeakMap<Arrangement, Map<string, Route | null>>();
+
+/** Between a client and a server, around the servers that stand between them; null where none does. */
+function bowOf(client: ClientPlace, from: number, to: number, arrangement: Arrangement): Route | null {
+  const known = bows.get(arrangement) ?? new Map<string, Route | null>();
+  bows.set(arrangement, known);
+  const key = `${client.id} ${from || to}`;
+  if (!known.has(key)) known.set(key, bowTo(from || to, client, arrangement));
+  const way = known.get(key) ?? null;
+  return way && to === 0 ? wayBack(way) : way;
+}
+
+function bowTo(server: number, client: ClientPlace, arrangement: Arrangement): Route | null {
+  const { positions, ring, slots, clients, foot, frame } = arrangement;
+  // A grid has no way between its servers.
+  if (ring.mode === 'grid') return null;
+  const [middle, to] = [client.port ?? middleOf(client.token), positions[server]!];
+  return detour({
+    from: routeOf(middle, to, edgeOfClient(client, middle, to)).from,
+    to,
+    edge: edgeOf(arrangement, server),
+    tokens: positions.filter((_, id) => id > 0 && id !== server),
+    radius: ring.radius,
+    boxes: [
+      ...(foot ? [{ ...foot, left: 0 }] : []),
+      ...slots.filter(({ lines }) => lines > 0),
+      ...clients.filter((other) => other !== client).map(({ token }) => token),
+    ],
+    frame,
+  });
 }
 
 /** How far the client reaches towards a server: below its token stands what it knows. */
@@ -188,7 +231,7 @@ const LineView = memo(function LineView(props: WayProps) {
       data-term={slotOf(message)}
       data-unknown={unknown || undefined}
     >
-      <path className={styles.behind} d={segmentsPath([{ a: way.from, b: pointOn(way, way.length) }])} />
+      <path className={styles.behind} d={wayPath(way)} />
     </g>
   );
 });
@@ -236,6 +279,8 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     return () => movers.land(id);
   }, [movers, id, route, sentAt, deliverAt, stands, aside, width]);
 
+  // What the mover stretches to the way behind the glyph: any part of a bow is an image of y = x².
+  const unit = route.bow ? 'M0,0Q0.5,0 1,1' : 'M0,0H1';
   const upright = `rotate(${(-route.angle * 180) / Math.PI})`;
   return (
     <g
@@ -245,12 +290,12 @@ const FlightView = memo(function FlightView(props: FlightProps) {
       data-term={slotOf(message)}
       data-unknown={unknown || undefined}
     >
-      {!isFolded && <path className={still ? styles.behind : styles.ahead} d={`M0,0H${route.length}`} />}
+      {!isFolded && <path className={still ? styles.behind : styles.ahead} d={ownPath(route)} />}
       <g ref={behind}>
-        {!isFolded && <path className={styles.under} d="M0,0H1" />}
-        {!isFolded && <path className={styles.behind} d="M0,0H1" />}
+        {!isFolded && <path className={styles.under} d={unit} />}
+        {!isFolded && <path className={styles.behind} d={unit} />}
       </g>
-      {still && !isFolded && <path className={styles.arrow} d={`M${route.length},0l-9,5.5v-11Z`} />}
+      {still && !isFolded && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
       <g ref={glyph}>
         <g transform={upright}>
           {selected && <circle className={styles.selection} r={UNIT * 2} />}
@@ -269,6 +314,13 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     </g>
   );
 });
+
+/** The end of a way and its direction there, seen along the straight line. */
+function tipOf(route: Route): string {
+  const aside = asideAt(route, route.length);
+  const degrees = (Math.atan(aside - asideAt(route, route.length - 1)) * 180) / Math.PI;
+  return `translate(${route.length} ${aside}) rotate(${degrees})`;
+}
 
 function Held() {
   return (

@@ -125,11 +125,6 @@ export const Scene = memo(function Scene(props: SceneProps) {
           hinted={led?.id ?? 0}
         />
         <Snapshots snapshots={snapshots} cluster={cluster} viewAs={viewAs} />
-        <Clients
-          arrangement={arrangement}
-          selected={selection.kind === 'client' ? selection.client : 0}
-          unknown={viewAs !== 0}
-        />
         <Numbers groups={groups} hulls={hulls} arrangement={arrangement} />
         {!playing && <Writes servers={servers} arrangement={arrangement} />}
       </svg>
@@ -142,6 +137,12 @@ export const Scene = memo(function Scene(props: SceneProps) {
           viewAs={viewAs}
           glyphs={glyphs}
           movers={movers}
+        />
+        {/* Above what flies: the line of one strikes out no other's name. */}
+        <Clients
+          arrangement={arrangement}
+          selected={selection.kind === 'client' ? selection.client : 0}
+          unknown={viewAs !== 0}
         />
         {led && <Hint leader={led.id} arrangement={arrangement} />}
         <Losses arrangement={arrangement} messages={inFlight} glyphs={glyphs} />

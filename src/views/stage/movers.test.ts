@@ -11,6 +11,24 @@ function element() {
 const elements = () => ({ whole: element(), behind: element(), glyph: element(), words: element() });
 type Elements = Parameters<ReturnType<typeof createMover>['fly']>[2];
 
+test('on a bow the glyph leaves the straight line, and the line behind it ends at the glyph', () => {
+  const movers = createMover();
+  const way = { ...route({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
+  const drawn = elements();
+  const { playhead } = live;
+  live.playhead = 50;
+  movers.fly(
+    1,
+    { route: way, sentAt: 0, deliverAt: 100, stands: null, aside: null, width: 0 },
+    drawn as unknown as Elements,
+  );
+  expect(movers.place(1)).toEqual({ x: 200, y: 40 });
+  expect(drawn.glyph.written['transform']).toBe('translate(200.0 40.0)');
+  // It takes (1, 1) to (200, 80 - 40).
+  expect(drawn.behind.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
+  live.playhead = playhead;
+});
+
 test('words wait while another message flies over them', () => {
   const movers = createMover();
   const at = (x: number, y: number) => ({ x, y });

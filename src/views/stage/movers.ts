@@ -7,7 +7,7 @@ import { useEffect } from 'react';
 import { useAnswer } from '../../components/useAnswer.ts';
 import { useFields } from '../../components/useFields.ts';
 import { distanceToBox, type Point } from '../../geometry/plane.ts';
-import { pointOn, progress, timerLeft, type Route } from '../../geometry/routes.ts';
+import { asideAt, pointOn, progress, timerLeft, type Route } from '../../geometry/routes.ts';
 import { boxOf, type WordsAside } from '../../geometry/words-aside.ts';
 import { actions, live } from '../../store/index.ts';
 
@@ -85,10 +85,9 @@ export function createMover(): Mover {
     if (away !== entry.written < 0 || Number.isNaN(entry.written)) turn(elements.whole, route, away);
     entry.written = along;
     if (away) return;
-    elements.behind.setAttribute('transform', `scale(${along.toFixed(1)} 1)`);
-    elements.glyph.setAttribute('transform', `translate(${along.toFixed(1)} 0)`);
-    const told =
-      flight.aside && !entry.covered ? `translate(${wordsAlong(flight.aside, along).toFixed(1)} 0)` : 'scale(0)';
+    elements.behind.setAttribute('transform', stretchedTo(route, along));
+    elements.glyph.setAttribute('transform', movedTo(route, along));
+    const told = flight.aside && !entry.covered ? movedTo(route, wordsAlong(flight.aside, along)) : 'scale(0)';
     elements.words?.setAttribute('transform', told);
     const follower = followers.get(id);
     if (follower) follower.style.transform = positionOn(route, along);
@@ -172,6 +171,16 @@ export function createMover(): Mover {
 
 const wordsAlong = ({ first, last }: WordsAside, along: number): number => Math.min(last, Math.max(first, along));
 
+const movedTo = (route: Route, along: number): string =>
+  `translate(${along.toFixed(1)} ${route.bow ? asideAt(route, along).toFixed(1) : 0})`;
+
+/** Of a line that is 1 long, or of y = x² from 0 to 1: it becomes the way so far. */
+function stretchedTo(route: Route, along: number): string {
+  if (!route.bow) return `scale(${along.toFixed(1)} 1)`;
+  const ahead = (4 * route.bow.height * along) / route.bow.span;
+  return `matrix(${along.toFixed(1)} ${ahead.toFixed(2)} 0 ${(asideAt(route, along) - ahead).toFixed(4)} 0 0)`;
+}
+
 function turn(whole: SVGGElement, { from, angle }: Route, away: boolean): void {
   const degrees = ((angle * 180) / Math.PI).toFixed(2);
   whole.setAttribute(
@@ -180,8 +189,9 @@ function turn(whole: SVGGElement, { from, angle }: Route, away: boolean): void {
   );
 }
 
-function positionOn({ from, angle }: Route, along: number): string {
-  return `translate(${(from.x + Math.cos(angle) * along).toFixed(1)}px, ${(from.y + Math.sin(angle) * along).toFixed(1)}px)`;
+function positionOn(route: Route, along: number): string {
+  const { x, y } = pointOn(route, along);
+  return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 }
 
 const NOW = {};
