@@ -166,3 +166,19 @@ test('while it asks, a lesson covers the future, and its way on is within any wi
       await expect.poll(high).toBeGreaterThanOrEqual(width < 600 ? 44 : 34);
     });
 });
+
+test('a link to a question tells nothing of the run while the panel of the lesson is still on its way', async ({
+  page,
+}) => {
+  let deliver = () => {};
+  const delivered = new Promise<void>((resolve) => (deliver = resolve));
+  await page.route(/LessonFrame-.*\.js/, (route) => delivered.then(() => route.continue()));
+  const asked = page.waitForRequest(/LessonFrame-.*\.js/);
+  await page.goto('./#lesson/leases/slow');
+  await asked;
+  await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0);
+  deliver();
+  await new Lesson(page).expectTo('Predict');
+  await expect(page.getByText(/lease still holds/)).toHaveCount(0);
+});

@@ -6,6 +6,7 @@ import { useStore, type State } from '../store/index.ts';
 import { watchDrops } from '../views/editor/files.tsx';
 import styles from './App.module.css';
 import { firstControl, focusPlay } from './firstControl.ts';
+import { Frame, Loading } from './Frame.tsx';
 import { LiveRegions } from './Notices.tsx';
 import { PageFrame } from './PageFrame.tsx';
 import { words } from './words.ts';
@@ -91,7 +92,14 @@ function Desk() {
         {words.skip}
       </a>
       {useStore(selectTaught) ? (
-        <Suspense fallback={<PageFrame />}>
+        // Not the page meanwhile: its headline and its panel may tell what the lesson is about to ask.
+        <Suspense
+          fallback={
+            <Frame headline={null} main={{}}>
+              <Loading />
+            </Frame>
+          }
+        >
           <LessonFrame />
         </Suspense>
       ) : (

@@ -2,7 +2,7 @@ import { type CSSProperties, useEffect, useRef, useState } from 'react';
 import { cx } from '../../design/controls/index.ts';
 import { plain, sentenceOf } from '../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { selectPhase, showsOf } from '../../components/question/look.ts';
+import { selectJudges, selectPhase, showsOf } from '../../components/question/look.ts';
 import { LessonHeadline } from '../../views/lesson/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson/Panel.tsx';
 import { useLessonKeys } from '../../views/lesson/useLessonKeys.ts';
@@ -62,6 +62,7 @@ export function LessonFrame() {
       data-shows={useStore(({ lesson }) => (lesson ? showsOf(lesson) : 'timeline'))}
       // Whoever has answered a question that was sent goes on looking.
       data-lesson={phase === 'ended' && isSent ? 'reading' : phase}
+      data-undecided={!useStore(selectJudges) || undefined}
       style={{ ...useHeights(screen), '--predict-first': `'${lessonWords.predictFirst}'` } as CSSProperties}
     >
       {loading && <Loading />}

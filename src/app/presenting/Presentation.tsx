@@ -1,7 +1,7 @@
 import { type CSSProperties, type MouseEvent, useEffect } from 'react';
 import { focusHome } from '../../design/controls/index.ts';
 import { useStore, type State } from '../../store/index.ts';
-import { selectPhase } from '../../components/question/look.ts';
+import { selectJudges, selectPhase } from '../../components/question/look.ts';
 import { words as lessonWords } from '../../views/lesson/words.ts';
 import { Aside } from '../../views/presenter/Aside.tsx';
 import { selectAsks } from '../../views/presenter/asks.ts';
@@ -52,6 +52,8 @@ export function Presentation() {
   }, []);
   const asks = useStore(selectAsks);
   const phase = useStore(selectPhase);
+  const judges = useStore(selectJudges);
+  const hasClients = useStore((state) => state.verdict.clients > 0);
   const dock = useStore((state) => state.dock);
   const logs = useStore(selectLogs(useOverlay((overlay) => overlay.logs)));
   const spotlight = useStore(selectSpotlight);
@@ -61,6 +63,7 @@ export function Presentation() {
       className={lesson.untold}
       data-presentation={asks ? 'asks' : 'shows'}
       data-lesson={phase ?? undefined}
+      data-undecided={!judges || undefined}
       data-idle={idle || undefined}
       data-spotlight={spotlight || undefined}
       style={
@@ -85,6 +88,7 @@ export function Presentation() {
         passing
         data-shows={logs ? 'logs' : dock}
         data-asks={asks || undefined}
+        data-clients={hasClients || undefined}
       >
         <Ending />
         <PresentationWhy />

@@ -13,9 +13,11 @@ export function showsOf({ lesson, standing }: OpenLesson): NonNullable<LessonSte
 }
 
 /** On the way to a question, while it is open and while the run decides it, nothing is told that would judge. */
-const UNDECIDED: ReadonlySet<string> = new Set(['going', 'asking', 'watching', 'observing', 'replaying']);
+const UNDECIDED: ReadonlySet<string> = new Set(['asking', 'watching', 'observing', 'replaying']);
 export const selectJudges = ({ lesson }: State): boolean =>
-  !lesson || !UNDECIDED.has(lesson.standing.phase) || stepOf(lesson).question === undefined;
+  lesson?.standing.phase === 'going'
+    ? stepOf(lesson).question === undefined
+    : !UNDECIDED.has(lesson?.standing.phase ?? '');
 
 /** While the run is on its way to the step there is nothing yet to point at. */
 const POINTS: ReadonlySet<string> = new Set(['reading', 'doing', 'asking', 'observing', 'explaining']);

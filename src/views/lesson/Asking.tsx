@@ -4,6 +4,7 @@ import { Button } from '../../design/controls/index.ts';
 import { isComplete } from '../../lessons/verdicts.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { answerText } from '../../components/question/answers.ts';
+import { selectJudges } from '../../components/question/look.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
 import { Foot, type PhaseProps } from './Foot.tsx';
@@ -80,10 +81,11 @@ function playOn(): void {
   if (!useStore.getState().manual) actions.play();
 }
 
-/** While the run decides a question the panel tells what can be watched, but not that it broke something. */
+/** While the run decides a question the panel tells what can be watched, but not that it broke something; before it is asked, nothing. */
 const selectText = (state: State) => {
   const { text, broken } = headlineOfRun(state);
-  return broken && state.lesson?.standing.phase !== 'going' ? '' : text;
+  if (selectJudges(state)) return text;
+  return broken || state.lesson?.standing.phase === 'going' ? '' : text;
 };
 
 /** The run is on its way: what happens now is told as the headline would, for the lesson stands in the headline's place. */

@@ -58,6 +58,11 @@ test('a class is told how the run stands: neither whose move it is nor how far i
   }
 });
 
+test('on the way to a question nothing is judged, on the way to a step without one all is', () => {
+  expect(toldHeadline(stateAt(1, 'going'))).toMatchObject({ text: 'The smaller side', support: 'Step 2 of 2' });
+  expect(toldHeadline(stateAt(0, 'going')).text).toBe('S1 leads term 1, but can commit nothing new');
+});
+
 test('while a question is open the headline judges nothing, and does not say that something broke', () => {
   for (const phase of ['asking', 'watching', 'observing', 'replaying'] as const)
     for (const broken of [false, true])
