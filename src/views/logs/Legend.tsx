@@ -36,7 +36,14 @@ const SWATCH: Readonly<Partial<Record<Item, number>>> = {
   removed: 28,
 };
 const USUAL_SWATCH = 24;
-const BETWEEN = 9;
+
+/** Sizes as the style sheet has them. */
+interface LegendType {
+  readonly size: number;
+  readonly between: number;
+  readonly lines: number;
+}
+const ON_A_DESK: LegendType = { size: 12.5, between: 9, lines: 1 };
 
 const POINTERS = ['match', 'next'] as const;
 
@@ -47,11 +54,13 @@ interface LegendProps {
   readonly leader: number;
   readonly width: number;
   readonly height: number;
+  /** In front of a class its letters are larger, and it may have more lines of that width. */
+  readonly type?: LegendType;
 }
 
 /** What the cells mean, in one line at the foot. */
 export const Legend = memo(function Legend(props: LegendProps) {
-  const { ids, leader, width, height } = props;
+  const { ids, leader, width, height, type = ON_A_DESK } = props;
   const judges = useStore(selectJudges);
   const known = useStore(reaches(props, 'commitIndex'));
   const applied = useStore(reaches(props, 'lastApplied'));
@@ -68,7 +77,7 @@ export const Legend = memo(function Legend(props: LegendProps) {
               {words.legend[pointer](leader)}
             </span>
           ))
-        : fitting(drawn, width).map((item) => (
+        : fitting(drawn, width, type).map((item) => (
             <span key={item}>
               {SWATCH[item] !== 0 && (
                 <i data-item={item} data-term={termSlot(met.get(item) ?? 0)}>
@@ -125,10 +134,11 @@ function metIn({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, n
 }
 
 /** What does not fit is left out. */
-function fitting(items: readonly Item[], width: number): readonly Item[] {
-  let room = width + BETWEEN;
+export function fitting(items: readonly Item[], width: number, { size, between, lines }: LegendType): readonly Item[] {
+  let [room, linesLeft] = [width + between, lines - 1];
   return items.filter((item) => {
-    const needed = textWidth(words.legend[item], 12.5) + (SWATCH[item] ?? USUAL_SWATCH) + BETWEEN;
+    const needed = textWidth(words.legend[item], size) + (SWATCH[item] ?? USUAL_SWATCH) + between;
+    if (needed > room && linesLeft > 0) [room, linesLeft] = [width + between, linesLeft - 1];
     if (needed > room) return false;
     room -= needed;
     return true;

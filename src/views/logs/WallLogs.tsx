@@ -22,8 +22,7 @@ const HEADER = 26;
 const legendOf = (width: number) => (width >= 560 ? { lines: 1, height: 28 } : { lines: 2, height: 46 });
 /** A server's outline and id before its cells, and what stays free behind them. */
 const HEAD = 82;
-/** What a line of the legend may leave free at its end. */
-const LINE_END = 30;
+const LEGEND = { size: 14, between: 12, inset: 14 };
 const BEHIND = 14;
 /** Cells stand so much above the middle of their rows: below them is what is applied. */
 const RAISED = 2.5;
@@ -77,7 +76,14 @@ export const WallLogs = memo(function WallLogs() {
         {window.longest === 0 ? (
           <p className={styles.empty}>{words.empty}</p>
         ) : (
-          <Legend seen={seen} ids={ids} leader={0} width={legend.lines * (width - LINE_END)} height={legend.height} />
+          <Legend
+            seen={seen}
+            ids={ids}
+            leader={0}
+            width={width - LEGEND.inset}
+            height={legend.height}
+            type={{ ...LEGEND, lines: legend.lines }}
+          />
         )}
       </div>
     </section>

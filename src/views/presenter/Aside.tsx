@@ -22,7 +22,7 @@ export function Aside() {
   useEnterToReveal(lesson?.standing.phase === 'asking');
   if (!lesson || !question) return null;
   return (
-    <aside className={styles.aside} aria-label={words.aside} data-phase={lesson.standing.phase}>
+    <aside className={styles.aside} aria-label={words.aside}>
       <Asked lesson={lesson} question={question} />
     </aside>
   );
@@ -54,9 +54,11 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
   // Whether the outcome is known or not, nobody sees more of the hands than how many there are.
   const counted: readonly number[] = standing.answer?.kind === 'hands' ? standing.answer.hands : hands;
   const missed = mostMissed(choices, counted);
+  // A note of a scenario tells what is true at its end.
+  const isTold = standing.phase === 'asking' || (standing.phase === 'going' && !lesson.ofScenario);
   return (
     <>
-      {standing.phase === 'asking' && text !== '' && text !== question.ask && (
+      {isTold && text !== '' && text !== question.ask && (
         <p>
           <Prose text={text} plain />
         </p>

@@ -21,7 +21,7 @@ const isLong = (text: string): boolean => text.length > LINE;
 function selectCaption({ lesson }: State): string {
   if (lesson === null || (lesson.ofScenario && lesson.standing.phase === 'going')) return '';
   const step = stepOf(lesson);
-  if (step.question !== undefined && lesson.standing.phase !== 'going') return '';
+  if (step.question !== undefined) return '';
   return step.task !== undefined && lesson.standing.phase === 'doing' ? `${step.text} ${step.task.does}` : step.text;
 }
 

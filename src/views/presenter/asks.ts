@@ -1,6 +1,5 @@
 import { stepOf } from '../../components/question/look.ts';
 import type { State } from '../../store/index.ts';
 
-/** There is a question before the class, or what came of it. */
-export const selectAsks = ({ lesson }: State): boolean =>
-  lesson !== null && lesson.standing.phase !== 'going' && stepOf(lesson).question !== undefined;
+/** There is a question before the class, the way to it, or what came of it: the pictures keep their places all the while. */
+export const selectAsks = ({ lesson }: State): boolean => lesson !== null && stepOf(lesson).question !== undefined;
