@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Stroke } from '../sim/index.ts';
 import { type Box, boxesOverlap } from './plane.ts';
-import { around, placeGlyphs, placeWords, type Wordy } from './spacetime-labels.ts';
+import { around, clearFlags, placeGlyphs, placeWords, type Wordy } from './spacetime-labels.ts';
 import type { PlacedStroke } from './spacetime-strokes.ts';
 
 const placed = (ax: number, ay: number, bx: number, by: number): PlacedStroke => ({
@@ -77,4 +77,10 @@ describe('words', () => {
     expect(words([wordy({ slope: 1, ahead: true })])[0]!.anchor).toBe('start'));
 
   test('beside a thick life stand clear of it', () => expect(words([wordy({ rise: 30 })])[0]!.y).toBeLessThan(170));
+});
+
+test('a flag keeps silent where other words or the next flag of its row stand', () => {
+  const flag = (x: number, y = 50) => ({ x, y, text: 'commit 198' });
+  expect(clearFlags([flag(0), flag(20), flag(30, 150), flag(200)], 13, [])).toEqual([false, true, true, true]);
+  expect(clearFlags([flag(0), flag(200)], 13, [around({ x: 40, y: 48 }, 10)])).toEqual([false, true]);
 });

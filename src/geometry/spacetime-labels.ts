@@ -86,6 +86,23 @@ export function placeWords(things: readonly Wordy[], { size, taken, walls, frame
   });
 }
 
+/** From a flag to its words. */
+export const FLAG_GAP = 5;
+
+/** Which flags, in the order of time, have room for their words on the baseline y: nothing else stands there, nor a later flag. */
+export function clearFlags(
+  flags: readonly (Point & { readonly text: string })[],
+  size: number,
+  taken: readonly Box[],
+): readonly boolean[] {
+  return flags.map(({ x, y, text }, i) => {
+    if (text === '') return false;
+    const box = boxOf({ x: x + FLAG_GAP, y, anchor: 'start' }, textWidth(text, size), size);
+    const isCrossed = flags.slice(i + 1).some((later) => later.y === y && later.x < box.right);
+    return !isCrossed && !taken.some((other) => boxesOverlap(box, other));
+  });
+}
+
 /** Free corners first: beside a falling line that is above on the right and below on the left. */
 function spots({ at: { x, y }, reach, slope, rise = reach, ahead = false }: Wordy, size: number): readonly Spot[] {
   const [left, right] = [x - reach - GAP, x + reach + GAP];

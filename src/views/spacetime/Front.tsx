@@ -21,6 +21,7 @@ import { gapsIn } from '../../components/timeline/handovers.ts';
 import { markLabel } from '../../components/timeline/Header.tsx';
 import { Ignored } from '../../components/timeline/Lines.tsx';
 import { pointOf, type Telling } from './diagram.ts';
+import { Commits } from './Lives.tsx';
 import styles from './SpaceTime.module.css';
 import { words } from './words.ts';
 
@@ -39,11 +40,12 @@ const MOST_GLYPHS = 40;
 export const Front = memo(function Front(props: FrontProps) {
   const { story, ids, layout, compact } = props;
   const size = compact ? 13 : 15;
-  const { glyphs, ignored, texts } = useMemo(() => arrange(props, size), [props, size]);
+  const { glyphs, ignored, texts, taken } = useMemo(() => arrange(props, size), [props, size]);
   const event = story?.event;
   const ring = event && (ids.includes(event.server) || isClients(event)) ? pointOf(props, dotOf(props, event)) : null;
   return (
     <g>
+      <Commits {...props} taken={taken} />
       <Ignored at={ignored} radius={layout.bullet * 0.45} />
       {glyphs.map(({ placed, at, angle }) => (
         <g key={placed.stroke.id} transform={`translate(${at.x} ${at.y})`}>
@@ -178,7 +180,7 @@ function arrange(props: FrontProps, size: number) {
   }
   const second = placeGlyphs([...few].sort(nearest).slice(0, MOST_GLYPHS), now, unit, taken);
   if (!bare) say(wordsOf(second, unit));
-  return { glyphs: [...second, ...first], ignored, texts };
+  return { glyphs: [...second, ...first], ignored, texts, taken };
 }
 
 /** Routine is named once a round, whatever else as often as there is room. */

@@ -1,6 +1,7 @@
 import { memo } from 'react';
 import { bulletReach, TermBulletShape } from '../../design/glyphs/index.ts';
-import { toldFlags } from '../../geometry/commit-flags.ts';
+import type { Box } from '../../geometry/plane.ts';
+import { clearFlags, FLAG_GAP } from '../../geometry/spacetime-labels.ts';
 import { isCommit } from '../../geometry/spacetime-marks.ts';
 import { type DiagramLayout, middleOf } from '../../geometry/spacetime-rows.ts';
 import { pieceAfter, pieceAt, rowPicture } from '../../geometry/timeline-rows.ts';
@@ -71,20 +72,29 @@ export const Marks = memo(function Marks({ diagram, ids, layout, base, scale, vi
 
 /** More flags than this would be a fence. */
 const MOST_FLAGS = 24;
-const FLAG_ROOM = 74;
+const FLAG_SIZE = 13;
+
+interface CommitsProps extends Drawing {
+  /** Glyphs and words that tell more. */
+  readonly taken: readonly Box[];
+}
 
 /** A flag where a server learnt that entries are committed, with the index while there is room. */
-export const Commits = memo(function Commits({ diagram, ids, layout, base, scale, viewAs }: Drawing) {
+export const Commits = memo(function Commits({ diagram, ids, layout, base, scale, viewAs, taken }: CommitsProps) {
   const commits = diagram.dots.filter((dot) => isCommit(dot) && ids.includes(dot.server));
   const named = commits.length <= MOST_FLAGS ? commits : [];
   const rows = useRows(named.map(({ event }) => event));
-  const placed = commits.map(({ event, server, at }) => ({ event, server, x: (at - base) * scale }));
-  const told = toldFlags(placed, FLAG_ROOM);
   // Clear of the bar of a leader, across the line of a follower.
   const top = layout.leader / 2 - 4;
-  return placed.map(({ event, server, x }, i) => {
-    const row = told.has(i) ? rows.get(event) : undefined;
+  const baseline = top + 16;
+  const placed = commits.map(({ event, server, at }) => {
+    const row = rows.get(event);
     const index = row ? committedTo(row) : 0;
+    const y = middleOf(ids.indexOf(server), layout.row) + baseline;
+    return { event, server, x: (at - base) * scale, y, text: index > 0 ? words.commit(index) : '' };
+  });
+  const clear = clearFlags(placed, FLAG_SIZE, taken);
+  return placed.map(({ event, server, x, text }, i) => {
     return (
       <g
         key={event}
@@ -93,9 +103,9 @@ export const Commits = memo(function Commits({ diagram, ids, layout, base, scale
         {...unknown(server, viewAs)}
       >
         <path d={`M0,${top}v${layout.row * 0.14}`} />
-        {index > 0 && layout.row >= 40 && (viewAs === 0 || viewAs === server) && (
-          <text x="5" y={top + 13}>
-            {words.commit(index)}
+        {clear[i] && layout.row >= 40 && (viewAs === 0 || viewAs === server) && (
+          <text x={FLAG_GAP} y={baseline}>
+            {text}
           </text>
         )}
       </g>

@@ -11,7 +11,7 @@ import { useMoving } from '../../components/timeline/standing.ts';
 import { ClientRow } from './ClientRow.tsx';
 import { type Happened, pointOf, type Telling } from './diagram.ts';
 import { Front } from './Front.tsx';
-import { Commits, EdgeTerms, Lives, Marks } from './Lives.tsx';
+import { EdgeTerms, Lives, Marks } from './Lives.tsx';
 import { Halo, Strokes, Timers } from './Strokes.tsx';
 import { isTold, type Story } from './useStory.ts';
 import { words } from './words.ts';
@@ -96,7 +96,6 @@ export const Plot = memo(function Plot(props: PlotProps) {
         <Halo {...places} told={told} story={story} />
         <Timers {...places} story={story} at={at} />
         <Marks {...drawing} />
-        <Commits {...drawing} />
         {clientY !== null && <ClientRow {...drawing} bare={bare} />}
         <CutWords bands={saidOfCuts.filter((band) => band.at > seenFrom)} x={(band) => (band.at - base) * scale} />
         <Front {...telling} told={told} others={others} seenFrom={seenFrom} seenTo={seenFrom + window.span} />
