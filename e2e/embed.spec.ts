@@ -56,6 +56,9 @@ test('it waits, plays, is broken and mended by keys, keeps nothing, and opens as
   page,
   context,
 }) => {
+  // Another origin of the same site. A browser may deny storage to a frame of another site, which could then keep nothing anyway.
+  await blog.close();
+  blog = await serve({ '/': folder }, 'localhost');
   await hurry(page);
   const picture = await embed(page, '#cluster?seed=1&servers=5');
   const address = page.frames()[1]!.url();
