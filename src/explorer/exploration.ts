@@ -3,6 +3,7 @@
  * state that is done with, only its fingerprint stays, its parent, and which of the parent's steps led to it.
  */
 import { successors } from './follow.ts';
+import { Recent } from './recent.ts';
 import { Rows } from './rows.ts';
 import { Seen } from './seen.ts';
 import type { Space, State } from './space.ts';
@@ -22,6 +23,7 @@ export class Exploration<Ghost> {
   private readonly goal: Goal<Ghost>;
   private readonly steps: number;
   private readonly first: State;
+  private readonly recent: Recent;
   private readonly seen = new Seen();
   private readonly queue = new Rows();
   private readonly origins = new Rows();
@@ -38,6 +40,7 @@ export class Exploration<Ghost> {
     this.goal = goal;
     this.steps = steps;
     this.first = first;
+    this.recent = new Recent(first.length);
     this.admit(first);
     if (goal.reached?.(space.cluster(first))) this.outcome = { kind: 'found', run: [] };
     else if (steps === 0) this.outcome = { kind: 'none', exhausted: false };
@@ -85,6 +88,7 @@ export class Exploration<Ghost> {
 
   /** Whether the state is new. */
   private admit(state: State): boolean {
+    if (!this.recent.add(state)) return false;
     const { fingerprints } = this.space.parts;
     fingerprints.take(state);
     if (!this.seen.add(fingerprints.low, fingerprints.high)) return false;

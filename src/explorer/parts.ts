@@ -27,6 +27,9 @@ export interface FlightPart {
   readonly id: number;
   readonly flight: Flight;
   readonly input: Event['input'];
+  /** The places of its ends in a state. */
+  readonly from: number;
+  readonly to: number;
 }
 export interface GhostPart<Ghost> {
   readonly id: number;
@@ -95,11 +98,13 @@ export class Parts<Ghost> {
   }
 
   flight(flight: Flight): FlightPart {
-    const { from, message } = flight;
+    const { from, to, message } = flight;
     return this.once<FlightPart>(flightShape(flight), (id) => ({
       id,
       flight,
       input: { type: 'message', from, message },
+      from: from - 1,
+      to: to - 1,
     }));
   }
 

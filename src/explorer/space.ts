@@ -122,7 +122,7 @@ export class Space<Ghost> {
   private beginAt(node: NodePart, budget: BudgetPart): void {
     const { acts, requests } = this.parts.offers(node);
     for (const { request, heartbeat } of requests) {
-      if (!this.takesPart[request.flight.to - 1]) continue;
+      if (!this.takesPart[request.to]) continue;
       this.deliver('request', request, heartbeat, NOWHERE);
       const room = this.roomFor(request, this.state);
       if (room === NOWHERE) continue;
@@ -183,7 +183,7 @@ export class Space<Ghost> {
 
   /** Null where it cannot arrive now. */
   private arrivalOf(flight: FlightPart): Transition | null {
-    const place = flight.flight.to - 1;
+    const place = flight.to;
     const node = this.parts.numbered<NodePart>(this.next[place]!);
     if (node.down || !this.takesPart[place]) return null;
     const arrival = this.parts.arrival(node, flight);
@@ -222,19 +222,27 @@ export class Space<Ghost> {
 
   /** Those from `place` on are out of flight during the visit alone: with another fate of the answer they may matter. */
   private visitWithoutSpent(place: number): void {
-    const { next, parts } = this;
-    if (place === next.length) {
-      if (!this.model.avoids?.(this.taken())) this.visit();
+    const { next } = this;
+    for (; place < next.length; place++) {
+      const id = next[place]!;
+      if (id === 0 || !this.becomesSpent(place)) continue;
+      next[place] = 0;
+      this.visitWithoutSpent(place + 1);
+      next[place] = id;
       return;
     }
-    const id = next[place]!;
-    if (id !== 0) {
-      const { flight } = parts.numbered<FlightPart>(id);
-      const sender = parts.numbered<NodePart>(next[flight.from - 1]!).server;
-      const receiver = parts.numbered<NodePart>(next[flight.to - 1]!).server;
-      if (this.isSpent!(flight, sender, receiver)) next[place] = 0;
-    }
-    this.visitWithoutSpent(place + 1);
-    next[place] = id;
+    if (!this.model.avoids?.(this.taken())) this.visit();
+  }
+
+  /** What was not spent before the step is not spent after it, unless one of its ends has changed. */
+  private becomesSpent(place: number): boolean {
+    const { state, next, parts } = this;
+    const { flight, from, to } = parts.numbered<FlightPart>(next[place]!);
+    if (next[place] === state[place] && next[from] === state[from] && next[to] === state[to]) return false;
+    return this.isSpent!(
+      flight,
+      parts.numbered<NodePart>(next[from]!).server,
+      parts.numbered<NodePart>(next[to]!).server,
+    );
   }
 }
