@@ -49,6 +49,8 @@ test('a found run is presented step by step, and the step that decides names its
   await expect(answer).toContainText(/Step 3 decides: .* replaces its entry 2 · AE-3/);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await answer.getByRole('button', { name: 'Present' }).click();
+  await expect(answer).toBeHidden();
+  await expect(cluster.button(/^Next step/)).toBeVisible();
   const said = page.getByRole('banner');
   await expect(said).toContainText('Can entry 2 of term 2 still be lost?');
   for (const step of ['S1 restarts.', 'but learns of term 5.', 'replaces its entry 2.']) {
