@@ -38,7 +38,11 @@ function offer(newer: ServiceWorker): void {
 async function takeOver(newer: ServiceWorker): Promise<void> {
   actions.pause();
   const link = await actions.fetchLink('moment');
-  if (link) window.history.replaceState(null, '', link.hash);
-  navigator.serviceWorker.addEventListener('controllerchange', () => window.location.reload(), { once: true });
+  const reload = () => {
+    // Not sooner: with a new address Chromium fetches the icon. That wakes the older worker, and the newer one waits on.
+    if (link) window.history.replaceState(null, '', link.hash);
+    window.location.reload();
+  };
+  navigator.serviceWorker.addEventListener('controllerchange', reload, { once: true });
   newer.postMessage(TAKE_OVER);
 }
