@@ -1,6 +1,6 @@
 /** The way from a client to a server bows around the other servers: through one of them, it would seem to end there. */
 import { range, sum } from 'd3';
-import { type Box, distance, distanceToSegment, type Point } from './plane.ts';
+import { type Box, distance, distanceToBox, distanceToSegment, type Point } from './plane.ts';
 import { TOKEN_REACH } from './ring.ts';
 import { piecesOf, pointOn, route, type Route } from './routes.ts';
 
@@ -49,15 +49,12 @@ function bowed({ from, to, edge }: DetourProblem, share: number): Route {
   return { ...route(from, end, 0), bow: { height: share * span, span } };
 }
 
-const isIn = ({ x, y }: Point, { left, right, top, bottom }: Box): boolean =>
-  left <= x && x <= right && top <= y && y <= bottom;
-
 function costOf(way: Route, { tokens, radius, boxes, frame }: DetourProblem): number {
   const reach = radius * TOKEN_REACH;
   const pieces = piecesOf(way);
   const tooNear = (p: Point) => reach - Math.min(reach, ...pieces.map(({ a, b }) => distanceToSegment(p, a, b)));
-  const crossed = pieces.filter(({ b }) => boxes.some((box) => isIn(b, box)));
-  const outside = pieces.some(({ b }) => !isIn(b, frame)) ? OUTSIDE : 0;
+  const crossed = pieces.filter(({ b }) => boxes.some((box) => distanceToBox(b, box) === 0));
+  const outside = pieces.some(({ b }) => distanceToBox(b, frame) > 0) ? OUTSIDE : 0;
   return Math.abs(way.bow!.height) + TOO_NEAR * sum(tokens, tooNear) + CROSSED * crossed.length + outside;
 }
 

@@ -16,11 +16,11 @@ export function isStale({ clients: { closed } }: World, read: Operation): boolea
     if (other.index > newest.index && other.command['key'] === read.command['key'] && showsValue(other)) newest = other;
   }
   // CL-3: a stored answer tells of an earlier state than its index says.
-  return newest.remark !== 'repeated' && valueAfter(newest) !== valueAfter(read);
+  return newest.remark !== 'repeated' && valueShown(newest) !== valueShown(read);
 }
 
 export const showsValue = ({ outcome, command, result }: Operation): boolean =>
   outcome === 'done' && (command['op'] !== 'increment' || result !== 'not a number');
 
-export const valueAfter = ({ command, result, remark }: Operation): string | null =>
+export const valueShown = ({ command, result, remark }: Operation): string | null =>
   command['op'] === 'delete' || remark === 'noValue' ? null : result;

@@ -3,7 +3,7 @@ import { entryAt, type Log, termAt } from '../../raft/log.ts';
 import type { Index } from '../../raft/types.ts';
 import { allLeaders } from '../checks/ghost.ts';
 import type { Operation } from '../clients/operation.ts';
-import { showsValue, valueAfter } from '../clients/staleness.ts';
+import { showsValue, valueShown } from '../clients/staleness.ts';
 import { answerHappenings } from '../describe/answers.ts';
 import { numberedCommands } from '../describe/sessions.ts';
 import type { History } from '../history/history.ts';
@@ -62,7 +62,7 @@ export function stalenessOf(history: History, { event, place, operation: read }:
         command['key'] === answer.key && index > answer.index && returnedBy < read.invokedBy,
     )
     .filter(showsValue)
-    .map((other) => ({ other, index: tookEffectAt(history, other), value: valueAfter(other) }))
+    .map((other) => ({ other, index: tookEffectAt(history, other), value: valueShown(other) }))
     .filter(({ index }) => index > answer.index)
     .sort((a, b) => a.index - b.index);
   const newest = known.at(-1);
