@@ -177,7 +177,7 @@ export const leases: Lesson = {
     },
     {
       id: 'summary',
-      text: 'A lease saves a round of heartbeats for each read. It relies on clocks that keep pace, and on voters that stay loyal, across restarts too. A leader that hands over releases them, so it gives up its lease first (LT-5). ReadIndex relies on none of this.',
+      text: 'A lease saves a round of heartbeats for each read. It relies on clocks that keep pace, and on voters that stay loyal, across restarts too. They do vote for a successor that the leader names, so it gives up its lease before it hands over (LT-5). ReadIndex relies on none of this.',
     },
   ],
   quiz: ['q16', 'q40'],
