@@ -30,7 +30,9 @@ function newest() {
       .map((path) => `${room}/${path}`),
   );
   const here = fileURLToPath(import.meta.url);
-  return Math.max(...[here, `${root}/package-lock.json`, ...sources].map(timeOf));
+  return Math.max(
+    ...[here, `${root}/src/tools/escape-controls.mjs`, `${root}/package-lock.json`, ...sources].map(timeOf),
+  );
 }
 
 /** @param {string} path */

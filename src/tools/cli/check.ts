@@ -46,7 +46,7 @@ async function checkOne({ name, read }: Work, task: Task | undefined, terminal: 
   } catch (error) {
     if (!(error instanceof BadInput)) throw error;
     terminal.err(`UNREADABLE ${name}`);
-    for (const line of error.message.split('\n')) terminal.err(`  ${line}`);
+    for (const line of error.lines) terminal.err(`  ${line}`);
     return 2;
   }
   const { history, failures, notice } = play(source, { task: task?.scenario });

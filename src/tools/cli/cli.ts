@@ -5,7 +5,7 @@ import { BadInput } from './options.ts';
 import { run, runHelp } from './run.ts';
 import { search, searchHelp } from './search.ts';
 import { swarm, swarmHelp } from './swarm.ts';
-import type { Terminal } from './terminal.ts';
+import { escapingTerminal, type Terminal } from './terminal.ts';
 
 const COMMANDS = {
   run: { work: run, help: runHelp },
@@ -32,12 +32,13 @@ Each takes --help. Exit code: 0; 1 if an expectation or a property failed; 2 for
 const HELP_WORDS: readonly string[] = ['--help', '-h'];
 
 /** The exit code. */
-export async function cli(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function cli(args: readonly string[], output: Terminal): Promise<number> {
+  const terminal = escapingTerminal(output);
   const asks = args.find((arg) => HELP_WORDS.includes(arg)) !== undefined || args[0] === 'help';
   const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;
   const command = isCommand(name) ? COMMANDS[name] : undefined;
   if (asks || name === undefined) {
-    terminal.out(command?.help ?? HELP);
+    for (const line of (command?.help ?? HELP).split('\n')) terminal.out(line);
     return asks ? 0 : 2;
   }
   if (command === undefined) {
@@ -51,7 +52,7 @@ export async function cli(args: readonly string[], terminal: Terminal): Promise<
   } catch (error) {
     if (!(error instanceof BadInput)) throw error;
     terminal.progress('');
-    terminal.err(error.message);
+    for (const line of error.lines) terminal.err(line);
     return 2;
   }
 }

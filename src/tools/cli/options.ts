@@ -6,7 +6,16 @@ import { isOptionId } from '../../sim/options.ts';
 import { unknownWord } from '../../scenarios/format/nearest.ts';
 
 /** Something in what was typed or read is wrong: the program says the message and ends with 2. */
-export class BadInput extends Error {}
+export class BadInput extends Error {
+  /** The message, line by line. A newline inside a line came from the input and is printed as `\n`. */
+  readonly lines: readonly string[];
+
+  constructor(message: string | readonly string[]) {
+    const lines = [message].flat();
+    super(lines.join('\n'));
+    this.lines = lines;
+  }
+}
 
 /** What links begin with unless `--page` says otherwise. */
 export const LOCAL_PAGE = 'http://localhost:5173/';

@@ -98,7 +98,7 @@ function readRunText(name: string, text: string): Source | null {
 
 function readScenarioText(name: string, text: string): Source {
   const read = readScenario(text);
-  if (!read.ok) throw new BadInput(read.problems.map((problem) => located(name, problem)).join('\n'));
+  if (!read.ok) throw new BadInput(read.problems.map((problem) => located(name, problem)));
   return { kind: 'scenario', name, text, scenario: read.scenario };
 }
 

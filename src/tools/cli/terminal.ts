@@ -1,4 +1,6 @@
-/** Where the command line writes. Tests give one that keeps what it is told. */
+import { escapeControls } from '../escape-controls.mjs';
+
+/** Where the command line writes, one line per call: a newline inside a line is printed as `\n`. */
 export interface Terminal {
   /** A line of the result. */
   out(line: string): void;
@@ -6,6 +8,15 @@ export interface Terminal {
   err(line: string): void;
   /** How far it is: in place on a terminal, on lines of its own elsewhere. '' when it is over. */
   progress(text: string): void;
+}
+
+/** Wraps a terminal so that every call writes one line of plain text, whatever a file or an argument put in it. */
+export function escapingTerminal(terminal: Terminal): Terminal {
+  return {
+    out: (line) => terminal.out(escapeControls(line)),
+    err: (line) => terminal.err(escapeControls(line)),
+    progress: (text) => terminal.progress(escapeControls(text)),
+  };
 }
 
 /** Elsewhere than on a terminal so many wall milliseconds lie between two lines of progress. */
