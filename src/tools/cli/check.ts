@@ -25,7 +25,7 @@ Exit code: 0 if all is well; 1 if an expectation failed or a safety property bro
 that was not expected to; 2 if one could not be read.`;
 
 export async function check(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(args, ['expect']);
+  const { names, values } = readOptions(args, ['expect'], terminal);
   if (names.length === 0) throw new BadInput('check wants one or more files.');
   const task = values['expect'] === undefined ? undefined : await readTask(values['expect']);
   const works =

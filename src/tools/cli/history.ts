@@ -32,7 +32,7 @@ const MOST_SHOWN = 20;
 const WIDEST = 240;
 
 export async function history(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(args, ['initial', 'budget']);
+  const { names, values } = readOptions(args, ['initial', 'budget'], terminal);
   const [name] = names;
   if (name === undefined || names.length > 1) throw new BadInput('history wants one file, or - for standard input.');
   const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MOST_BUDGET);

@@ -1,9 +1,11 @@
 /** What stands behind a command, read and checked; whatever is wrong with it is said in a sentence. */
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { isMutantId, MUTANT_IDS, type MutantId } from '../../raft/mutants.ts';
+import { listed } from '../../sim/english.ts';
 import { LATEST, type Micros, type OptionId, OPTIONS, PRESETS, switchesOf } from '../../sim/index.ts';
 import { isOptionId } from '../../sim/options.ts';
 import { unknownWord } from '../../scenarios/format/nearest.ts';
+import type { Terminal } from './terminal.ts';
 
 /** Something in what was typed or read is wrong: the program says the message and ends with 2. */
 export class BadInput extends Error {
@@ -26,9 +28,11 @@ export interface Given {
   readonly values: Readonly<Partial<Record<string, string>>>;
 }
 
-/** `known`: the options that take a value. */
-export function readOptions(args: readonly string[], known: readonly string[]): Given {
-  const options: ParseArgsConfig['options'] = Object.fromEntries(known.map((name) => [name, { type: 'string' }]));
+/** `known`: the options that take a value. `terminal` receives the warnings about repeated options. */
+export function readOptions(args: readonly string[], known: readonly string[], terminal: Terminal): Given {
+  const options: ParseArgsConfig['options'] = Object.fromEntries(
+    known.map((name) => [name, { type: 'string', multiple: true }]),
+  );
   const { values, positionals, tokens } = parseArgs({
     args: [...args],
     options,
@@ -37,7 +41,25 @@ export function readOptions(args: readonly string[], known: readonly string[]): 
     tokens: true,
   });
   for (const token of tokens) if (token.kind === 'option') demandKnown(token, known);
-  return { names: positionals, values: values as Given['values'] };
+  const merged = Object.entries(values).map(([name, all]) => [name, mergeValues(name, all as string[], terminal)]);
+  return { names: positionals, values: Object.fromEntries(merged) };
+}
+
+/** Options that say what to check. If one of two values were dropped, the exit code would answer only half of the request. */
+const CHECK_OPTIONS: readonly string[] = ['can', 'cannot', 'rule', 'expect'];
+
+/** The values of a repeated list option add up. For a setting, the last value overrides the others, with a warning. */
+function mergeValues(name: string, values: readonly string[], terminal: Terminal): string {
+  if (name === 'logs' && values.length > 1) return values.map((log) => (log.trim() === '' ? '-' : log)).join('\n');
+  const distinct = [...new Set(values)];
+  if (name === 'options' || name === 'unsafe') return distinct.join(',');
+  const last = values.at(-1)!;
+  if (distinct.length === 1) return last;
+  const quoted = distinct.map((value) => `“${value}”`);
+  const repeated = `--${name} takes one value, but was given ${listed(quoted, 'and')}.`;
+  if (CHECK_OPTIONS.includes(name)) throw new BadInput(`${repeated} Run the command once for each value.`);
+  terminal.err(`Warning: ${repeated} Only the last value, “${last}”, is used.`);
+  return last;
 }
 
 interface Option {

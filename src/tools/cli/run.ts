@@ -32,7 +32,7 @@ Exit code: 0; 1 if an expectation failed or a safety property broke; 2 for bad i
 A history that is not linearizable fails only a scenario that expects "linearizable": true.`;
 
 export async function run(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(args, ['seed', 'options', 'until', 'trace', 'history']);
+  const { names, values } = readOptions(args, ['seed', 'options', 'until', 'trace', 'history'], terminal);
   const [name] = names;
   if (name === undefined || names.length > 1)
     throw new BadInput('run wants one file, link or name. Links want quotes.');

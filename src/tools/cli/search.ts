@@ -70,7 +70,7 @@ const OPTIONS = [
 ];
 
 export async function search(args: readonly string[], terminal: Terminal): Promise<number> {
-  const given = readOptions(args, OPTIONS);
+  const given = readOptions(args, OPTIONS, terminal);
   const { can, cannot, rule, logs } = given.values;
   if (can !== undefined && cannot !== undefined) throw new BadInput('search wants --can or --cannot, not both.');
   if (rule !== undefined) return isNeeded(rule, given, terminal);

@@ -54,17 +54,11 @@ const MOST_FAILURES = 5;
 const MINUTE = 60_000;
 
 export async function swarm(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { names, values } = readOptions(args, [
-    'seeds',
-    'minutes',
-    'servers',
-    'options',
-    'unsafe',
-    'reads',
-    'retries',
-    'clocks',
-    'page',
-  ]);
+  const { names, values } = readOptions(
+    args,
+    ['seeds', 'minutes', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'page'],
+    terminal,
+  );
   if (names.length > 0) throw new BadInput(`swarm takes no “${names[0]}”. Its options are in raftarium swarm --help.`);
   const minutes = values['minutes'] === undefined ? Infinity : readNumber('--minutes', values['minutes'], 1, 100_000);
   const [from, to] =
