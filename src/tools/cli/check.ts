@@ -1,12 +1,15 @@
 /** `check`: reads scenarios and runs, plays them, and holds them to what is expected. */
 import { located } from '../../scenarios/format/located.ts';
-import type { Failure } from '../../scenarios/index.ts';
+import type { History } from '../../sim/index.ts';
 import { checkClients, VERDICT_WORDS } from './clients.ts';
-import { readTask, type Task, unmet, type Work, worksIn } from './homework.ts';
+import { type Work, worksIn } from './homework.ts';
 import { BadInput, readOptions } from './options.ts';
 import { play } from './play.ts';
 import { readSource, type Source } from './source.ts';
 import { hashOf } from './summary.ts';
+import { forbiddenChanges } from './task-changes.ts';
+import { startDifferences } from './task-start.ts';
+import { readTask, type Task, type TaskFailure, unmetExpectations } from './task.ts';
 import type { Terminal } from './terminal.ts';
 
 export const checkHelp = `raftarium check <scenario files, links or library names ...>
@@ -17,12 +20,17 @@ each failure with file, line, and what is and should be. For a course's CI.
 Where clients read or retry, the line says whether their history is linearizable;
 to demand that, expect "linearizable": true.
 
-  --expect FILE   homework: holds each to what this scenario file expects of its end.
+  --expect FILE   homework: checks each submission against the task in this scenario file.
                   Files may have links in them, one or many, among any other text.
                   A link counts as it opens. Quote links: a shell takes # for a comment.
 
-Exit code: 0 if all is well; 1 if an expectation failed or a safety property broke
-that was not expected to; 2 if one could not be read.`;
+A submission must start from the task's cluster, play the task's opening steps (those up
+to its last question, if it has one), and meet the task's "expect" at its end. It must not
+switch rules or options, change settings that the task sets, or restart a server with
+persistent state lost. A task without a cluster and steps accepts any cluster and options.
+
+Exit code: 0 if all is well; 1 if an expectation failed, a submission did not follow its task,
+or a safety property broke that was not expected to; 2 if one could not be read.`;
 
 export async function check(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values } = readOptions(args, ['expect'], terminal);
@@ -52,7 +60,7 @@ async function checkOne({ name, read }: Work, task: Task | undefined, terminal: 
   const { history, failures, notice } = play(source, { task: task?.scenario });
   const told = [
     ...failures.map((failure) => lineOf(source, name, failure)),
-    ...(task === undefined ? [] : unmet(history, task).map((failure) => lineOf(task, task.name, failure))),
+    ...(task === undefined ? [] : grade(history, task).map((failure) => lineOf(task, task.name, failure))),
   ];
   const lines = [...told, notice].filter((line) => line !== '').map((line) => `  ${line}`);
   if (told.length > 0) {
@@ -67,11 +75,17 @@ async function checkOne({ name, read }: Work, task: Task | undefined, terminal: 
   return 0;
 }
 
+function grade(history: History, task: Task): TaskFailure[] {
+  const differences = startDifferences(history.end, task);
+  const deviations = differences.length > 0 ? differences : forbiddenChanges(history, task);
+  return [...deviations, ...unmetExpectations(history, task)];
+}
+
 const expectsSomething = (source: Source): boolean =>
   source.kind === 'scenario' && [source.scenario, ...source.scenario.steps].some(({ expect }) => expect.length > 0);
 
 /** With its place in the file, as compilers write it; without one where it is about no part of it. */
-function lineOf(source: Source, name: string, failure: Pick<Failure, 'path' | 'problem'>): string {
+function lineOf(source: Source, name: string, failure: TaskFailure): string {
   const [place] = source.kind === 'scenario' ? located(source.text, [failure]) : [];
   if (place === undefined || place.line === 0) return `${name}: ${failure.problem}`;
   return `${name}:${place.line}:${place.column}: ${place.path}: ${failure.problem}`;

@@ -26,11 +26,14 @@ async function handedIn(seed: number) {
   };
 }
 
+/** A task that accepts any cluster. */
+const openTask = (expect: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], expect });
+
 let work: Awaited<ReturnType<typeof handedIn>>;
 let task = '';
 beforeAll(async () => {
   work = await handedIn(7);
-  task = files.file('task.json', scenario({ role: { [`S${work.leader}`]: 'down' } }));
+  task = files.file('task.json', openTask({ role: { [`S${work.leader}`]: 'down' } }));
 });
 
 describe('--expect', () => {
@@ -72,8 +75,8 @@ describe('--expect', () => {
   });
 
   test('what the teacher expects to break may break', async () => {
-    const bare = files.file('bare.json', scenario({ leader: 'S5' }));
-    const breaks = files.file('breaks.json', scenario({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }));
+    const bare = files.file('bare.json', openTask({ leader: 'S5' }));
+    const breaks = files.file('breaks.json', openTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }));
     expect((await call('check', 'figure-8', '--expect', bare)).err).toContain('which was not expected');
     expect(await call('check', 'figure-8', '--expect', breaks)).toMatchObject({ code: 0, err: '' });
   });

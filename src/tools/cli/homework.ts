@@ -1,31 +1,16 @@
-/** Homework: what students hand in, wherever it lies, and what their teacher expects of it. */
+/** Finds the submissions that students hand in: links, files and folders. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readAddress } from '../../address/index.ts';
 import { encodingOf } from '../../scenarios/format/decode.ts';
-import { expectationNamed } from '../../scenarios/expectations/index.ts';
-import type { Failure } from '../../scenarios/index.ts';
-import type { History } from '../../sim/index.ts';
 import { BadInput } from './options.ts';
 import { foundAt, pathOf, readSource, type Source } from './source.ts';
-import { timeText } from './summary.ts';
-
-/** A scenario of which only the expectations at its end count. */
-export type Task = Source & { readonly kind: 'scenario' };
 
 /** Something to check. */
 export interface Work {
   readonly name: string;
   /** Throws `BadInput`. */
   read(): Promise<Source>;
-}
-
-export async function readTask(name: string): Promise<Task> {
-  const source = await readSource(name);
-  if (source.kind !== 'scenario') throw new BadInput(`--expect wants a scenario file, and “${name}” is a run.`);
-  if (source.scenario.expect.length === 0)
-    throw new BadInput(`${name} expects nothing of the end. Say it in "expect", beside "steps".`);
-  return source;
 }
 
 /** `name`: a link, a file with links in it, a scenario, a trace, or a folder of such files. */
@@ -74,12 +59,4 @@ export async function readAsOpened(link: string): Promise<Source> {
   if (address.kind !== 'run') return readSource(link);
   const { run, title, moment } = address.shared;
   return { kind: 'run', title, run, end: moment };
-}
-
-/** Where the present of a run is not as the task has it. */
-export function unmet(history: History, { scenario }: Task): Pick<Failure, 'path' | 'problem'>[] {
-  return scenario.expect.flatMap(({ name, value }) => {
-    const problem = expectationNamed(name)?.check(history, value as never) ?? '';
-    return problem === '' ? [] : [{ path: ['expect', name], problem: `At ${timeText(history.world.now)}: ${problem}` }];
-  });
 }

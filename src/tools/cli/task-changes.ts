@@ -1,0 +1,88 @@
+/** Finds the actions by which a submission changes the conditions of its task instead of solving it. */
+import type { MutantId } from '../../raft/mutants.ts';
+import { switchesFor } from '../../sim/clients/ways.ts';
+import {
+  createWorld,
+  dialOf,
+  eventsFrom,
+  type History,
+  type OptionId,
+  type RunCommand,
+  type WayId,
+  type World,
+} from '../../sim/index.ts';
+import { optionOf } from '../../sim/options.ts';
+import { timeText } from './summary.ts';
+import type { Task, TaskFailure } from './task.ts';
+
+/** The submission must start as the task does: see `startDifferences`. Each change is reported once. */
+export function forbiddenChanges(history: History, task: Task): TaskFailure[] {
+  const given = task.opening ?? createWorld(task.scenario.start);
+  const firstTimes = new Map<string, string>();
+  const note = (change: string | null, when: string): void => {
+    if (change !== null && !firstTimes.has(change)) firstTimes.set(change, when);
+  };
+  for (const rule of history.end.run.options.unsafe ?? []) {
+    if (!task.definesStart) note(ruleChange(rule, 'off', task, given), 'At the start');
+  }
+  for (const { command, refusal, at } of eventsFrom(history, given.events)) {
+    if (command !== null && refusal === null) note(changeBy(command, task, given), `At ${timeText(at)}`);
+  }
+  return [...firstTimes].map(([change, when]) => ({
+    path: [],
+    problem: `${when}: The submission ${change}, which the task does not allow.`,
+  }));
+}
+
+/** Continues "The submission ..."; null for an action that is allowed. `given` is the world that the task hands out. */
+function changeBy({ name, args }: RunCommand, task: Task, given: World): string | null {
+  switch (name) {
+    case 'setRule':
+      return ruleChange(args['rule'] as MutantId, String(args['state']), task, given);
+    case 'restart':
+      if (args['lose'] === 'none' || needsUnsafeAction(task, given)) return null;
+      return `restarts S${String(args['server'])} with persistent state lost (${String(args['lose'])})`;
+    case 'setOption':
+      return task.definesStart ? `turns ${optionOf(args['option'] as OptionId).label} ${String(args['state'])}` : null;
+    case 'setPreset':
+      return task.definesStart ? `switches to the ${String(args['preset'])} preset` : null;
+    case 'setReads':
+      return readChange(args['way'] as WayId, task, given) ?? impliedOptions(args['way'] as WayId, task, given);
+    case 'read':
+      return args['way'] === 'usual' ? null : readChange(args['way'] as WayId, task, given);
+    case 'setDial':
+    case 'setClientDial':
+      return dialChange(String(args['dial']), Number(args['value']), task, given);
+    default:
+      return null;
+  }
+}
+
+/** A task that expects a safety violation with every rule on cannot be solved by safe actions. */
+const needsUnsafeAction = ({ scenario }: Task, given: World): boolean =>
+  given.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
+
+function ruleChange(rule: MutantId, state: string, task: Task, given: World): string | null {
+  const isAsGiven = given.unsafe.includes(rule) === (state === 'off');
+  const isFreeChoice = !task.definesStart && needsUnsafeAction(task, given);
+  return isAsGiven || isFreeChoice ? null : `turns rule ${rule} ${state}`;
+}
+
+function readChange(way: WayId, { stated }: Task, { run, clients }: World): string | null {
+  const isFixed = stated.has('reads') || run.commands.some(({ name }) => name === 'setReads');
+  return isFixed && way !== clients.reads ? `uses the read method “${way}” instead of “${clients.reads}”` : null;
+}
+
+/** Choosing lease reads turns on the options that leases need. */
+function impliedOptions(way: WayId, { definesStart }: Task, { options }: World): string | null {
+  const turnedOn = (Object.keys(switchesFor(way)) as OptionId[]).filter((id) => options[id] !== true);
+  if (!definesStart || turnedOn.length === 0) return null;
+  return `turns on ${turnedOn.map((id) => optionOf(id).label).join(', ')} by choosing ${way} reads`;
+}
+
+function dialChange(id: string, value: number, { stated }: Task, { run, dials }: World): string | null {
+  const dial = dialOf(id)!;
+  // Any request can bring in a new client, so their number is never fixed.
+  const isFixed = id !== 'clients' && (stated.has(id) || run.commands.some(({ args }) => args['dial'] === id));
+  return isFixed && value !== dials[dial.id] ? `changes the setting “${dial.label}”` : null;
+}
