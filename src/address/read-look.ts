@@ -1,5 +1,6 @@
 /** What a link may say of what its sender looked at. */
 import { RULES, type RuleId } from '../raft/rule-ids.ts';
+import { LAST_SERVER } from '../sim/commands/define.ts';
 import { LOOK } from './look.ts';
 import type { Look } from './types.ts';
 
@@ -30,7 +31,7 @@ export const PARTS: Readonly<Record<keyof Look, Part>> = {
     read: matching(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
   },
   as: {
-    allowed: 'the number of a server, such as 2',
+    allowed: `the number of a server from 1 to ${LAST_SERVER}, such as 2`,
     read(text) {
       const number = text.replace(/^S/i, '');
       return /^([1-9]|[1-4]\d|5[01])$/.test(number) ? Number(number) : undefined;

@@ -1,13 +1,13 @@
 /** Several servers at once, in the ways in which people name them. */
 import * as v from 'valibot';
 import { LAST_SERVER } from '../../sim/commands/define.ts';
-import { show } from '../../sim/commands/parse.ts';
+import { serverLimitNote, show } from '../../sim/commands/parse.ts';
 import { count, isBare, readAs, server, serverId, serverName } from './values.ts';
 
 /** Several servers, in whatever way people name them: "S3 S4 S5", "S3-S5", "{S3,S4,S5}", [3, "S4-S5"]. */
 export function servers(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be servers such as "S1 S2 S3" or "S1-S3", not “${show(input)}”.`;
+    `${label} must be servers such as "S1 S2 S3" or "S1-S3", not “${show(input)}”.${serverLimitNote(input)}`;
   const schema = v.pipe(
     v.array(server(label), problem),
     v.maxLength(
@@ -22,14 +22,18 @@ export function servers(label: string) {
 /** The members of the cluster: "S1 S2 S3"; "S1 S2 S3 -> S3 S4 S5" while old and new ones must both agree. */
 export function members(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be servers such as "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" while old and new ones decide, not “${show(input)}”.`;
+    `${label} must be servers such as "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" while old and new ones decide, not “${show(input)}”.${serverLimitNote(input)}`;
   const read = (value: unknown) => {
     const groups = typeof value === 'string' ? value.split(/->|→/) : [value];
     const named = groups.map(serversIn);
     return named.includes(null) ? value : named.map((group) => inOrder(group!).join(' ')).join(' -> ');
   };
   return readAs(
-    v.pipe(v.string(problem), v.regex(MEMBERS, problem)),
+    v.pipe(
+      v.string(problem),
+      v.regex(MEMBERS, problem),
+      v.check((text) => !MEMBERS.test(text) || serverLimitNote(text) === '', problem),
+    ),
     read,
     v.union([v.string(), v.array(server(label))]),
   );

@@ -3,7 +3,7 @@
  * milliseconds with decimals down to the microsecond, servers are "S1".
  */
 import * as v from 'valibot';
-import { show } from '../../sim/commands/parse.ts';
+import { serverLimitNote, show } from '../../sim/commands/parse.ts';
 import { LATEST } from '../../sim/history/moment.ts';
 import type { Micros } from '../../sim/index.ts';
 import { unknownWord } from './nearest.ts';
@@ -171,7 +171,8 @@ const SHORT_SERVER = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
 
 /** Also `s1`, `S 1` and 1. */
 export function server(label: string) {
-  const problem = ({ input }: { input: unknown }) => `${label} must be a server such as "S3", not “${show(input)}”.`;
+  const problem = ({ input }: { input: unknown }) =>
+    `${label} must be a server such as "S3", not “${show(input)}”.${serverLimitNote(input)}`;
   const schema = v.pipe(v.string(problem), v.regex(SERVER, problem));
   const read = (value: unknown) => (isBare(value) ? String(value).replace(SHORT_SERVER, 'S$1') : value);
   return readAs(schema, read, v.union([v.pipe(v.string(), v.regex(SHORT_SERVER)), count(1, 51)]));

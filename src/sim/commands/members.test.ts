@@ -120,7 +120,11 @@ describe('what cannot be done says why, and what to do instead', () => {
     ['changeMembers', {}, 'Change the members: Voters must be server numbers, such as [1, 2, 3].'],
     ['changeMembers', { voters: [] }, 'Change the members: Voters must be server numbers, such as [1, 2, 3].'],
     ['changeMembers', { voters: [1, 1, 2] }, 'Change the members: Voters: S1 is named twice.'],
-    ['changeMembers', { voters: [1, 52] }, 'Change the members: Voters must be server numbers, such as [1, 2, 3].'],
+    [
+      'changeMembers',
+      { voters: [1, 52] },
+      'Change the members: Voters must be server numbers, such as [1, 2, 3]. A cluster has at most 51 servers, S1 to S51.',
+    ],
     ['changeMembers', { voters: [1, 2], learners: [2] }, 'S2 cannot be a voter and a learner.'],
     ['changeMembers', { voters: [1, 2, 9] }, 'There is no S9 yet. The next new server is S4.'],
     ['changeMembers', { voters: [3, 1, 2] }, 'These are the members already, or are about to be.'],

@@ -51,6 +51,23 @@ export function parseArgs(definition: Declared, where: string, raw: unknown): Pa
 
 /** What is wrong with one value, as a sentence; null when nothing is. Forms ask it on every keystroke. */
 export function paramProblem(param: Param, value: unknown): string | null {
+  const problem = valueProblem(param, value);
+  const namesServers = ['server', 'target', 'servers', 'sides'].includes(param.type);
+  return problem !== null && namesServers ? problem + serverLimitNote(value) : problem;
+}
+
+/** A sentence to append to an error if `input` names a server past the limit; otherwise ''. */
+export function serverLimitNote(input: unknown): string {
+  const parts = [input].flat(2).filter((part) => typeof part === 'string' || typeof part === 'number');
+  const isPastLimit =
+    parts
+      .join(' ')
+      .match(/\d+/g)
+      ?.some((digits) => Number(digits) > LAST_SERVER) === true;
+  return isPastLimit ? ` A cluster has at most ${LAST_SERVER} servers, S1 to S${LAST_SERVER}.` : '';
+}
+
+function valueProblem(param: Param, value: unknown): string | null {
   switch (param.type) {
     case 'server':
       return isInteger(value, 1, LAST_SERVER) ? null : `${param.label} must be the number of a server, such as 3.`;
