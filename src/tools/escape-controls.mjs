@@ -15,3 +15,10 @@ export function escapeControls(text) {
     return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   });
 }
+
+/**
+ * The message of a caught error as one escaped line.
+ * @param {unknown} error
+ * @returns {string}
+ */
+export const errorLine = (error) => escapeControls(error instanceof Error ? error.message : String(error));

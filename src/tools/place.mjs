@@ -13,12 +13,28 @@ export function readPlace(given) {
   // `--host` alone means every address of this machine.
   const bareHost = args.findIndex((arg, i) => arg === '--host' && !/^[^-]/.test(args[i + 1] ?? ''));
   if (bareHost >= 0) args[bareHost] = '--host=';
-  const { values } = util.parseArgs({ args, options: { host: { type: 'string' }, port: { type: 'string' } } });
-  const port = Number(values.port ?? 5173);
-  if (!Number.isInteger(port) || port < 1 || port > 65535) {
-    throw new Error(`--port wants a number from 1 to 65535, not '${values.port}'.`);
+  const { tokens } = util.parseArgs({
+    args,
+    options: { host: { type: 'string' }, port: { type: 'string' } },
+    strict: false,
+    tokens: true,
+  });
+  /** @type {{ host: string | true | undefined, port: number }} */
+  const place = { host: undefined, port: 5173 };
+  for (const token of tokens) {
+    if (token.kind === 'option-terminator') continue;
+    if (token.kind === 'option' && token.name === 'host') place.host = token.value || true;
+    else if (token.kind === 'option' && token.name === 'port') place.port = readPort(token.value ?? '');
+    else throw new Error(`Unexpected argument “${args[token.index]}”. The options are --host and --port.`);
   }
-  return { host: values.host === '' ? true : values.host, port };
+  return place;
+}
+
+/** @param {string} text */
+function readPort(text) {
+  const port = Number(text);
+  if (Number.isInteger(port) && port >= 1 && port <= 65535) return port;
+  throw new Error(`--port needs a whole number from 1 to 65535${text === '' ? '' : `, not “${text}”`}.`);
 }
 
 /**

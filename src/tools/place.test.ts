@@ -1,3 +1,5 @@
+import { spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { asTyped, readPlace } from './place.mjs';
 
@@ -8,8 +10,23 @@ test.each([
   [['--port=8080', '--host', '0.0.0.0'], { host: '0.0.0.0', port: 8080 }],
 ])('%j', (args, place) => expect(readPlace(args)).toEqual(place));
 
-test.each([['--port', '0'], ['--port', '80a'], ['--hots'], ['8080']])('%s %s is refused', (...args) => {
-  expect(() => readPlace(args)).toThrow();
+test.each([
+  [['--port', '0'], 'from 1 to 65535, not “0”.'],
+  [['--port', '65536'], 'not “65536”'],
+  [['--port', '-1'], 'not “-1”'],
+  [['--port', '80.5'], 'not “80.5”'],
+  [['--port', '80a'], 'not “80a”'],
+  [['--port', '--host'], '--port needs a whole number'],
+  [['--port'], 'from 1 to 65535.'],
+  [['--port='], 'from 1 to 65535.'],
+  [['--hots'], 'Unexpected argument “--hots”'],
+  [['8080'], 'Unexpected argument “8080”'],
+])('%j is rejected', (args, message) => expect(() => readPlace(args)).toThrow(message));
+
+test('npm start exits with 2 for a bad port and escapes it', () => {
+  const script = fileURLToPath(new URL('./start.mjs', import.meta.url));
+  const result = spawnSync(process.execPath, [script, '--port', 'abc\u001b'], { encoding: 'utf8' });
+  expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining('not “abc\\u001b”') });
 });
 
 // What npm leaves of `npm start -- ...` where a shell has taken the `--` away.

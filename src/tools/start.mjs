@@ -1,4 +1,5 @@
 // npm start: from a fresh clone to a running page.
+import { errorLine } from './escape-controls.mjs';
 import { install, requireNode, root } from './install.mjs';
 import { asTyped, readPlace } from './place.mjs';
 
@@ -18,7 +19,7 @@ try {
   console.log('\n  Open the address in a browser. Ctrl+C stops.');
   if (host === undefined) console.log('  `npm start -- --host` lets other devices in your network open it, too.');
 } catch (error) {
-  console.error(`The page cannot be served: ${error instanceof Error ? error.message : error}`);
+  console.error(`The page cannot be served: ${errorLine(error)}`);
   process.exit(1);
 }
 
@@ -26,8 +27,8 @@ function readArguments() {
   try {
     return readPlace(asTyped(process.argv.slice(2), process.env));
   } catch (error) {
-    console.error(error instanceof Error ? error.message : error);
+    console.error(errorLine(error));
     console.error('Use: npm start [-- [--host [ADDRESS]] [--port NUMBER]]');
-    process.exit(1);
+    process.exit(2);
   }
 }

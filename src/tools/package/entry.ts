@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** What `npx raftarium` runs: the page, or with a command the command line. */
 import { fileURLToPath } from 'node:url';
+import { errorLine } from '../escape-controls.mjs';
 import { readPlace } from '../place.mjs';
 import { serve } from './serve.ts';
 
@@ -16,16 +17,25 @@ function isOfPlace(arg = ''): boolean {
   return /^--(host|port)(=|$)/.test(arg);
 }
 
-async function open(): Promise<void> {
+function readArguments(): ReturnType<typeof readPlace> {
   try {
-    const place = readPlace(args);
+    return readPlace(args);
+  } catch (error) {
+    console.error(errorLine(error));
+    return process.exit(2);
+  }
+}
+
+async function open(): Promise<void> {
+  const place = readArguments();
+  try {
     const { addresses } = await serve(fileURLToPath(new URL('./page', import.meta.url)), place);
     for (const address of addresses) console.log(address);
     console.log('\nOpen the address in a browser. Ctrl+C stops.');
     if (place.host === undefined)
       console.log('`npx raftarium --host` lets other devices in your network open it, too.');
   } catch (error) {
-    console.error(`The page cannot be served: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`The page cannot be served: ${errorLine(error)}`);
     process.exitCode = 1;
   }
 }

@@ -47,6 +47,11 @@ test('is the command line', () => {
   expect(node(program, '--help').stdout).toContain('npx raftarium');
 });
 
+test('exits with 2 for a bad port and escapes it', () => {
+  const result = node(program, '--port', 'abc\u001b');
+  expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining('not “abc\\u001b”') });
+});
+
 test('is the core with its types', () => {
   const use = `
     import { bootServer, defaultOptions, step } from 'raftarium';
