@@ -1,0 +1,53 @@
+/** Splits pasted text into rows: one for each line, or several where a line lists several logs. */
+import { splitLabel } from './label.ts';
+
+export interface Line {
+  /** Counted from 1, as in an editor. */
+  readonly number: number;
+  readonly text: string;
+}
+
+/** Table borders, the rule below a Markdown header, and the brackets around a list that spans several lines. */
+const DECORATION = /^(?=.*(?:-{3}|[=─-╿]{2}|[+:]-|-[+:]))[-=+|:\s─-╿]+$|^\s*[[\]{}]\s*$/;
+
+/** `text` is normalized. Blank lines between other lines are kept, because they may be empty logs. */
+export function contentLines(text: string): readonly Line[] {
+  const all = text.split('\n').map((line, i) => ({ number: i + 1, text: line.replace(/^ | $/g, '') }));
+  // Markdown also allows single dashes below the header. In any other row they are empty cells.
+  const header = all.findIndex((line) => line.text.startsWith('|'));
+  const isShortRule = (line: Line, i: number) => i === header + 1 && /^(?:\| ?-+ ?)+\|$/.test(line.text);
+  const lines = all.filter((line, i) => !DECORATION.test(line.text) && !isShortRule(line, i));
+  const first = lines.findIndex((line) => line.text !== '');
+  const content = lines.slice(first, lines.findLastIndex((line) => line.text.trim() !== '') + 1);
+  // A spreadsheet selection may include empty columns on the left.
+  const indents = content.filter((line) => line.text.trim() !== '').map((line) => line.text.search(/[^\t]/));
+  const indent = Math.min(...indents);
+  return content.map(({ number, text }) => ({ number, text: text.slice(indent) }));
+}
+
+/** From the one that most likely ends a log to the one that most likely ends an entry. Brackets protect their content. */
+const SEPARATORS = ['[;/]', '[|]', ','].map((separator) => new RegExp(`${separator}(?![^[({]*[\\])}])`));
+const SEVERAL_TERMS = /\d[\s,|]+\d/;
+
+/**
+ * The rows on one line. A line with two kinds of separator lists several logs: "1,1; 1,2" or "1 1, 1 2". A line with
+ * one kind, such as "1, 1, 2", is one log unless `splitAlways` is set.
+ */
+export function splitLine(line: string, splitAlways: boolean): readonly string[] {
+  if (/^\|.*\|$/.test(line)) return [line];
+  const text = line.replace(/^[[{] ?((?:\[| ?\p{L}).*)[\]}]$/u, '$1').replaceAll(/\] ?\[/g, '],[');
+  const isLabeled = splitLabel(text).label !== '';
+  for (const separator of SEPARATORS) {
+    const pieces = text.split(separator);
+    if (pieces.length < 2) continue;
+    const filled = pieces.map((piece) => piece.trim()).filter((piece) => piece !== '');
+    if (isLabeled) {
+      if (filled.length > 1 && filled.every((piece) => splitLabel(piece).label !== '')) return filled;
+    } else if (splitAlways || filled.some((piece) => SEVERAL_TERMS.test(piece))) {
+      // In "1 1, 1," the last log is empty. Elsewhere a separator at the end only ends the row.
+      const rows = !splitAlways && pieces.at(-1)!.trim() === '' ? pieces.slice(0, -1) : pieces;
+      return rows.flatMap((row) => splitLine(row.trim(), false));
+    }
+  }
+  return [text];
+}

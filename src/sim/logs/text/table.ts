@@ -1,0 +1,169 @@
+/** Parses the layout of a table of logs: its rows, their labels and its index row. `parseLogs` reads the terms. */
+import type { Index, ServerId } from '../../../raft/types.ts';
+import { type Parsed, show } from '../../commands/parse.ts';
+import { type LabeledRow, splitLabel } from './label.ts';
+import { normalizeLogText } from './normalize.ts';
+import { contentLines, type Line, splitLine } from './rows.ts';
+
+/** The entries before the first index are filled in, so it limits the length of the logs. */
+export const MAX_FIRST_INDEX = 200;
+const MAX_CHARACTERS = 10_000;
+
+export interface LogTable {
+  /** The text of each log without its label, in the order of the servers. */
+  readonly rows: readonly string[];
+  readonly firstServer: ServerId;
+  /** From the index row; null if the table has none. */
+  readonly firstIndex: Index | null;
+  /** Sentences about how the layout was read. */
+  readonly notes: readonly string[];
+  /**
+   * `indexRow`: the first row was read as a log, but could be an index row.
+   * `singleLog`: the only line, such as "1, 1, 2", was read as several logs, but could be one.
+   */
+  readonly ambiguity: 'indexRow' | 'singleLog' | null;
+}
+
+export interface TableOptions {
+  /** The server that gets the first row, unless the labels are server numbers. */
+  readonly firstServer?: ServerId;
+  /** Resolves the ambiguity `indexRow`. */
+  readonly hasIndexRow?: boolean;
+}
+
+/** Thrown and caught only in this file. */
+class TableError extends Error {}
+
+export function parseLogTable(text: string, options: TableOptions = {}): Parsed<{ table: LogTable }> {
+  try {
+    return { ok: true, table: readTable(text, options) };
+  } catch (error) {
+    if (error instanceof TableError) return { ok: false, problem: error.message };
+    throw error;
+  }
+}
+
+function readTable(text: string, { firstServer = 1, hasIndexRow = false }: TableOptions): LogTable {
+  if (text.length > MAX_CHARACTERS) {
+    throw new TableError(`The text has ${text.length} characters. The limit is ${MAX_CHARACTERS}.`);
+  }
+  const lines = contentLines(normalizeLogText(text));
+  const notes: string[] = [];
+  const body = withoutHeadings(lines, notes);
+  const header = body.length > 1 ? readIndexRow(body, hasIndexRow) : null;
+  const logLines = header?.isCertain ? body.slice(1) : body;
+  if (header?.isCertain) notes.push(`Line ${body[0]!.number} is read as the index row.`);
+  const rows = readRows(logLines, lines.length === 1, notes);
+  requireLabels(lines.slice(0, lines.length - logLines.length), rows);
+  const placed = placeRows(rows, firstServer, notes);
+  const couldBeOneLog = lines.length === 1 && rows.length > 1 && splitLine(lines[0]!.text, false).length === 1;
+  return {
+    ...placed,
+    firstIndex: header?.isCertain ? header.firstIndex : null,
+    notes,
+    ambiguity: couldBeOneLog ? 'singleLog' : header?.isCertain === false ? 'indexRow' : null,
+  };
+}
+
+const unframed = (line: string): string => line.replace(/^[\s|,;]+/, '');
+const hasLabel = ({ text }: Line): boolean => splitLabel(unframed(text)).label !== '';
+
+/** Skips titles and column headings such as "Server | Log". A third column could be mistaken for entries. */
+function withoutHeadings(lines: readonly Line[], notes: string[]): readonly Line[] {
+  const isHeading = (line: Line) =>
+    /^\D*\p{L}\D*$/u.test(line.text) &&
+    !/\b(?:empty|none)\b/i.test(line.text) &&
+    (!hasLabel(line) || /^(?:the )?logs?\b/i.test(line.text));
+  const start = lines.findIndex((line, i) => !isHeading(line) && (i === 0 || line.text.trim() !== ''));
+  if (start <= 0) return lines;
+  for (const { number, text } of lines.slice(0, start).filter(isHeading)) {
+    if (text.split(/[\t,;|]/).filter((cell) => cell.trim() !== '').length > 2) {
+      throw new TableError(`Line ${number} names more than two columns. Keep only the labels and the logs.`);
+    }
+    notes.push(`Line ${number}, “${show(text)}”, is read as a heading.`);
+  }
+  return lines.slice(start);
+}
+
+const INDEX_LABEL =
+  /^(?:(?:log ?)?(?:index(?:es)?|indices|idx|entry|entries|slot|position)|server|node|replica|i|#)(?![\p{L}\d])/iu;
+
+/** Null if the first line is a log. An unlabeled 1 2 3 is certain only above labeled rows, since it is also a valid log. */
+function readIndexRow([first, ...others]: readonly Line[], hasIndexRow: boolean) {
+  const text = unframed(first!.text);
+  const numbers = (text.match(/\d+/g) ?? []).map(Number);
+  const isConsecutive = numbers.length > 0 && numbers.every((index, i) => index === numbers[0]! + i);
+  const isNamed = isNamedIndexRow(text, others);
+  if (isNamed && !isConsecutive) {
+    throw new TableError(`Line ${first!.number} is an index row, so its numbers must count up by one, such as 7 8 9.`);
+  }
+  if (!isNamed && !(isConsecutive && /^[\d\s,;|]+$/.test(text))) return null;
+  const rows = others.filter((line) => line.text.trim() !== '');
+  const isCertain = isNamed || hasIndexRow || rows.every(hasLabel);
+  const firstIndex = numbers[0]!;
+  const isInRange = firstIndex >= 1 && firstIndex <= MAX_FIRST_INDEX;
+  if (isCertain && !isInRange) {
+    throw new TableError(
+      `The index row starts at ${firstIndex}. The first index must be from 1 to ${MAX_FIRST_INDEX}.`,
+    );
+  }
+  const spansRows = rows.every((line) => (line.text.match(/\d+/g) ?? []).length <= numbers.length);
+  return isCertain || (isInRange && numbers.length > 1 && spansRows) ? { firstIndex, isCertain } : null;
+}
+
+/** "Server A: 1 2 3" is a log. "Server 1 2 3" is an index row only above labels of another form, such as "S1". */
+function isNamedIndexRow(text: string, others: readonly Line[]): boolean {
+  const word = INDEX_LABEL.exec(text)?.[0].toLowerCase();
+  if (word === undefined) return false;
+  const { label, server } = splitLabel(text);
+  if (server === null) return label === '' || label.toLowerCase() === word;
+  const labels = others.map((line) => splitLabel(unframed(line.text)));
+  return labels[0]!.server === 1 && labels.every((row) => !row.label.toLowerCase().startsWith(word));
+}
+
+function readRows(lines: readonly Line[], isOnlyLine: boolean, notes: string[]): readonly LabeledRow[] {
+  const hasLabels = lines.some(hasLabel);
+  const rows = lines.flatMap(({ number, text }) => {
+    if (text.trim() === '') {
+      if (hasLabels) return [];
+      notes.push(`Line ${number} is blank and is read as an empty log.`);
+    }
+    const pieces = splitLine(text, isOnlyLine);
+    if (pieces.length > 1 && !isOnlyLine) notes.push(`Line ${number} is read as ${pieces.length} logs.`);
+    return pieces.map(splitLabel);
+  });
+  return rows.length > 0 ? rows : [splitLabel('')];
+}
+
+/** Below a "Server" heading, a row that starts with a bare number has lost its label, or that number is the label. */
+function requireLabels(headings: readonly Line[], rows: readonly LabeledRow[]): void {
+  const heading = headings.find(({ text }) => /^(?:server|node|replica) ?[\t,;|]/i.test(unframed(text)));
+  if (heading === undefined || rows.every(({ label }) => label !== '')) return;
+  throw new TableError(`Line ${heading.number} has a column for servers. Start each row with a label such as “S1”.`);
+}
+
+/** Rows labeled S1, S2, ... go to those servers. Any other rows are assigned in order, and a note says how. */
+function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: string[]) {
+  const keys = rows.map(({ label, server }) => server ?? label.toLowerCase());
+  const repeated = rows.find(({ label }, i) => /\d/.test(label) && keys.indexOf(keys[i]!) < i);
+  if (repeated !== undefined) {
+    throw new TableError(
+      `Two rows have the label “${show(repeated.label)}”. Give each row its own label, such as “S1:”.`,
+    );
+  }
+  if (rows.every(({ server }) => server !== null && server > 0)) {
+    const sorted = rows.toSorted((a, b) => a.server! - b.server!);
+    const first = sorted[0]!.server!;
+    const gap = sorted.findIndex(({ server }, i) => server !== first + i);
+    if (gap >= 0) throw new TableError(missingRowText(first + gap));
+    return { rows: sorted.map(({ text }) => text), firstServer: first };
+  }
+  const renamed = rows.flatMap(({ label, server }, i) =>
+    label === '' || server === firstServer + i ? [] : [`“${show(label)}” is S${firstServer + i}`],
+  );
+  if (renamed.length > 0) notes.push(`Rows are assigned to servers in order: ${renamed.join(', ')}.`);
+  return { rows: rows.map(({ text }) => text), firstServer };
+}
+
+export const missingRowText = (server: ServerId): string =>
+  `The table has no row for S${server}. If its log is empty, add the row “S${server}: -”.`;
