@@ -89,7 +89,7 @@ test('logs are typed, answered, refused, and played on from', async ({ page }) =
     await log(1).press('ArrowDown');
     await expect(log(2)).toBeFocused();
     await log(2).fill('11');
-    await expect(log(2)).toHaveAccessibleDescription(/^“11” is read as two entries/);
+    await expect(log(2)).toHaveAccessibleDescription(/^“11” is read as 2 entries/);
     await log(2).fill('112');
     await log(2).press('Enter');
     await log(3).fill('1');
@@ -135,4 +135,30 @@ test('logs are typed, answered, refused, and played on from', async ({ page }) =
     await cluster.button('Undo new run').click();
     await expect(cluster.server(5)).toBeVisible();
   });
+});
+
+test('a pasted exam table is read with its index row, and all impossible logs are marked', async ({ page }) => {
+  await new Cluster(page).open();
+  await page.keyboard.press('Shift+E');
+  const over = page.getByRole('dialog', { name: 'Set the logs' });
+  const first = over.getByRole('textbox', { name: 'Log of S1:' });
+  const paste = (text: string) =>
+    first.evaluate((field, data) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', data);
+      const event = new Event('paste', { bubbles: true, cancelable: true });
+      field.dispatchEvent(Object.assign(event, { clipboardData }));
+    }, text);
+
+  await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
+  await paste('  7 8 9\n  2\n  2 2 3\n  2 2 4\n');
+  await expectAccessible(page);
+  await over.getByRole('button', { name: 'Use as header' }).click();
+  await expect(first).toBeFocused();
+  await expect(over.getByRole('heading', { name: 'S2 and S3 can win an election now' })).toBeVisible();
+  await expect(over.getByRole('textbox', { name: 'First index' })).toHaveValue('7');
+
+  await paste('1 1 4 4 4 6\n1 1 2 2 4\n1 1 2 2 5 6\n1 1 7 7 7\n1 1 4 4 2\n1 1 1 1\n');
+  await expect(over.locator('[aria-invalid=true]')).toHaveCount(3);
+  await expect(over.getByText('Fix the problems shown at S2, S3 and S5 first.')).toBeVisible();
 });

@@ -1,10 +1,10 @@
 /** Why logs cannot stand beside each other, in one sentence that names servers and entry. */
-import { type Impossible, impossibleIn } from '../sim/logs/possible.ts';
+import { type Holder, type Impossible, problemsIn } from '../sim/logs/possible.ts';
 import type { Run } from '../sim/types.ts';
 
 export { type Electable, electableAmong } from '../sim/logs/electable.ts';
 export { type Fate, fatesOf, type Stretch } from '../sim/logs/fates.ts';
-export { type Holder, type Impossible, impossibleIn } from '../sim/logs/possible.ts';
+export { type Holder, type Impossible, problemsIn, withCurrentTerms } from '../sim/logs/possible.ts';
 
 export function impossibleText(why: Impossible): string {
   switch (why.kind) {
@@ -21,13 +21,18 @@ export function impossibleText(why: Impossible): string {
   }
 }
 
-/** What is impossible about the logs that a run begins with; '' for nothing, or where rules are off from its start. */
+/** The warning that the page and the command line show for impossible starting logs; '' if no problem is found. */
+export function impossibleLogsWarning(holders: readonly Holder[]): string {
+  const reasons = problemsIn(holders).map(impossibleText);
+  return reasons.length === 0 ? '' : `No run of Raft leads to these starting logs and terms. ${reasons.join(' ')}`;
+}
+
+/** The warning for a run's starting logs; '' if no problem is found, or if the run starts with a rule turned off. */
 export function impossibleStart({ initial = [], options }: Run): string {
   if (initial.length === 0 || options.unsafe !== undefined) return '';
   const holders = Array.from({ length: options.servers }, (_, i) => {
     const fresh = { id: i + 1, currentTerm: 0, log: [] };
     return initial.find(({ id }) => id === fresh.id) ?? fresh;
   });
-  const why = impossibleIn(holders);
-  return why === null ? '' : impossibleText(why);
+  return impossibleLogsWarning(holders);
 }

@@ -31,8 +31,6 @@ export const words = {
     `Of the branches that were kept not all could be had again. ${problems.join(' ')}`,
   openedEarlier: (now: string, at: string) =>
     `To replay this run up to ${at} s takes long, so it is shown at ${now} s. Press Play to go on from there.`,
-  impossibleLogs: (problem: string) =>
-    `No run of Raft leads to the logs and terms that this one begins with. ${problem}`,
   redirected: (asked: number, now: number, what: 'read' | 'write') =>
     `S${asked} does not take the ${what}. The client asks S${now} now.`,
   undoNewRun: 'Undo new run',

@@ -1,13 +1,13 @@
 import * as v from 'valibot';
 import { toArray } from '../../sim/index.ts';
-import { terms } from '../format/values.ts';
+import { logSchema } from '../format/log-terms.ts';
 import { defineExpectation } from './define.ts';
 import { differs, quoted } from './parts.ts';
 
 /** Whether or not anybody knows. An entry that a broken rule made somebody take for committed is not. */
 export const committed = defineExpectation({
   id: 'committed',
-  schema: v.pipe(terms('What is committed'), v.description('The terms of all committed entries, known or not.')),
+  schema: v.pipe(logSchema('What is committed'), v.description('The terms of all committed entries, known or not.')),
   check({ world: { ghost } }, wanted) {
     const rows = ghost === null ? [] : toArray(ghost.ledger);
     const claimed = rows.findIndex((row) => row.claimed);

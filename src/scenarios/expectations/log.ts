@@ -1,4 +1,4 @@
-import { terms } from '../format/values.ts';
+import { logSchema } from '../format/log-terms.ts';
 import { defineExpectation } from './define.ts';
 import { byServer, differs, logOf, ofEach, quoted, termsIn } from './parts.ts';
 
@@ -7,7 +7,7 @@ export const log = defineExpectation({
   schema: byServer(
     'log',
     'The terms of each log from index 1 on; where a snapshot stands for its beginning, of what follows that.',
-    terms('A log'),
+    logSchema('A log'),
   ),
   check: (history, wanted) =>
     ofEach(history, wanted, (node, expected, name) => {

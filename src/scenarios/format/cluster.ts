@@ -11,8 +11,9 @@ import {
   runDials,
 } from '../../sim/index.ts';
 import type { FileCluster, FileServer } from './file.ts';
+import { termsOf } from './log-terms.ts';
 import type { Report } from './report.ts';
-import { micros, milliseconds, serverId, serverName, termsOf } from './values.ts';
+import { micros, milliseconds, serverId, serverName } from './values.ts';
 
 export const DEFAULT_SERVERS = 5;
 const DEFAULT_SEED = 1;

@@ -11,6 +11,7 @@ import type { Verb } from '../verbs/define.ts';
 import { VERBS } from '../verbs/index.ts';
 import { argEntries, type Declared } from './args.ts';
 import { MOST } from './limits.ts';
+import { logSchema, withLogForCurrentTerm } from './log-terms.ts';
 import { unknownWord } from './nearest.ts';
 import { readScript, SCRIPT } from './script.ts';
 import {
@@ -27,7 +28,6 @@ import {
   server,
   shape,
   table,
-  terms,
   whole,
   word,
   yesNo,
@@ -171,11 +171,14 @@ function milliOf(label: string, min: number, max: number) {
 const initialSchema = table(
   '“initial”',
   server('A server'),
-  shape('A server’s beginning', {
-    currentTerm: whole('“currentTerm”', 0, 1_000_000),
-    votedFor: optional(v.nullable(server('“votedFor”'))),
-    log: optional(terms('A log')),
-  }),
+  readAs(
+    shape('A server’s beginning', {
+      currentTerm: whole('“currentTerm”', 0, 1_000_000),
+      votedFor: optional(v.nullable(server('“votedFor”'))),
+      log: optional(logSchema('A log')),
+    }),
+    withLogForCurrentTerm,
+  ),
   '{ "S1": { "currentTerm": 1 } }',
 );
 

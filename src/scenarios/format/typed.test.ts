@@ -61,6 +61,7 @@ const history = (log: unknown) => ({
   cluster: { initial: { S1: { currentTerm: 2, log } } },
   expect: { log: { S1: log }, committed: log },
 });
+const startingLog = (currentTerm: number, log: unknown) => ({ cluster: { initial: { S1: { currentTerm, log } } } });
 const crash = (server: unknown) => ({
   steps: [{ do: 'crash', server, expect: { leader: server, votedFor: { [String(server)]: server } } }],
 });
@@ -86,6 +87,13 @@ describe('a value', () => {
     [history('1,1,2'), history('1 1 2')],
     [history(' 1\u00A0 1, 2 '), history('1 1 2')],
     [history(1), history('1')],
+    [history('[1, 1, 2]'), history('1 1 2')],
+    [history('| 1 | 1 | 2 |'), history('1 1 2')],
+    [history('\t1\t\t1\n2'), history('1 1 2')],
+    [startingLog(2, '112'), startingLog(2, '1 1 2')],
+    [startingLog(2, '12'), startingLog(2, '1 2')],
+    [startingLog(12, '12'), startingLog(12, [12])],
+    [{ expect: { committed: '12' } }, { expect: { committed: [12] } }],
     [history([]), history('')],
     [{ raftarium: '1', minutes: '5' }, { minutes: 5 }],
     [
@@ -150,6 +158,9 @@ describe('a value', () => {
   });
 
   test.each([
+    [startingLog(2, [12]), 'entry 1 must be of a term from 1 to 2'],
+    [startingLog(2, '1,1; 1,2'), 'looks like several logs'],
+    [startingLog(2, '1,,2'), 'Entry 2 of the log is missing'],
     [{ expect: { log: { S1: '1', s1: '2' } } }, 'has a name twice'],
     [{ expect: { committed: 112 } }, 'such as "1 1 4", not “112”'],
     [{ expect: { committed: [1, null, 2] } }, 'such as "1 1 4", not “a list”'],

@@ -186,29 +186,3 @@ export const count = (min: number, max: number) => v.pipe(v.number(), v.integer(
 /** Of what `server` has let pass. */
 export const serverId = (name: string): number => Number(name.slice(1));
 export const serverName = (id: number): string => `S${id}`;
-
-const LONGEST_LOG = 8000;
-const TERMS = /^(\d{1,7}( \d{1,7})*)?$/;
-
-/** A log as the terms of its entries from index 1 on: "1 1 4". Also with commas, as a list, and as one number. */
-export function terms(label: string) {
-  const problem = ({ input }: { input: unknown }) =>
-    `${label} must be the terms of its entries from index 1 on, such as "1 1 4", not “${show(input)}”.`;
-  const tooLong = ({ input }: { input: string }) =>
-    `${label} may have at most ${LONGEST_LOG} characters, and this has ${input.length}.`;
-  const schema = v.pipe(v.string(problem), v.maxLength(LONGEST_LOG, tooLong), v.regex(TERMS, problem));
-  const read = (value: unknown) => {
-    const parts = Array.isArray(value) ? value : [value];
-    // 112 without quotes may be three terms or one.
-    if (!parts.every(isBare) || (typeof value === 'number' && value > 9)) return value;
-    const log = parts
-      .join(' ')
-      .trim()
-      .replaceAll(/\s*,\s*|\s+/g, ' ');
-    return TERMS.test(log) ? log : value;
-  };
-  const also = [v.pipe(v.string(), v.regex(/^[\d\s,]*$/)), count(0, 9), v.array(count(0, 9_999_999))];
-  return readAs(schema, read, v.union(also));
-}
-
-export const termsOf = (log: string): number[] => (log === '' ? [] : log.split(' ').map(Number));

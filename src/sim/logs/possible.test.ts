@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { search } from '../../explorer/search.ts';
 import type { Cluster } from '../../explorer/types.ts';
-import { type Holder, impossibleIn } from './possible.ts';
+import { type Holder, impossibleIn, problemsIn, withCurrentTerms } from './possible.ts';
 import { holdersWith, shortLogs } from './testing/holders.ts';
 
 const problem = (...logs: readonly string[]) => impossibleIn(holdersWith(logs));
@@ -19,6 +19,24 @@ test('each reason names its servers and its entry', () => {
   expect(impossibleIn(holdersWith(['1 2', '1', '1'], [2, 1, 1]))).toEqual({
     ...{ kind: 'unwon', server: 1, index: 2, term: 2 },
   });
+});
+
+test('every log that conflicts with an earlier, valid log is reported', () => {
+  const logs = ['1 1 4 4 4 6', '1 1 2 2 4', '1 1 2 2 5 6', '1 1 7 7 7', '1 1 4 4 2', '1 1 1 1'];
+  expect(problemsIn(holdersWith(logs))).toMatchObject([
+    { kind: 'mismatch', servers: [1, 2] },
+    { kind: 'mismatch', servers: [1, 3] },
+    { kind: 'falls', server: 5 },
+  ]);
+  expect(problemsIn(holdersWith(['1 2', '2', '1 2']))).toMatchObject([{ kind: 'twoLeaders', servers: [1, 2] }]);
+});
+
+test('the default current term is one higher only if the logs need it', () => {
+  const termFor = (...logs: readonly string[]) =>
+    withCurrentTerms(holdersWith(logs).map(({ log }) => log))[0]!.currentTerm;
+  expect(termFor('1 2', '1', '1 3')).toBe(3);
+  expect(termFor('1 2', '1 2', '1 3')).toBe(4);
+  expect(termFor('2 1', '1', '1')).toBe(2);
 });
 
 test('the logs of the figures of the paper are possible', () => {

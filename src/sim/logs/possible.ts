@@ -40,27 +40,56 @@ export function mismatchOf(a: readonly Term[], b: readonly Term[]): Mismatch | n
   return differs < 0 ? null : { index: shared + 1, differs: differs + 1 };
 }
 
-/** The first reason that is found, the plainest first; null for logs that pass. */
-export function impossibleIn(holders: readonly Holder[]): Impossible | null {
-  return wrongAlone(holders) ?? mismatched(holders) ?? wrongTerm(holders);
-}
+/** The first of `problemsIn`; null for logs that pass. */
+export const impossibleIn = (holders: readonly Holder[]): Impossible | null => problemsIn(holders)[0] ?? null;
 
-function wrongAlone(holders: readonly Holder[]): Impossible | null {
-  for (const { id: server, currentTerm, log } of holders) {
-    const falls = log.findIndex((term, i) => i > 0 && term < log[i - 1]!);
-    if (falls >= 0) return { kind: 'falls', server, index: falls + 1, term: log[falls]! };
-    const ahead = log.findIndex((term) => term > currentTerm);
-    if (ahead >= 0) return { kind: 'ahead', server, index: ahead + 1, term: log[ahead]! };
-  }
-  return null;
-}
-
-function mismatched(holders: readonly Holder[]): Impossible | null {
-  for (const [i, b] of holders.entries()) {
-    for (const a of holders.slice(0, i)) {
-      const mismatch = mismatchOf(a.log, b.log);
-      if (mismatch) return { kind: 'mismatch', servers: [a.id, b.id], term: a.log[mismatch.index - 1]!, ...mismatch };
+/**
+ * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is reported
+ * for the later of two servers, and one wrong log doesn't make the others look wrong.
+ */
+export function problemsIn(holders: readonly Holder[]): readonly Impossible[] {
+  const passed: Holder[] = [];
+  const begun = new Map<Term, Begun>();
+  const problems: Impossible[] = [];
+  for (const holder of holders) {
+    const problem = wrongAlone(holder) ?? mismatched(holder, passed) ?? secondLeader(holder, begun);
+    if (problem !== null) {
+      problems.push(problem);
+      continue;
     }
+    passed.push(holder);
+    for (const [i, term] of holder.log.entries()) if (!begun.has(term)) begun.set(term, { holder, index: i + 1 });
+  }
+  // Counting votes takes all the logs, so they must be consistent first.
+  return problems.length > 0 ? problems : unwon(holders, begun);
+}
+
+/**
+ * Logs with their current terms, where null or nothing in `currentTerms` stands for a default: the highest term in the logs,
+ * or the next one if only that makes them possible. `1 2`, `1 2` and `1 3` need a leader in term 4 that appended nothing.
+ */
+export function withCurrentTerms(
+  logs: readonly (readonly Term[])[],
+  currentTerms: readonly (Term | null)[] = [],
+): readonly Holder[] {
+  const highest = Math.max(0, ...logs.flat());
+  const inTerm = (term: Term) => logs.map((log, i) => ({ id: i + 1, currentTerm: currentTerms[i] ?? term, log }));
+  // With as many problems in both terms, the lower term is used.
+  const [same, next] = [inTerm(highest), inTerm(highest + 1)];
+  return problemsIn(next).length < problemsIn(same).length ? next : same;
+}
+
+function wrongAlone({ id: server, currentTerm, log }: Holder): Impossible | null {
+  const falls = log.findIndex((term, i) => i > 0 && term < log[i - 1]!);
+  if (falls >= 0) return { kind: 'falls', server, index: falls + 1, term: log[falls]! };
+  const ahead = log.findIndex((term) => term > currentTerm);
+  return ahead < 0 ? null : { kind: 'ahead', server, index: ahead + 1, term: log[ahead]! };
+}
+
+function mismatched({ id, log }: Holder, others: readonly Holder[]): Impossible | null {
+  for (const other of others) {
+    const mismatch = mismatchOf(other.log, log);
+    if (mismatch) return { kind: 'mismatch', servers: [other.id, id], term: log[mismatch.index - 1]!, ...mismatch };
   }
   return null;
 }
@@ -71,28 +100,21 @@ interface Begun {
   readonly index: Index;
 }
 
-function wrongTerm(holders: readonly Holder[]): Impossible | null {
-  const begun = new Map<Term, Begun>();
-  for (const holder of holders) {
-    for (const [i, term] of holder.log.entries()) {
-      if (term === holder.log[i - 1]) continue;
-      const other = begun.get(term);
-      if (other === undefined) begun.set(term, { holder, index: i + 1 });
-      else if (other.index !== i + 1)
-        return {
-          ...{ kind: 'twoLeaders', term },
-          servers: [other.holder.id, holder.id],
-          begins: [other.index, i + 1],
-        };
-    }
+function secondLeader({ id, log }: Holder, begun: ReadonlyMap<Term, Begun>): Impossible | null {
+  for (const [i, term] of log.entries()) {
+    const other = begun.get(term);
+    if (other === undefined || term === log[i - 1] || other.index === i + 1) continue;
+    return { kind: 'twoLeaders', term, servers: [other.holder.id, id], begins: [other.index, i + 1] };
   }
-  return unwon(holders, begun);
+  return null;
 }
 
-function unwon(holders: readonly Holder[], begun: ReadonlyMap<Term, Begun>): Impossible | null {
+function unwon(holders: readonly Holder[], begun: ReadonlyMap<Term, Begun>): readonly Impossible[] {
+  const problems = new Map<ServerId, Impossible>();
   const needed = majorityOf(holders.map(({ id }) => id));
   const bringers = holders.map((holder) => latestBringer(holder, holders, begun, needed));
   for (const [term, { holder, index }] of [...begun].sort(([a], [b]) => a - b)) {
+    if (problems.has(holder.id)) continue;
     const base = holder.log.slice(0, index - 1);
     // Whoever votes in a term has reached it, and its log was no newer than the candidate's (RV-3): as it is now, or before
     // a later leader brought it what it has.
@@ -104,9 +126,9 @@ function unwon(holders: readonly Holder[], begun: ReadonlyMap<Term, Begun>): Imp
     // One server more has kept meanwhile what was brought, and has gone on to a later term with it.
     const keepers = holders.filter((other) => asIs.includes(other) || other.currentTerm > term);
     if (asIs.length + changed.length < needed || keepers.length <= needed)
-      return { kind: 'unwon', server: holder.id, index, term };
+      problems.set(holder.id, { kind: 'unwon', server: holder.id, index, term });
   }
-  return null;
+  return [...problems.values()];
 }
 
 /** The latest term whose leader can have brought a server all of its log without an entry of its own; 0 for none. */

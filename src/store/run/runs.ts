@@ -84,7 +84,7 @@ export function createRuns(parts: Parts): Runs {
   function warn(run: Run): void {
     for (const { id, at } of getState().notices) if (at === LOGS) parts.notices.dismiss(id);
     const problem = impossibleStart(run);
-    if (problem !== '') parts.notices.say('problem', words.impossibleLogs(problem), LOGS);
+    if (problem !== '') parts.notices.say('problem', problem, LOGS);
   }
 
   async function visit(stored: StoredRun, { playing, entry }: Visit): Promise<string> {

@@ -60,7 +60,7 @@ test('impossible logs are opened with a warning, which goes when another run is 
   expect(await runs.visit(atStart({ ...defaultRun(1, 3), initial }), { playing: false, entry: true })).toBe('');
   const warnings = () => state().notices.map(({ text }) => text);
   expect(warnings()).toEqual([
-    'No run of Raft leads to the logs and terms that this one begins with. Term 2 would need two leaders: it begins at entry 2 of S1 and at entry 1 of S2.',
+    'No run of Raft leads to these starting logs and terms. Term 2 would need two leaders: it begins at entry 2 of S1 and at entry 1 of S2.',
   ]);
   expect(state().servers[1]!.lastIndex).toBe(2);
   actions.newRun({ servers: 5 });

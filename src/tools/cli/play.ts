@@ -1,4 +1,5 @@
 /** Plays what was read, to its end or on to a time. */
+import { impossibleStart } from '../../narration/logs.ts';
 import { versionNotice } from '../../scenarios/format/version.ts';
 import { rehearse, type Failure, type Scenario } from '../../scenarios/index.ts';
 import {
@@ -16,6 +17,7 @@ import {
   violationSentence,
 } from '../../sim/index.ts';
 import type { Source } from './source.ts';
+import { asWarning } from './starting-logs.ts';
 
 export interface Played {
   readonly history: History;
@@ -55,7 +57,7 @@ export function play(source: Source, { seed, on, until, task, tell }: PlayChange
   return {
     history,
     failures: [...failures, ...unexpected(history, expected)],
-    notice: versionNotice(start.simulatorVersion),
+    notice: [versionNotice(start.simulatorVersion), asWarning(impossibleStart(run))].filter(Boolean).join(' '),
   };
 }
 

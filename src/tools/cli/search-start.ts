@@ -1,5 +1,11 @@
 /** Where a search of the command line begins: a moment of a run, or given logs. */
-import { impossibleIn, impossibleText } from '../../narration/logs.ts';
+import {
+  impossibleLogsWarning,
+  impossibleStart,
+  impossibleText,
+  problemsIn,
+  withCurrentTerms,
+} from '../../narration/logs.ts';
 import { worldAfter } from '../../questions/index.ts';
 import { MOST_SERVERS } from '../../questions/limits.ts';
 import { runFrom } from '../../questions/starts.ts';
@@ -8,6 +14,7 @@ import { act, forkWorld, parseRun, refusalSentence, seekTime, type World } from 
 import { readAsOpened } from './homework.ts';
 import { BadInput, type Given, readDuration, readNumber, readRules } from './options.ts';
 import { play } from './play.ts';
+import { asWarning, logsError, readLogs } from './starting-logs.ts';
 import type { Terminal } from './terminal.ts';
 
 export async function startOf(
@@ -22,7 +29,7 @@ export async function startOf(
   const [name] = names;
   if (name === undefined && at !== undefined)
     throw new BadInput('--at names a moment of a file, a link or a scenario.');
-  const world = name === undefined ? given(logs, servers) : await momentIn(name, at, terminal);
+  const world = name === undefined ? given(logs, servers, terminal) : await momentIn(name, at, terminal);
   for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
     const refusal = world.unsafe.includes(rule) ? null : act(world, 'setRule', { rule, state: 'off' }).refusal;
     if (refusal !== null) throw new BadInput(`--unsafe: ${refusalSentence(refusal)}`);
@@ -33,7 +40,10 @@ export async function startOf(
 async function momentIn(name: string, at: string | undefined, terminal: Terminal): Promise<World> {
   const until = at === undefined ? undefined : readDuration('--at', at);
   const source = await readAsOpened(name);
-  if (source.kind === 'run' && source.end === null && until === undefined) return worldAfter(source.run);
+  if (source.kind === 'run' && source.end === null && until === undefined) {
+    warn(impossibleStart(source.run), terminal);
+    return worldAfter(source.run);
+  }
   const { history, failures, notice } = play(source, { until });
   if (notice !== '') terminal.out(notice);
   // From another state than its author meant, any answer would mislead.
@@ -43,33 +53,21 @@ async function momentIn(name: string, at: string | undefined, terminal: Terminal
   return forkWorld(history.world);
 }
 
-function given(text: string | undefined, servers = ''): World {
-  if (text === undefined) return worldAfter(runFrom({ servers: readNumber('--servers', servers, 1, MOST_SERVERS) }));
-  const logs = readLogs(text).map((log) => log.join(' '));
-  const parsed = parseRun(runFrom({ servers: logs.length, logs }));
-  if (!parsed.ok) throw new BadInput(`--logs: ${parsed.problem}`);
+function given(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
+  if (text === undefined)
+    return worldAfter(runFrom({ servers: readNumber('--servers', servers ?? '', 1, MOST_SERVERS) }));
+  const logs = readLogs(text, terminal);
+  const parsed = parseRun(runFrom({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
+  // The simulator can't start from decreasing terms or from a Log Matching violation. Other problems are a warning.
+  if (!parsed.ok) throw logsError(impossibleReasons(logs));
+  warn(impossibleLogsWarning(withCurrentTerms(logs)), terminal);
   return worldAfter(parsed.run);
 }
 
-const LAST_TERM = 99;
-const LONGEST_LOG = 50;
-
-/** Terms with blanks between them; a comma, a semicolon, a slash or a line ends a log. A dash is an empty one. */
-export function readLogs(text: string): readonly (readonly Term[])[] {
-  const logs = text
-    .trim()
-    .split(/[,;/|]\s*|\n/)
-    .map((log) => (log.trim() === '-' ? [] : (log.match(/\S+/g) ?? [])));
-  if (logs.length > MOST_SERVERS || logs.some(({ length }) => length > LONGEST_LOG)) {
-    throw new BadInput(
-      `--logs takes up to ${MOST_SERVERS} logs of up to ${LONGEST_LOG} entries, such as "1 1 2, 1 1, 1".`,
-    );
-  }
-  return logs.map((log, i) => log.map((term) => readNumber(`--logs: each term of S${i + 1}`, term, 1, LAST_TERM)));
+function warn(text: string, terminal: Terminal): void {
+  if (text !== '') terminal.out(asWarning(text));
 }
 
-/** In whichever terms the servers are by now. Null where no reason is known. */
-export function whyImpossible(logs: readonly (readonly Term[])[]): string | null {
-  const impossible = impossibleIn(logs.map((log, i) => ({ id: i + 1, currentTerm: 2 * LAST_TERM, log })));
-  return impossible && impossibleText(impossible);
-}
+/** Why no run leads to these logs, whatever the current terms are. Empty if no reason is known. */
+export const impossibleReasons = (logs: readonly (readonly Term[])[]): readonly string[] =>
+  problemsIn(withCurrentTerms(logs)).map(impossibleText);

@@ -34,7 +34,7 @@ test.each([
   [['figure-8', '--can', 'S1 win', '--steps', '0'], '--steps wants a whole number'],
   [['figure-8', '--can', 'the network is partitioned'], 'cuts no links'],
   [['figure-8', '--rule', 'votesTwice'], 'brings its own start'],
-  [['--logs', '1, 1 x'], 'each term of S2'],
+  [['--logs', '1, 1 x'], 'Entry 2 of S2, “x”, is not a term'],
 ])('%j is refused', async (args, text) => {
   expect(await call('search', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) });
 });

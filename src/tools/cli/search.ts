@@ -16,8 +16,9 @@ import { MUTANTS } from '../../raft/mutants.ts';
 import { toArray, violationSentence, type World } from '../../sim/index.ts';
 import { BadInput, type Given, LOCAL_PAGE, readNumber, readOptions, readRules } from './options.ts';
 import { ruleTables, shownBy } from './search-rules.ts';
-import { readLogs, startOf, whyImpossible } from './search-start.ts';
+import { impossibleReasons, startOf } from './search-start.ts';
 import { searchToEnd } from './search-to-end.ts';
+import { printStartingLogs, printTargetLogs, readLogs } from './starting-logs.ts';
 import type { Terminal } from './terminal.ts';
 
 export const searchHelp = `raftarium search <scenario file, link or library name> --can "..." [options]
@@ -40,7 +41,9 @@ Questions:
 
 Another start:
   --at 1.5s          this moment of the run
-  --logs "1 1, 1,"   servers with these logs, in place of a run; leaders append no no-op
+  --logs "1 1, 1,"   servers with these logs, in place of a run; leaders append no no-op.
+                     Also "1,1; 1; -", one --logs for each server, or a pasted table
+                     with labels ("S1:") and an index row ("index: 7 8 9")
   --servers N        the same with so many empty logs
   --unsafe A,B       with these rules off from here on
 
@@ -109,10 +112,11 @@ function isNeeded(name: string, given: Given, terminal: Terminal): number | Prom
 
 function comeAbout(text: string, given: Given, terminal: Terminal): number | Promise<number> {
   demandAlone('--logs without a question', given, []);
-  const logs = readLogs(text);
-  const reason = whyImpossible(logs);
-  if (reason !== null) {
-    terminal.out(`No run of Raft leads to these logs. ${reason}`);
+  const logs = readLogs(text, terminal);
+  printTargetLogs(logs, terminal);
+  const reasons = impossibleReasons(logs);
+  if (reasons.length > 0) {
+    for (const line of ['No run of Raft leads to these logs.', ...reasons]) terminal.out(line);
     return 1;
   }
   const { run, question, bounds } = logsInquiry(logs);
@@ -136,6 +140,7 @@ async function ask(
   const mostStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
   const { progress, assumes, seconds } = searchToEnd(world, question, bounds, terminal, mostStates);
   const { ending, states } = progress;
+  printStartingLogs(world, terminal);
   terminal.out(questionText(question));
   terminal.out(endingText(progress, bounds));
   if (ending?.kind === 'found') await tell(ending.found, question, values['page'] ?? LOCAL_PAGE, terminal);

@@ -2,10 +2,10 @@ import { Fragment, type ReactNode, type Ref } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import type { Electable, Holder, Stretch } from '../../narration/logs.ts';
 import { Cell } from './Cell.tsx';
-import type { Judgement, Refusal } from './draft.ts';
+import type { Judgement, LogProblem } from './draft.ts';
 import { actions } from '../../store/index.ts';
 import { refusalText } from './refusals.ts';
-import { lines, words } from './words.ts';
+import { lines, names, words } from './words.ts';
 import styles from './Answers.module.css';
 
 /** Who can win, with whose votes, and what becomes of the entries; or why nothing can be said. */
@@ -15,11 +15,11 @@ export function Answers(props: {
   /** Said before the answer. */
   readonly children: ReactNode;
 }) {
-  const { answer, refusal, holders } = props.judgement;
+  const { answer, problems, holders } = props.judgement;
   return (
     <section ref={props.ref} className={styles.answers} aria-label={words.answers} tabIndex={-1}>
       {props.children}
-      {refusal && <NoAnswer refusal={refusal} />}
+      {problems.length > 0 && <NoAnswer problems={problems} />}
       {answer && (
         <>
           <h2>{words.winners(answer.electable)}</h2>
@@ -41,23 +41,25 @@ export function Answers(props: {
   );
 }
 
-function NoAnswer({ refusal: { kind } }: { readonly refusal: Refusal }) {
-  if (kind === 'text')
-    return (
-      <>
-        <h2>{words.noAnswer}</h2>
-        <p className={styles.support}>{words.unread}</p>
-      </>
-    );
-  const [rule, text] = words.rules[kind];
+/** Names each rule that the logs violate once. */
+function NoAnswer({ problems }: { readonly problems: readonly LogProblem[] }) {
+  const serversWith = (kind: LogProblem['kind']) =>
+    problems.filter((problem) => problem.kind === kind).map(({ server }) => server);
+  const unreadable = serversWith('text');
+  const violated = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
   return (
     <>
       <h2>{words.noAnswer}</h2>
-      <p className={styles.support}>{words.impossible}</p>
-      <p className={styles.rule}>
-        <b>{rule}</b>
-        {text}
-      </p>
+      {unreadable.length > 0 && <p className={styles.support}>{words.unread(unreadable)}</p>}
+      {violated.length > 0 && <p className={styles.support}>{words.impossible}</p>}
+      {violated.map((kind) => (
+        <p key={kind} className={styles.rule}>
+          <b>
+            {words.rules[kind][0]}: {names(serversWith(kind))}
+          </b>
+          {words.rules[kind][1]}
+        </p>
+      ))}
     </>
   );
 }

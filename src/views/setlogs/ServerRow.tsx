@@ -2,10 +2,10 @@ import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useRef, useSt
 import { takesFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button, ToggleGroup } from '../../design/controls/index.ts';
 import { RoleGlyph } from '../../design/glyphs/index.ts';
+import { MAX_TYPED_TERM } from '../../narration/log-text.ts';
 import type { Holder, Stretch } from '../../narration/logs.ts';
 import { Cell } from './Cell.tsx';
-import type { Refusal, Row } from './draft.ts';
-import { LATEST_TERM, readLog } from './readLog.ts';
+import type { LogProblem, Row } from './draft.ts';
 import { words } from './words.ts';
 import styles from './SetLogs.module.css';
 
@@ -13,12 +13,14 @@ interface Props {
   readonly row: Row;
   readonly holder: Holder;
   readonly stretches: readonly Stretch[];
-  readonly refusal: Refusal | null;
-  /** The sentence of the refusal stands here. */
-  readonly told: boolean;
+  /** Entries before this index are not drawn. */
+  readonly firstIndex: number;
+  readonly problem: LogProblem | undefined;
+  /** How an ambiguous text was read, or ''. */
+  readonly note: string;
   readonly onChange: (changes: Partial<Row>) => void;
-  /** Several lines at once: one for each server from this one on. */
-  readonly onPaste: (text: string) => void;
+  /** Returns false to let the field insert the text. */
+  readonly onPaste: (text: string, replacesField: boolean) => boolean;
 }
 
 const STATES = [
@@ -27,17 +29,14 @@ const STATES = [
 ] as const;
 
 /** One server: its log to type and to see, its term, and whether it is down. */
-export function ServerRow({ row, holder, stretches, refusal, told, onChange, onPaste }: Props) {
+export function ServerRow({ row, holder, stretches, firstIndex, problem, note, onChange, onPaste }: Props) {
   const { id, currentTerm, log } = holder;
-  const problem = `problem-${id}`;
-  const sentence = told ? refusal!.text : readLog(row.text).note;
-  const wrong = refusal?.entries[refusal.servers.indexOf(id)];
-  const paste = (event: ClipboardEvent) => {
-    const text = event.clipboardData.getData('text');
-    // A field has one line: it would join the last term of one log to the first of the next.
-    if (!/\n./.test(text)) return;
-    event.preventDefault();
-    onPaste(text);
+  const sentenceId = `problem-${id}`;
+  const sentence = problem?.text ?? note;
+  const paste = (event: ClipboardEvent<HTMLInputElement>) => {
+    const { selectionStart, selectionEnd, value } = event.currentTarget;
+    const replacesField = selectionStart === 0 && selectionEnd === value.length;
+    if (onPaste(event.clipboardData.getData('text'), replacesField)) event.preventDefault();
   };
   /** What is typed takes the place of an example's log. Whoever wants to change a part of it presses once more. */
   const pressed = useRef(false);
@@ -55,8 +54,8 @@ export function ServerRow({ row, holder, stretches, refusal, told, onChange, onP
         data-log
         ref={id === 1 ? takesFocus : undefined}
         aria-label={words.logOf(id)}
-        aria-invalid={refusal?.servers.includes(id) ?? false}
-        aria-describedby={sentence ? problem : undefined}
+        aria-invalid={problem !== undefined}
+        aria-describedby={sentence ? sentenceId : undefined}
         value={row.text}
         autoComplete="off"
         spellCheck={false}
@@ -69,8 +68,13 @@ export function ServerRow({ row, holder, stretches, refusal, told, onChange, onP
         onPaste={paste}
       />
       <span className={styles.cells} aria-hidden="true">
-        {log.map((term, i) => (
-          <Cell key={i} term={term} stretch={stretchAt(stretches, id, i + 1)} wrong={wrong === i + 1} />
+        {log.slice(firstIndex - 1).map((term, i) => (
+          <Cell
+            key={i}
+            term={term}
+            stretch={stretchAt(stretches, id, firstIndex + i)}
+            wrong={problem?.index === firstIndex + i}
+          />
         ))}
       </span>
       <TermField id={id} term={currentTerm} onChange={(term) => onChange({ term })} />
@@ -81,7 +85,7 @@ export function ServerRow({ row, holder, stretches, refusal, told, onChange, onP
         value={row.down ? 'down' : 'up'}
         onChange={(state) => onChange({ down: state === 'down' })}
       />
-      <p id={problem} className={styles.problem} data-told={told}>
+      <p id={sentenceId} className={styles.problem} data-invalid={problem !== undefined}>
         {sentence}
       </p>
     </li>
@@ -102,7 +106,7 @@ function TermField(props: {
   const [typed, setTyped] = useState<string | null>(null);
   const turn = (by: number) => {
     setTyped(null);
-    onChange(Math.min(LATEST_TERM, Math.max(0, term + by)));
+    onChange(Math.min(MAX_TYPED_TERM, Math.max(0, term + by)));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
@@ -122,7 +126,7 @@ function TermField(props: {
         aria-label={words.termOf(id)}
         aria-valuenow={term}
         aria-valuemin={0}
-        aria-valuemax={LATEST_TERM}
+        aria-valuemax={MAX_TYPED_TERM}
         inputMode="numeric"
         autoComplete="off"
         value={typed ?? String(term)}

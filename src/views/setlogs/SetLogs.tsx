@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useMemo, useRef, useState } from 'react';
 import { OverPage } from '../../components/page/OverPage.tsx';
-import { Button, ToggleGroup } from '../../design/controls/index.ts';
+import { Button, NumberField, ToggleGroup } from '../../design/controls/index.ts';
+import { MAX_FIRST_INDEX, omittedEntriesText } from '../../narration/log-text.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { Answers } from './Answers.tsx';
 import {
@@ -8,14 +9,16 @@ import {
   emptied,
   examples,
   type Form,
+  formWith,
   judge,
   type Judgement,
   keep,
   keptForm,
-  pasted,
   resized,
   SIZES,
 } from './draft.ts';
+import { type Paste, pasteLogs } from './paste.ts';
+import { PasteNotice } from './PasteNotice.tsx';
 import { ServerRow } from './ServerRow.tsx';
 import { Spoken, spokenOf } from './Spoken.tsx';
 import { words } from './words.ts';
@@ -30,20 +33,33 @@ const CHOICES = Array.from({ length: SIZES.most - SIZES.least + 1 }, (_, i) => S
 /** The logs of a figure, typed; the question of the exam, answered; and a run that goes on from there. */
 export function SetLogs() {
   const [form, setForm] = useState(() => keptForm(useStore.getState().logsToSet));
-  const { draft } = form;
-  /** The server whose row was changed last: a sentence that names it stands there. */
-  const [edited, setEdited] = useState(0);
-  const judgement = useMemo(() => judge(draft), [draft]);
-  const { holders, refusal } = judgement;
-  const servers = refusal?.servers ?? [];
+  const { draft, firstIndex } = form;
+  const [lastPaste, setLastPaste] = useState<Paste | null>(null);
+  const judgement = useMemo(() => judge(draft, firstIndex), [draft, firstIndex]);
+  const { holders, problems, notes } = judgement;
+  const formElement = useRef<HTMLElement>(null);
   const answers = useRef<HTMLElement>(null);
   /** Servers behind the last log that was typed have a vote, too. */
   const typed = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
-  const told = servers.includes(edited) ? edited : servers.at(-1);
-  const change = (next: Form, id = 0) => {
+  const change = (next: Form, paste: Paste | null = null) => {
     setForm(keep(next));
     actions.setLogsToSet(next.draft.length);
-    setEdited(id);
+    setLastPaste(paste);
+  };
+  const pasteAt = (at: number, text: string, replacesField: boolean): boolean => {
+    const paste = pasteLogs(form, at, text, replacesField);
+    if (paste !== null) change(paste.form, paste);
+    return paste !== null;
+  };
+  const chooseAlternative = (paste: Paste) => {
+    change(paste.form, paste);
+    // The button that had the focus disappears.
+    formElement.current!.querySelector<HTMLElement>('[data-log]')!.focus();
+  };
+  const setFirstIndex = (index: number): string => {
+    if (!Number.isInteger(index) || index < 1 || index > MAX_FIRST_INDEX) return words.firstIndexRange(MAX_FIRST_INDEX);
+    change({ ...form, firstIndex: index });
+    return '';
   };
   return (
     <OverPage title={words.title} sentence={words.sentence}>
@@ -51,12 +67,17 @@ export function SetLogs() {
         <button type="button" className={styles.inShort} onClick={() => lookAt(answers.current!)}>
           {words.inShort(judgement.answer?.electable)} <span>{words.why}</span>
         </button>
-        <section className={styles.form} aria-label={words.title} data-many={draft.length >= 7 || undefined}>
+        <section
+          ref={formElement}
+          className={styles.form}
+          aria-label={words.title}
+          data-many={draft.length >= 7 || undefined}
+        >
           <div className={styles.begin}>
             <span aria-hidden="true">{words.beginWith}</span>
             <span role="group" aria-label={words.beginWith}>
               {EXAMPLES.map((name) => (
-                <Button key={name} onClick={() => change({ draft: examples[name], spare: [] })}>
+                <Button key={name} onClick={() => change(formWith(examples[name]))}>
                   {words.examples[name]}
                 </Button>
               ))}
@@ -72,28 +93,38 @@ export function SetLogs() {
               />
             </span>
           </div>
-          <Heads columns={Math.max(6, ...holders.map(({ log }) => log.length))}>
+          <PasteNotice paste={lastPaste} onChoose={chooseAlternative} />
+          <Heads
+            firstIndex={firstIndex}
+            columns={Math.max(6, ...holders.map(({ log }) => log.length - firstIndex + 1))}
+          >
             {holders.map((holder, i) => (
               <ServerRow
                 key={holder.id}
                 row={draft[i]!}
                 holder={holder}
                 stretches={judgement.answer?.stretches ?? []}
-                refusal={refusal}
-                told={told === holder.id}
-                onChange={(changes) =>
-                  change({ ...form, draft: draft.with(i, { ...draft[i]!, ...changes }) }, holder.id)
-                }
-                onPaste={(text) => change(pasted(form, i, text), holder.id)}
+                firstIndex={firstIndex}
+                problem={problems.find(({ server }) => server === holder.id)}
+                note={notes[i]!}
+                onChange={(changes) => change({ ...form, draft: draft.with(i, { ...draft[i]!, ...changes }) })}
+                onPaste={(text, replacesField) => pasteAt(i, text, replacesField)}
               />
             ))}
           </Heads>
-          <p className={styles.how}>{words.how}</p>
+          <div className={styles.how}>
+            <p>{words.how}</p>
+            <NumberField label={words.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
+          </div>
         </section>
         <Answers ref={answers} judgement={judgement}>
+          {firstIndex > 1 && <p className={styles.notice}>{omittedEntriesText(firstIndex)}</p>}
           {typed > 1 && typed < draft.length && (
-            <p className={styles.empty}>
-              {words.empty(holders.slice(typed).map(({ id }) => id))}
+            <p className={styles.notice}>
+              {words.empty(
+                holders.slice(typed).map(({ id }) => id),
+                firstIndex,
+              )}
               <Button onClick={() => change(resized(form, typed))}>{words.onlyTyped(typed)}</Button>
             </p>
           )}
@@ -101,14 +132,16 @@ export function SetLogs() {
         <footer className={styles.foot}>
           <Button
             look="primary"
-            unavailable={refusal !== null}
+            unavailable={problems.length > 0}
             aria-describedby="start-note"
             onClick={() => void start(draft, judgement)}
           >
             {words.start}
           </Button>
           <p id="start-note">
-            {refusal ? words.changeFirst(servers) : words.startNote(holders.some(({ currentTerm }) => currentTerm > 0))}
+            {problems.length > 0
+              ? words.changeFirst(problems.map(({ server }) => server))
+              : words.startNote(holders.some(({ currentTerm }) => currentTerm > 0))}
           </p>
         </footer>
       </div>
@@ -130,8 +163,8 @@ async function start(draft: Draft, { holders }: Judgement): Promise<void> {
 }
 
 /** The rows under their headings. `columns`: entries for which there is room. */
-function Heads(props: { readonly columns: number; readonly children: React.ReactNode }) {
-  const indices = Array.from({ length: props.columns }, (_, i) => i + 1);
+function Heads(props: { readonly firstIndex: number; readonly columns: number; readonly children: React.ReactNode }) {
+  const indices = Array.from({ length: props.columns }, (_, i) => props.firstIndex + i);
   return (
     <div style={{ '--columns': props.columns } as React.CSSProperties}>
       <div className={styles.heads} aria-hidden="true">

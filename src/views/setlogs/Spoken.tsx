@@ -6,8 +6,8 @@ import { lines, words } from './words.ts';
 const PAUSE = 1000;
 
 /** The answer in one breath. */
-export function spokenOf({ answer, refusal }: Judgement): string {
-  if (answer === null) return refusal?.text ?? '';
+export function spokenOf({ answer, problems }: Judgement): string {
+  if (answer === null) return problems.map(({ text }) => text).join(' ');
   const { electable, stretches } = answer;
   const fates = lines(stretches).map((stretch) => `${words.fate[stretch.fate]}: ${words.about(stretch)}`);
   return [`${words.winners(electable)}.`, words.when(electable), words.votes(electable), ...fates]

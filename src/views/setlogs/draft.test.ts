@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Draft, examples, type Form, judge, pasted, resized, rowWith } from './draft.ts';
+import { type Draft, examples, type Form, formWith, judge, resized, rowWith } from './draft.ts';
 import { spokenOf } from './Spoken.tsx';
 
 const withLogs = (...logs: readonly string[]): Draft => logs.map(rowWith);
@@ -39,35 +39,45 @@ test('a current term follows the logs until it is set', () => {
   const draft = withLogs('1 3', '1', '1');
   expect(judge(draft).holders.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
   const [first, ...others] = draft;
-  expect(judge([{ ...first!, term: 2 }, ...others]).refusal).toEqual({
-    ...{ kind: 'ahead', servers: [1], entries: [2] },
-    text: 'S1 has not reached term 3, so it cannot hold entry 2 of that term.',
-  });
+  expect(judge([{ ...first!, term: 2 }, ...others]).problems).toEqual([
+    { kind: 'ahead', server: 1, index: 2, text: 'S1 has not reached term 3, so it cannot hold entry 2 of that term.' },
+  ]);
 });
 
 test('logs that need a later term than their own have it from the start', () => {
-  const { holders, answer, refusal } = judge(withLogs('1 2 2', '1 2', '1 3'));
-  expect(refusal).toBeNull();
+  const { holders, answer, problems } = judge(withLogs('1 2 2', '1 2', '1 3'));
+  expect(problems).toEqual([]);
   expect(holders.map(({ currentTerm }) => currentTerm)).toEqual([4, 4, 4]);
   expect(answer?.electable).toMatchObject({ term: 5, winners: [1, 3] });
 });
 
-test('a log that cannot be read is told of first', () => {
-  expect(judge(withLogs('2 1', '1 a', '')).refusal).toMatchObject({ kind: 'text', servers: [2] });
+test('unreadable and impossible logs are marked together', () => {
+  expect(judge(withLogs('2 1', '1 a', '')).problems).toMatchObject([
+    { kind: 'falls', server: 1 },
+    { kind: 'text', server: 2 },
+  ]);
+});
+
+test('given the leader in the first row, exactly the impossible follower logs are marked', () => {
+  const judgement = judge(withLogs('1 1 4 4 4 6', '1 1 2 2 4', '1 1 2 2 5 6', '1 1 7 7 7', '1 1 4 4 2', '1 1 1 1'));
+  expect(judgement.problems).toMatchObject([
+    { kind: 'mismatch', server: 2, index: 3 },
+    { kind: 'mismatch', server: 3, index: 3 },
+    { kind: 'falls', server: 5, index: 5 },
+  ]);
+  expect(spokenOf(judgement)).toMatch(/S1 and S2 .* S1 and S3 .* of S5/);
+});
+
+test('an entry is called safe, with no claim about whether it is committed', () => {
+  const spoken = spokenOf(judge(withLogs('1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2')));
+  expect(spoken).toContain('Safe: entries 1 to 3.');
+  expect(spoken).not.toMatch(/commit/i);
 });
 
 const texts = ({ draft }: Form) => draft.map(({ text }) => text);
 
-test('lines of a spreadsheet are one log each, and servers come for them', () => {
-  const form = { draft: withLogs('1', '1', '1'), spare: [] };
-  expect(texts(pasted(form, 1, '1\t2\r\n1\t3\r\n2\r\n'))).toEqual(['1', '1\t2', '1\t3', '2']);
-  const many = pasted(form, 0, Array.from({ length: 11 }, () => '1').join('\n'));
-  expect(many.draft).toHaveLength(9);
-  expect(judge(many.draft).refusal?.servers).toEqual([9]);
-});
-
 test('a log comes back with its server', () => {
-  const fewer = resized({ draft: withLogs('1', '2', '3', '4'), spare: [] }, 3);
+  const fewer = resized(formWith(withLogs('1', '2', '3', '4')), 3);
   expect(texts(fewer)).toEqual(['1', '2', '3']);
   expect(texts(resized(fewer, 5))).toEqual(['1', '2', '3', '4', '']);
 });

@@ -1,16 +1,17 @@
 /** What stands in the form, and what is made of it. */
-import type { ServerId, Term } from '../../raft/types.ts';
+import type { Index, ServerId, Term } from '../../raft/types.ts';
 import {
   type Electable,
   electableAmong,
   fatesOf,
   type Holder,
   type Impossible,
-  impossibleIn,
   impossibleText,
+  problemsIn,
   type Stretch,
+  withCurrentTerms,
 } from '../../narration/logs.ts';
-import { readLog } from './readLog.ts';
+import { parseLogs } from '../../narration/log-text.ts';
 
 export interface Row {
   /** Its log as it was typed. */
@@ -27,6 +28,8 @@ export type Draft = readonly Row[];
 
 /** As for a new run. */
 export const SIZES = { least: 1, most: 9 };
+/** The entries that fit in a row. */
+export const MAX_ENTRIES = 12;
 
 export const rowWith = (text: string): Row => ({ text, isExample: false, term: null, down: false });
 const example = (logs: readonly string[]): Draft => logs.map((text) => ({ ...rowWith(text), isExample: true }));
@@ -51,69 +54,73 @@ export interface Form {
   readonly draft: Draft;
   /** What was typed for servers that are not there now: it comes back with them. */
   readonly spare: Draft;
+  /** The index of the first entry in each row. */
+  readonly firstIndex: Index;
 }
 
-export const emptied = (size: number): Form => resized({ draft: [], spare: [] }, size);
+export const formWith = (draft: Draft): Form => ({ draft, spare: [], firstIndex: 1 });
+export const emptied = (size: number): Form => resized(formWith([]), size);
 
 /** Servers come and go at the end. */
-export function resized({ draft, spare }: Form, size: number): Form {
+export function resized({ draft, spare, firstIndex }: Form, size: number): Form {
   const all = [...draft, ...spare];
-  return { draft: Array.from({ length: size }, (_, i) => all[i] ?? rowWith('')), spare: all.slice(size) };
-}
-
-/** Lines of a spreadsheet, one log each, from this row on; those for which there is no server stay in the last one. */
-export function pasted(form: Form, at: number, text: string): Form {
-  const lines = text.replace(/\s+$/, '').split(/\r?\n/);
-  const room = SIZES.most - at;
-  const logs = lines.length > room ? [...lines.slice(0, room - 1), lines.slice(room - 1).join(' / ')] : lines;
-  const { draft, spare } = resized(form, Math.max(form.draft.length, at + logs.length));
-  const typed = (row: Row, text: string | undefined) => (text === undefined ? row : { ...row, text, isExample: false });
-  return { draft: draft.map((row, i) => typed(row, logs[i - at])), spare };
+  return { draft: Array.from({ length: size }, (_, i) => all[i] ?? rowWith('')), spare: all.slice(size), firstIndex };
 }
 
 /** Either what can be said of the logs, or why nothing can. */
 export interface Judgement {
   readonly holders: readonly Holder[];
   readonly answer: { readonly electable: Electable; readonly stretches: readonly Stretch[] } | null;
-  readonly refusal: Refusal | null;
+  /** At most one for each server, in the order of the servers. There is an answer only if this is empty. */
+  readonly problems: readonly LogProblem[];
+  /** By server: how an ambiguous text was read, or ''. */
+  readonly notes: readonly string[];
 }
 
-export interface Refusal {
+export interface LogProblem {
   /** `text`: a log that cannot be read. */
   readonly kind: Impossible['kind'] | 'text';
   readonly text: string;
-  readonly servers: readonly ServerId[];
-  /** Of each of them, the entry that it is about. */
-  readonly entries: readonly number[];
+  readonly server: ServerId;
+  /** The entry to mark; 0 for none. */
+  readonly index: Index;
 }
 
-export function judge(draft: Draft): Judgement {
-  const read = draft.map(({ text }) => readLog(text));
-  const latest = Math.max(0, ...read.flatMap(({ log }) => log));
-  const holdersIn = (term: Term) =>
-    read.map(({ log }, i): Holder => ({ id: i + 1, currentTerm: draft[i]!.term ?? term, log }));
-  // An exam gives the logs and no terms. Some logs need a later leader that has left no entry: `1 2 2`, `1 2` and `1 3` do.
-  const later = [latest, latest + 1].find((term) => impossibleIn(holdersIn(term)) === null);
-  const holders = holdersIn(later ?? latest);
-  const unread = read.findIndex(({ problem }) => problem('') !== '');
-  if (unread >= 0) {
-    const text = read[unread]!.problem(`S${unread + 1}`);
-    return { holders, answer: null, refusal: { kind: 'text', text, servers: [unread + 1], entries: [] } };
-  }
-  const why = impossibleIn(holders);
-  if (why !== null) return { holders, answer: null, refusal: refusalOf(why) };
+export function judge(draft: Draft, firstIndex: Index = 1): Judgement {
+  const currentTerms = draft.map(({ term }) => term);
+  const parsed = parseLogs(
+    draft.map(({ text }) => text),
+    { maxEntries: MAX_ENTRIES, firstIndex, currentTerms },
+  );
+  const holders = withCurrentTerms(
+    parsed.map(({ log }) => log),
+    currentTerms,
+  );
+  const notes = parsed.map(({ note }) => note);
+  // A conflict between the readable parts of the logs is certain. Counting votes takes the whole logs.
+  const isReadable = parsed.every(({ problem }) => problem === '');
+  const impossible = problemsIn(holders)
+    .filter(({ kind }) => isReadable || kind !== 'unwon')
+    .map(toLogProblem);
+  const problems = parsed.flatMap(({ problem: text }, i): readonly LogProblem[] =>
+    text === ''
+      ? impossible.filter(({ server }) => server === i + 1)
+      : [{ kind: 'text', text, server: i + 1, index: 0 }],
+  );
+  if (problems.length > 0) return { holders, answer: null, problems, notes };
   const electable = electableAmong(holders, (id) => draft[id - 1]!.down);
-  return { holders, answer: { electable, stretches: fatesOf(holders) }, refusal: null };
+  return { holders, answer: { electable, stretches: fatesOf(holders) }, problems, notes };
 }
 
-function refusalOf(why: Impossible): Refusal {
+/** A conflict between two logs is shown at the later server. */
+function toLogProblem(why: Impossible): LogProblem {
   const about = { kind: why.kind, text: impossibleText(why) };
-  if (why.kind === 'mismatch') return { ...about, servers: why.servers, entries: [why.differs, why.differs] };
-  if (why.kind === 'twoLeaders') return { ...about, servers: why.servers, entries: why.begins };
-  return { ...about, servers: [why.server], entries: [why.index] };
+  if (why.kind === 'mismatch') return { ...about, server: why.servers[1], index: why.differs };
+  if (why.kind === 'twoLeaders') return { ...about, server: why.servers[1], index: why.begins[1] };
+  return { ...about, server: why.server, index: why.index };
 }
 
 /** What was typed last is there again when the page is opened again, for as many servers as are asked for now. */
-let kept: Form = { draft: [], spare: [] };
+let kept = formWith([]);
 export const keptForm = (size: number): Form => resized(kept, size);
 export const keep = (form: Form): Form => (kept = form);

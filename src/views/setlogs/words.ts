@@ -1,7 +1,7 @@
 /** Every word of this page, its answers among them. */
 import type { Electable, Fate, Stretch } from '../../narration/logs.ts';
-import { counted, listed } from '../../narration/index.ts';
-import type { Refusal } from './draft.ts';
+import { counted, listed, plural } from '../../narration/index.ts';
+import type { LogProblem } from './draft.ts';
 
 export const names = (ids: readonly number[], word: 'and' | 'or' = 'and'): string =>
   listed(
@@ -32,28 +32,34 @@ export const words = {
   stateOf: (id: number) => `State of S${id}`,
   lower: (id: number) => `Lower the current term of S${id}`,
   raise: (id: number) => `Raise the current term of S${id}`,
-  how: '“1 2 2” is three entries: one of term 1, then two of term 2. Commas do as well, and so do cells of a spreadsheet.',
+  how: '“1 2 2” is three entries: one with term 1, then two with term 2. You can also paste a table, with or without row labels and an index row.',
+  firstIndex: 'First index',
+  firstIndexRange: (max: number) => `The first index must be a whole number from 1 to ${max}.`,
 
-  noTerm: (server: string, entry: number, text: string) =>
-    text === ''
-      ? `Entry ${entry} of ${server} is missing. A log has no gaps.`
-      : `Entry ${entry} of ${server}, “${text}”, is no term. Terms are whole numbers from 1 to 99.`,
-  twoDigits: (digits: string) =>
-    `“${digits}” is read as two entries, ${digits[0]} and ${digits[1]}. For one of term ${digits} type “${digits},”.`,
-  tooLong: (server: string, length: number) => `The log of ${server} has ${length} entries. Here a log has at most 12.`,
+  notPasted: (problem: string) => `Nothing was pasted. ${problem}`,
+  tooManyRows: (last: number, max: number) => `The last row would be S${last}, but the limit is ${max} servers.`,
+  maybeIndexRow: (id: number) =>
+    `The first row is read as the log of S${id}, but it could be a header that lists the indexes.`,
+  useAsIndexRow: 'Use as header',
+  readAsOneLog: (id: number) => `The text is read as the log of S${id}, but it could be one log for each server.`,
+  splitIntoLogs: (count: number) => `Split into ${count} logs`,
 
   comeAbout: 'Can these logs come about?',
   start: 'Start from here',
   /** In term 0 nobody has voted. */
   startNote: (voted: boolean) =>
     `The run opens paused. All servers follow${voted ? ', and have voted in their terms' : ''}. Undo leads back.`,
-  changeFirst: (ids: readonly number[]) => `Change ${names(ids, 'or')} first. Nothing you typed is lost.`,
+  changeFirst: (ids: readonly number[]) =>
+    `Fix the ${plural(ids.length, 'problem', 'problems')} shown at ${names(ids)} first.`,
 
-  empty: (ids: readonly number[]) =>
-    ids.length === 1 ? `${names(ids)} takes part with an empty log.` : `${names(ids)} take part with empty logs.`,
+  empty: (ids: readonly number[], firstIndex: number) => {
+    const logs =
+      firstIndex > 1 ? `no entries after index ${firstIndex - 1}` : plural(ids.length, 'an empty log', 'empty logs');
+    return `${names(ids)} ${plural(ids.length, 'takes', 'take')} part with ${logs}.`;
+  },
   onlyTyped: (servers: number) => `There are only ${servers}`,
   noAnswer: 'No answer yet',
-  unread: 'One log cannot be read.',
+  unread: (ids: readonly number[]) => `The ${plural(ids.length, 'log', 'logs')} of ${names(ids)} cannot be read.`,
   impossible: 'No run of Raft leads to these logs and current terms.',
   rules: {
     falls: ['Terms (§5.1)', 'A leader adds entries of its own term, which is later than all terms before it.'],
@@ -67,7 +73,7 @@ export const words = {
       'Election restriction (§5.4.1)',
       'A leader has the votes of a majority. Nobody votes for a log that is less up-to-date than its own.',
     ],
-  } satisfies Record<Exclude<Refusal['kind'], 'text'>, readonly [string, string]>,
+  } satisfies Record<Exclude<LogProblem['kind'], 'text'>, readonly [string, string]>,
 
   winners: ({ winners }: Electable) => {
     if (winners.length === 0) return 'Nobody can win an election now';
@@ -106,7 +112,8 @@ export const words = {
   answers: 'Answers',
   fates: 'What becomes of the entries',
   fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be removed' } satisfies Record<Fate, string>,
-  drawn: 'A coloured foot: on a majority. Dashes: on fewer servers.',
+  drawn:
+    'An entry is safe if no future leader can overwrite it. A colored base marks an entry that is on a majority, and a dashed border one that is not.',
   noEntries: 'There are no entries yet.',
   about: (stretch: Stretch) => {
     const { fate, first, last, holders, majority, rivals } = stretch;

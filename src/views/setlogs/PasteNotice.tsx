@@ -1,0 +1,26 @@
+import { Button } from '../../design/controls/index.ts';
+import type { Paste } from './paste.ts';
+import { words } from './words.ts';
+import styles from './SetLogs.module.css';
+
+interface Props {
+  /** The last change, if it was a paste. */
+  readonly paste: Paste | null;
+  readonly onChoose: (alternative: Paste) => void;
+}
+
+/** Says how pasted text was read or why it was rejected, and offers the other reading of ambiguous text. */
+export function PasteNotice({ paste, onChoose }: Props) {
+  const text = paste?.problem ? words.notPasted(paste.problem) : (paste?.notes.join(' ') ?? '');
+  const alternative = paste?.alternative;
+  return (
+    <div className={styles.pasteNotice} aria-live="polite">
+      {text !== '' && (
+        <p className={styles.notice}>
+          {text}
+          {alternative && <Button onClick={() => onChoose(alternative.paste)}>{alternative.label}</Button>}
+        </p>
+      )}
+    </div>
+  );
+}
