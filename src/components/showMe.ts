@@ -1,5 +1,5 @@
 /** The way to what has gone wrong first: a safety property, else an answer to a client. */
-import { actions, type State, useStore } from '../store/index.ts';
+import { actions, mainViolation, type State, useStore } from '../store/index.ts';
 
 export const selectIsBroken = ({ violations, verdict }: State): boolean =>
   violations.length > 0 || verdict.kind === 'notLinearizable';
@@ -7,7 +7,8 @@ export const selectIsBroken = ({ violations, verdict }: State): boolean =>
 export function showMe(): void {
   const { violations, verdict } = useStore.getState();
   actions.openPanel('safety');
-  if (violations[0] !== undefined) actions.select({ kind: 'event', event: violations[0].event });
+  const violation = mainViolation(violations);
+  if (violation !== undefined) actions.select({ kind: 'event', event: violation.event });
   // The bars that conflict are seen only about their time.
   else if (verdict.kind === 'notLinearizable') actions.seekMoment({ events: verdict.conflict.event + 1, now: 0 });
 }

@@ -67,6 +67,6 @@ test('where it is off, the entry keeps its term, and it is said what the rule wo
     'S1 counts 3 copies of entry 1, but it is of term 2, not 4. The rule against this is off.',
   );
   expect(toArray(world.violations).map(violationSentence)).toEqual([
-    'S1 takes entry 1 of term 2 for committed: it is on 3 of 5, but that commits only entries of term 4.',
+    'S1 advances commitIndex to 1, but entry 1 is not committed: it is on 3 of 5 servers, but its term is 2, not the current term 4.',
   ]);
 });

@@ -371,6 +371,18 @@ describe('the headline says', () => {
       broken: true,
     });
   });
+
+  test('that the commit rule is broken, until one of the five properties is', () => {
+    const place = { event: 7, against: -1, index: 2, term: 2 };
+    const early = { ...place, check: 'commitRule', servers: [1], facts: { unacknowledged: 1 } } as const;
+    const applied = { ...place, check: 'stateMachineSafety', servers: [5, 1], facts: {} } as const;
+    expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early] })).text).toBe(
+      'Commit rule broken: entry 2 wrongly treated as committed',
+    );
+    expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early, applied] })).text).toBe(
+      'Safety broken: two commands at index 2',
+    );
+  });
 });
 
 /** Any state at all, possible or not: what is claimed must hold in it. */

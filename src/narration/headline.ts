@@ -7,7 +7,7 @@ import type { ServerId, Term } from '../raft/types.ts';
 import { isEnough } from '../raft/quorum.ts';
 import { type Agreement } from '../sim/agreeing.ts';
 import type { MessageKind } from '../sim/types.ts';
-import { violationSentence } from '../sim/index.ts';
+import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../sim/index.ts';
 import { conflictHeadline, conflictSupport } from './conflictWords.ts';
 import { changeOf } from './changing.ts';
 import { heldBackBy, momentOf } from './moments.ts';
@@ -151,11 +151,12 @@ const headline = (term: Term, text: Parts, support: Parts): Headline => ({
 });
 
 function broken({ violations }: ClusterView, { highest }: Scene, words: StateWords): Headline | undefined {
-  const [first] = violations;
+  const first = mainViolation(violations);
   if (first === undefined) return undefined;
+  const name = isEarlyCheck(first.check) ? checkOf(first.check).label : undefined;
   return {
     term: first.check === 'electionSafety' ? first.term : highest,
-    text: plain(words.broken(words.violation(first))),
+    text: plain(words.broken(words.violation(first), name)),
     support: violationSentence(first),
     broken: true,
   };

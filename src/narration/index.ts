@@ -12,6 +12,7 @@ export { nameOfMessage, nameOfServer } from './names.ts';
 export { sentenceOf, sentencesOf, spoken } from './sentence.ts';
 export type { Sentence, SentenceMark, SentenceRule } from './pair.ts';
 export { headlineOf, type Headline } from './headline.ts';
+export { checkName, namedViolationSentence } from '../sim/index.ts';
 export { alertOf, violationHeadline } from './alert.ts';
 export { politeOf } from './speech.ts';
 export { absenceText, type AbsenceText } from './absence.ts';

@@ -78,7 +78,7 @@ const messageKinds: Readonly<Record<MessageKind, string>> = {
 
 export const englishState = {
   violation: violationWords,
-  broken: (what: Parts): Parts => say`Safety broken: ${lowered(what)}`,
+  broken: (what: Parts, name = 'Safety'): Parts => say`${name} broken: ${lowered(what)}`,
   fewServers: (up: Agreement, size: number): Parts =>
     say`No majority: ${up.agreed} of ${up.of} ${among(up, size)} ${plural(up.agreed, 'is', 'are')} up`,
   fewLinks: say`No majority: too few servers can talk`,

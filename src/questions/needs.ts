@@ -52,7 +52,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
   losesTail: breaks('leaderCompleteness', 7, { term: 2, writes: 1, crashes: 1 }),
   countsLateVotes: breaks('electionSafety', 6, { term: 2, flights: 1 }),
   countsLateReplies: breaks(
-    'stateMachineSafety',
+    'commitRule',
     7,
     { term: 3, writes: 1 },
     {
@@ -74,9 +74,9 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
   comparesTerm: breaks('leaderCompleteness', 8, { term: 2, writes: 2 }),
   halfIsEnough: breaks('electionSafety', 4, { term: 1 }, { says: 'four new servers', servers: 4 }),
   acceptsOldLeader: breaks('leaderCompleteness', 10, { term: 3, writes: 2 }),
-  skipsCheckOnHeartbeat: breaks('stateMachineSafety', 8, { term: 2, writes: 2 }),
+  skipsCheckOnHeartbeat: breaks('commitRule', 8, { term: 2, writes: 2 }),
   appendsUnchecked: breaks('logMatching', 8, { term: 2, writes: 2 }),
-  keepsConflicts: breaks('stateMachineSafety', 7, { term: 2, writes: 2 }),
+  keepsConflicts: breaks('commitRule', 7, { term: 2, writes: 2 }),
   truncatesAlways: breaks('leaderCompleteness', 8, { term: 2, writes: 1, flights: 1 }),
   commitsOwnEnd: breaks(
     'stateMachineSafety',
@@ -89,7 +89,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     },
   ),
   commitsByCount: breaks('leaderCompleteness', 14, { term: 4, writes: 2 }),
-  installsOlder: breaks('stateMachineSafety', 12, { term: 1, writes: 2, snapshots: 2, flights: 1 }, IN_ONE_PART),
+  installsOlder: breaks('applyOrder', 12, { term: 1, writes: 2, snapshots: 2, flights: 1 }, IN_ONE_PART),
   dropsLogForSnapshot: breaks('leaderCompleteness', 11, { term: 2, writes: 2, snapshots: 1, flights: 1 }, IN_ONE_PART),
   switchesDirectly: breaks('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
   countsUnion: breaks('leaderCompleteness', 8, { term: 2, writes: 1, changes: 1 }),
@@ -105,7 +105,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
       after: [...stands(1, 2, 3), ...stands(2, 3, 4)],
     },
   ),
-  countsRemovedLeader: breaks('stateMachineSafety', 6, { term: 2, writes: 1, changes: 1 }),
+  countsRemovedLeader: breaks('commitRule', 6, { term: 2, writes: 1, changes: 1 }),
   readsBeforeCommit: breaks('linearizability', 8, { term: 2, writes: 1, reads: 1 }),
   readsUnconfirmed: breaks(
     'linearizability',

@@ -123,7 +123,11 @@ function ownFor(text: string): readonly Phrased[] {
       'two leaders in one term',
       'two leaders in a term',
     ],
-    ...CHECKS.map(({ id, label }): Phrased => [{ kind: 'breaks', property: id }, ...broken(label)]),
+    ...CHECKS.map(({ id, label }): Phrased => [
+      { kind: 'breaks', property: id },
+      ...broken(label),
+      ...broken(`the ${label}`),
+    ]),
     [{ kind: 'staleRead' }, ...stale],
     ...WAYS.map(({ id, how }): Phrased => [
       { kind: 'staleRead', way: id },

@@ -11,12 +11,14 @@ import { parseCondition } from '../sim/conditions/parse.ts';
 import {
   act,
   advanceTo,
+  type CheckId,
   type CommandArgs,
   createWorld,
   defaultRun,
   type History,
   newestLeader,
   type PresetId,
+  toArray,
   type World,
 } from '../sim/index.ts';
 import {
@@ -177,6 +179,18 @@ test.each(Object.keys(CLAIMS) as ClaimId[])('the claim %s fares in the simulator
   const { run, question, bounds, holds } = claimInquiry(id);
   const within = holds === 'can' ? bounds : { ...bounds, steps: 4 };
   expect(endingOf(worldAfter(run), question, within)).toBe(holds === 'can' ? 'found' : 'none');
+});
+
+test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
+  const world = worldAfter(runFrom({ servers: 3, logs: ['1', '2', ''], unsafe: ['commitsByCount'] }));
+  const shortest = (property: CheckId | 'any') => {
+    const question: Question = { kind: 'breaks', property };
+    const played = found(world, question, { ...boundsFor(world, question), term: 4, writes: 0, steps: 14 });
+    return [...new Set(toArray(relived(played).violations).map(({ check }) => check))];
+  };
+  expect(shortest('any')).toEqual(['commitRule']);
+  expect(shortest('commitRule')).toEqual(['commitRule']);
+  expect(shortest('stateMachineSafety')).toEqual(['commitRule', 'leaderCompleteness', 'stateMachineSafety']);
 });
 
 test('whoever follows the hints is there after the shortest number of steps', () => {

@@ -1,7 +1,7 @@
 /** Questions and the three endings as sentences. */
 import { claimNamed } from '../explorer/claims/index.ts';
 import { wayOf } from '../sim/clients/ways.ts';
-import { checkOf } from '../sim/checks/index.ts';
+import { checkName } from '../sim/checks/index.ts';
 import { conditionNamed } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
 import { counted } from '../sim/english.ts';
@@ -27,7 +27,7 @@ function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
     case 'wins':
       return `S${sought.server} still win an election${sought.lacking === undefined ? '' : ` without entry ${sought.lacking}`}`;
     case 'breaks':
-      return `${sought.property === 'any' ? 'a safety property' : checkOf(sought.property).label} be broken`;
+      return `${sought.property === 'any' ? 'a safety property' : checkName(sought.property)} be broken`;
     case 'staleRead':
       return `a client read an old value${sought.way === undefined ? '' : ` ${wayOf(sought.way).how}`}`;
     case 'condition':

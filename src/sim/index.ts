@@ -87,7 +87,15 @@ export type { TimelineCommit } from './history/commits.ts';
 export type { TimelineMark, TrackPiece } from './history/timeline-record.ts';
 export { parseMoment } from './parse-moment.ts';
 export { parseRun } from './parse-run.ts';
-export { checkOf, CHECKS, violationSentence } from './checks/index.ts';
+export {
+  checkName,
+  checkOf,
+  CHECKS,
+  isEarlyCheck,
+  mainViolation,
+  namedViolationSentence,
+  violationSentence,
+} from './checks/index.ts';
 export type { Check } from './checks/define.ts';
 export { type Commitment, commitmentAt, heldAt, isCommitted, isDoomed, onMajority } from './commitment.ts';
 export * from './branches/index.ts';

@@ -174,7 +174,7 @@ export const KEY_MARKS =
 
 export type { CheckId };
 
-/** A broken safety property: which, where, and the two events that exclude each other. */
+/** A failed check: which, where, and the two events that exclude each other. */
 export interface Violation {
   readonly check: CheckId;
   readonly event: EventId;

@@ -17,7 +17,7 @@ import {
 /** A command as the views need it. */
 export type CatalogCommand = Omit<CommandDefinition, 'possible' | 'apply' | 'problem'>;
 
-/** A safety property: its name and what must hold, in our words. */
+/** A safety property or an early check: its name and what must hold. */
 export interface CatalogCheck {
   readonly id: CheckId;
   readonly label: string;
@@ -39,7 +39,7 @@ export interface Catalog {
 
 export { LAST_SERVER } from '../sim/commands/define.ts';
 export { MOST_CLIENTS } from '../sim/dials.ts';
-export { isFault, presetOf, protectsLeader } from '../sim/index.ts';
+export { isEarlyCheck, isFault, mainViolation, presetOf, protectsLeader } from '../sim/index.ts';
 
 export const catalog: Catalog = {
   commands: COMMANDS,

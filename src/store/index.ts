@@ -23,6 +23,8 @@ export {
   catalog,
   type CatalogCheck,
   type CatalogCommand,
+  isEarlyCheck,
+  mainViolation,
   isFault,
   LAST_SERVER,
   MOST_CLIENTS,

@@ -205,8 +205,9 @@ function newUnsafe(told: Told, { unsafe }: World): Frame['unsafe'] {
 function newViolations(told: Told, { violations }: World): Frame['violations'] {
   if (told.violations === violations.length) return null;
   told.violations = violations.length;
-  return toArray(violations).slice(0, MOST_VIOLATIONS);
+  const all = toArray(violations);
+  return all.filter(({ check }, i) => i < MOST_VIOLATIONS || all.findIndex((other) => other.check === check) === i);
 }
 
-/** The first ones matter; a broken rule may break the same property at every event. */
+/** A broken rule may fail the same check at every event. Past this many, only each check's first violation is sent. */
 const MOST_VIOLATIONS = 8;

@@ -24,7 +24,7 @@ export const words = {
   leads: (id: number) => `S${id} leads`,
   takesOver: (id: number, gap: number) => `S${id} leads after a gap of ${Math.round(gap / 1000)} ms`,
   timesOut: (id: number) => `S${id} times out`,
-  violation: 'Safety broken',
+  violation: 'Violation',
   /** Old and new members decide. */
   both: 'both',
   added: (servers: string) => `${servers} added`,

@@ -74,7 +74,9 @@ function claimed({ options: { voters } }: World, claim: Claim): Aim {
 }
 
 function breaks(world: World, property: CheckId | 'any'): Aim<Watched> {
-  const properties = property === 'any' ? CHECKS.map(({ id }) => id) : [property];
+  // The commit rule fails no later than State Machine Safety does, and it needs no record of the applied entries.
+  const properties =
+    property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
   return { observer: watching(world, properties), goal: { reached: ({ ghost }) => ghost.broken.length > 0 } };
 }
 

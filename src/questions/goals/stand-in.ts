@@ -37,7 +37,7 @@ function pose(world: World, { server, down, disk }: Node): World['nodes'][number
 }
 
 /** Takes an event of the search as one of the simulator. Afterwards the stand-in holds the new ghost, and what was broken. */
-export function retake(world: StandIn, ghost: Ghost, event: Event): SimEvent {
+export function retake(world: StandIn, ghost: Ghost, event: Event, keepsApplied = false): SimEvent {
   const { input, before } = event;
   const { id, volatile } = before.server;
   const node = pose(world, before);
@@ -52,6 +52,7 @@ export function retake(world: StandIn, ghost: Ghost, event: Event): SimEvent {
   world.held = [];
   world.violations = emptyTail();
   world.ghost = withoutShortcuts(ghost);
+  if (!keepsApplied) world.ghost.applied = emptyTail();
   world.ghost.durable[id] = node.durable;
 
   const draft = begin(world);
@@ -73,12 +74,9 @@ function waitingAt({ input, before }: Event): readonly { readonly request: numbe
   return [...(role.name === 'leader' ? role.pending : []), ...reads, ...('request' in input ? [input] : [])];
 }
 
-/**
- * One ghost serves many states, so it may not remember how far it has compared their logs. Nor what was applied: a server
- * that applies a wrong entry has taken it for committed before.
- */
+/** One ghost serves many states, so it may not remember how far it has compared their logs. */
 function withoutShortcuts(ghost: Ghost): Ghost {
-  const fork = { ...forkGhost(ghost), applied: emptyTail<never>() };
+  const fork = forkGhost(ghost);
   fork.verified.fill(0);
   for (const { leaders } of fork.terms) for (const { seen } of leaders) seen.fill(0);
   return fork;

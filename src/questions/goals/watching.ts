@@ -1,11 +1,11 @@
-/** The simulator's ghost and its five checks, as the observer of a search. */
+/** The simulator's ghost and its checks, as the observer of a search. */
 import { describeMembers, entryShape, logShape } from '../../explorer/describe.ts';
 import { leads } from '../../explorer/facts.ts';
 import { include, keyOf, name, say, sayOfEach, type Shape, shaped } from '../../explorer/shape.ts';
 import type { Event, Observer } from '../../explorer/types.ts';
 import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
 import { allTerms, type Ghost, type LeaderGhost } from '../../sim/checks/ghost.ts';
-import { type CheckId, toArray, type World } from '../../sim/index.ts';
+import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
 import type { Tail } from '../../sim/tail.ts';
 import { retake, standInFor } from './stand-in.ts';
 
@@ -15,15 +15,17 @@ export interface Watched {
   readonly broken: readonly CheckId[];
 }
 
-/** Who has led; what is committed, with all that decides it; which entries were ever made. */
-export type Memory = 'leaders' | 'ledger' | 'entries';
+/** Who has led; what is committed, with all that decides it; which entries were ever made; which were applied first. */
+export type Memory = 'leaders' | 'ledger' | 'entries' | 'applied';
 
 const NEEDS: Readonly<Record<CheckId, readonly Memory[]>> = {
   electionSafety: ['leaders'],
   leaderAppendOnly: [],
   logMatching: ['entries'],
   leaderCompleteness: ['ledger'],
-  stateMachineSafety: ['ledger'],
+  stateMachineSafety: ['applied'],
+  commitRule: ['ledger'],
+  applyOrder: [],
 };
 
 /** Only what the properties need, and `more`, tells two ghosts apart. The rest of a ghost is not to be trusted. */
@@ -35,7 +37,11 @@ export function watching(
   const world = standInFor(prepared);
   const keeps = new Set([...more, ...properties.flatMap((property) => NEEDS[property])]);
   const brokenNow = (before: readonly CheckId[]) =>
-    properties.filter((id) => before.includes(id) || toArray(world.violations).some(({ check }) => check === id));
+    properties.filter(
+      (id) =>
+        before.includes(id) ||
+        toArray(world.violations).some((violation) => violation.check === id && !comparesStates(violation)),
+    );
   // Nothing happens in a term that all have left, unless one of them forgets its term.
   const terms = prepared.nodes.map(({ durable }) => durable.currentTerm);
   const firstTerm = prepared.astray ? 0 : Math.min(...terms);
@@ -43,12 +49,13 @@ export function watching(
     first: { ghost: world.ghost!, broken: brokenNow([]) },
     gistOf: (event) => (keeps.size + properties.length === 0 ? null : gistOf(event, prepared)),
     after({ ghost, broken }, event) {
-      retake(world, ghost, event);
+      retake(world, ghost, event, keeps.has('applied'));
       return { ghost: world.ghost!, broken: brokenNow(broken) };
     },
     describe(shape, { ghost, broken }) {
       say(shape, ...broken);
       if (keeps.has('ledger')) include(shape, rowsShape(ghost.ledger));
+      if (keeps.has('applied')) include(shape, rowsShape(ghost.applied));
       const open = [...allTerms(ghost)].filter(({ term }) => term >= firstTerm).sort((a, b) => a.term - b.term);
       for (const { term, leaders, stretches } of open) {
         if (keeps.has('entries')) for (const { created } of stretches) include(shape, rowsShape(created));
@@ -61,6 +68,9 @@ export function watching(
     },
   };
 }
+
+/** The search does not track state machine contents. It finds the differing entry earlier, when that entry is applied. */
+const comparesStates = ({ facts }: Violation): boolean => facts['snapshot'] !== undefined;
 
 /** All of an event that the checks look at. An acknowledgement counts even where it changes nothing at its sender. */
 function gistOf(

@@ -11,7 +11,8 @@ import {
   type SimEvent,
   takeEvent,
   toArray,
-  violationSentence,
+  mainViolation,
+  namedViolationSentence,
   type World,
 } from '../../sim/index.ts';
 import { logCell } from '../../sim/log-cell.ts';
@@ -37,8 +38,12 @@ export function drawRun(from: World, { run, start, steps, decisive }: Played): D
       .filter(({ fired }) => fired.length > 0);
     return { choice, says, end, rows, messages: events.flatMap(arrivalIn), after: clusterIn(world) };
   });
-  const violation = toArray(world.violations).findLast(({ event }) => event >= start.events);
-  const broken = violation === undefined ? '' : violationSentence(violation);
+  const violation = mainViolation(
+    toArray(world.violations)
+      .filter(({ event }) => event >= start.events)
+      .reverse(),
+  );
+  const broken = violation === undefined ? '' : namedViolationSentence(violation);
   return { run, start, decisive, broken, added: run.commands.slice(from.nextCommand), before, steps: drawn };
 }
 

@@ -1,6 +1,15 @@
 /** Safety properties by whether they have held so far. */
 import * as v from 'valibot';
-import { CHECKS, toArray, violationSentence, type History, type Violation } from '../../sim/index.ts';
+import {
+  checkOf,
+  CHECKS,
+  isEarlyCheck,
+  toArray,
+  violationSentence,
+  type History,
+  type Violation,
+} from '../../sim/index.ts';
+import { isCoveredBy } from '../check-names.ts';
 import { listOf, word } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
 
@@ -10,7 +19,7 @@ const names = (id: string, description: string) =>
 
 export const holds = defineExpectation({
   id: 'holds',
-  schema: names('holds', 'Safety properties that have held all along.'),
+  schema: names('holds', 'Safety properties and early checks that have held all along.'),
   check: (history, wanted) =>
     wanted
       .map((check) => firstOf(history, check))
@@ -20,12 +29,18 @@ export const holds = defineExpectation({
 
 export const breaks = defineExpectation({
   id: 'breaks',
-  schema: names('breaks', 'Safety properties that are broken by now.'),
-  check: (history, wanted) =>
-    wanted
-      .filter((check) => firstOf(history, check) === undefined)
-      .map((check) => `${CHECKS.find(({ id }) => id === check)!.label} should be broken by now, and holds.`)
-      .join(' '),
+  schema: names(
+    'breaks',
+    'Safety properties and early checks that are broken by now. In a list that names neither commitRule nor applyOrder, stateMachineSafety also covers those two.',
+  ),
+  check: ({ world }, wanted) => {
+    const isExact = wanted.some(isEarlyCheck);
+    const failed = toArray(world.violations).map(({ check }) => check);
+    return wanted
+      .filter((named) => !failed.some((check) => (isExact ? check === named : isCoveredBy(check, named))))
+      .map((named) => `${checkOf(named).label} should be broken by now, and holds.`)
+      .join(' ');
+  },
 });
 
 const firstOf = ({ world }: History, check: string): Violation | undefined =>

@@ -1,8 +1,17 @@
 /** The moment at which a step is taken. */
 import { conditionNamed } from '../../sim/conditions/index.ts';
-import { parseCondition } from '../../sim/conditions/parse.ts';
-import { eventNumbered, type EventId, type Micros, type SimEvent, type World } from '../../sim/index.ts';
+import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
+import {
+  CHECKS,
+  type CommandArgs,
+  eventNumbered,
+  type EventId,
+  type Micros,
+  type SimEvent,
+  type World,
+} from '../../sim/index.ts';
 import { passTo } from '../../sim/take.ts';
+import { isCoveredBy } from '../check-names.ts';
 import type { Wait } from '../types.ts';
 import { awaitStart, passUntil, type Play } from './play.ts';
 
@@ -43,14 +52,21 @@ function awaitPlace(play: Play, at: Micros, after: number): string {
 
 type Until = Extract<Wait, { kind: 'until' }>;
 
+/** The sets of arguments that each end the wait: more than one if a name covers several checks. */
+function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] {
+  const covered = name === 'violation' ? CHECKS.filter(({ id }) => isCoveredBy(id, args['property'])) : [];
+  return covered.length > 0 ? covered.map(({ id }) => ({ property: id })) : [args];
+}
+
 /** What the step before it has done last may have made the condition true already. */
 function awaitCondition(play: Play, { condition: name, args, within }: Until, done: EventId): string {
   const parsed = parseCondition({ name, args });
   if (!parsed.ok) return parsed.problem;
   const { condition } = parsed;
   const { holds, words } = conditionNamed(condition.name)!;
+  const alternatives = alternativesOf(condition);
   const meets = (event: SimEvent | undefined, world: World) =>
-    event !== undefined && holds(world, event, condition.args);
+    event !== undefined && alternatives.some((one) => holds(world, event, one));
   const { history } = play;
   const last = history.world.events - 1;
   if (last >= done && meets(eventNumbered(history, last), history.world)) return '';

@@ -23,13 +23,15 @@ describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
   });
 });
 
-test('ids are unique, and in the order of Figure 3', () => {
+test('ids are unique: the properties in the order of Figure 3, then the early checks', () => {
   expect(CHECKS.map(({ id }) => id)).toEqual([
     'electionSafety',
     'leaderAppendOnly',
     'logMatching',
     'leaderCompleteness',
     'stateMachineSafety',
+    'commitRule',
+    'applyOrder',
   ]);
 });
 

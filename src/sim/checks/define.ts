@@ -16,12 +16,12 @@ export interface Change {
 }
 type Found = Omit<Violation, 'check' | 'event'>;
 
-/** A safety property: its words, and how it is checked. */
+/** A safety property or an early check: its text, and how it is checked. */
 export interface Check<Id extends string = string> {
   readonly id: Id;
   readonly label: string;
   readonly section: string;
-  /** What must hold, in our words (Figure 3). */
+  /** What must hold. */
   readonly statement: string;
   /** What is wrong, in a few words. */
   readonly headline: (violation: Violation) => string;

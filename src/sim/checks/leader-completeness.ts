@@ -10,10 +10,15 @@ export const leaderCompleteness: Check<'leaderCompleteness'> = {
   statement: 'An entry committed in some term is in the log of the leader of every later term.',
   headline: ({ index }) => `A leader without entry ${index}`,
   sentence: ({ servers, index, term, facts }) => {
-    const was = facts['claimed'] === 1 ? `taken for committed in term ${facts['committedIn']}` : 'committed before';
-    return `S${servers[0]} has become leader of term ${term} without entry ${index}, which was ${was}.`;
+    const committed = `${facts['claimed'] === 1 ? 'treated as committed' : 'committed'} in term ${facts['committedIn']}`;
+    return facts['afterElection'] === 1
+      ? `Entry ${index} is now ${committed}, but S${servers[0]} was already elected leader of term ${term} without it.`
+      : `S${servers[0]} has become leader of term ${term} without entry ${index}, which was ${committed}.`;
   },
-  /** Looks at every election, and at the leaders of later terms again when an entry turns out to be committed. */
+  /**
+   * Runs at every election, and again for the leaders of later terms when an entry becomes committed. An entry that a
+   * server only treated as committed counts too, because a client may have been told that it succeeded.
+   */
   watch: {
     elected: ({ ghost, server, after, report }) => {
       const { currentTerm, log } = after.persistent;
@@ -33,7 +38,7 @@ export const leaderCompleteness: Check<'leaderCompleteness'> = {
         if (term <= row.committedIn) continue;
         const entry = entryAt(log, index);
         if (entry !== undefined && sameEntry(entry, row.entry)) continue;
-        const facts = factsOf(row);
+        const facts = { ...factsOf(row), afterElection: 1 };
         report('leaderCompleteness', { against: electedBy, servers: [server], index, term, facts });
       }
     },

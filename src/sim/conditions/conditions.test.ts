@@ -48,7 +48,7 @@ function argsOf({ params }: ConditionDefinition): CommandArgs[] {
 }
 
 /** Properties that this broken rule does not break, and what takes a client twenty refusals. */
-const ELSEWHERE = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'gaveUp'];
+const ELSEWHERE = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'applyOrder', 'gaveUp'];
 
 test('each comes true in some life, with every choice that it offers, and asking changes nothing', () => {
   const open = new Map<string, { definition: ConditionDefinition; args: CommandArgs }>();

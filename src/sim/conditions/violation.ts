@@ -1,4 +1,4 @@
-import { CHECKS } from '../checks/index.ts';
+import { type CheckId, checkName, CHECKS } from '../checks/index.ts';
 import { Mark } from '../types.ts';
 import { defineCondition } from './define.ts';
 
@@ -17,7 +17,8 @@ export const violation = defineCondition({
   ],
   words: {
     label: 'a safety property is violated',
-    sentence: ({ property }) => `${CHECKS.find(({ id }) => id === property)?.label ?? 'a safety property'} is violated`,
+    sentence: ({ property }) =>
+      `${property === ANY ? 'a safety property' : checkName(property as CheckId)} is violated`,
   },
   holds: ({ violations: { items, length } }, { marks, id }, { property }) => {
     if ((marks & Mark.violation) === 0) return false;

@@ -1,6 +1,7 @@
 /** What an event meant: made on demand from the states before and after it, the message and the rules that fired. */
 import { clientOfMessage, messageKind, messageSort } from '../message-kind.ts';
 import type { Happening } from '../happening.ts';
+import { bySeverity } from '../checks/index.ts';
 import { type EventRow, Mark, type SimEvent, type Violation } from '../types.ts';
 import { answerHappenings } from './answers.ts';
 import { consequences } from './consequences.ts';
@@ -12,7 +13,7 @@ import { partsSent } from './snapshot.ts';
 /** One line of the Events list. `violations` are those of this event. */
 export function rowOf(event: SimEvent, violations: readonly Violation[] = []): EventRow {
   const { id, at, kind, server, cause, previous, envelope, marks } = event;
-  const violated = violations.map((violation): Happening => ({ what: 'violates', violation }));
+  const violated = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
   const happenings = [...violated, ...happeningsOf(event)];
   const fired = firedWithFacts(event, happenings);
   return { id, at, kind, server, cause, previous, message: envelope?.id ?? 0, marks, happenings, fired };

@@ -7,6 +7,7 @@ import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../
 import { rules as published } from '../../raft/rules.ts';
 import type { Index, Persistent, ServerId, Term } from '../../raft/types.ts';
 import { allLeaders, termGhost } from '../checks/ghost.ts';
+import { bySeverity } from '../checks/index.ts';
 import { commits, type Decision, decisionIn } from '../decisions.ts';
 import type { History } from '../history/history.ts';
 import { worldAt } from '../history/past.ts';
@@ -18,7 +19,7 @@ import type { Clash, InBoth, WhyInVain } from './types.ts';
 export function clashesIn(history: History, event: SimEvent): readonly Clash[] {
   if ((event.marks & Mark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
-  return violations.flatMap((violation) => clashOf(history, violation) ?? []);
+  return bySeverity(violations).flatMap((violation) => clashOf(history, violation) ?? []);
 }
 
 /** Null where the property fell for another reason than what a majority decided. */
@@ -59,8 +60,9 @@ function decisionsBehind(history: History, violation: Violation): readonly (Deci
       const elected = row.event === against ? event : against;
       return [commitOf(history, row.entry, row.event), electionIn(history, elected)];
     }
+    case 'commitRule':
     case 'stateMachineSafety': {
-      if (['back', 'snapshot', 'expected'].some((fact) => facts[fact] !== undefined)) return [];
+      if (facts['snapshot'] !== undefined) return [];
       const { ghost } = history.end;
       const committed = ghost && at(ghost.ledger, index - 1)?.entry;
       const { uncompacted = null, after = null } = eventOf(history, event) ?? {};
@@ -71,6 +73,7 @@ function decisionsBehind(history: History, violation: Violation): readonly (Deci
       return different.map((entry) => commitOf(history, entry, event));
     }
     case 'leaderAppendOnly':
+    case 'applyOrder':
       return [];
   }
 }

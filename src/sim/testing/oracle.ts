@@ -197,8 +197,9 @@ export function createOracle(world: World): Oracle & { observe(event: SimEvent):
       const { index, term: lastTerm, data } = snapshot;
       const first = applied.get(index);
       if (after.volatile.lastApplied < before.volatile.lastApplied) {
-        report('stateMachineSafety', id, index, lastTerm, [server]);
-      } else if (first !== undefined && first.state !== data) {
+        report('applyOrder', id, index, lastTerm, [server]);
+      }
+      if (first !== undefined && first.state !== data) {
         report('stateMachineSafety', id, index, lastTerm, [server, first.server]);
       }
     }
@@ -214,7 +215,7 @@ export function createOracle(world: World): Oracle & { observe(event: SimEvent):
         // A leader that needs nobody commits the changes that it makes in one event each by itself.
         const isOwnChange =
           leads && entry?.payload.kind === 'configuration' && index > placesOf(before.persistent.log).length;
-        if (isFirst || isOwnChange) report('stateMachineSafety', id, index, entry?.term ?? term, [server]);
+        if (isFirst || isOwnChange) report('commitRule', id, index, entry?.term ?? term, [server]);
         isFirst = false;
       }
       while (ledger.length < after.volatile.commitIndex && log[ledger.length] !== undefined) {
@@ -232,9 +233,10 @@ export function createOracle(world: World): Oracle & { observe(event: SimEvent):
       const first = applied.get(index);
       // A log that jumps over an index is applied with that gap.
       if (index !== (previous === 'covered' ? position : (previous?.index ?? 0)) + 1)
-        report('stateMachineSafety', id, index, entry.term, [server]);
+        report('applyOrder', id, index, entry.term, [server]);
       else if (first === undefined) applied.set(index, { entry, server, state: machineText(machine) });
-      else if (!same(first.entry, entry)) report('stateMachineSafety', id, index, entry.term, [server, first.server]);
+      if (first !== undefined && !same(first.entry, entry))
+        report('stateMachineSafety', id, index, entry.term, [server, first.server]);
     }
   };
 

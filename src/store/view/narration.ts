@@ -1,6 +1,7 @@
 /** What the live regions say (design §5.4): politely and not too often while playing, each event whole when stepping. */
 import { conflictAlert } from '../../narration/conflictWords.ts';
 import { alertOf } from '../../narration/index.ts';
+import { mainViolation } from '../../sim/index.ts';
 import type { EventRow } from '../../sim/types.ts';
 import type { Frame } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
@@ -54,8 +55,8 @@ export function createNarration({ store: { getState, setState } }: Parts): Narra
       const { verbosity, playing, violations } = getState();
       if (frame.keyframe) setState({ narration: { polite: '', alert: '' } });
       judged(frame.verdict);
-      const [first] = frame.violations ?? [];
-      if (first && violations.length === 0) {
+      const first = mainViolation(frame.violations ?? []);
+      if (first && first.check !== mainViolation(violations)?.check) {
         setState({ narration: { ...getState().narration, alert: alertOf(first) } });
       }
       if (frame.keyframe) {

@@ -153,10 +153,17 @@ describe('check', () => {
 
   test('a safety property that breaks unexpectedly fails it', async () => {
     const text = LIBRARY.find(({ name }) => name === 'figure-8')!.text;
-    const silent = files.file('silent.json', text.replaceAll(/"breaks": \[[^\]]*\]/g, '"holds": []'));
+    const silent = files.file('silent.json', text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'));
     const { code, err } = await call('check', silent);
     expect(code).toBe(1);
+    expect(err).toContain('Commit rule is broken, which was not expected');
     expect(err).toContain('Leader completeness is broken, which was not expected');
+  });
+
+  test('a file that expects stateMachineSafety to break also expects the commit rule to', async () => {
+    const text = LIBRARY.find(({ name }) => name === 'figure-8')!.text;
+    const released = text.replaceAll('"commitRule", ', '').replaceAll('"commitRule"', '"stateMachineSafety"');
+    expect(await call('check', files.file('released.json', released))).toMatchObject({ code: 0, err: '' });
   });
 
   test('what cannot be read is told with file, line, path and what is allowed; the others are still checked', async () => {

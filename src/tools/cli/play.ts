@@ -1,5 +1,6 @@
 /** Plays what was read, to its end or on to a time. */
 import { impossibleStart } from '../../narration/logs.ts';
+import { isCoveredBy } from '../../scenarios/check-names.ts';
 import { versionNotice } from '../../scenarios/format/version.ts';
 import { rehearse, type Failure, type Scenario } from '../../scenarios/index.ts';
 import {
@@ -98,7 +99,11 @@ function expectedBreaks({ expect, steps }: Scenario): readonly unknown[] {
 function unexpected({ end }: History, expected: readonly unknown[]): Failure[] {
   const violations = toArray(end.violations);
   return violations
-    .filter(({ check }, i) => !expected.includes(check) && violations.findIndex((other) => other.check === check) === i)
+    .filter(
+      ({ check }, i) =>
+        !expected.some((named) => isCoveredBy(check, named)) &&
+        violations.findIndex((other) => other.check === check) === i,
+    )
     .map((violation) => ({
       step: -1,
       path: [],

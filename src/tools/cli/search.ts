@@ -13,7 +13,7 @@ import {
 import { readQuestion } from '../../questions/read-question.ts';
 import { endingText, questionText, statesText } from '../../questions/words.ts';
 import { MUTANTS } from '../../raft/mutants.ts';
-import { toArray, violationSentence, type World } from '../../sim/index.ts';
+import { toArray, namedViolationSentence, type World } from '../../sim/index.ts';
 import { BadInput, type Given, LOCAL_PAGE, readNumber, readOptions, readRules } from './options.ts';
 import { ruleTables, shownBy } from './search-rules.ts';
 import { impossibleReasons, startOf } from './search-start.ts';
@@ -35,6 +35,7 @@ Questions:
   entry 2 be lost                   a committed entry be lost
   S3 win                            S3 win without entry 2
   a safety property be broken       log matching be broken
+  the commit rule be broken         (stricter than Figure 3; "a safety property" includes it)
   a client read an old value        S2 applies index 3 (any condition of "Run until")
   {"leader": "S3"}                  not {"leader": "S3"} (as in "expect" of a scenario)
   S3 win before S1 crashes          (only runs in which that condition does not happen)
@@ -172,7 +173,7 @@ async function tell(
 ): Promise<void> {
   steps.forEach(({ says }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${says}.`));
   const broken = toArray(worldAfter(run).violations).filter(({ event }) => event >= start.events);
-  for (const sentence of new Set(broken.map(violationSentence))) terminal.out(sentence);
+  for (const sentence of new Set(broken.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
   const title = question.kind === 'expect' ? '' : questionText(question);
   terminal.out(`${page}${await writeRun({ run, branches: null, moment: end, end, look: {}, title })}`);

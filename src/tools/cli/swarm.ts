@@ -18,7 +18,7 @@ import {
   parseRun,
   type Run,
   takeEvent,
-  violationSentence,
+  namedViolationSentence,
 } from '../../sim/index.ts';
 import { swarm as live, type Swarmed, type SwarmOptions } from '../../sim/swarm.ts';
 import { BadInput, LOCAL_PAGE, readNumber, readOptions, readRange, readRules, readSwitches } from './options.ts';
@@ -152,7 +152,7 @@ const MISSING: Readonly<Record<Swarmed['missing'], string>> = {
 async function told(seed: number, life: Life, page: string): Promise<string[]> {
   const [violation] = life.violations;
   const found =
-    violation === undefined ? badAnswer(life) : { event: violation.event, sentence: violationSentence(violation) };
+    violation === undefined ? badAnswer(life) : { event: violation.event, sentence: namedViolationSentence(violation) };
   const what =
     found === null
       ? `after a majority was mended, ${MISSING[life.missing]}.`

@@ -189,6 +189,16 @@ describe('Safety', () => {
     expect(read).toMatch(/1 S4 starts term 4 and votes for itself.*2 S3 votes for S4/);
     expect(read).toMatch(/Election safety broken 1 time.*Safety broken Show me/);
   });
+  test('reports the commit rule by its own name while the five properties hold', () => {
+    const early: Violation = { ...violation, check: 'commitRule', index: 2, facts: { unacknowledged: 1 } };
+    expect(text({ panelTab: 'safety' })).not.toContain('Commit rule');
+    expect(text({ panelTab: 'safety', violations: [early] })).toMatch(
+      /State machine safety holds.*Commit rule broken 1 time.*not one of the five.*Commit rule broken Show me/,
+    );
+    expect(text({ panelTab: 'safety', violations: [early, violation] })).toMatch(
+      /Two leaders in term 4.*Safety broken Show me/,
+    );
+  });
   test('says of a rule that is off what it would have asked, and offers the run with it', () => {
     const unsafe = ['commitsByCount'] as const;
     const read = text({ panelTab: 'safety', violations: [violation], unsafe });

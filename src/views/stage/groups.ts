@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { nextDecision } from '../../components/quorum/deciding.ts';
 import { useAnswer } from '../../components/useAnswer.ts';
 import { decidersAmong, type QuorumRow, quorumRows } from '../../narration/index.ts';
-import { actions, type Explanation, type State, useStore } from '../../store/index.ts';
+import { actions, type Explanation, mainViolation, type State, useStore } from '../../store/index.ts';
 import type { Cluster } from './statusLines.ts';
 
 export interface Group {
@@ -14,7 +14,7 @@ export interface Group {
 
 type Clash = Explanation['clashes'][number];
 
-const selectBroken = ({ violations }: State): number | null => violations[0]?.event ?? null;
+const selectBroken = ({ violations }: State): number | null => mainViolation(violations)?.event ?? null;
 const askClash = async (event: number): Promise<Clash | null> =>
   (await actions.fetchExplanation({ about: 'event', event }))?.clashes[0] ?? null;
 

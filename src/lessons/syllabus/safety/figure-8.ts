@@ -85,7 +85,7 @@ export const figure8: Lesson = {
     },
     {
       id: 'who-can-overwrite',
-      text: 'The safety check objects at once. S1 will crash, and S5 will come back.',
+      text: 'S1 has broken the commit rule, but State Machine Safety still holds. S1 will crash, and S5 will restart.',
       question: {
         ask: 'Which server could win an election and overwrite entry 2? Click it.',
         prompt: {

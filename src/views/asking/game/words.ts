@@ -1,6 +1,6 @@
 /** The words of "Break it". */
 import { boundsText } from '../../../questions/bounds.ts';
-import { counted } from '../../../narration/index.ts';
+import { checkName, counted } from '../../../narration/index.ts';
 import { ruleOff } from '../../../narration/rulesOff.ts';
 import {
   allowedIn,
@@ -15,6 +15,9 @@ import { catalog } from '../../../store/index.ts';
 import { outcomeOf, ruleName, steps } from '../words.ts';
 
 const hinted = (hints: number): string => (hints === 0 ? '' : `, ${counted(hints, 'hint', 'hints')}`);
+
+const targetOf = ({ question, property }: Level): string =>
+  question.kind === 'breaks' && question.property !== 'any' ? checkName(question.property) : property;
 
 export const words = {
   title: 'Break it',
@@ -46,7 +49,7 @@ export function standingOf(round: Round): { readonly title: string; readonly det
   if (isBroken) {
     const over = run.steps.length - level.par;
     return {
-      title: `You broke ${level.property} in ${steps(run.steps.length)}: ${over === 0 ? 'par' : `${over} over par`}${hinted(hints)}.`,
+      title: `You broke ${targetOf(level)} in ${steps(run.steps.length)}: ${over === 0 ? 'par' : `${over} over par`}${hinted(hints)}.`,
       detail: `${run.broken} The rule that prevents it: ${help}`,
     };
   }
@@ -59,10 +62,10 @@ export function standingOf(round: Round): { readonly title: string; readonly det
   const promise = statement === undefined ? '' : `Raft promises: ${statement} `;
   return on
     ? {
-        title: `Try to break ${level.property} now.`,
+        title: `Try to break ${targetOf(level)} now.`,
         detail: `${promise}Try the same steps: what the rule refuses is no longer offered.`,
       }
-    : { title: `Break ${level.property}. Par is ${steps(level.par)}.`, detail: `${promise}In this level: ${label}.` };
+    : { title: `Break ${targetOf(level)}. Par is ${steps(level.par)}.`, detail: `${promise}In this level: ${label}.` };
 }
 
 export function hintText(search: SearchState): string {

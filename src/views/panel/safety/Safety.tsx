@@ -4,11 +4,19 @@ import { Said } from '../../../components/text/Said.tsx';
 import { useAnswer } from '../../../components/useAnswer.ts';
 import { useEventRow } from '../../../components/useEventRow.ts';
 import { Button } from '../../../design/controls/index.ts';
-import { formatClock, formatCount, plural, ruleText, sentenceOf, violationHeadline } from '../../../narration/index.ts';
+import {
+  formatClock,
+  formatCount,
+  namedViolationSentence,
+  plural,
+  ruleText,
+  sentenceOf,
+  violationHeadline,
+} from '../../../narration/index.ts';
 import { ruleOff } from '../../../narration/rulesOff.ts';
 import type { MutantId } from '../../../raft/mutants.ts';
 import type { EventId, Violation } from '../../../sim/types.ts';
-import { actions, catalog, useStore, type BranchInfo } from '../../../store/index.ts';
+import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInfo } from '../../../store/index.ts';
 import { Quiet, Scroll, Title } from '../parts.tsx';
 import { Clashing } from './Clashing.tsx';
 import { ClientHistory } from './ClientHistory.tsx';
@@ -22,6 +30,7 @@ const words = {
   statement: (text: string, section: string) => `${text} (${section})`,
   nextPair: (n: number, of: number) => `Next pair (${n} of ${of})`,
   never: (property: string) => `${property} says this never happens.`,
+  early: 'This check is not one of the five properties in Figure 3. It can fail while they all still hold.',
   pair: 'The two events that exclude each other',
   single: 'The event that breaks it',
   event: (id: string) => `Event ${id}`,
@@ -58,12 +67,14 @@ export function Safety() {
       <ul className={styles.properties}>
         {catalog.checks.map(({ id, label, section, statement }) => {
           const times = violations.filter(({ check }) => check === id).length;
+          if (times === 0 && isEarlyCheck(id)) return null;
           return (
             <li key={id}>
               <Tick holds={times === 0} />
               <div>
                 <b>{label}</b> <span>{times === 0 ? words.ok : words.times(times)}</span>
                 <p>{words.statement(statement, section)}</p>
+                {isEarlyCheck(id) && <p>{words.early}</p>}
               </div>
             </li>
           );
@@ -95,8 +106,8 @@ function AllHold() {
 
 /** One broken property, one pair, and what it comes from; further pairs one by one. */
 function Conflicts({ violations, children }: { violations: readonly Violation[]; children: ReactNode }) {
-  const [at, setAt] = useState(0);
-  const shown = Math.min(at, violations.length - 1);
+  const [at, setAt] = useState<number | null>(null);
+  const shown = Math.min(at ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
   return (
     <>
       <Conflict violation={violations[shown]!} />
@@ -121,7 +132,10 @@ function Conflict({ violation }: { violation: Violation }) {
   if (clash) return <Clashing clash={clash} />;
   return (
     <section>
-      <Title title={<Said parts={violationHeadline(violation)} />} lead={words.never(property.label)} />
+      <Title
+        title={<Said parts={violationHeadline(violation)} />}
+        lead={isEarlyCheck(check) ? namedViolationSentence(violation) : words.never(property.label)}
+      />
       <ol className={styles.pair} aria-label={events.length === 2 ? words.pair : words.single}>
         {events.map((id, i) => (
           <li key={id}>

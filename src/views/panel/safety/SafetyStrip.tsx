@@ -1,20 +1,22 @@
 import { selectIsBroken, showMe } from '../../../components/showMe.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { formatCount } from '../../../narration/index.ts';
-import { catalog, useStore } from '../../../store/index.ts';
+import { catalog, isEarlyCheck, mainViolation, useStore } from '../../../store/index.ts';
 import styles from './SafetyStrip.module.css';
 
 const words = {
   properties: 'Safety properties',
   tick: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is broken'}`,
   holds: 'Safety holds',
-  broken: 'Safety broken',
+  broken: (name = 'Safety') => `${name} broken`,
   checkedAt: (events: string) => `checked at ${events} events`,
   showMe: 'Show me',
   sixth: (text: string) => `Linearizability ${text}`,
   notLinearizable: 'Not linearizable',
   undecided: 'answers undecided',
 } as const;
+
+const PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
 
 export const LINEARIZABILITY = {
   checking: { holds: null, text: 'is being checked' },
@@ -23,17 +25,22 @@ export const LINEARIZABILITY = {
   notLinearizable: { holds: false, text: 'is broken' },
 } as const;
 
-/** Always there: five ticks in a fixed order, a sixth where clients' answers are checked, and the way to what broke. */
+/**
+ * Always shown: five ticks in a fixed order, a sixth when clients' results are checked, and a button that shows what broke.
+ * An early check has no tick; the text names it for as long as all five properties hold.
+ */
 export function SafetyStrip() {
   const violations = useStore((state) => state.violations);
   const broken = new Set(violations.map(({ check }) => check));
   const verdict = useStore((state) => state.verdict);
   const sixth = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
   const isBroken = useStore(selectIsBroken);
+  const main = mainViolation(violations)?.check;
+  const early = catalog.checks.find(({ id }) => id === main && isEarlyCheck(id));
   return (
     <section className={styles.strip} aria-label={words.properties} data-broken={isBroken}>
       <ul className={styles.ticks}>
-        {catalog.checks.map(({ id, label }) => (
+        {PROPERTIES.map(({ id, label }) => (
           <li key={id} title={words.tick(label, !broken.has(id))}>
             <Tick holds={!broken.has(id)} label={words.tick(label, !broken.has(id))} />
           </li>
@@ -44,7 +51,7 @@ export function SafetyStrip() {
           </li>
         )}
       </ul>
-      <b>{!isBroken ? words.holds : broken.size > 0 ? words.broken : words.notLinearizable}</b>
+      <b>{!isBroken ? words.holds : broken.size > 0 ? words.broken(early?.label) : words.notLinearizable}</b>
       {!isBroken ? (
         <CheckedAt />
       ) : (

@@ -1,0 +1,78 @@
+import { type Entry, entryAt, sameEntry } from '../../raft/log.ts';
+import type { Persistent } from '../../raft/types.ts';
+import { at } from '../tail.ts';
+import { NO_EVENT, type Violation } from '../types.ts';
+import type { Check } from './define.ts';
+import { type Ghost, type LeaderGhost, leaderGhost } from './ghost.ts';
+
+/** Fails at Figure 8 (c), where commitIndex advances too early. State Machine Safety holds until (d). */
+export const commitRule: Check<'commitRule'> = {
+  id: 'commitRule',
+  label: 'Commit rule',
+  section: '§5.3, §5.4.2',
+  statement: 'Servers advance commitIndex only over committed entries, and they agree on which entries those are.',
+  headline: ({ index, facts }) =>
+    facts['unacknowledged'] === 1
+      ? `Entry ${index} wrongly treated as committed`
+      : `A second entry ${index} treated as committed`,
+  sentence: (violation) => {
+    const { servers, index, facts } = violation;
+    return `S${servers[0]} advances commitIndex to ${facts['commitIndex'] ?? index}, but ${reasonOf(violation)}.`;
+  },
+  watch: {
+    commitAdvanced: ({ ghost, server, after, report }) => {
+      const { log, currentTerm } = after.persistent;
+      const { commitIndex } = after.volatile;
+      for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= commitIndex; index++) {
+        const row = at(ghost.ledger, index - 1);
+        const entry = entryAt(log, index);
+        if (row !== undefined && entry !== undefined && sameEntry(row.entry, entry)) continue;
+        const against = row?.event ?? NO_EVENT;
+        const facts = {
+          unacknowledged: row === undefined ? 1 : 0,
+          claimed: row?.claimed === true ? 1 : 0,
+          ...copiesOf(ghost, entry, leaderGhost(ghost, server, currentTerm)),
+          currentTerm,
+          commitIndex,
+        };
+        report('commitRule', { against, servers: [server], index, term: entry?.term ?? currentTerm, facts });
+        return;
+      }
+    },
+  },
+};
+
+function reasonOf({ index, term, facts }: Violation): string {
+  const { unacknowledged, claimed, copies = 0, of = 0, currentTerm = term } = facts;
+  if (unacknowledged !== 1) {
+    return `a different entry ${index} ${claimed === 1 ? 'was already treated as' : 'is already'} committed`;
+  }
+  // Figure 8: there are enough replicas, but no entry from the leader's own term (§5.4.2).
+  return term < currentTerm && 2 * copies > of
+    ? `entry ${index} is not committed: it is on ${copies} of ${of} servers, but its term is ${term}, not the current term ${currentTerm}`
+    : `entry ${index} is not committed: no majority has acknowledged it`;
+}
+
+/**
+ * How many voters have the entry on disk: voters of the leader's configuration, or all servers without a leader. In joint
+ * consensus, the count is for the configuration that lacks a majority.
+ */
+function copiesOf(
+  { durable }: Ghost,
+  entry: Entry | undefined,
+  leader: LeaderGhost | undefined,
+): { readonly copies: number; readonly of: number } {
+  const { voters, outgoing } = leader?.configuration ?? { voters: [...durable.keys()].slice(1), outgoing: [] };
+  const [first, ...others] = [voters, outgoing].map((group) => ({
+    copies: group.filter((id) => entry !== undefined && holds(durable[id] ?? null, entry)).length,
+    of: group.length,
+  }));
+  return others.find(({ copies, of }) => of > 0 && 2 * copies <= of) ?? first!;
+}
+
+/** A server that has just been added has had no disk to look at yet. */
+function holds(disk: Persistent | null, entry: Entry): boolean {
+  if (disk === null) return false;
+  const copy = entryAt(disk.log, entry.index);
+  return entry.index <= disk.log.base.index || (copy !== undefined && sameEntry(copy, entry));
+}
