@@ -41,10 +41,13 @@ export function listOf(items: readonly (Part | Parts)[], and: string): Parts {
   });
 }
 
-/** The sentence with a small first letter, to stand after a colon. A client's name stays as it is. */
+/** A first word that keeps its capitals: S3, C1, RV-3, AppendEntries, Raft, Figure 2. */
+const STARTS_WITH_NAME = /^(?:[A-Z][a-z]*[A-Z\d_]|Raft\b|Figure \d)/;
+
+/** Lowercases the first letter of a sentence that follows a colon, unless the sentence starts with a name. */
 export function lowered(parts: Parts): Parts {
   const [first, ...rest] = parts;
-  return typeof first === 'string' && !/^C\d/.test(first)
+  return typeof first === 'string' && !STARTS_WITH_NAME.test(first)
     ? [first.charAt(0).toLowerCase() + first.slice(1), ...rest]
     : parts;
 }
