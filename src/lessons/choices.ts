@@ -1,5 +1,5 @@
 /** What a class can raise its hands for: the answers by letters, the servers, or the values that are told apart. */
-import type { Prompt, Wrong } from './types.ts';
+import type { Option, Prompt, Wrong } from './types.ts';
 
 export interface Choice {
   readonly text: string;
@@ -7,6 +7,16 @@ export interface Choice {
   readonly right: boolean;
   /** What lies behind it, where that is known. */
   readonly wrong: Wrong | null;
+}
+
+/** Both lines of an option as one text. Options can share their first line ("No") and differ only in the second. */
+export const optionText = ({ text, detail }: Pick<Option, 'text' | 'detail'>): string =>
+  detail ? `${text}. ${detail}` : text;
+
+/** The full text of the chosen option; empty if the prompt has no such option. */
+export function chosenText(prompt: Prompt, option: number): string {
+  const chosen = prompt.kind === 'choice' ? prompt.options[option] : undefined;
+  return chosen === undefined ? '' : optionText(chosen);
 }
 
 /** Empty where a list of the answers would give the right one away, as for entries. */

@@ -1,6 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { message } from '../testing/scene.ts';
-import { answerText, findMessage, LONGEST_LOG, messagesToChoose, readLog, refOf, withServer } from './answers.ts';
+import {
+  answerText,
+  findMessage,
+  LONGEST_LOG,
+  messagesToChoose,
+  readLog,
+  refOf,
+  rightText,
+  withServer,
+} from './answers.ts';
 
 describe('servers as an answer', () => {
   const none = null;
@@ -32,6 +41,17 @@ describe('messages as an answer', () => {
   test('mean the one that was sent first', () => expect(findMessage([late, other, early], refOf(late))).toBe(early));
   test('are each offered once, by server', () =>
     expect(messagesToChoose([late, other, early])).toEqual([other, early]));
+});
+
+test('options with the same first line are told apart by their second line', () => {
+  const wrong = { misconception: '', because: '' };
+  const options = [
+    { text: 'No', detail: 'It sends its snapshot instead.', wrong: null },
+    { text: 'No', detail: 'S2 sends the entry.', wrong },
+  ];
+  const question = { ask: '', prompt: { kind: 'choice', options }, until: 'x', observe: null, because: '' } as const;
+  expect(rightText(question.prompt)).toBe('No. It sends its snapshot instead.');
+  expect(answerText({ kind: 'choice', option: 1 }, question)).toBe('No. S2 sends the entry.');
 });
 
 test('an answer is told as the reader would say it', () => {

@@ -1,4 +1,5 @@
 /** Answers as words, and which of the things on the picture may be one. Pure. */
+import { chosenText, optionText } from '../../lessons/choices.ts';
 import type { Answer, Prompt, Question } from '../../lessons/types.ts';
 import type { MessageState } from '../../store/index.ts';
 import { words } from './words.ts';
@@ -77,7 +78,7 @@ export function withServer(draft: Answer | null, server: number, several: boolea
 export function answerText(answer: Answer, { prompt }: Question): string {
   switch (answer.kind) {
     case 'choice':
-      return prompt.kind === 'choice' ? (prompt.options[answer.option]?.text ?? '') : '';
+      return chosenText(prompt, answer.option);
     case 'server':
       return words.servers(answer.servers);
     case 'message':
@@ -96,7 +97,7 @@ export function answerText(answer: Answer, { prompt }: Question): string {
 export function rightText(prompt: Prompt): string {
   switch (prompt.kind) {
     case 'choice':
-      return words.oneOf(prompt.options.filter(({ wrong }) => wrong === null).map(({ text }) => text));
+      return words.oneOf(prompt.options.filter(({ wrong }) => wrong === null).map(optionText));
     case 'server':
       return words.servers(prompt.right);
     case 'message':

@@ -1,5 +1,5 @@
 /** Answers before they are locked in, one reader's or a whole class's. */
-import { choicesOf } from '../../lessons/choices.ts';
+import { choicesOf, chosenText } from '../../lessons/choices.ts';
 import type { Happening } from '../../lessons/course.ts';
 import type { Answer, Prompt } from '../../lessons/types.ts';
 import { isComplete, tidyLog } from '../../lessons/verdicts.ts';
@@ -60,7 +60,7 @@ export function createAnswering(
 function answerText(prompt: Prompt, answer: Answer): string {
   switch (answer.kind) {
     case 'choice':
-      return (prompt.kind === 'choice' && prompt.options[answer.option]?.text) || '';
+      return chosenText(prompt, answer.option);
     case 'server':
       return [...answer.servers]
         .sort((a, b) => a - b)

@@ -18,6 +18,15 @@ test('a lesson opens at its start, held before its first question, in an entry o
   expect(environment.entries).toHaveLength(1);
 });
 
+test('the recorded answer and the exported results have both lines of the chosen option', async () => {
+  const { actions, state } = await opened('s3-is-asked-twice');
+  await actions.draftAnswer({ kind: 'choice', option: 0 });
+  await actions.lockIn();
+  const given = 'No. It has given its vote of term 1.';
+  expect(state().progress.answers).toMatchObject([{ given }]);
+  expect(await actions.fetchResults()).toContain(given);
+});
+
 test('a question holds the run until it is answered, and a wrong look brings a slow replay', async () => {
   const scene = await opened('s3-is-asked-twice');
   const { actions, state } = scene;

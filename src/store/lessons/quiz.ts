@@ -1,4 +1,5 @@
 /** Questions apart from lessons: which are due, what was answered, and the run that proves it. */
+import { optionText } from '../../lessons/choices.ts';
 import { askedAs, dueOf } from '../../lessons/quiz/due.ts';
 import type { Parts } from '../parts.ts';
 import type { LessonActions } from './lessons.ts';
@@ -24,9 +25,10 @@ export function createQuiz(parts: Parts, progress: KeptProgress): QuizActions {
     answerQuiz({ item, form, asked }, option) {
       const chosen = asked.options[option];
       if (chosen === undefined) return;
-      const { text, wrong } = chosen;
+      const { wrong } = chosen;
+      const given = optionText(chosen);
       const misconception = wrong?.misconception ?? '';
-      progress.answered({ question: askedAs(item.id, form), right: wrong === null, given: text, misconception });
+      progress.answered({ question: askedAs(item.id, form), right: wrong === null, given, misconception });
     },
     async openProof(id) {
       const { QUIZ } = await import('../../lessons/index.ts');

@@ -2,7 +2,7 @@
 import { max, sum } from 'd3';
 import { useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { choicesOf } from '../../lessons/choices.ts';
+import { choicesOf, optionText } from '../../lessons/choices.ts';
 import type { Prompt } from '../../lessons/types.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { Steppers } from '../../components/question/Steppers.tsx';
@@ -32,8 +32,8 @@ function useRaised(prompt: Prompt): readonly Raised[] {
       { name: asking.right, right: true },
       { name: asking.wrong, right: false },
     ];
-  return choices.map(({ text, right }, i) =>
-    prompt.kind === 'choice' ? { name: String(i + 1), text, right } : { name: text, right },
+  return choices.map(({ right, ...choice }, i) =>
+    prompt.kind === 'choice' ? { name: String(i + 1), text: optionText(choice), right } : { name: choice.text, right },
   );
 }
 

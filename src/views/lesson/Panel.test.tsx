@@ -102,10 +102,12 @@ describe('the panel of a lesson', () => {
 
 describe('what a lesson says aloud', () => {
   test('the question with its numbered options', () =>
-    expect(spokenOf(opened('asking'))).toBe('Predict. S4 asks in term 4 (RV-3). What does S3 answer? 1: Yes 2: No'));
+    expect(spokenOf(opened('asking'))).toBe(
+      'Predict. S4 asks in term 4 (RV-3). What does S3 answer? 1: Yes. It has not voted yet. 2: No',
+    ));
   test('the verdict with what lies behind it', () =>
     expect(spokenOf(opened('explaining'))).toContain(
-      'Not quite. You said: No. It was: Yes. Common mistake: S3 is still',
+      'Not quite. You said: No. It was: Yes. It has not voted yet. Common mistake: S3 is still',
     ));
   test('nothing of the answer before', () => expect(spokenOf(opened('watching'))).not.toContain('Yes'));
 });

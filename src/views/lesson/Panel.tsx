@@ -3,6 +3,7 @@ import { IconButton, icons } from '../../design/controls/index.ts';
 import type { Answer } from '../../lessons/types.ts';
 import { rulesByBox } from '../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { optionText } from '../../lessons/choices.ts';
 import { answerText, rightText } from '../../components/question/answers.ts';
 import { selectLesson, stepOf } from '../../components/question/look.ts';
 import { words as asking } from '../../components/question/words.ts';
@@ -115,8 +116,9 @@ function Spoken({ open }: { readonly open: OpenLesson }) {
 }
 
 const PICKED: ReadonlySet<Answer['kind']> = new Set<Answer['kind']>(['server', 'message', 'entry']);
-const listed = (options: readonly { readonly text: string }[]): string =>
-  options.map(({ text }, i) => `${i + 1}: ${text}`).join(' ');
+const listed = (options: readonly { readonly text: string; readonly detail?: string }[]): string =>
+  options.map((option, i) => `${i + 1}: ${optionText(option)}`).join(' ');
+const withPeriod = (text: string): string => (text.endsWith('.') ? text : `${text}.`);
 
 export function spokenOf(open: OpenLesson): string {
   const { lesson, standing, verdict, draft } = open;
@@ -147,8 +149,8 @@ export function spokenOf(open: OpenLesson): string {
     case 'explaining': {
       if (!question || standing.answer === null) return question?.because ?? '';
       const { wrong = null } = verdict ?? {};
-      const said = `${words.youSaid}: ${answerText(standing.answer, question)}.`;
-      const was = `${words.itWas}: ${rightText(question.prompt)}.`;
+      const said = `${words.youSaid}: ${withPeriod(answerText(standing.answer, question))}`;
+      const was = `${words.itWas}: ${withPeriod(rightText(question.prompt))}`;
       if (verdict === null) return `${was} ${question.because}`;
       return wrong === null
         ? `${asking.right}. ${question.because}`

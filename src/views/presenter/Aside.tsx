@@ -6,7 +6,7 @@ import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { mayBeSeveral, rightText } from '../../components/question/answers.ts';
 import { selectLesson, stepOf } from '../../components/question/look.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import { type Choice, choicesOf } from '../../lessons/choices.ts';
+import { type Choice, choicesOf, optionText } from '../../lessons/choices.ts';
 import { areShort, mostMissed } from './choices.ts';
 import { countHand, forgetHands, typeHands, uncountHand, useOverlay } from './overlay.ts';
 import styles from './question.module.css';
@@ -84,7 +84,8 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
           </p>
           {missed?.wrong && (missed.wrong.misconception !== '' || missed.wrong.because !== '') && (
             <p>
-              {words.behind(missed.text)} <Prose text={`${missed.wrong.misconception} ${missed.wrong.because}`} plain />
+              {words.behind(optionText(missed))}{' '}
+              <Prose text={`${missed.wrong.misconception} ${missed.wrong.because}`} plain />
             </p>
           )}
         </>
@@ -140,7 +141,7 @@ function Counting({ choices, open, total }: CountingProps) {
           <li key={i}>
             <button
               type="button"
-              aria-label={words.name(open, short ? '' : words.letter(i), text)}
+              aria-label={words.name(open, short ? '' : words.letter(i), optionText({ text, detail }))}
               aria-disabled={!open || undefined}
               // A pointer leaves the focus where it is: the next Enter reveals.
               onMouseDown={(event) => event.preventDefault()}
@@ -182,15 +183,21 @@ function Counting({ choices, open, total }: CountingProps) {
   );
 }
 
+/** The projector has little room, so an option gets its second line only when another option has the same first line. */
+function revealedText(choices: readonly Choice[], index: number): string {
+  const choice = choices[index]!;
+  return choices.some((other) => other !== choice && other.text === choice.text) ? optionText(choice) : choice.text;
+}
+
 /** How many chose what, and what was right: told by a tick and a word, not by colour alone. */
 function Revealed({ choices, hands }: { readonly choices: readonly Choice[]; readonly hands: readonly number[] }) {
   const most = max(hands) ?? 0;
   const short = areShort(choices);
   return (
     <ul className={styles.histogram} aria-label={words.chart}>
-      {choices.map(({ text, right }, i) => (
+      {choices.map(({ text, detail, right }, i) => (
         <li key={i} data-right={right || undefined}>
-          <span className="visually-hidden">{words.bar(text, hands[i] ?? 0, right)}</span>
+          <span className="visually-hidden">{words.bar(optionText({ text, detail }), hands[i] ?? 0, right)}</span>
           {!short && (
             <span className={styles.letter} aria-hidden="true">
               {words.letter(i)}
@@ -198,7 +205,7 @@ function Revealed({ choices, hands }: { readonly choices: readonly Choice[]; rea
           )}
           <span className={styles.bar} aria-hidden="true">
             <span>
-              <Prose text={text} plain />
+              <Prose text={revealedText(choices, i)} plain />
               {right && <b> ✓ {words.right}</b>}
             </span>
             {most > 0 && <i style={{ width: `${(100 * (hands[i] ?? 0)) / most}%` }} />}

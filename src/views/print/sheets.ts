@@ -2,6 +2,7 @@
 import type { Lesson, LessonStep, Prompt, Question, Wrong } from '../../lessons/types.ts';
 import { formatClock } from '../../narration/numbers.ts';
 import type { OpenScenario } from '../../store/index.ts';
+import { optionText } from '../../lessons/choices.ts';
 import { rightText } from '../../components/question/answers.ts';
 import { words as asking } from '../../components/question/words.ts';
 import { unspelt } from '../../components/text/Prose.tsx';
@@ -77,8 +78,8 @@ function askedOnPaper({ ask, prompt, because }: Question): Asked {
 
 function answersOf(prompt: Prompt, because: string): readonly Judged[] {
   if (prompt.kind === 'choice')
-    return prompt.options.map(({ text, detail, wrong }) => ({
-      text: detail === undefined ? text : `${text}. ${detail}`,
+    return prompt.options.map(({ wrong, ...option }) => ({
+      text: optionText(option),
       ...(wrong === null ? { right: true, because } : mistaken(wrong)),
     }));
   const foreseen = 'wrong' in prompt ? (prompt.wrong ?? []) : [];

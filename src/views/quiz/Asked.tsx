@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
+import { optionText } from '../../lessons/choices.ts';
 import type { QuizForm } from '../../lessons/types.ts';
 import type { Due } from '../../store/index.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
@@ -94,16 +95,16 @@ export function Asked({ question, place, given, note, next, onAnswer, onNext, on
 function Answered({ asked, chosen }: { readonly asked: QuizForm; readonly chosen: number }) {
   const verdict = useRef<HTMLDivElement>(null);
   const { options, because } = asked;
-  const { text, wrong } = options[chosen]!;
-  const right = options.filter((option) => option.wrong === null);
+  const given = options[chosen]!;
+  const { wrong } = given;
+  const right = options.filter((option) => option.wrong === null).map(optionText);
   // The options, one of which had the focus, are gone; what took their place is what is to be read.
   useEffect(() => verdict.current?.focus(), []);
   return (
     <div ref={verdict} className={styles.verdict} tabIndex={-1}>
-      <Verdict right={!wrong} label={wrong ? asking.wrong : asking.right} strong text={text} />
+      <Verdict right={!wrong} label={wrong ? asking.wrong : asking.right} strong text={optionText(given)} />
       {wrong && <Mistake wrong={wrong} />}
-      {wrong &&
-        right.map((option) => <Verdict key={option.text} right label={words.itWas} strong text={option.text} />)}
+      {wrong && right.map((option) => <Verdict key={option} right label={words.itWas} strong text={option} />)}
       <div>
         <p>
           <Prose text={because} />
