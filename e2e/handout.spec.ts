@@ -29,6 +29,6 @@ test("the browser's own command prints no logs of another moment than that of th
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
     await expect(handout).toHaveCount(1, { timeout: 500 });
   }).toPass();
-  await expect(handout).toContainText('Will it be safe then?');
+  await expect(handout).toContainText('Will entry 2 be safe then?');
   await expect(handout.locator('table')).toHaveCount(0);
 });

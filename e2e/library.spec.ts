@@ -160,10 +160,10 @@ test('by keyboard: search, walk through the hits, start; Escape leads back one t
 
   await test.step('whoever acts before the end has left the story, and one button leads back into it', async () => {
     await library.open();
-    await library.card('A slow follower slows nobody').click();
+    await library.card('Slow and crashed followers').click();
     await library.button('Start paused').click();
     const strip = scenario(page);
-    await expect(strip).toContainText('A slow follower slows nobody');
+    await expect(strip).toContainText('Slow and crashed followers');
     await strip.getByRole('button', { name: 'Next step' }).click();
     await cluster.server(2).dblclick();
     await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();

@@ -52,7 +52,7 @@ test('a whole lesson from the accessibility tree and the live regions alone, by 
 
   const write = await after(['Enter'], /Predict\./);
   expect(write).toMatch(/then a client writes x=8 to S1\. What happens\?/);
-  const held = await after([keyOf(write, /stores it, but cannot commit it/), 'Enter'], /What happened since/);
+  const held = await after([keyOf(write, /stores it, uncommitted/), 'Enter'], /What happened since/);
   expect(held).toMatch(/S1 takes x=8 as entry 2/);
   expect(held).toMatch(/S2 stores entry 2/);
   expect(held).toMatch(/S4 leads term 4/);

@@ -66,7 +66,8 @@ export const snapshotRules: Readonly<Partial<Record<RuleId, Told>>> = {
   'SN-7': {
     acted: way(
       ['lastIncludedIndex'],
-      (me, last) => say`${S(me)}'s log holds entry ${last}, the snapshot's last. So the log stays.`,
+      (me, last) =>
+        say`${S(me)} has entry ${last}, the snapshot's last, so later entries stay. The paper deletes the covered entries; this simulator keeps them.`,
     ),
   },
   'SN-8': {

@@ -1,4 +1,4 @@
-/** PreVote (diss. §9.6): a server asks whether it could win before it begins a term, and disturbs nobody if not. */
+/** PreVote (diss. §9.6): a server starts an election only after a majority has granted its pre-vote. */
 import { configurationOf, decidersIn } from './configuration.ts';
 import { sendTerm } from './durability.ts';
 import { restartElectionTimer } from './election-timer.ts';

@@ -1,9 +1,13 @@
 /** Words that speak of more than the run that is shown. */
 const GENERAL = /\b(always|never|at most|only|cannot)\b/i;
 
-/** The sentences in a piece of data, at whatever depth, that say what can happen at all; names of claims aside. */
-export function generalSentences(data: unknown): readonly string[] {
-  if (typeof data === 'string') return data.split(/(?<=[.!?:;])\s+/).filter((sentence) => GENERAL.test(sentence));
+/** Every sentence in a piece of data, at any depth, except for the ids of claims. */
+export function sentencesIn(data: unknown): readonly string[] {
+  if (typeof data === 'string') return data.split(/(?<=[.!?:;])\s+/);
   if (typeof data !== 'object' || data === null) return [];
-  return Object.entries(data).flatMap(([field, value]) => (field === 'claims' ? [] : generalSentences(value)));
+  return Object.entries(data).flatMap(([field, value]) => (field === 'claims' ? [] : sentencesIn(value)));
 }
+
+/** The sentences in a piece of data that make a statement about all runs. */
+export const generalSentences = (data: unknown): readonly string[] =>
+  sentencesIn(data).filter((sentence) => GENERAL.test(sentence));

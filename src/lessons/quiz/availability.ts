@@ -35,10 +35,10 @@ export const availability: readonly QuizItem[] = [
         because: 'Its high term makes the leader step down. Its old log keeps it from winning.',
       },
       {
-        ask: 'S1 leads term 4 and has committed a write with all but S3. S3 comes back in term 30, without PreVote. Who can be the next leader?',
+        ask: 'S1 leads term 4, and a write is committed on every server but S3. S3 comes back in term 30, without PreVote. Who can be the next leader?',
         options: [
           {
-            text: 'S1, still in term 4',
+            text: 'S1, which stays leader of term 4',
             wrong: {
               misconception: 'A leader with a majority keeps its term.',
               because: 'S3 refuses its heartbeat and names term 30. S1 steps down.',
@@ -67,7 +67,7 @@ export const availability: readonly QuizItem[] = [
           {
             text: 'The others elect a new leader',
             wrong: {
-              misconception: 'Followers notice that their leader commits nothing.',
+              misconception: 'Followers notice that their leader’s commitIndex is stuck.',
               because: 'They hear its heartbeats. Their election timers start again each time.',
             },
           },
@@ -78,7 +78,7 @@ export const availability: readonly QuizItem[] = [
               because: 'That is CheckQuorum, which Figure 2 does not have.',
             },
           },
-          { text: 'It leads on, and no client is told that a write is done', wrong: null },
+          { text: 'It stays leader, and writes get no response', wrong: null },
         ],
         because: 'The followers hear a leader, and the leader hears of no later term. Nobody has a reason to act.',
       },
@@ -162,7 +162,7 @@ export const availability: readonly QuizItem[] = [
         ask: 'A leader hands over to S3. Why is the time without a leader so much shorter than after a crash?',
         options: [
           {
-            text: 'S3 needs no votes',
+            text: 'S3 becomes leader without any votes',
             wrong: {
               misconception: 'A leader can name its successor.',
               because: 'It can ask S3 to start. S3 still needs the votes of a majority.',
@@ -196,7 +196,7 @@ export const availability: readonly QuizItem[] = [
               because: 'The old leader brings its log up to date first, while it still leads.',
             },
           },
-          { text: 'The wait until somebody misses the leader', wrong: null },
+          { text: 'Waiting for an election timeout', wrong: null },
         ],
         because: 'An election takes some messages. What takes long after a crash is the timeout before it.',
       },

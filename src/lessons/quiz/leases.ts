@@ -31,7 +31,7 @@ export const leases: readonly QuizItem[] = [
               because: 'One timer is enough. A server that missed the heartbeat can win with S2’s vote.',
             },
           },
-          { text: 'Start no election, and vote for no other server', wrong: null },
+          { text: 'Start no election, and grant no vote', wrong: null },
           {
             text: 'Stay up',
             wrong: {

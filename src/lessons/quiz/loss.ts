@@ -131,7 +131,7 @@ export const loss: readonly QuizItem[] = [
           },
         ],
         because:
-          'The logs are on disk. Once the new leader commits an entry of its own, all before it is committed too (CM-2).',
+          'The logs are on disk. Once an entry of the new leader’s term is on a majority, commitIndex advances past every earlier entry (CM-2).',
       },
       {
         ask: 'To be safe, a team writes commitIndex to disk on every commit. What do they gain?',

@@ -17,7 +17,7 @@ export const members: readonly QuizItem[] = [
               because: 'The danger is a second leader in the same term, however fast they are.',
             },
           },
-          { text: 'For a while, two majorities count that share no server', wrong: null },
+          { text: 'Old and new majorities can be disjoint', wrong: null },
           {
             text: 'The new servers have an empty log',
             wrong: {
@@ -39,7 +39,7 @@ export const members: readonly QuizItem[] = [
               because: 'It is, if all majorities share a server. These two do not.',
             },
           },
-          { text: 'Two', wrong: null },
+          { text: 'Two: each group can elect one', wrong: null },
           {
             text: 'None: they do not agree on the members',
             wrong: {
@@ -106,7 +106,7 @@ export const members: readonly QuizItem[] = [
     hard: true,
     forms: [
       {
-        ask: 'Members change one server at a time, so old and new majorities share a server. What can go wrong all the same?',
+        ask: 'Members change one server at a time, so old and new majorities overlap. What could still go wrong under the rules of 2014?',
         options: [
           {
             text: 'Nothing',
@@ -199,7 +199,7 @@ export const members: readonly QuizItem[] = [
         because: 'Whoever asks counts the votes, and knows by its own log who is a voter.',
       },
       {
-        ask: 'S1 and S2 have committed that S3 is a voter now. S3 has not heard of it. S1 crashes. Can S2 lead?',
+        ask: 'The entry that makes S3 a voter is committed on S1 and S2. S3 has not heard of it. S1 crashes. Can S2 lead?',
         options: [
           {
             text: 'No: S3 still is a learner',
@@ -353,7 +353,7 @@ export const members: readonly QuizItem[] = [
               because: 'Some may not have heard of it yet. What they do know is whether they hear a leader.',
             },
           },
-          { text: 'Voters that answer no candidate while they hear a leader', wrong: null },
+          { text: 'Ignoring candidates while a leader is heard', wrong: null },
           {
             text: 'Longer election timeouts',
             wrong: {

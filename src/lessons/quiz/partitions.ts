@@ -60,7 +60,7 @@ export const partitions: readonly QuizItem[] = [
               because: 'S4 voted in term 5 and refuses everything of term 4 (AE-1).',
             },
           },
-          { text: 'No', wrong: null },
+          { text: 'No, it lacks a majority', wrong: null },
         ],
         because: 'Four of seven are in term 5 and refuse term 4. The other three are no majority.',
       },

@@ -9,7 +9,7 @@ export const reads: readonly QuizItem[] = [
       {
         ask: 'x is 3. C1 sends x=4 at 10 ms, and hears “done” at 50 ms. C2 reads from 20 to 30 ms, and gets 3. Is that linearizable?',
         options: [
-          { text: 'Yes', wrong: null },
+          { text: 'Yes: the two operations overlap', wrong: null },
           {
             text: 'No: the write began first',
             wrong: {
@@ -162,8 +162,8 @@ export const reads: readonly QuizItem[] = [
           {
             text: '9',
             wrong: {
-              misconception: 'A leader commits inherited entries first.',
-              because: 'They are committed together with its own entry 10.',
+              misconception: 'A leader first advances commitIndex over the entries that it inherited.',
+              because: 'Its commitIndex moves from 7 straight to 10, the entry of its own term.',
             },
           },
           { text: '10', wrong: null },

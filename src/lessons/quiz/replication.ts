@@ -16,7 +16,7 @@ export const replication: readonly QuizItem[] = [
       {
         ask: 'S1 leads term 1 of five servers. S2 and S3 have confirmed its entry of term 1. Is the entry committed?',
         options: [
-          { text: 'Yes', detail: 'It is on three of five, and of the leader’s own term.', wrong: null },
+          { text: 'Yes, three of five have it', wrong: null },
           {
             text: 'Only when all five have it',
             wrong: {
@@ -44,7 +44,7 @@ export const replication: readonly QuizItem[] = [
               because: 'A server whose log ends in term 5 could still win and overwrite it.',
             },
           },
-          { text: 'No', detail: 'It is not of term 6.', wrong: null },
+          { text: 'No, it is not of term 6', wrong: null },
           {
             text: 'No, and it never will be',
             wrong: {
@@ -100,7 +100,7 @@ export const replication: readonly QuizItem[] = [
               because: 'If nobody else has stored it, a later leader may overwrite it.',
             },
           },
-          { text: 'That is unknown', wrong: null },
+          { text: 'Unknown', wrong: null },
         ],
         because: 'It may be committed, or a later leader may overwrite it. The client cannot tell which.',
       },

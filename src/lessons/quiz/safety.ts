@@ -10,9 +10,9 @@ export const safety: readonly QuizItem[] = [
     claims: ['four-of-five-can-be-lost', 'its-own-entry-protects-older-ones', 'a-voter-may-hold-more'],
     forms: [
       {
-        ask: 'An entry of an older term is on four of five servers, and nobody has committed it. Can it still be lost?',
+        ask: 'An entry of an older term is on four of five servers, and it is not committed. Can it still be lost?',
         options: [
-          { text: 'Yes', detail: 'If the fifth server’s log ends in a later term.', wrong: null },
+          { text: 'Yes, the fifth server may be elected', wrong: null },
           {
             text: 'No, four of five is a majority',
             wrong: {
@@ -42,8 +42,7 @@ export const safety: readonly QuizItem[] = [
             },
           },
           {
-            text: 'S5 too',
-            detail: 'Its log ends in term 8.',
+            text: 'S5 too, despite its shorter log',
             wrong: null,
           },
           {
@@ -66,7 +65,7 @@ export const safety: readonly QuizItem[] = [
               because: 'The fifth server’s log may end in term 4. Then it can be elected and overwrite them.',
             },
           },
-          { text: 'An entry of term 5 after it, on a majority', wrong: null },
+          { text: 'A term 5 entry after it, on a majority', wrong: null },
           {
             text: 'That the client was answered',
             wrong: {
@@ -161,7 +160,7 @@ export const safety: readonly QuizItem[] = [
               because: 'In Figure 7, (c) and (d) hold more than the leader and stay so for a while.',
             },
           },
-          { text: 'Yes, entries that are not committed', wrong: null },
+          { text: 'Yes, uncommitted ones', wrong: null },
           {
             text: 'Yes, committed ones too',
             wrong: {
@@ -189,7 +188,7 @@ export const safety: readonly QuizItem[] = [
               because: 'A heartbeat carries no entry, so it conflicts with nothing (AE-3).',
             },
           },
-          { text: 'Keep them until the leader’s entries replace them', wrong: null },
+          { text: 'Keep them until an entry conflicts', wrong: null },
         ],
         because: 'The first conflict with an entry of the leader removes that entry and all after it (AE-3).',
       },

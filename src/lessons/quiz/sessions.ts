@@ -64,7 +64,7 @@ export const sessions: readonly QuizItem[] = [
               because: 'It can also expire when the first request was lost on its way.',
             },
           },
-          { text: 'The client does not know', wrong: null },
+          { text: 'Unknown', wrong: null },
         ],
         because: 'The retry was not executed (CL-4). Whether the first request was is forgotten with the session.',
       },

@@ -25,10 +25,10 @@ export const snapshots: readonly QuizItem[] = [
             },
           },
         ],
-        because: 'A snapshot holds the result of what was applied. So it can go as far as that.',
+        because: 'A snapshot writes the applied state to disk, so it can cover entries up to lastApplied.',
       },
       {
-        ask: 'S2 leads and has committed 40 entries. S4 has stored 45 entries and applied 38. How many may S4 drop for a snapshot?',
+        ask: 'S2 leads, and its commitIndex is 40. S4 has stored 45 entries and applied 38. How many may S4 drop for a snapshot?',
         options: [
           {
             text: '45',
@@ -40,13 +40,13 @@ export const snapshots: readonly QuizItem[] = [
           {
             text: '40',
             wrong: {
-              misconception: 'What the leader has committed is in every store.',
+              misconception: 'Every server has applied every committed entry.',
               because: 'S4 has not applied entries 39 and 40 yet.',
             },
           },
           { text: '38', wrong: null },
         ],
-        because: 'S4’s store holds the result of 38 entries. That is what its snapshot can keep.',
+        because: 'S4 has applied 38 entries. Once a snapshot of that state is on disk, S4 can discard them.',
       },
     ],
   },
@@ -121,7 +121,8 @@ export const snapshots: readonly QuizItem[] = [
             },
           },
         ],
-        because: 'The log matches where the snapshot ends. So what follows stays.',
+        because:
+          'The log has the snapshot’s last entry. So the paper deletes entries 1 to 15 and keeps entries 16 to 20.',
       },
       {
         ask: 'S5 has confirmed entries 31 to 33. Before that answer arrives, the leader sends it a snapshot up to entry 30. May S5 drop entries 31 to 33?',

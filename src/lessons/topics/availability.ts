@@ -6,7 +6,7 @@ export const availability: Concept = {
     {
       name: 'Pre-vote',
       also: ['prevote', 'pre-candidate', 'disruptive server', 'rejoin'],
-      says: 'A server first asks who would vote for it, and starts a new term after a majority has said yes. So its return disturbs no leader.',
+      says: 'A server first asks who would vote for it, and starts a new term after a majority has said yes. So a partitioned server does not increase its term, and rejoins without deposing the leader.',
       section: 'diss. §9.6',
       leads: [
         'lesson/back-with-term-17',

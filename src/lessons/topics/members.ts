@@ -62,7 +62,7 @@ export const members: Concept = {
     {
       name: 'Replacing a server',
       also: ['replace a node', 'dead server', 'new disk', 'disaster recovery'],
-      says: 'A new server is added under a new name, then the old one is removed. An empty disk under an old name can lose a committed entry.',
+      says: 'Add the new server before removing one that still runs; a dead server can be removed first. Use a new name: an empty disk under an old name can lose a committed entry.',
       section: 'diss. §4.4',
       leads: [
         'lesson/replacing-a-server',

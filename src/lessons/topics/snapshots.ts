@@ -6,7 +6,7 @@ export const snapshots: Concept = {
     {
       name: 'Snapshot',
       also: ['log compaction', 'compaction', 'lastIncludedIndex', 'log size'],
-      says: 'A snapshot holds the result of the entries that a server has applied, and takes their place in its log.',
+      says: 'A snapshot stores the state machine on disk, with lastIncludedIndex and lastIncludedTerm. The server can then discard the entries that it covers.',
       section: '§7, diss. §5',
       leads: [
         'lesson/what-may-go',

@@ -9,7 +9,7 @@ export const BEYOND_FIGURE_2 = {
     number: 'M29',
     short: 'never an older snapshot',
     label: 'A follower installs a snapshot older than what it has applied',
-    help: 'A snapshot of what the follower has committed already is left aside. Else the state machine goes back, and acknowledged entries go.',
+    help: 'A follower ignores a snapshot that ends at or before its commitIndex. Else the state machine goes back, and acknowledged entries go.',
     change: { installs: () => true },
   },
   dropsLogForSnapshot: {
@@ -63,9 +63,9 @@ export const BEYOND_FIGURE_2 = {
   switchesDirectly: {
     rule: 'MC-1',
     number: 'M19',
-    short: 'one at a time',
+    short: 'majorities must overlap',
     label: 'Several members change in a single step',
-    help: 'One voter more or less at a time, so that old and new majorities share a server. Else each can elect a leader.',
+    help: 'Change one voter at a time, or several by joint consensus. Otherwise disjoint majorities can each elect a leader.',
     change: { needsBoth: () => false },
   },
   countsUnion: {

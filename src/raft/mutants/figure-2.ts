@@ -148,7 +148,7 @@ export const FIGURE_2 = {
     number: 'M11',
     short: 'heartbeats too',
     label: 'Heartbeats skip the consistency check',
-    help: 'A heartbeat is checked like every AppendEntries. Else it commits what this log has never compared.',
+    help: 'A heartbeat is checked like every AppendEntries. Otherwise commitIndex can advance over entries that were never checked.',
     change: { consistent: (log, request) => request.entries.length === 0 || rules.consistent(log, request) },
   },
   appendsUnchecked: {
@@ -179,8 +179,8 @@ export const FIGURE_2 = {
     rule: 'AE-5',
     number: 'M12',
     short: 'as far as verified',
-    label: 'A follower commits up to the end of its own log',
-    help: 'A follower commits only what this message has compared with the leader’s log, not what lies behind it.',
+    label: 'A follower advances commitIndex to the end of its own log',
+    help: 'A follower advances commitIndex only over entries that this message has matched with the leader’s log.',
     change: {
       followerCommitIndex: (commitIndex, leaderCommit, _verified, last) =>
         Math.max(commitIndex, Math.min(leaderCommit, last)),

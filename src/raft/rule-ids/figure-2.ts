@@ -10,7 +10,7 @@ export const FIGURE_2_RULES = {
   'PS-3': state('§5.3, diss. §3.8', 'An entry is on disk before it is acknowledged or counted, the leader’s too.'),
   'PS-4': state(
     '§5.1, diss. §3.8',
-    'A crash takes everything else: role, commitIndex, lastApplied, what a leader knew.',
+    'A crash resets volatile state: role, commitIndex, lastApplied, nextIndex and matchIndex.',
   ),
   'PS-5': state(
     'diss. §3.8',
@@ -41,7 +41,7 @@ export const FIGURE_2_RULES = {
   'RO-3': servers(
     '§5.1, diss. §3.3',
     'One role at a time. In Figure 2, a leader stays one until a higher term or a crash.',
-    'The role is one value of four kinds; only TM-1, CQ-1 and a restart replace a leader’s.',
+    'The role is one value of four kinds; a leadership ends only by a higher term (TM-1), CheckQuorum (CQ-1), the leader’s own removal (MC-9) or a crash.',
   ),
 
   'RV-1': vote('§5.1, diss. §3.3', 'A request for votes in a lower term is refused.'),
@@ -129,9 +129,12 @@ export const FIGURE_2_RULES = {
 
   'CM-1': servers(
     '§5.3, §5.4.2, diss. §3.6.2',
-    'The leader commits what a majority holds, if it is an entry of its own term.',
+    'The leader advances commitIndex to an entry of its own term once a majority stores it.',
   ),
-  'CM-2': servers('§5.4.2, diss. §3.6.2', 'Committing an entry commits everything before it, from earlier terms too.'),
+  'CM-2': servers(
+    '§5.4.2, diss. §3.6.2',
+    'If an entry is committed, so are all earlier entries in that log, whatever their term.',
+  ),
   'CM-3': servers('§5.3, diss. §3.5', 'While a server runs, its commitIndex never goes back.'),
   'AP-1': servers('§5.3, diss. §3.5', 'Committed entries are applied one by one, in the order of the log.'),
   'AP-2': servers(

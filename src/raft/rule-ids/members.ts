@@ -47,13 +47,13 @@ export const MEMBERS_RULES = {
   ),
   'MC-14': members(
     'diss. §4.4',
-    'To replace a server, add the new one first, then remove the old one.',
-    'A duty of whoever asks for it; `replaceServer` does so.',
+    'To replace a running server, add the new one first. A dead one can be removed first.',
+    'The operator chooses the order. `replaceServer` adds first.',
   ),
   'JC-1': members('§6, diss. §4.3', 'For larger changes, old and new members must both agree, each by a majority.'),
   'JC-2': members(
     '§6, diss. §4.3',
-    'When both have agreed, the leader writes the new members alone, and then these decide.',
+    'Once the joint configuration is committed, the leader appends the new configuration.',
   ),
   'JC-3': members(
     '§6, diss. §4.3',
@@ -67,7 +67,7 @@ export const MEMBERS_RULES = {
   ),
   'JC-5': members(
     '§6',
-    'A leader that is not among the new members steps down when they have taken over.',
+    'A leader that is not in the new configuration steps down once that is committed.',
     'Reported as MC-9.',
   ),
   'LN-1': members(

@@ -14,8 +14,11 @@ export const AVAILABILITY_RULES = {
   'SN-3': snapshot('§7, diss. §5.1', 'A follower whose next entry the leader has dropped is sent the snapshot.'),
   'SN-4': snapshot('§7, diss. §5.1', 'Each part of a snapshot is a sign of life, unless its term is over.'),
   'SN-5': snapshot('§7, diss. §5.1', 'Parts are taken in order; the next is sent when the one before has arrived.'),
-  'SN-6': snapshot('diss. §5.1', 'A snapshot of what the server has committed already changes nothing.'),
-  'SN-7': snapshot('§7, diss. §5.1', 'A log that holds the snapshot’s last entry keeps it, and all that follows.'),
+  'SN-6': snapshot('diss. §5.1', 'A snapshot that ends at or before the server’s commitIndex changes nothing.'),
+  'SN-7': snapshot(
+    '§7, diss. §5.1',
+    'A log with the snapshot’s last entry keeps later entries and may delete the covered ones.',
+  ),
   'SN-8': snapshot('§7, diss. §5.1', 'Any other log goes, and the snapshot takes its place.'),
   'SN-9': snapshot(
     'diss. §5.1.3',

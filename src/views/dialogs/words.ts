@@ -14,7 +14,7 @@ export const words = {
   newRun: {
     title: 'New run',
     servers: 'Servers',
-    serversNote: 'A Raft cluster keeps its size while it runs, so another size starts from nothing.',
+    serversNote: 'A new run starts with empty logs. To resize the running cluster instead, use Members.',
     seed: 'Seed',
     seedNote: 'The same seed plays the same run.',
     badSeed: 'A seed is a whole number from 0 to 4294967295.',

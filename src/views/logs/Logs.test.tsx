@@ -62,7 +62,7 @@ describe('the logs', () => {
     });
     expect(count(html(), 'data-applied="hollow"')).toBe(4);
     expect(count(html(), 'data-hollow')).toBe(1);
-    expect(html()).toContain('hollow: lost in the crash');
+    expect(html()).toContain('a crash resets commitIndex, not the log');
   });
 
   test('show a danger bar where a server takes an open entry for committed', () => {

@@ -36,7 +36,7 @@ export const words = {
   branch: (id: number) => `branch ${id}`,
   onDisk: 'on disk',
   inMemory: 'in memory, not on disk',
-  hollow: 'hollow: lost in the crash',
+  hollow: 'a crash resets commitIndex, not the log',
   empty: 'No entries yet. A client write adds one.',
   earlier: 'Earlier entries',
   later: 'Later entries',

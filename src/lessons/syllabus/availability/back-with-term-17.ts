@@ -18,7 +18,7 @@ export const backWithTerm17: Lesson = {
       run: 'off',
       at: 's5-misses',
       jump: true,
-      text: 'S1 leads term 1, and S5 is cut off. The other four have committed x=1 without it.',
+      text: 'S1 leads term 1, and S5 is cut off. x=1 has been committed on the other four.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {
@@ -184,7 +184,7 @@ export const backWithTerm17: Lesson = {
     },
     {
       id: 'summary',
-      text: 'A later term ends a leadership, whoever brings it. With PreVote a server that could not win starts none.',
+      text: 'A later term ends a leadership, whoever brings it. With PreVote, a partitioned server gets no majority of pre-votes, so its term does not grow. PreVote does not prevent every needless election: a delayed pre-vote can still let a server start one that it loses.',
     },
   ],
   quiz: ['q17'],

@@ -50,7 +50,7 @@ export const deafLeader: Lesson = {
           options: [{ text: 'S2.' }, { text: 'None.', right: true }, { text: 'All but S1.' }],
         },
         because:
-          'No answer reaches S1, so its commitIndex stays 0. The others hear its heartbeats and look for no new leader.',
+          'x=1 is committed, but no response reaches S1, so its commitIndex stays 0. The others hear its heartbeats and look for no new leader.',
       },
     },
     {

@@ -20,7 +20,7 @@ export const halfOfTheLinks: Lesson = {
       run: 'links',
       at: 'commits',
       jump: true,
-      text: 'Five of the ten links are down. S3 leads term 1 and still reaches a majority: it has just committed x=1. S4 reaches S2 alone.',
+      text: 'Five of the ten links are down. S3 leads term 1 and still reaches a majority: x=1 has just been committed. S4 reaches S2 alone.',
       highlight: [{ kind: 'server', server: 4 }],
     },
     {
@@ -148,7 +148,7 @@ export const halfOfTheLinks: Lesson = {
       id: 'stuck',
       at: 'no-progress',
       jump: true,
-      text: 'More than three seconds later S4 still leads and has committed nothing. PreVote alone keeps a leader that is good for nothing.',
+      text: 'More than three seconds later S4 still leads and has committed nothing. While S2 hears from S4 and S5 is down, no server can get three pre-votes.',
       highlight: [{ kind: 'server', server: 4 }],
     },
     {
@@ -159,7 +159,7 @@ export const halfOfTheLinks: Lesson = {
     },
     {
       id: 'summary',
-      text: 'PreVote keeps whoever leads. CheckQuorum ends a leadership without a majority. Each alone leaves a fault that the other cures.',
+      text: 'PreVote protects a leader while a majority still hears from it; an isolated leader is replaced. With S5 down, one follower was enough to block every election. CheckQuorum fixes that: a leader without a majority steps down.',
     },
   ],
   quiz: ['q26', 'q17'],

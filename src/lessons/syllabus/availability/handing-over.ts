@@ -117,7 +117,6 @@ export const handingOver: Lesson = {
       at: 's2-crashes',
       jump: true,
       text: 'Once more S1 is to hand over to S2. This time S2 crashes before S1’s word arrives. S1 takes no writes.',
-      highlight: [{ kind: 'server', server: 1 }],
       question: {
         ask: 'Click the server that leads half a second later.',
         prompt: {

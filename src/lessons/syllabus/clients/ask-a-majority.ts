@@ -56,7 +56,7 @@ export const askAMajority: Lesson = {
           ],
         },
         because:
-          'S3 commits its read and answers 2. S1 gives no answer, and so no wrong one. But each read costs an entry on disk.',
+          'S3’s read entry is committed, and S3 answers 2. S1 gives no answer, and so no wrong one. But each read costs an entry on disk.',
       },
     },
     {

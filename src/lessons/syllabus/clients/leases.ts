@@ -140,7 +140,8 @@ export const leases: Lesson = {
             {
               answer: 1,
               misconception: 'A follower that has just heard its leader votes for nobody else.',
-              because: 'That is loyalty, and plain Raft does not have it. S2 sees a newer term and a good log.',
+              because:
+                'That is leader stickiness. The paper adds it in §6, but it is not in Figure 2, and it is off here. S2 sees a higher term and an up-to-date log.',
             },
             {
               answer: 3,

@@ -19,7 +19,7 @@ export const newLeaderWaits: Lesson = {
       at: 'x-is-2',
       jump: true,
       shows: 'logs',
-      text: 'S1 does not reach S3. It has committed x=2 with S2, and has told C2 that it is done. Then it has crashed, before its next heartbeat.',
+      text: 'S1 does not reach S3. x=2 is committed on S1 and S2, and S1 has told C2 that it is done. Then S1 crashed, before its next heartbeat.',
       highlight: [{ kind: 'entry', server: 2, index: 3 }],
     },
     {
@@ -62,10 +62,11 @@ export const newLeaderWaits: Lesson = {
           right: [{ server: 2, index: 4 }],
           otherwise: {
             misconception: 'Copies of an older entry tell a new leader that it is committed.',
-            because: 'A leader counts copies for entries of its own term. Older ones are committed along with those.',
+            because:
+              'A leader counts copies for entries of its own term. commitIndex then moves past the older entries too.',
           },
         },
-        hint: 'Which entries may a leader commit by counting?',
+        hint: 'For which entries may a leader count copies?',
         until: 'commits',
         observe: {
           ask: 'How did S2’s commitIndex move?',

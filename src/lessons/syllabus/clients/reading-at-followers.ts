@@ -67,7 +67,7 @@ export const readingAtFollowers: Lesson = {
           kind: 'choice',
           options: [
             {
-              text: 'Both get 1',
+              text: 'C1 gets 1, and C3 gets 1',
               wrong: {
                 misconception: 'A server answers with whatever it has.',
                 because: 'C1 names index 3, so S3 waits until it has applied that entry.',
@@ -75,7 +75,7 @@ export const readingAtFollowers: Lesson = {
             },
             { text: 'C1 gets 2, and C3 gets 1', wrong: null },
             {
-              text: 'Both get 2',
+              text: 'C1 gets 2, and C3 gets 2',
               wrong: {
                 misconception: 'Monotonic reads are linearizable.',
                 because: 'C3 has seen nothing, so any state is new enough for it.',

@@ -95,7 +95,7 @@ export const staleRead: Lesson = {
             {
               answer: 5,
               misconception: 'A read returns the last entry of the log.',
-              because: 'S1 has not committed x=5, so it is not in its store.',
+              because: 'x=5 is not committed, so S1 has not applied it.',
             },
           ],
           otherwise: {
@@ -103,7 +103,7 @@ export const staleRead: Lesson = {
             because: 'The store holds what S1 has applied last, and that is x=1.',
           },
         },
-        hint: 'How far has S1 committed?',
+        hint: 'Which entries has S1 applied?',
         until: 'stale',
         observe: {
           ask: 'Whom did S1 ask before it answered?',
@@ -139,7 +139,7 @@ export const staleRead: Lesson = {
                 because: 'Servers must apply the same entries in the same order. S1 was merely behind.',
               },
             },
-            { text: 'None', wrong: null },
+            { text: 'None of the five', wrong: null },
           ],
         },
         hint: 'Has the read changed any log?',

@@ -55,8 +55,8 @@ export const leaderIsolated: Lesson = {
           ask: 'What did S1 do with the three writes?',
           options: [
             { text: 'It refused them.' },
-            { text: 'It stored them and did not commit them.', right: true },
-            { text: 'It stored and committed them.' },
+            { text: 'It stored them, but did not apply them.', right: true },
+            { text: 'It stored and applied them.' },
           ],
         },
         because: 'S1 stored entries 3 to 5, but nobody could confirm them. So commitIndex stays 2.',

@@ -11,7 +11,7 @@ export const normalElection: Lesson = {
   sections: ['§5.1', '§5.2'],
   teacher:
     'Let the class point at a server before the first timer ends. Count the votes aloud: the candidate’s own is the first. ' +
-    'Watch for those who wait for all five votes. 5 minutes. Next: Nobody wins.',
+    'Watch for those who wait for all five votes. 5 minutes. Next: Split votes.',
   runs: { election: { text: fourVotes } },
   steps: [
     {

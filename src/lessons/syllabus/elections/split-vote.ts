@@ -3,7 +3,7 @@ import type { Lesson } from '../../types.ts';
 export const splitVote: Lesson = {
   id: 'split-vote',
   part: 'elections',
-  title: 'Nobody wins',
+  title: 'Split votes',
   goal: 'Say why a term may end without a leader, and why a later one soon has one.',
   misconception: 'a tie breaks Raft, or that the servers must vote again in the same term.',
   minutes: 4,
@@ -60,7 +60,7 @@ export const splitVote: Lesson = {
             },
             {
               text: 'Nobody, now or later',
-              detail: 'Two and two: all four votes are given.',
+              detail: 'No votes are left.',
               wrong: null,
             },
             {

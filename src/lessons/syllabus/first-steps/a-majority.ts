@@ -26,7 +26,7 @@ export const aMajority: Lesson = {
       at: 'taken-2',
       question: {
         ask: 'S4 and S5 stay down. Which servers must hold x=2 before it is committed? Click them all.',
-        hint: 'A leader commits its own entry once a majority of all servers has stored it.',
+        hint: 'An entry of the leader’s term is committed once a majority of all servers has stored it.',
         prompt: {
           kind: 'server',
           right: [1, 2, 3],
@@ -39,13 +39,13 @@ export const aMajority: Lesson = {
             {
               answer: [1, 2],
               misconception: 'A majority of the servers that are up is enough.',
-              because: 'After the first answer S1 knew of two copies, and did not commit x=2.',
+              because: 'After the first response S1 knew of two copies, and did not advance commitIndex.',
               proof: 'first-answer-2',
             },
             {
               answer: [1, 3],
               misconception: 'A majority of the servers that are up is enough.',
-              because: 'After the first answer S1 knew of two copies, and did not commit x=2.',
+              because: 'After the first response S1 knew of two copies, and did not advance commitIndex.',
               proof: 'first-answer-2',
             },
             {
@@ -66,7 +66,7 @@ export const aMajority: Lesson = {
         },
         until: 'committed-2',
         observe: {
-          ask: 'When did S1 commit x=2?',
+          ask: 'When did S1 advance commitIndex to 2?',
           options: [
             { text: 'When the first follower had answered.' },
             { text: 'When both S2 and S3 had answered.', right: true },
@@ -94,11 +94,11 @@ export const aMajority: Lesson = {
           kind: 'choice',
           options: [
             {
-              text: 'S1 commits it once S2 has stored it',
+              text: 'It is committed once S2 has stored it',
               detail: 'Then all that are up have it.',
               wrong: {
                 misconception: 'A majority is counted of the servers that are up.',
-                because: 'S2 has stored x=3 here, and S1 does not commit it. Two of five are no majority.',
+                because: 'S2 has stored x=3 here, and it is not committed. Two of five are no majority.',
                 proof: 'two-copies',
               },
             },
@@ -126,8 +126,8 @@ export const aMajority: Lesson = {
         observe: {
           ask: 'How far did x=3 come?',
           options: [
-            { text: 'S1 and S2 stored it, and S1 committed it.' },
-            { text: 'S1 and S2 stored it, and nobody committed it.', right: true },
+            { text: 'S1 and S2 stored it, and it is committed.' },
+            { text: 'S1 and S2 stored it, and it is not committed.', right: true },
             { text: 'Only S1 stored it.' },
           ],
         },
@@ -140,7 +140,7 @@ export const aMajority: Lesson = {
     },
     {
       id: 'third-copy',
-      text: 'S3 restarts and stores x=3. Three of five have it now, so S1 commits it.',
+      text: 'S3 restarts and stores x=3. Three of five have it now, so it is committed.',
       at: 'committed-3',
       highlight: [{ kind: 'entry', server: 3, index: 3 }],
     },

@@ -10,7 +10,7 @@ export const anOrderedLog: Lesson = {
   minutes: 6,
   sections: ['§2', '§5.3'],
   teacher:
-    'Let two students shout a value each, and write down the one that you heard first: that is the leader. Watch for clocks: no time of day is in any message. Six minutes. Next: One leader per term.',
+    'Let two students shout a value each, and write down the one that you heard first: that is the leader. Watch for clocks: no time of day is in any message. Six minutes. Next: Terms and votes.',
   runs: { main: { text: orderedLog } },
   steps: [
     {

@@ -88,7 +88,7 @@ export const losingALeaderLesson: Lesson = {
           kind: 'choice',
           options: [
             {
-              text: 'S1 commits it',
+              text: 'It is committed',
               detail: 'S1 is still a leader, so its writes count.',
               wrong: {
                 misconception: 'Whatever a leader takes is committed.',
@@ -96,8 +96,8 @@ export const losingALeaderLesson: Lesson = {
               },
             },
             {
-              text: 'S1 stores it, but cannot commit it in term 3',
-              detail: 'It cannot gather enough copies.',
+              text: 'S1 stores it, uncommitted',
+              detail: 'In term 3 it cannot gather enough copies.',
               wrong: null,
             },
             {
@@ -136,7 +136,7 @@ export const losingALeaderLesson: Lesson = {
     },
     {
       id: 'the-other-side',
-      text: 'S4 takes x=9 and sends it to S3 and S5. Three of five hold it, so S4 commits it.',
+      text: 'S4 takes x=9 and sends it to S3 and S5. Three of five hold it, so it is committed.',
       at: 'committed-9',
       shows: 'logs',
       highlight: [{ kind: 'entry', server: 4, index: 2 }],

@@ -4,7 +4,7 @@ import oneVoteEach from './one-vote-each.json?raw';
 export const oneLeaderPerTerm: Lesson = {
   id: 'one-leader-per-term',
   part: 'first-steps',
-  title: 'One leader per term',
+  title: 'Terms and votes',
   goal: 'Explain why two candidates of one term cannot both become leader.',
   misconception: 'the first candidate always wins, or the servers choose the best one.',
   minutes: 6,

@@ -15,7 +15,7 @@ export const theWholeLog: Lesson = {
   steps: [
     {
       id: 'committed',
-      text: 'S1 leads term 1 and has committed x=1 of this term: S1, S2 and S3 hold it. The client has been told. S4 and S5 have not heard of it.',
+      text: 'S1 leads term 1, and its entry x=1 is committed: S1, S2 and S3 hold it. The client has been told. S4 and S5 have not heard of it.',
       at: 'done',
       jump: true,
       shows: 'logs',

@@ -65,7 +65,7 @@ export const tour: Lesson = {
         does: 'Choose Write, send x=1, and watch it go round.',
         until: { condition: 'clientHears', args: { outcome: 'done' } },
         hint: 'The key W opens it as well. If the clock stands still, press Play.',
-        because: 'A majority had stored the entry, so the leader could commit it and answer the client.',
+        because: 'A majority had stored the entry, so it was committed, and the leader answered the client.',
       },
     },
     {

@@ -3,7 +3,7 @@ import type { Lesson } from '../../types.ts';
 export const commitIndex: Lesson = {
   id: 'commit-index',
   part: 'loss',
-  title: 'commitIndex is not on disk',
+  title: 'commitIndex and restarts',
   goal: 'Say why commitIndex never goes back while a server is up, and why it may start again from 0.',
   misconception: 'commitIndex must be on disk, or committed entries could be lost.',
   minutes: 6,
@@ -113,13 +113,14 @@ export const commitIndex: Lesson = {
       at: 's2-leads',
       text: 'S2 leads term 2 and appends a no-op at once. It still does not know what is committed.',
       question: {
-        ask: 'Click the entry whose copies S2 will count to commit again.',
+        ask: 'Click the entry whose copies S2 will count to advance commitIndex.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 3 }],
           otherwise: {
-            misconception: 'A new leader commits old entries by counting their copies.',
-            because: 'It counts only entries of its own term (CM-1). Those before are committed with it (CM-2).',
+            misconception: 'A new leader advances commitIndex by counting copies of old entries.',
+            because:
+              'It counts only entries of its own term (CM-1). commitIndex then moves past the earlier entries too (CM-2).',
           },
         },
         hint: 'Which entry is of S2’s own term?',
@@ -128,7 +129,8 @@ export const commitIndex: Lesson = {
           ask: 'How far did S2’s commitIndex go in that one event?',
           options: [{ text: 'From 0 to 1.' }, { text: 'From 0 to 3.', right: true }, { text: 'From 2 to 3.' }],
         },
-        because: 'Entry 3 of term 2 is on two of three servers. Committing it commits entries 1 and 2 as well (CM-2).',
+        because:
+          'Entry 3 of term 2 is on two of three servers. So S2 learns that entries 1 and 2 are committed as well (CM-2).',
       },
       claims: [
         'commits-by-its-own-term',

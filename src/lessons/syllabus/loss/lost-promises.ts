@@ -10,7 +10,7 @@ export const lostPromises: Lesson = {
   sections: ['§5.1', '§5.2', 'diss. §3.8'],
   teacher:
     'One of the three hard questions of the Raft user study. The disk is at fault here, not the protocol. ' +
-    'Ask each time which promise was broken: a vote, and then an acknowledgement. 8 minutes. Next: commitIndex is not on disk.',
+    'Ask each time which promise was broken: a vote, and then an acknowledgement. 8 minutes. Next: commitIndex and restarts.',
   runs: { vote: { scenario: 'forgotten-vote' }, entry: { scenario: 'forgotten-entry' } },
   steps: [
     {
@@ -144,7 +144,7 @@ export const lostPromises: Lesson = {
     {
       id: 'what-is-removed',
       at: 's3-commits',
-      text: 'S3 takes x=2 at index 1, and S2 stores it. That makes two of three, so S3 commits x=2.',
+      text: 'S3 takes x=2 at index 1, and S2 stores it. That makes two of three, so S3 advances commitIndex and applies x=2.',
       question: {
         ask: 'S3’s messages reach S1. Click the entry that is removed.',
         prompt: {

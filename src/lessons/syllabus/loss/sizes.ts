@@ -136,7 +136,7 @@ export const sizes: Lesson = {
     {
       id: 'three-write',
       at: 'second-write',
-      text: 'The two that are left commit x=2 as well. The client noticed only a short wait.',
+      text: 'x=2 is committed on the two that are left. The client noticed only a short wait.',
       claims: [],
     },
     {
@@ -185,7 +185,7 @@ export const sizes: Lesson = {
           options: [
             { text: 'One: its own.' },
             { text: 'Two: its own and S2’s.', right: true },
-            { text: 'Three, and it commits.' },
+            { text: 'Three: a majority.' },
           ],
         },
         because: 'S1 counts two of four copies, and four servers need three. The other half has two as well.',

@@ -61,7 +61,7 @@ export const aNewServer: Lesson = {
     {
       id: 'becomes-a-member',
       at: 'four',
-      text: 'Now S4 has the log. S1 has made it a member, and S1, S2 and S4 have committed that: three of four.',
+      text: 'Now S4 has the log. S1 made it a member by appending a configuration entry. That entry is committed, because S1, S2 and S4 have it: three of four.',
       highlight: [{ kind: 'log', server: 4 }],
     },
     {
@@ -108,25 +108,33 @@ export const aNewServer: Lesson = {
       run: 'learner',
       at: 'two-copies',
       jump: true,
-      text: 'S4 is a learner here: it is sent all entries and does not count. S1 and S4 have x=1, and it is not committed.',
+      text: 'Here S1, S2 and S3 are voters, and S4 is a learner: it receives every entry but is not a voter. S1 and S4 have stored x=1.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
-        ask: 'One more copy is enough. On which servers could it be? Click them.',
+        ask: 'Click every server whose copy of x=1 counts toward a majority right now.',
         prompt: {
           kind: 'server',
-          right: [2, 3],
+          right: [1],
+          wrong: [
+            {
+              answer: [1, 4],
+              misconception: 'Every copy counts.',
+              because: 'A learner’s copy does not count. S1 still needs a copy on S2 or S3.',
+            },
+          ],
           otherwise: {
-            misconception: 'Each copy counts.',
-            because: 'The voters are S1, S2 and S3, and of these S1 has it. S2 or S3 makes it two of three.',
+            misconception: 'A server counts whether or not it is a voter that has the entry.',
+            because: 'A copy counts when a voter has stored it. S4 is not a voter, and S2 and S3 did not have x=1 yet.',
           },
         },
-        hint: 'Who is a voter and lacks x=1?',
+        hint: 'Which of the servers with x=1 are voters?',
         until: 'committed',
         observe: {
           ask: 'How many voters have x=1 now?',
           options: [{ text: 'Two of three.', right: true }, { text: 'Three of four.' }],
         },
-        because: 'S2 stored it: two of three voters. The learner’s copy made no difference (LN-1).',
+        because:
+          'S1’s copy counted, and the learner’s did not (LN-1). x=1 was committed once S2 stored it: two of three voters.',
       },
     },
     {

@@ -3,7 +3,7 @@ import type { Lesson } from '../../types.ts';
 export const bothMustAgree: Lesson = {
   id: 'both-must-agree',
   part: 'members',
-  title: 'Old and new members agree',
+  title: 'Joint consensus',
   goal: 'Say at each moment of a change who must agree, also when the leader crashes.',
   misconception: 'while the members change, a majority of all servers decides.',
   minutes: 8,
@@ -29,16 +29,25 @@ export const bothMustAgree: Lesson = {
     {
       id: 'three-of-five',
       at: 'three-of-five',
-      text: 'S1, S2 and S3 have entry 2. That is three of five servers, and it is not committed.',
+      text: 'S1, S2 and S3 have entry 2. That is three of the five servers.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
-        ask: 'Two servers are left, and one of them is enough. Which two? Click them.',
+        ask: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
-          kind: 'server',
-          right: [4, 5],
+          kind: 'number',
+          right: 1,
+          unit: '',
+          wrong: [
+            {
+              answer: 0,
+              misconception: 'A majority of all servers decides.',
+              because: 'All three old servers have the entry, but just one of the three new servers does: S3.',
+            },
+          ],
           otherwise: {
-            misconception: 'A majority of all servers decides.',
-            because: 'The old members have agreed: three of three. Of the new ones S3 alone has the entry.',
+            misconception: 'Every new server has to store the entry.',
+            because:
+              'A majority of each configuration is enough. S3 and either S4 or S5 are a majority of {S3, S4, S5}.',
           },
         },
         hint: 'Count the new members by themselves: S3, S4 and S5.',
@@ -163,7 +172,7 @@ export const bothMustAgree: Lesson = {
     },
     {
       id: 'summary',
-      text: 'First the old members decide, then both, then the new ones. A crash undoes the change or the next leader finishes it.',
+      text: 'First the old configuration decides, then both, then the new one. After a crash, the next leader either overwrites the change or finishes it. Keep the old servers running until the new configuration is committed: an election may still need them.',
     },
   ],
   quiz: ['q20'],

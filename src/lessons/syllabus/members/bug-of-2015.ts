@@ -26,7 +26,7 @@ export const bugOf2015: Lesson = {
     {
       id: 'second-change',
       at: 'x-committed',
-      text: 'S2 has won term 2 with S3 and S4. It has removed S1. S2 and S4 have committed that, and then x=1. The client was told that it is done.',
+      text: 'S2 has won term 2 with S3 and S4. It has removed S1. That change and then x=1 were committed on S2 and S4. The client was told that it is done.',
       highlight: [
         { kind: 'log', server: 2 },
         { kind: 'log', server: 4 },

@@ -45,7 +45,7 @@ export const inTwoMinutes: Lesson = {
     {
       id: 'new-decide',
       at: 'new',
-      text: 'Both groups have agreed. Then S1 has written the new members alone, and from now on three of five are enough.',
+      text: 'Once the joint configuration was committed, S1 appended the new configuration. From that moment, three of five were enough for S1.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
     },
     {

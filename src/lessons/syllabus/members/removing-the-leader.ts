@@ -24,16 +24,25 @@ export const removingTheLeader: Lesson = {
       at: 'one-copy',
       jump: true,
       shows: 'logs',
-      text: 'S1 leads three servers and has been asked to remove itself. Look at entry 2: it names S2 and S3. S1 and S2 have it, and it is not committed.',
+      text: 'S1 leads three servers and has been asked to remove itself. Look at entry 2: it names S2 and S3. S1 and S2 have stored it.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
-        ask: 'Which server has to store entry 2 as well? Click it.',
+        ask: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
-          kind: 'server',
-          right: [3],
+          kind: 'number',
+          right: 1,
+          unit: '',
+          wrong: [
+            {
+              answer: 0,
+              misconception: 'Two copies on three servers are enough.',
+              because:
+                'S1 is not in the new configuration, so its copy does not count. A majority of {S2, S3} is both servers.',
+            },
+          ],
           otherwise: {
-            misconception: 'Two copies on three servers are enough.',
-            because: 'There are two members by entry 2, and S1 is none of them. Both have to have it.',
+            misconception: 'The copy on S2 does not count yet.',
+            because: 'S2 is in the new configuration, so its copy counts. S3’s copy is the one that is missing.',
           },
         },
         hint: 'Who are the members by entry 2?',
@@ -59,7 +68,7 @@ export const removingTheLeader: Lesson = {
           options: [
             {
               text: 'They refuse it',
-              detail: 'It is removed.',
+              detail: 'It has been removed from the cluster.',
               wrong: {
                 misconception: 'All know who has been removed.',
                 because: 'S2 and S3 have not heard of it, and S1’s log is not behind.',
@@ -93,7 +102,6 @@ export const removingTheLeader: Lesson = {
       jump: true,
       shows: 'timeline',
       text: 'Another cluster, with four servers. The leader has just removed S1, which is a follower. From now on S1 is sent nothing more, and it goes on running.',
-      highlight: [{ kind: 'server', server: 1 }],
       question: {
         ask: 'Which server starts the next election? Click it.',
         prompt: {

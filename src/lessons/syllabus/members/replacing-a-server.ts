@@ -4,7 +4,7 @@ export const replacingAServer: Lesson = {
   id: 'replacing-a-server',
   part: 'members',
   title: 'Replacing a server',
-  goal: 'Replace a server in the right order, and say why it gets a new name.',
+  goal: 'Explain when the order of a replacement matters, and why the new server gets a new name.',
   misconception: 'a server with an empty disk can come back and copy what it lacks.',
   minutes: 7,
   sections: ['§5.1', 'diss. §4.4'],
@@ -25,39 +25,40 @@ export const replacingAServer: Lesson = {
       at: 'asked',
       jump: true,
       shows: 'logs',
-      text: 'S3 is dead for good. S2 leads, and it has been asked to replace S3. A new server has started: S4. It takes two entries to change the members.',
+      text: 'S3 is dead for good. S2 leads, and it has been asked to replace S3 with a new server, S4. That takes two single-server changes. Here S2 adds S4 first, and then removes S3.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        ask: 'How many members does the first of the two entries name?',
+        ask: 'How many servers must store the entry that adds S4 before it is committed?',
         prompt: {
           kind: 'number',
-          right: 4,
+          right: 3,
           unit: '',
           wrong: [
             {
               answer: 2,
-              misconception: 'The dead server has to go before a new one can come.',
+              misconception: 'A dead server does not count, or the old configuration decides.',
               because:
-                'The new one comes first, once it has the log. If it did not come up, the members would stay as they are.',
+                'The new configuration takes effect when it is appended. It has four servers, including the dead S3.',
             },
             {
-              answer: 3,
-              misconception: 'One server takes the place of another in one step.',
-              because: 'That changes two members at once. One at a time is safe, so it takes two steps.',
+              answer: 4,
+              misconception: 'Every server has to agree to a membership change.',
+              because: 'A configuration entry needs a majority, like any other entry.',
             },
           ],
           otherwise: {
-            misconception: 'The members are counted by who is alive.',
-            because: 'The entry names S1, S2, S3 and S4, dead or alive.',
+            misconception: 'The leader can change the configuration by itself.',
+            because: 'The entry needs a majority of {S1, S2, S3, S4}.',
           },
         },
-        hint: 'Does the new server come first, or does the old one go?',
+        hint: 'Which servers are in the configuration once S2 appends the entry?',
         until: 'added',
         observe: {
           ask: 'Is S3 still a member?',
           options: [{ text: 'Yes.', right: true }, { text: 'No.' }],
         },
-        because: 'First S4 becomes a member, when it has the log. Then S3 is removed (MC-14).',
+        because:
+          'S1, S2 and S4 are three of four. Removing S3 first would be valid too, because a dead server contributes nothing (MC-14).',
       },
     },
     {
@@ -125,8 +126,8 @@ export const replacingAServer: Lesson = {
       run: 'oldName',
       at: 'empty',
       jump: true,
-      text: 'And here S3 got a new disk and came back as S3. Before that, S1 and S3 had committed x=1. S2 lacks x=1 and asks for votes.',
-      highlight: [{ kind: 'log', server: 3 }],
+      text: 'And here S3 got a new disk and came back as S3. Before that, x=1 was committed on S1 and S3. S2 lacks x=1 and asks for votes.',
+      highlight: [{ kind: 'server', server: 2 }],
       question: {
         ask: 'Which server votes for S2, besides S2 itself? Click it.',
         prompt: {
@@ -155,7 +156,7 @@ export const replacingAServer: Lesson = {
     },
     {
       id: 'summary',
-      text: 'Add the new server, then remove the old one. And give the new one a new name: it has promised nothing, so it can break no promise.',
+      text: 'If the old server still runs, add the new one first. If it is dead, either order works. Give the new server a new name, because it lacks the old server’s votes and entries.',
     },
   ],
   quiz: ['q32'],

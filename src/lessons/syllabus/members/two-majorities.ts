@@ -10,7 +10,7 @@ export const twoMajorities: Lesson = {
   sections: ['§6', 'diss. §4.1'],
   teacher:
     'This is Figure 10. Draw S1 to S5 in a row, and circle the voters of S2 and those of S4. Ask which server could have said no to the second one. ' +
-    'The question behind it: who knows of the new members, and from when on? 6 minutes. Next: Old and new members agree.',
+    'The question behind it: who knows of the new members, and from when on? 6 minutes. Next: Joint consensus.',
   runs: { main: { scenario: 'figure-10' } },
   steps: [
     {
@@ -18,7 +18,7 @@ export const twoMajorities: Lesson = {
       at: 'three',
       jump: true,
       shows: 'logs',
-      text: 'S1 leads three members, and x=1 is committed. Two more are to join. One rule is off here: one at a time. So S1 may add both in a single step.',
+      text: 'S1 leads three members, and x=1 is committed. Two more are to join. Raft has two safe algorithms for that: single-server changes and joint consensus. Here S1 uses neither, and adds both servers in a single step.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
@@ -101,7 +101,7 @@ export const twoMajorities: Lesson = {
       id: 'two-histories',
       shows: 'logs',
       at: 's4-commits',
-      text: 'Both go on. S2 has committed x=2 with S3, and S4 has committed x=4 with S1 and S5. Both clients were told that it is done.',
+      text: 'Both continue. S2 has applied x=2 after S3 stored it, and S4 has applied x=4 after S1 and S5 stored it. Both clients were told that it is done.',
       highlight: [
         { kind: 'log', server: 2 },
         { kind: 'log', server: 4 },
@@ -112,11 +112,11 @@ export const twoMajorities: Lesson = {
       at: 'two-leaders',
       jump: true,
       compare: 'rule',
-      text: 'The same with the rule on, side by side. S1 has written that old and new members must both agree. S4 gets the same votes, and does not lead.',
+      text: 'Side by side: the same run with joint consensus (§6). S1 has appended a joint configuration, which needs a majority of both the old and the new servers. S4 gets the same votes, and does not lead.',
     },
     {
       id: 'summary',
-      text: 'Servers hear of new members one after the other. So for a while two majorities count, and they have to share a server.',
+      text: 'Servers hear of new members one after the other. So for a while two configurations are in use, and their majorities must overlap. Single-server changes ensure that by adding or removing one voter at a time. Joint consensus ensures it by requiring both majorities.',
     },
   ],
   quiz: ['q31'],

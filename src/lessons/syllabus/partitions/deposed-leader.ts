@@ -3,7 +3,7 @@ import type { Lesson } from '../../types.ts';
 export const deposedLeader: Lesson = {
   id: 'deposed-leader',
   part: 'partitions',
-  title: 'A deposed leader commits',
+  title: 'A deposed leader',
   goal: 'Decide which entries a leader of an old term can still commit, and why none of them is lost.',
   misconception: 'an old leader can do nothing any more once a new one is elected.',
   minutes: 8,
@@ -49,7 +49,7 @@ export const deposedLeader: Lesson = {
               },
             },
             {
-              text: 'S3 stores it, S1 may not commit it',
+              text: 'S3 stores it, but it is not committed',
               detail: 'S1 was deposed.',
               wrong: {
                 misconception: 'An election ends the power of an old leader at once.',
@@ -57,7 +57,7 @@ export const deposedLeader: Lesson = {
               },
             },
             {
-              text: 'S1 commits it, and S2 may overwrite it',
+              text: 'It is committed, but S2 may overwrite it',
               detail: 'S2 leads now.',
               wrong: {
                 misconception: 'A new leader may lack what an old leader still commits.',
@@ -67,7 +67,7 @@ export const deposedLeader: Lesson = {
               },
             },
             {
-              text: 'S1 commits it, and it stays',
+              text: 'It is committed, and it stays',
               detail: 'S2 holds it too.',
               wrong: null,
             },
@@ -84,7 +84,7 @@ export const deposedLeader: Lesson = {
           ],
         },
         because:
-          'S2 confirmed x=1 while it was in term 1. With S3’s copy that makes three of five, so S1 commits (CM-1).',
+          'S2 confirmed x=1 while it was in term 1. With S3’s copy that makes three of five, so x=1 is committed (CM-1).',
       },
       speaker: 'Let neighbours argue for two minutes before the reveal.',
       claims: ['a-deposed-leader-can-commit', 'later-leaders-hold-it', 'leaders-only-append'],

@@ -10,7 +10,7 @@ export const minorityPartition: Lesson = {
   sections: ['§5.2', '§5.3'],
   teacher:
     'Stop when two servers say “leader” and ask whether that is split brain. It would be only within one term. ' +
-    'Watch for “S1 steps down when S3 wins”: nothing of term 2 can reach it. 7 minutes. Next: A deposed leader commits.',
+    'Watch for “S1 steps down when S3 wins”: nothing of term 2 can reach it. 7 minutes. Next: A deposed leader.',
   runs: { cut: { scenario: 'minority-partition' } },
   steps: [
     {
@@ -108,7 +108,7 @@ export const minorityPartition: Lesson = {
           ],
           otherwise: {
             misconception: 'A follower can commit what it holds.',
-            because: 'Only a leader counts copies and commits. Followers learn of it.',
+            because: 'Only a leader replicates entries and counts copies. Followers learn commitIndex from it.',
           },
         },
         hint: 'A commit needs a majority of all servers, just like an election.',
@@ -117,7 +117,7 @@ export const minorityPartition: Lesson = {
           ask: 'How many servers hold x=2?',
           options: [{ text: 'Two: S3 and S4.' }, { text: 'Three: S3, S4 and S5.', right: true }, { text: 'All five.' }],
         },
-        because: 'S5 confirmed the third copy, so S3 committed x=2 (CM-1). S1’s x=1 has no majority.',
+        because: 'S5 confirmed the third copy, so S3 advanced commitIndex to 1 (CM-1). S1’s x=1 has no majority.',
       },
       claims: ['nothing-new-in-the-old-term', 'commits-with-a-majority', 'followers-learn-of-commits'],
     },

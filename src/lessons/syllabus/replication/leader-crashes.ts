@@ -33,7 +33,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'back-again',
       at: 's1-restarts',
-      text: 'S2 leads term 2 and has committed y=2 at index 1. S1 is back, with x=1 at index 1.',
+      text: 'S2 leads term 2, and y=2 is committed at index 1. S1 is back, with x=1 at index 1.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 2 },
@@ -87,13 +87,14 @@ export const leaderCrashes: Lesson = {
       at: 's2-leads',
       text: 'S2 leads term 2. It brings x=1 to S3 and S4. Then S2 knows of three copies, its own among them.',
       question: {
-        ask: 'Will S2 commit x=1 then?',
+        ask: 'Is x=1 committed then?',
         hint: 'Of which term is x=1, and which term does S2 lead?',
         prompt: {
           kind: 'choice',
           options: [
             {
-              text: 'Yes, it is on a majority',
+              text: 'Yes',
+              detail: 'It is on a majority of the servers.',
               wrong: {
                 misconception: 'An entry on a majority is committed, whatever its term.',
                 because: 'x=1 is from term 1. A leader counts copies of entries of its own term alone.',
@@ -101,7 +102,8 @@ export const leaderCrashes: Lesson = {
             },
             { text: 'No, not yet', detail: 'It is from an older term.', wrong: null },
             {
-              text: 'No, it never will',
+              text: 'No, and it never will be',
+              detail: 'Its leader has crashed.',
               wrong: {
                 misconception: 'Entries of an older term can never be committed.',
                 because: 'They are committed together with the next entry of the leader’s own term.',
@@ -112,8 +114,8 @@ export const leaderCrashes: Lesson = {
         },
         until: 'on-majority',
         observe: {
-          ask: 'How far has S2 committed?',
-          options: [{ text: 'Up to x=1.' }, { text: 'Nothing yet.', right: true }, { text: 'Up to index 2.' }],
+          ask: 'How far has S2 advanced commitIndex?',
+          options: [{ text: 'Up to x=1.' }, { text: 'Not at all.', right: true }, { text: 'Up to index 2.' }],
         },
         because: 'S2 leads term 2 and may count copies of entries of term 2 alone (CM-1). The part Safety shows why.',
       },
@@ -123,7 +125,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'both-committed',
       at: 'both-committed',
-      text: 'A write of term 2 reaches a majority. S2 commits it, and x=1 before it. x=1 happened after all.',
+      text: 'A write of term 2 reaches a majority. So it is committed, and x=1 with it. x=1 happened after all.',
       claims: ['commits-older-entries-with-its-own', 'a-write-can-outlive-its-leader'],
     },
     {

@@ -10,7 +10,7 @@ export const logReplication: Lesson = {
   sections: ['§5.3'],
   teacher:
     'Count copies aloud: the leader’s own is the first. Stop at the client’s answer and ask who has applied x=1. ' +
-    'Watch for “stored means committed” and “committed means everybody knows”. 6 minutes. Next: A slow follower slows nobody.',
+    'Watch for “stored means committed” and “committed means everybody knows”. 6 minutes. Next: Slow and crashed followers.',
   runs: { main: { scenario: 'log-replication' } },
   steps: [
     {
@@ -30,7 +30,7 @@ export const logReplication: Lesson = {
       text: 'Four messages with entry 1 are on their way. S2’s copy comes first, then S3’s.',
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 2 } }],
       question: {
-        ask: 'How many servers must have entry 1 before S1 may commit it?',
+        ask: 'How many servers must have entry 1 before it is committed?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -45,7 +45,8 @@ export const logReplication: Lesson = {
             {
               answer: 2,
               misconception: 'One backup is enough.',
-              because: 'With two copies S1 committed nothing. S3, S4 and S5 could still elect a leader without x=1.',
+              because:
+                'With two copies, entry 1 was not committed. S3, S4 and S5 could still elect a leader without x=1.',
               proof: 'two-copies',
             },
             {
@@ -56,7 +57,7 @@ export const logReplication: Lesson = {
             {
               answer: 5,
               misconception: 'An entry is committed only when every server has it.',
-              because: 'S4 and S5 did not have it when S1 committed it.',
+              because: 'S4 and S5 did not have it when it was committed.',
             },
           ],
           otherwise: {
@@ -67,17 +68,18 @@ export const logReplication: Lesson = {
         hint: 'Any two majorities must share a server.',
         until: 'committed',
         observe: {
-          ask: 'After whose confirmation did S1 commit entry 1?',
+          ask: 'After whose response did S1 advance commitIndex to 1?',
           options: [{ text: 'After S2’s.' }, { text: 'After S3’s.', right: true }, { text: 'After S5’s.' }],
         },
-        because: 'S1, S2 and S3 are a majority of five. With S3’s confirmation S1 commits entry 1 (CM-1).',
+        because:
+          'S1, S2 and S3 are a majority of five. Entry 1 is committed once S3 stores it. S1 learns that from S3’s response, and advances commitIndex (CM-1).',
       },
       speaker: 'Whoever says two forgets that S3, S4 and S5 are a majority without x=1. S1’s crash alone can lose it.',
       claims: ['commits-with-a-majority', 'a-minority-may-lack-it'],
     },
     {
       id: 'who-applied',
-      text: 'S1 has committed entry 1, and its answer is on the way to the client.',
+      text: 'S1 has advanced commitIndex to 1, and its answer is on the way to the client.',
       question: {
         ask: 'Which servers have applied x=1 when the client has its answer? Click them.',
         prompt: {
@@ -129,15 +131,17 @@ export const logReplication: Lesson = {
           kind: 'choice',
           options: [
             {
-              text: 'Nothing, it is empty',
+              text: 'Nothing',
+              detail: 'A heartbeat without entries changes nothing.',
               wrong: {
                 misconception: 'A heartbeat only says that the leader is alive.',
                 because: 'It carries leaderCommit, and all four applied x=1 because of it.',
               },
             },
-            { text: 'Apply x=1', detail: 'It tells them how far the leader has committed.', wrong: null },
+            { text: 'Apply x=1', detail: 'It tells them the leader’s commitIndex.', wrong: null },
             {
-              text: 'Ask S1 whether they may apply x=1',
+              text: 'Ask S1',
+              detail: 'They need its permission to apply x=1.',
               wrong: {
                 misconception: 'Followers ask for permission.',
                 because: 'No question was sent. They only answer.',

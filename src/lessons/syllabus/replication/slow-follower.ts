@@ -3,7 +3,7 @@ import type { Lesson } from '../../types.ts';
 export const slowFollower: Lesson = {
   id: 'slow-follower',
   part: 'replication',
-  title: 'A slow follower slows nobody',
+  title: 'Slow and crashed followers',
   goal: 'Explain what a write waits for while a server is down, and how that server catches up.',
   misconception: 'every write waits for the slowest server.',
   minutes: 4,
@@ -54,7 +54,7 @@ export const slowFollower: Lesson = {
         hint: 'S1 counts its own copy first.',
         until: 'first-commit',
         observe: {
-          ask: 'How many copies did S1 know of when it committed entry 1?',
+          ask: 'How many copies did S1 know of when it advanced commitIndex to 1?',
           options: [{ text: 'Two.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
         because: 'S1 and the two fastest followers make three of five. Nobody waits for the others.',

@@ -35,7 +35,7 @@ export const figure8Rule: Lesson = {
           kind: 'choice',
           options: [
             {
-              text: 'Commit entry 2',
+              text: 'Advance commitIndex to 2',
               detail: 'It took the entry itself.',
               wrong: {
                 misconception: 'A leader may count whatever it has written itself.',
@@ -59,7 +59,7 @@ export const figure8Rule: Lesson = {
           ask: 'Was the client told that x=A is done?',
           options: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
-        because: 'Entry 2 is of term 2. S1 leads term 4 and must not commit it by counting.',
+        because: 'Entry 2 is of term 2. S1 leads term 4, so three copies do not make entry 2 committed.',
       },
       claims: ['commits-by-its-own-term', 'leaders-only-append'],
     },
@@ -88,7 +88,7 @@ export const figure8Rule: Lesson = {
       id: 'how-far',
       text: 'Entry 3 goes to S2 and S3. They hold entry 2 already.',
       question: {
-        ask: 'How far will S1 commit then? Give the last index.',
+        ask: 'What will S1’s commitIndex be then?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -121,7 +121,7 @@ export const figure8Rule: Lesson = {
           ask: 'Which commands did S1 apply at that moment?',
           options: [{ text: 'y=C alone.' }, { text: 'x=1, x=A and y=C.', right: true }, { text: 'x=1 and x=A.' }],
         },
-        because: 'Entry 3 is of term 4 and on three of five. It commits all entries before it.',
+        because: 'Entry 3 is of term 4 and on three of five. So it is committed, along with every entry before it.',
       },
       claims: ['commits-older-entries-with-its-own'],
     },
@@ -159,14 +159,14 @@ export const figure8Rule: Lesson = {
           ask: 'How many votes did S5 have, its own included?',
           options: [{ text: 'One.' }, { text: 'Two.', right: true }, { text: 'Four.' }],
         },
-        because: 'S5 has two of five votes. What S1 committed is on a majority that refuses S5.',
+        because: 'S5 has two of five votes. The committed entries are on a majority, which rejects S5.',
       },
       claims: ['votes-for-no-log-behind', 'its-own-entry-protects-older-ones'],
     },
     {
       id: 'summary',
       at: 'end',
-      text: 'S2 leads now, and still has to commit an entry of its own term. So in the paper each new leader appends an empty one at once: it commits all before it.',
+      text: 'S2 leads now. To advance its commitIndex, it needs an entry of its own term on a majority. So in the paper, each new leader immediately appends a no-op entry.',
       claims: ['commits-older-entries-with-its-own'],
     },
   ],

@@ -3,8 +3,8 @@ import type { Lesson } from '../../types.ts';
 export const figure8: Lesson = {
   id: 'figure-8',
   part: 'safety',
-  title: 'Committed too early, and lost',
-  goal: 'Follow how an entry on a majority is overwritten when a leader commits by counting copies alone.',
+  title: 'Figure 8 without the commit rule',
+  goal: 'Follow how an entry on a majority is overwritten when a leader advances commitIndex just by counting copies.',
   misconception: 'an entry on a majority of servers is committed.',
   minutes: 8,
   sections: ['§5.4.2'],
@@ -18,7 +18,7 @@ export const figure8: Lesson = {
       at: 'entry-1',
       jump: true,
       shows: 'logs',
-      text: 'Figure 8 of the paper, with one rule switched off. Here a leader commits whatever is on a majority. Entry 1 is everywhere.',
+      text: 'Figure 8 of the paper, with one rule switched off. Here a leader treats any entry on a majority as committed. Entry 1 is everywhere.',
     },
     {
       id: 'a',
@@ -50,13 +50,14 @@ export const figure8: Lesson = {
         prompt: {
           kind: 'choice',
           options: [
-            { text: 'Commit entry 2 and apply x=A', detail: 'Three of five have it.', wrong: null },
+            { text: 'Advance commitIndex, apply x=A', detail: 'Three of five have it.', wrong: null },
             {
               text: 'Wait for a fourth copy',
               detail: 'S4 and S5 lack it.',
               wrong: {
                 misconception: 'More than a majority is needed for old entries.',
-                because: 'S1 counted three of five and committed. A fourth copy would not make it safe either.',
+                because:
+                  'S1 counted three of five and advanced commitIndex. A fourth copy would not make it safe either.',
               },
             },
             {
@@ -64,7 +65,7 @@ export const figure8: Lesson = {
               detail: 'Entry 2 is from term 2.',
               wrong: {
                 misconception: 'The rule is on.',
-                because: 'That is what Raft does. Here the rule is off, so S1 committed at once.',
+                because: 'That is what Raft does. Here the rule is off, so S1 advanced commitIndex immediately.',
               },
             },
           ],
@@ -147,8 +148,8 @@ export const figure8: Lesson = {
           wrong: [
             {
               answer: '1 2',
-              misconception: 'A follower knows at once what its leader has committed.',
-              because: 'S3 does not know that anybody committed it. It follows its leader.',
+              misconception: 'A follower keeps an entry that an earlier leader has applied.',
+              because: 'S3 does not know that S1 applied x=A. It follows its leader.',
             },
             {
               answer: '1 2 3',

@@ -11,7 +11,7 @@ export const logRepair: Lesson = {
   teacher:
     'The six logs of Figure 7 again; nextIndex now goes back by whole terms: 19 refusals become 6. ' +
     'Let everybody write S7’s log on paper first. Watch for “logs are merged” and “the longer log keeps its end”. ' +
-    'Ask why the paper calls this optional: failures are rare. 6 minutes. Next: Committed too early, and lost.',
+    'Ask why the paper calls this optional: failures are rare. 6 minutes. Next: Figure 8 without the commit rule.',
   runs: { main: { scenario: 'figure-7-skipping' } },
   steps: [
     {

@@ -39,7 +39,7 @@ export const threeServers: Lesson = {
     {
       id: 'who-can-overwrite',
       at: 'counted',
-      text: 'S3 has stored x=A. S1 counts two copies on three servers, commits x=A and applies it. Then S1 will crash, and S2 will come back.',
+      text: 'S3 has stored x=A. S1 counts two copies on three servers, advances commitIndex too early and applies x=A. Then S1 will crash, and S2 will come back.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
         ask: 'Which server could then win and overwrite x=A? Click it.',
@@ -85,7 +85,7 @@ export const threeServers: Lesson = {
           wrong: [
             {
               answer: '1 2',
-              misconception: 'A follower knows at once what its leader has committed.',
+              misconception: 'A follower keeps an entry that an earlier leader has applied.',
               because: 'S3 cannot know. It follows its leader, and x=A is gone.',
             },
           ],
@@ -114,7 +114,7 @@ export const threeServers: Lesson = {
       run: 'four',
       at: 'four-copies',
       jump: true,
-      text: 'Now five servers and all rules on. x=A of term 1 is on four of them. S1 leads term 3 and has not committed it.',
+      text: 'Now five servers and all rules on. x=A of term 1 is on four of them. S1 leads term 3, so x=A is not committed.',
       highlight: [
         { kind: 'log', server: 4 },
         { kind: 'log', server: 5 },
@@ -161,7 +161,7 @@ export const threeServers: Lesson = {
     {
       id: 'three-gone',
       at: 'overwritten',
-      text: 'S5 overwrites three of the four copies. No promise is broken: nobody had committed x=A or been told of it.',
+      text: 'S5 overwrites three of the four copies. No promise is broken: x=A was not committed, and no client was told that it was.',
     },
     {
       id: 'summary',

@@ -3,7 +3,7 @@ import type { Lesson } from '../../types.ts';
 export const entry3IsGone: Lesson = {
   id: 'entry-3-is-gone',
   part: 'snapshots',
-  title: 'Entry 3 is gone',
+  title: 'Catching up after log compaction',
   goal: 'Say how a follower catches up when its leader no longer has the entries that it lacks.',
   misconception: 'a leader can send every entry again at any time.',
   minutes: 6,
@@ -19,7 +19,7 @@ export const entry3IsGone: Lesson = {
       at: 'ten-entries',
       jump: true,
       shows: 'logs',
-      text: 'S3 is cut off. Meanwhile S1 and S2 have committed ten writes, to a and to b in turn.',
+      text: 'S3 is cut off. Meanwhile ten writes, to a and to b in turn, were committed on S1 and S2.',
       highlight: [{ kind: 'log', server: 3 }],
     },
     {
@@ -43,9 +43,9 @@ export const entry3IsGone: Lesson = {
           options: [
             {
               text: 'Yes',
-              detail: 'It has committed it.',
+              detail: 'Entry 3 is committed.',
               wrong: {
-                misconception: 'What a leader has committed it can send again.',
+                misconception: 'A leader can resend any committed entry.',
                 because: 'S1 has dropped entry 3. Its log begins with entry 9.',
               },
             },

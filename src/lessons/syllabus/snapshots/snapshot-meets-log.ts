@@ -61,7 +61,7 @@ export const snapshotMeetsLog: Lesson = {
         until: 'installed',
         observe: {
           ask: 'What is a in S3’s store now?',
-          options: [{ text: '9, as S3 had taken it.' }, { text: '4, as S1 has committed it.', right: true }],
+          options: [{ text: '9, from S3’s own entries.' }, { text: '4, from S1’s snapshot.', right: true }],
         },
         because: 'S3’s log does not match the snapshot, so all of it goes (SN-8). Nothing is lost that was committed.',
       },
@@ -107,13 +107,14 @@ export const snapshotMeetsLog: Lesson = {
           ask: 'How many entries has S3 applied now?',
           options: [{ text: 'None.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
-        because: 'S3 holds entry 3 itself, so all that follows stays (SN-7). It learns that three are committed.',
+        because:
+          'S3 has entry 3, so it keeps the entries after it (SN-7). The paper deletes entries 1 to 3 here. This simulator uses a variant: S3 applies them and keeps them until its own next snapshot.',
       },
     },
     {
       id: 'why-it-matters',
       at: 's3-leads',
-      text: 'That mattered. S3’s answer arrived, and S1 committed entries 4 and 5 with it. Then S1 crashed. S3 alone still had them, and now it leads.',
+      text: 'That mattered. S3’s response arrived, and S1 counted it to advance commitIndex to 5. Then S1 crashed. S3 alone still had them, and now it leads.',
       highlight: [{ kind: 'log', server: 3 }],
     },
     {
@@ -133,8 +134,7 @@ export const snapshotMeetsLog: Lesson = {
             {
               answer: 1,
               misconception: 'What arrives last is the newest.',
-              because:
-                'Messages can come late. S3 has committed more than this snapshot covers, so it leaves it aside.',
+              because: 'Messages can come late. S3’s commitIndex is past the end of this snapshot, so S3 ignores it.',
             },
           ],
           otherwise: {
@@ -142,7 +142,7 @@ export const snapshotMeetsLog: Lesson = {
             because: 'S3 leaves the old one aside, so its store stays as it is.',
           },
         },
-        hint: 'How far does the old snapshot go, and how far has S3 committed?',
+        hint: 'How far does the old snapshot go, and what is S3’s commitIndex?',
         until: 'left-aside',
         observe: {
           ask: 'What did S3 answer to the old parts?',
@@ -152,12 +152,12 @@ export const snapshotMeetsLog: Lesson = {
             { text: 'Nothing.' },
           ],
         },
-        because: 'S3 has committed entry 4, and the snapshot ends with entry 2. It takes nothing back (SN-6).',
+        because: 'S3’s commitIndex is 4, and the snapshot ends with entry 2. So S3 ignores it (SN-6).',
       },
     },
     {
       id: 'summary',
-      text: 'A snapshot takes the place of a log that does not hold its last entry. A log that holds it stays. And what was applied is not taken back.',
+      text: 'If the log lacks the snapshot’s last entry, the snapshot replaces the whole log. Otherwise, the paper (§7) deletes the covered entries and keeps the rest. A follower ignores a snapshot that ends at or before its commitIndex.',
     },
   ],
   quiz: ['q30'],

@@ -10,7 +10,7 @@ export const whatMayGo: Lesson = {
   sections: ['§7', 'diss. §5.1'],
   teacher:
     'Begin with the disk: ten writes a second are 315 million entries a year, for a store that may hold ten values. ' +
-    'Three logs of different length and one store are the point. 5 minutes. Next: Entry 3 is gone.',
+    'Three logs of different length and one store are the point. 5 minutes. Next: Catching up after log compaction.',
   runs: { own: { scenario: 'own-snapshots' } },
   steps: [
     {
@@ -19,7 +19,7 @@ export const whatMayGo: Lesson = {
       at: 'four-applied',
       jump: true,
       shows: 'logs',
-      text: 'Each write makes every log longer, and one day a disk is full. But old entries have done their work. Here all three have applied four, and their stores hold the result: a=2 and b=2.',
+      text: 'Each write makes every log longer, and one day a disk is full. Here all three servers have applied four entries: a=2 and b=2. But their key-value stores are in memory, so a restart still needs the log.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 2 },
@@ -29,7 +29,7 @@ export const whatMayGo: Lesson = {
     {
       id: 'which-entries',
       at: 'five-stored',
-      text: 'S3 has stored entry 5, a=3, and has not applied it yet. Now S3 is to keep the result of its entries and drop the entries. That is a snapshot.',
+      text: 'S3 has stored entry 5, a=3, and has not applied it yet. Now S3 takes a snapshot: it writes its key-value store to disk. Then it discards the entries that the snapshot covers.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
         ask: 'Click the last entry that S3 may drop.',
@@ -38,7 +38,8 @@ export const whatMayGo: Lesson = {
           right: [{ server: 3, index: 4 }],
           otherwise: {
             misconception: 'What is stored can be dropped, or what the leader has dropped.',
-            because: 'What S3 has applied can go, for its result is in the store. That is entries 1 to 4.',
+            because:
+              'S3 can discard an entry once a snapshot on disk includes its result. The snapshot includes the applied entries, 1 to 4.',
           },
         },
         hint: 'The result of which entries is in S3’s store?',
@@ -47,7 +48,8 @@ export const whatMayGo: Lesson = {
           ask: 'What did S1 and S2 drop?',
           options: [{ text: 'The same entries.' }, { text: 'Nothing.', right: true }],
         },
-        because: 'S3 has applied four entries, so its snapshot stands for these (SN-1). Entry 5 stays in its log.',
+        because:
+          'The snapshot covers the four applied entries (SN-1). It is on disk, with lastIncludedIndex and lastIncludedTerm, so S3 can discard them (SN-2). Entry 5 stays in the log.',
       },
       speaker: 'Whoever clicks entry 5: ask what a is in S3’s store. It is 2, so a=3 would be lost.',
     },
@@ -91,16 +93,17 @@ export const whatMayGo: Lesson = {
         hint: 'Does S3 lack anything that these entries have brought about?',
         until: 's1-knows',
         observe: {
-          ask: 'How far has S1 committed now?',
-          options: [{ text: 'Up to entry 4.' }, { text: 'Up to entry 5.', right: true }],
+          ask: 'What is S1’s commitIndex now?',
+          options: [{ text: '4.' }, { text: '5.', right: true }],
         },
-        because: 'What a snapshot covers is committed, so it matches. S3 has entry 5 as well, and S1 commits it.',
+        because:
+          'What a snapshot covers is committed, so it matches. S3 has entry 5 as well, so S1 advances commitIndex to 5.',
       },
     },
     {
       id: 'summary',
       at: 'end',
-      text: 'A snapshot stands for entries that were applied. Each server takes its own, when it likes. Logs then differ in length, and the stores are equal.',
+      text: 'A server can discard applied entries once a snapshot of them is on disk. Each server takes its own snapshots, at any time. Logs then differ in length, and the stores are equal.',
     },
   ],
   quiz: ['q28'],
