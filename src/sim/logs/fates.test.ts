@@ -6,7 +6,7 @@ import { search } from '../../explorer/search.ts';
 import { termAt, type Log } from '../../raft/index.ts';
 import { electableAmong } from './electable.ts';
 import { type Fate, fatesOf } from './fates.ts';
-import { impossibleIn } from './possible.ts';
+import { problemsIn } from './possible.ts';
 import { holdersWith, shortLogs } from './testing/holders.ts';
 
 const told = (...logs: readonly string[]) =>
@@ -40,7 +40,7 @@ test('a later term alone is no danger: its server must find votes enough, now or
 test('all who can win now may have an entry that a later leader lacks', () => {
   const logs = ['1 2 2 4', '1 2 5', '1 2 5', '1', '1 3'];
   const holders = holdersWith(logs);
-  expect(impossibleIn(holders)).toBeNull();
+  expect(problemsIn(holders)).toEqual([]);
   expect(electableAmong(holders, () => false).winners).toEqual([1, 2, 3]);
   expect(told(...logs)).toContain('open 2-2 123');
 
@@ -82,7 +82,9 @@ function exhaustively(logs: readonly string[], entries: readonly { index: number
 
 test('what is safe is never lost in any run of three servers, what may be lost is lost in one', () => {
   const log = fc.constantFrom(...shortLogs(3));
-  const logs = fc.tuple(log, log, log).filter((some) => some.some(Boolean) && impossibleIn(holdersWith(some)) === null);
+  const logs = fc
+    .tuple(log, log, log)
+    .filter((some) => some.some(Boolean) && problemsIn(holdersWith(some)).length === 0);
   fc.assert(
     fc.property(logs, (some) => {
       const stretches = fatesOf(holdersWith(some));

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { search } from '../../explorer/search.ts';
 import type { Cluster } from '../../explorer/types.ts';
-import { type Holder, impossibleIn, problemsIn, withCurrentTerms } from './possible.ts';
+import { type Holder, problemsIn, withCurrentTerms } from './possible.ts';
 import { holdersWith, shortLogs } from './testing/holders.ts';
 
-const problem = (...logs: readonly string[]) => impossibleIn(holdersWith(logs));
+const firstProblem = (holders: readonly Holder[]) => problemsIn(holders)[0] ?? null;
+const problem = (...logs: readonly string[]) => firstProblem(holdersWith(logs));
 
 test('each reason names its servers and its entry', () => {
   expect(problem('1 1', '1 2 1', '')).toEqual({ kind: 'falls', server: 2, index: 3, term: 1 });
-  expect(impossibleIn(holdersWith(['1 1', '1 2', '1'], [2, 1, 2]))).toEqual({
+  expect(firstProblem(holdersWith(['1 1', '1 2', '1'], [2, 1, 2]))).toEqual({
     ...{ kind: 'ahead', server: 2, index: 2, term: 2 },
   });
   expect(problem('1 2 2', '1 2 2', '1 1 2')).toEqual({
@@ -16,7 +17,7 @@ test('each reason names its servers and its entry', () => {
   });
   expect(problem('1 2', '2', '')).toEqual({ kind: 'twoLeaders', term: 2, servers: [1, 2], begins: [2, 1] });
   expect(problem('1 1', '1 1', '2')).toEqual({ kind: 'unwon', server: 3, index: 1, term: 2 });
-  expect(impossibleIn(holdersWith(['1 2', '1', '1'], [2, 1, 1]))).toEqual({
+  expect(firstProblem(holdersWith(['1 2', '1', '1'], [2, 1, 1]))).toEqual({
     ...{ kind: 'unwon', server: 1, index: 2, term: 2 },
   });
 });
@@ -79,7 +80,7 @@ test.each([
     for (const b of ones)
       for (const c of ones) {
         const holders = holdersWith([a.log, b.log, c.log], [a.term, b.term, c.term]);
-        if (impossibleIn(holders) === null) judged.add(nameOf(holders));
+        if (firstProblem(holders) === null) judged.add(nameOf(holders));
       }
   expect([...judged].sort()).toEqual([...reached].sort());
 });

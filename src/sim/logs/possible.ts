@@ -40,9 +40,6 @@ export function mismatchOf(a: readonly Term[], b: readonly Term[]): Mismatch | n
   return differs < 0 ? null : { index: shared + 1, differs: differs + 1 };
 }
 
-/** The first of `problemsIn`; null for logs that pass. */
-export const impossibleIn = (holders: readonly Holder[]): Impossible | null => problemsIn(holders)[0] ?? null;
-
 /**
  * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is reported
  * for the later of two servers, and one wrong log doesn't make the others look wrong.

@@ -5,7 +5,7 @@ import { Cell } from './Cell.tsx';
 import type { Judgement, LogProblem } from './draft.ts';
 import { actions } from '../../store/index.ts';
 import { refusalText } from './refusals.ts';
-import { lines, names, words } from './words.ts';
+import { lines, words } from './words.ts';
 import styles from './Answers.module.css';
 
 /** Who can win, with whose votes, and what becomes of the entries; or why nothing can be said. */
@@ -43,9 +43,7 @@ export function Answers(props: {
 
 /** Names each rule that the logs violate once. */
 function NoAnswer({ problems }: { readonly problems: readonly LogProblem[] }) {
-  const serversWith = (kind: LogProblem['kind']) =>
-    problems.filter((problem) => problem.kind === kind).map(({ server }) => server);
-  const unreadable = serversWith('text');
+  const unreadable = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
   const violated = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
   return (
     <>
@@ -54,9 +52,7 @@ function NoAnswer({ problems }: { readonly problems: readonly LogProblem[] }) {
       {violated.length > 0 && <p className={styles.support}>{words.impossible}</p>}
       {violated.map((kind) => (
         <p key={kind} className={styles.rule}>
-          <b>
-            {words.rules[kind][0]}: {names(serversWith(kind))}
-          </b>
+          <b>{words.rules[kind][0]}</b>
           {words.rules[kind][1]}
         </p>
       ))}

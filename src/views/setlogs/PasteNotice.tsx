@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import type { Paste } from './paste.ts';
 import { words } from './words.ts';
@@ -13,8 +14,13 @@ interface Props {
 export function PasteNotice({ paste, onChoose }: Props) {
   const text = paste?.problem ? words.notPasted(paste.problem) : (paste?.notes.join(' ') ?? '');
   const alternative = paste?.alternative;
+  const element = useRef<HTMLDivElement>(null);
+  // The paste may have been in a row further down.
+  useEffect(() => {
+    if (text !== '') element.current!.scrollIntoView({ block: 'nearest' });
+  }, [text]);
   return (
-    <div className={styles.pasteNotice} aria-live="polite">
+    <div ref={element} className={styles.pasteNotice} aria-live="polite">
       {text !== '' && (
         <p className={styles.notice}>
           {text}

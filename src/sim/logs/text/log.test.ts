@@ -28,8 +28,10 @@ test.each([
   ['12,', [12], ''],
   ['10', [10], ''],
   ['9 12 99', [9, 12, 99], ''],
-  ['1 1, 2', [1, 1, 2], 'The text mixes commas and spaces. It is read as one log with 3 entries.'],
-  ['(a) 1 2', [1, 2], '“(a)” is read as a label.'],
+  ['1 1, 2', [1, 1, 2], 'The text mixes separators. It is read as one log with 3 entries.'],
+  ['1\t1 2', [1, 1, 2], 'The text mixes separators. It is read as one log with 3 entries.'],
+  ['S2 (term 3): 1', [1], '“S2 (term 3)” is read only as a label.'],
+  ['(a) 1 2', [1, 2], '“(a)” is read only as a label.'],
 ])('%j is read as %j, with a note only if it is ambiguous', (text, log, note) => {
   expect(parseAsS2(text)).toEqual({ log, problem: '', note });
 });

@@ -82,10 +82,10 @@ function splitCells(line: string): Cells {
   const parts = inner.split(/( ?[\t,;|] ?| )/);
   const all = parts.filter((_, i) => i % 2 === 0);
   const cells = all.slice(0, all.findLastIndex((cell) => !PLACEHOLDER.test(cell)) + 1);
-  const separators = new Set(cells.slice(1).map((_, i) => parts[2 * i + 1]!.trim()));
+  const separators = new Set(cells.slice(1).map((_, i) => parts[2 * i + 1]!.replaceAll(' ', '')));
   if (separators.size < 2) return { cells, note: '' };
   if (separators.has(';') || separators.has('|')) return { cells, note: '', mixed: true };
-  return { cells, note: `The text mixes commas and spaces. It is read as one log with ${cells.length} entries.` };
+  return { cells, note: `The text mixes separators. It is read as one log with ${cells.length} entries.` };
 }
 
 /** A loop, because a regular expression that is anchored only at the end takes quadratic time. */

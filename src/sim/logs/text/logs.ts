@@ -1,6 +1,6 @@
 /** Parses the logs of a whole cluster, one text for each server, as the page and `--logs` take them. */
 import type { Index, Term } from '../../../raft/types.ts';
-import { splitLabel } from './label.ts';
+import { labelNote, splitLabel } from './label.ts';
 import { type ParsedLog, parseLog } from './log.ts';
 import { normalizeLogText } from './normalize.ts';
 
@@ -27,8 +27,7 @@ export function parseLogs(
     }
     const context = { name, maxTerm: MAX_TYPED_TERM, maxEntries, firstIndex, highestPlausibleTerm };
     const parsed = parseLog(row.text, context);
-    const isOtherLabel = row.label !== '' && row.server === null;
-    return isOtherLabel && parsed.note === '' ? { ...parsed, note: `“${row.label}” is read as a label.` } : parsed;
+    return { ...parsed, note: parsed.note || labelNote(row) };
   };
   // Next to "9 12", the text "13" is one term. Next to "1 2", it is two.
   const hasLongTerms = texts.some((text, i) => parse(text, i, 0).log.some((term) => term > 9));

@@ -26,7 +26,7 @@ test.each([
   'S1: 1 1 2\n\nS2: 1 1\n\nS3: 1',
   'S3: 1\nS1: 1 1 2\nS2: 1 1',
   'Server 1 1 1 2\nServer 2 1 1\nServer 3 1',
-  'node1 (leader): 1, 1, 2\nnode2: 1, 1\nnode3: 1',
+  'node1: 1, 1, 2\nnode2: 1, 1\nnode3: 1',
   '1. 1 1 2\n2. 1 1\n3. 1',
   '1: 1 1 2\n2: 1 1\n3: 1',
   '- S1: 1 1 2\n- S2: 1 1\n- S3: 1',
@@ -69,7 +69,9 @@ test.each([
     'Line 1, “| Server | Log |”, is read as a heading.',
   ],
   ['Logs:\n\n1 1 2\n1 1\n1', 'Line 1, “Logs:”, is read as a heading.'],
+  ['## Figure 7\n,,\nS1,1,1,2\n,,,\nS2,1,1\nS3,1', 'Line 1, “## Figure 7”, is read as a heading.'],
   ['A cluster after a crash\n1 1 2\n1 1\n1', 'is read as a heading.'],
+  ['S1: 1 1 2\nS2: 1 1\nS3 (down): 1', '“S3 (down)” is read only as a label.'],
   ['1 1 2, 1 1\n1', 'Line 1 is read as 2 logs.'],
 ])('%j is three logs, with a note on how it was read', (text, note) => {
   expect(read(text)).toMatchObject({ logs: LOGS, notes: [expect.stringContaining(note)] });
@@ -98,6 +100,7 @@ test('an unlabeled row of consecutive numbers is a log until the caller says tha
   const text = '  7 8 9\n  2\n  2 2 3\n  2 2 4\n';
   expect(read(text)).toMatchObject({ logs: ['7 8 9', '2', '2 2 3', '2 2 4'], firstIndex: null, ambiguity: 'indexRow' });
   expect(read(text, { hasIndexRow: true })).toMatchObject({ logs: ['2', '2 2 3', '2 2 4'], firstIndex: 7 });
+  expect(read('1,2\n,')).toMatchObject({ logs: ['1 2', ''], ambiguity: 'indexRow' });
   expect(read('1 2\n1 2 2')).toMatchObject({ ambiguity: null });
 });
 
@@ -122,7 +125,8 @@ test.each([
   ['  0 1 2\nS1 1 1 1', 'The index row starts at 0'],
   ['index 201 202\n1 1', 'must be from 1 to 200'],
   ['Server,Term,Log\nS1,3,1', 'Line 1 names more than two columns'],
-  ['Server,1,2\n1,1,1\n2,1,1', 'Start each row with a label'],
+  ['Server,1,2,3\n1,1,1\n2,1,1', 'line 2 must start with a label'],
+  ['Server,,2,3\nS1,1,1,2', 'Line 2 has more entries than the index row'],
   ['1 '.repeat(5001), 'The limit is 10000'],
 ])('table %# is rejected with the cause', (text, problem) => expect(read(text).problem).toContain(problem));
 

@@ -1,7 +1,7 @@
 /** Parses the layout of a table of logs: its rows, their labels and its index row. `parseLogs` reads the terms. */
 import type { Index, ServerId } from '../../../raft/types.ts';
 import { type Parsed, show } from '../../commands/parse.ts';
-import { type LabeledRow, splitLabel } from './label.ts';
+import { type LabeledRow, labelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalize.ts';
 import { contentLines, type Line, splitLine } from './rows.ts';
 
@@ -53,8 +53,8 @@ function readTable(text: string, { firstServer = 1, hasIndexRow = false }: Table
   const header = body.length > 1 ? readIndexRow(body, hasIndexRow) : null;
   const logLines = header?.isCertain ? body.slice(1) : body;
   if (header?.isCertain) notes.push(`Line ${body[0]!.number} is read as the index row.`);
+  requireLabels(lines.slice(0, lines.length - logLines.length), logLines);
   const rows = readRows(logLines, lines.length === 1, notes);
-  requireLabels(lines.slice(0, lines.length - logLines.length), rows);
   const placed = placeRows(rows, firstServer, notes);
   const couldBeOneLog = lines.length === 1 && rows.length > 1 && splitLine(lines[0]!.text, false).length === 1;
   return {
@@ -68,13 +68,17 @@ function readTable(text: string, { firstServer = 1, hasIndexRow = false }: Table
 const unframed = (line: string): string => line.replace(/^[\s|,;]+/, '');
 const hasLabel = ({ text }: Line): boolean => splitLabel(unframed(text)).label !== '';
 
+/** Starts with a word and doesn't list numbers, as in "Figure 7" or "Logs:". */
+function isHeading(line: Line): boolean {
+  const text = unframed(line.text);
+  if (!/^(?:#+ )?\p{L}/u.test(text) || /\d[\s,;|]+\d|\b(?:empty|none)\b/i.test(text)) return false;
+  if (INDEX_LABEL.test(text) && /\d/.test(text) && !text.startsWith('#')) return false;
+  return !hasLabel(line) || /^logs?\b\D*$/i.test(text);
+}
+
 /** Skips titles and column headings such as "Server | Log". A third column could be mistaken for entries. */
 function withoutHeadings(lines: readonly Line[], notes: string[]): readonly Line[] {
-  const isHeading = (line: Line) =>
-    /^\D*\p{L}\D*$/u.test(line.text) &&
-    !/\b(?:empty|none)\b/i.test(line.text) &&
-    (!hasLabel(line) || /^(?:the )?logs?\b/i.test(line.text));
-  const start = lines.findIndex((line, i) => !isHeading(line) && (i === 0 || line.text.trim() !== ''));
+  const start = lines.findIndex((line, i) => !isHeading(line) && (i === 0 || unframed(line.text) !== ''));
   if (start <= 0) return lines;
   for (const { number, text } of lines.slice(0, start).filter(isHeading)) {
     if (text.split(/[\t,;|]/).filter((cell) => cell.trim() !== '').length > 2) {
@@ -98,8 +102,8 @@ function readIndexRow([first, ...others]: readonly Line[], hasIndexRow: boolean)
     throw new TableError(`Line ${first!.number} is an index row, so its numbers must count up by one, such as 7 8 9.`);
   }
   if (!isNamed && !(isConsecutive && /^[\d\s,;|]+$/.test(text))) return null;
-  const rows = others.filter((line) => line.text.trim() !== '');
-  const isCertain = isNamed || hasIndexRow || rows.every(hasLabel);
+  const rows = others.filter((line) => unframed(line.text) !== '');
+  const isCertain = isNamed || hasIndexRow || (rows.length > 0 && rows.every(hasLabel));
   const firstIndex = numbers[0]!;
   const isInRange = firstIndex >= 1 && firstIndex <= MAX_FIRST_INDEX;
   if (isCertain && !isInRange) {
@@ -107,8 +111,12 @@ function readIndexRow([first, ...others]: readonly Line[], hasIndexRow: boolean)
       `The index row starts at ${firstIndex}. The first index must be from 1 to ${MAX_FIRST_INDEX}.`,
     );
   }
-  const spansRows = rows.every((line) => (line.text.match(/\d+/g) ?? []).length <= numbers.length);
-  return isCertain || (isInRange && numbers.length > 1 && spansRows) ? { firstIndex, isCertain } : null;
+  const longer = rows.find((line) => (splitLabel(line.text).text.match(/\d+/g) ?? []).length > numbers.length);
+  // A single number, as in "index: 7", gives only the first index.
+  if (isCertain && numbers.length > 1 && longer !== undefined) {
+    throw new TableError(`Line ${longer.number} has more entries than the index row on line ${first!.number}.`);
+  }
+  return isCertain || (isInRange && numbers.length > 1 && longer === undefined) ? { firstIndex, isCertain } : null;
 }
 
 /** "Server A: 1 2 3" is a log. "Server 1 2 3" is an index row only above labels of another form, such as "S1". */
@@ -124,10 +132,8 @@ function isNamedIndexRow(text: string, others: readonly Line[]): boolean {
 function readRows(lines: readonly Line[], isOnlyLine: boolean, notes: string[]): readonly LabeledRow[] {
   const hasLabels = lines.some(hasLabel);
   const rows = lines.flatMap(({ number, text }) => {
-    if (text.trim() === '') {
-      if (hasLabels) return [];
-      notes.push(`Line ${number} is blank and is read as an empty log.`);
-    }
+    if (hasLabels && unframed(text) === '') return [];
+    if (text.trim() === '') notes.push(`Line ${number} is blank and is read as an empty log.`);
     const pieces = splitLine(text, isOnlyLine);
     if (pieces.length > 1 && !isOnlyLine) notes.push(`Line ${number} is read as ${pieces.length} logs.`);
     return pieces.map(splitLabel);
@@ -136,10 +142,13 @@ function readRows(lines: readonly Line[], isOnlyLine: boolean, notes: string[]):
 }
 
 /** Below a "Server" heading, a row that starts with a bare number has lost its label, or that number is the label. */
-function requireLabels(headings: readonly Line[], rows: readonly LabeledRow[]): void {
+function requireLabels(headings: readonly Line[], rows: readonly Line[]): void {
   const heading = headings.find(({ text }) => /^(?:server|node|replica) ?[\t,;|]/i.test(unframed(text)));
-  if (heading === undefined || rows.every(({ label }) => label !== '')) return;
-  throw new TableError(`Line ${heading.number} has a column for servers. Start each row with a label such as “S1”.`);
+  const unlabeled = rows.find((line) => unframed(line.text) !== '' && !hasLabel(line));
+  if (heading === undefined || unlabeled === undefined) return;
+  throw new TableError(
+    `Line ${heading.number} has a column for servers, so line ${unlabeled.number} must start with a label such as “S1”.`,
+  );
 }
 
 /** Rows labeled S1, S2, ... go to those servers. Any other rows are assigned in order, and a note says how. */
@@ -156,6 +165,7 @@ function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: st
     const first = sorted[0]!.server!;
     const gap = sorted.findIndex(({ server }, i) => server !== first + i);
     if (gap >= 0) throw new TableError(missingRowText(first + gap));
+    notes.push(...sorted.map(labelNote).filter((note) => note !== ''));
     return { rows: sorted.map(({ text }) => text), firstServer: first };
   }
   const renamed = rows.flatMap(({ label, server }, i) =>
