@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
-import { checkHistory, readHistory } from '../src/linearizability/index.ts';
+import { readHistory } from '../src/histories/read.ts';
+import { checkHistory } from '../src/linearizability/index.ts';
 import { Cluster } from './cluster.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test.ts';

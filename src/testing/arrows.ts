@@ -5,7 +5,7 @@ export const floors: Record<string, number> = {
   ...{ raft: 0, linearizability: 0, design: 0, sw: 0 },
   ...{ sim: 1, explorer: 1 },
   ...{ address: 2, scenarios: 2, trace: 2, narration: 2, geometry: 2 },
-  ...{ worker: 3, lessons: 3, experiments: 3, questions: 3 },
+  ...{ worker: 3, lessons: 3, experiments: 3, questions: 3, histories: 3 },
   ...{ store: 4 },
   ...{ components: 5 },
   ...{ views: 6 },

@@ -17,6 +17,7 @@ const rooms = [
   'narration',
   'explorer',
   'questions',
+  'histories',
   'tools/cli',
 ].map((room) => `${root}/src/${room}`);
 

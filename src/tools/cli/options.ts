@@ -26,10 +26,17 @@ export interface Given {
   readonly names: readonly string[];
   /** By option; undefined where it was not given. */
   readonly values: Readonly<Partial<Record<string, string>>>;
+  /** The options without a value that were given. */
+  readonly flags: ReadonlySet<string>;
 }
 
-/** `known`: the options that take a value. `terminal` receives the warnings about repeated options. */
-export function readOptions(args: readonly string[], known: readonly string[], terminal: Terminal): Given {
+/** `known` options take a value and `knownFlags` take none. `terminal` receives the warnings about repeated options. */
+export function readOptions(
+  args: readonly string[],
+  known: readonly string[],
+  terminal: Terminal,
+  knownFlags: readonly string[] = [],
+): Given {
   const options: ParseArgsConfig['options'] = Object.fromEntries(
     known.map((name) => [name, { type: 'string', multiple: true }]),
   );
@@ -40,9 +47,15 @@ export function readOptions(args: readonly string[], known: readonly string[], t
     strict: false,
     tokens: true,
   });
-  for (const token of tokens) if (token.kind === 'option') demandKnown(token, known);
-  const merged = Object.entries(values).map(([name, all]) => [name, mergeValues(name, all as string[], terminal)]);
-  return { names: positionals, values: Object.fromEntries(merged) };
+  for (const token of tokens) if (token.kind === 'option') demandKnown(token, known, knownFlags);
+  const merged = Object.entries(values)
+    .filter(([name]) => known.includes(name))
+    .map(([name, all]) => [name, mergeValues(name, all as string[], terminal)]);
+  return {
+    names: positionals,
+    values: Object.fromEntries(merged),
+    flags: new Set(knownFlags.filter((name) => name in values)),
+  };
 }
 
 /** Options that say what to check. If one of two values were dropped, the exit code would answer only half of the request. */
@@ -69,12 +82,12 @@ interface Option {
   readonly value?: string | undefined;
 }
 
-function demandKnown({ name, rawName, value }: Option, known: readonly string[]): void {
-  const names = known.map((word) => `--${word}`);
-  if (!known.includes(name) || !names.includes(rawName)) {
-    throw new BadInput(unknownWord('There is no option', rawName, names));
-  }
-  if (value === undefined) throw new BadInput(`${rawName} wants a value behind it.`);
+function demandKnown({ name, rawName, value }: Option, known: readonly string[], flags: readonly string[]): void {
+  const names = [...known, ...flags].map((word) => `--${word}`);
+  if (!names.includes(rawName)) throw new BadInput(unknownWord('There is no option', rawName, names));
+  if (flags.includes(name)) {
+    if (value !== undefined) throw new BadInput(`${rawName} takes no value.`);
+  } else if (value === undefined) throw new BadInput(`${rawName} wants a value behind it.`);
 }
 
 /** A whole number from `min` to `max`. */

@@ -30,8 +30,16 @@ const survivesRounding = (numeral: string): boolean =>
   numeral.length <= ALWAYS_EXACT || compareNumerals(numeral, String(Number(numeral))) === 0;
 
 /** The text that a number stands for as a value: 1.0 is '1', and a long number keeps all its digits. */
-export const textOf = (numeral: string): string =>
+const textOf = (numeral: string): string =>
   !/^-?\d{2,}$/.test(numeral) && isNumeral(numeral) && survivesRounding(numeral) ? String(Number(numeral)) : numeral;
+
+/** A number as written in a file: a double if that loses nothing, otherwise a string with all its digits. */
+export function exactNumber(numeral: string): number | string {
+  const number = Number(numeral);
+  if (String(number) === numeral) return number;
+  const text = textOf(numeral);
+  return String(number) === text ? number : text;
+}
 
 /** Turns these times into doubles in the same order: the times themselves if possible, or else their ranks. */
 export function clockFor(times: readonly string[]): (time: string) => number {

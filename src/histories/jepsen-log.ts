@@ -1,0 +1,43 @@
+/** Finds the events in a Jepsen text log (jepsen.log or history.txt), which also contains unrelated lines. */
+import { parseEdnRecord } from './edn.ts';
+import { Fields, isList } from './fields.ts';
+import { findRecordEnd } from './records.ts';
+import { LOG_EVENT } from './syntax.ts';
+import { BadRecord, type Span, type Warn } from './types.ts';
+
+/** Skipping a line that looks like a damaged event could hide an operation. */
+const PART_OF_EVENT = /(?:^|jepsen\.(?:util|print)[\s:-]+)\d+\s+:|:(?:invoke|ok|fail|info)\W+:(?:read|write|cas)\b/;
+
+export function* readLogEvents(text: string, warn: Warn): Generator<Fields> {
+  let start = 0;
+  for (const [i, line] of text.split('\n').entries()) {
+    const span: Span = { line: i + 1, column: 1, start, end: start + line.length };
+    start = span.end + 1;
+    const content = line.trim();
+    if (content === '' || /^(;|#|\/\/)/.test(content)) continue;
+    const event = LOG_EVENT.exec(content);
+    if (event !== null) yield readEvent(event, span);
+    else if (PART_OF_EVENT.test(content)) {
+      throw new BadRecord(
+        span,
+        'Expected a process number, then :invoke, :ok, :fail or :info, then a function and a value.',
+      );
+    } else warn('Lines that are not Jepsen operations are skipped, starting with this one.', span.line);
+  }
+}
+
+function readEvent([, process = '', type = '', f = '', rest]: RegExpExecArray, span: Span): Fields {
+  const fields = new Fields(span);
+  fields.add('process', /^\d/.test(process) ? Number(process) : 'nemesis');
+  fields.add('type', type);
+  fields.add('f', f);
+  // The rest of any other line is free text, such as an error message.
+  if (rest === undefined || fields.raw('process') === 'nemesis' || (type !== 'invoke' && type !== 'ok')) return fields;
+  // An error message may follow the value, after a tab.
+  const source = `{:value [${rest.split('\t', 1)[0]}\n]}`;
+  const isBalanced = findRecordEnd(source, 0, 'edn', span) === source.length;
+  const values = isBalanced ? parseEdnRecord(source, span).raw('value') : null;
+  if (!isList(values) || values.length !== 1) throw fields.error(`Expected exactly one value after :${f}.`);
+  fields.add('value', values[0]!);
+  return fields;
+}

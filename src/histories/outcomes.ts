@@ -1,0 +1,65 @@
+/** The words and field names that programs use to say how a request ended. */
+import { type Datum, isScalar } from './fields.ts';
+
+export type Outcome = 'success' | 'failure' | 'unknown';
+
+const wordsFor = (outcome: Outcome, words: string): [string, Outcome][] =>
+  words.split(' ').map((word) => [word, outcome]);
+
+const OUTCOMES: ReadonlyMap<string, Outcome> = new Map([
+  ...wordsFor('success', 'true ok okay success successful succeeded done ack acked stored written committed applied'),
+  ...wordsFor('success', 'complete completed'),
+  ...wordsFor('failure', 'false fail failed failure error err exception rejected refused aborted unavailable'),
+  ...wordsFor('failure', 'notleader wrongleader errwrongleader'),
+  ...wordsFor('unknown', 'timeout timedout errtimeout deadlineexceeded unknown indeterminate maybe errmaybe info'),
+  ...wordsFor('unknown', 'pending noanswer noresponse'),
+]);
+
+const NO_VALUE = /^(null|nil|none|undefined|missing|absent|(err|key)?(notfound|nokey|novalue))$/;
+const ERROR_MESSAGE = /^err|error|exception|timed? ?out|deadline|refused|not found|unavailable/i;
+const LONGEST_WORD = 30;
+
+/** "Timed out", ":timed-out" and "TIMED_OUT" are the same word. */
+const normalize = (datum: Datum | undefined): string =>
+  isScalar(datum) && typeof datum !== 'number' && String(datum).length <= LONGEST_WORD
+    ? String(datum)
+        .toLowerCase()
+        .replace(/[\s_:<>()+-]/g, '')
+    : '';
+
+export const outcomeOfWord = (datum: Datum | undefined): Outcome | undefined => OUTCOMES.get(normalize(datum));
+
+const meansNoValue = (datum: Datum): boolean => NO_VALUE.test(normalize(datum));
+
+/** Whether the text looks like a client's report on a request, such as "error" or "not found", instead of a value. */
+export const isStatusWord = (text: string): boolean =>
+  outcomeOfWord(text) !== undefined || meansNoValue(text) || ERROR_MESSAGE.test(text);
+
+/** What programs write into a field that they have nothing to put in. */
+export const isPlaceholder = (datum: Datum | undefined): boolean => datum == null || datum === '' || datum === false;
+
+const SUCCESS_FLAG = /^(is_?)?(ok|success|successful|succeeded|done|acked|completed|committed|applied|swapped)\??$/;
+const FAILURE_FLAG =
+  /^(is_?)?(err|error|errors|exception|fail|failed|failure|timed[_-]?out|unknown)(_?(msg|message|code))?\??$/;
+const STATUS = /^(status|outcome|(status_?)?code)$/;
+
+/** What a field that the checker doesn't read says about the request; undefined if it says nothing. */
+export function outcomeOfField(name: string, datum: Datum): Outcome | undefined {
+  if (datum === null || datum === '') return undefined;
+  const word = outcomeOfWord(datum);
+  if (SUCCESS_FLAG.test(name)) return word ?? (datum === 0 ? 'failure' : 'success');
+  if (FAILURE_FLAG.test(name)) {
+    const isClear = datum === false || datum === 0 || meansNoValue(datum);
+    return isClear || normalize(datum) === 'ok' ? undefined : 'failure';
+  }
+  // A number in "timeout" is the client's time limit.
+  if (name === 'timeout') return datum === true ? 'unknown' : undefined;
+  if (STATUS.test(name) && word === undefined) {
+    // 0 is gRPC's code for success, and 2xx is HTTP's.
+    if (datum === 0) return undefined;
+    if (/^2\d\d$/.test(String(datum))) return 'success';
+    return datum === 404 || meansNoValue(datum) ? undefined : 'failure';
+  }
+  // In other fields, true and false are about something else, and "info" is a log level.
+  return typeof datum === 'boolean' || /level|severity/.test(name) ? undefined : word;
+}

@@ -1,0 +1,94 @@
+/** Finds the top-level objects of a JSON or EDN text, whether they follow each other or are items of one list. */
+import { COMMENT } from './syntax.ts';
+import { BadRecord, type Span } from './types.ts';
+
+/** A bracket, or a character that can start a string or a comment. */
+const NEXT_DELIMITER = { json: /["/{}[\]]/g, edn: /[";\\{}[\]()]/g } as const;
+/** Brackets inside these don't count. In EDN, a backslash starts a character literal. */
+const STRING_OR_COMMENT = {
+  json: /"[^"\\\n]*(?:\\.[^"\\\n]*)*"|\/\/.*|\/\*[^]*?(?:\*\/|$)/y,
+  edn: /"[^"\\]*(?:\\[^][^"\\]*)*"|;.*|\\[^]/y,
+} as const;
+const BETWEEN_RECORDS = new RegExp(String.raw`[\s,]+|${COMMENT.source}|#[a-z][\w./-]*`, 'iy');
+const CLOSERS: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' };
+/** The JSON parser is recursive, so deeper nesting could overflow the stack. */
+const MAX_DEPTH = 100;
+
+const EXAMPLES = {
+  json: '{"client":0,"op":"put","key":"x","value":"1","call":1,"return":2}',
+  edn: '{:process 0, :type :invoke, :f :write, :value 1}',
+} as const;
+
+export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<Span> {
+  const spanAt = createLocator(text);
+  let list: Span | null = null;
+  let discardNext = false;
+  for (let offset = 0; offset < text.length;) {
+    const character = text[offset]!;
+    BETWEEN_RECORDS.lastIndex = offset;
+    if (character === '{') {
+      const restOfLine = spanAt(offset);
+      offset = findRecordEnd(text, offset, syntax, restOfLine);
+      if (!discardNext)
+        yield { line: restOfLine.line, column: restOfLine.column, start: restOfLine.start, end: offset };
+      discardNext = false;
+    } else if (BETWEEN_RECORDS.test(text)) {
+      offset = BETWEEN_RECORDS.lastIndex;
+    } else if (syntax === 'edn' && text.startsWith('#_', offset)) {
+      discardNext = true;
+      offset += 2;
+    } else if (list === null && !discardNext && character in CLOSERS) {
+      list = spanAt(offset++);
+    } else if (list !== null && character === CLOSERS[text[list.start]!]) {
+      list = null;
+      offset++;
+    } else {
+      const expected = syntax === 'json' ? 'a JSON object' : 'an EDN map';
+      throw new BadRecord(spanAt(offset), `This is not ${expected}. Expected a record such as ${EXAMPLES[syntax]}.`);
+    }
+  }
+  if (list !== null) throw new BadRecord(list, 'The list that starts here is never closed. The file may be truncated.');
+}
+
+/** The offset after the bracket that closes the one at `start`. Problems are reported at `span`. */
+export function findRecordEnd(text: string, start: number, syntax: 'json' | 'edn', span: Span): number {
+  const next = NEXT_DELIMITER[syntax];
+  const skipped = STRING_OR_COMMENT[syntax];
+  const expected: string[] = [];
+  for (next.lastIndex = start; next.test(text);) {
+    const offset = next.lastIndex - 1;
+    const delimiter = text[offset]!;
+    if (delimiter in CLOSERS) {
+      if (expected.push(CLOSERS[delimiter]!) > MAX_DEPTH) break;
+    } else if (')]}'.includes(delimiter)) {
+      const closer = expected.pop();
+      if (delimiter !== closer) throw new BadRecord(span, `This record has a “${delimiter}” before its “${closer}”.`);
+      if (expected.length === 0) return next.lastIndex;
+    } else {
+      skipped.lastIndex = offset;
+      if (skipped.test(text)) next.lastIndex = skipped.lastIndex;
+      else if (delimiter === '"') throw new BadRecord(span, 'A string in this record has no closing quote.');
+    }
+  }
+  if (expected.length > MAX_DEPTH)
+    throw new BadRecord(span, `This record is nested more than ${MAX_DEPTH} levels deep.`);
+  throw new BadRecord(span, 'This record has no closing “}”. The file may be truncated.');
+}
+
+/** Returns a function from an offset to the span up to the end of its line. Offsets must not decrease. */
+function createLocator(text: string): (offset: number) => Span {
+  const endOfLine = (from: number): number => {
+    const end = text.indexOf('\n', from);
+    return end === -1 ? text.length : end;
+  };
+  let line = 1;
+  let lineStart = 0;
+  let lineEnd = endOfLine(0);
+  return (offset) => {
+    for (; lineEnd < offset; line++) {
+      lineStart = lineEnd + 1;
+      lineEnd = endOfLine(lineStart);
+    }
+    return { line, column: offset - lineStart + 1, start: offset, end: lineEnd };
+  };
+}
