@@ -29,11 +29,17 @@ function changeInForce({ persistent: { log }, volatile }: Server, { membersAtApp
 }
 
 /**
- * Nobody has ever changed the members, and this server has been one from the start: so it is in most clusters. The engine
- * asks at every message, hence by identity: only the first members share the list of the run's options.
+ * A fast path for the common case, called for every message: the server still uses the initial configuration and is a
+ * voter in it. `false` only means that the caller has to look up the configuration.
  */
-export function isAsBegun({ change, base }: Log, { voters }: Options): boolean {
-  return !change && base.index === 0 && (base.lastConfig === undefined || base.lastConfig.voters === voters);
+export function isInitialVoter({ id, persistent }: Server, { voters }: Options): boolean {
+  const { change, base } = persistent.log;
+  if (change || base.index !== 0 || voters[id - 1] !== id) return false;
+  const { lastConfig } = base;
+  return (
+    lastConfig === undefined ||
+    (lastConfig.voters === voters && lastConfig.outgoing.length + lastConfig.learners.length === 0)
+  );
 }
 
 /** Where the latest configuration stands, whether or not it is in force. */
@@ -87,7 +93,7 @@ export const differing = (a: readonly ServerId[], b: readonly ServerId[]): numbe
 
 /** LR-3, LN-1: whom a leader sends entries: all members, and those that catch up before they become members (MC-7). */
 export function receiversOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
-  const members = isAsBegun(server.persistent.log, options) ? votersOf(options) : membersOf(server, options);
+  const members = isInitialVoter(server, options) ? votersOf(options) : membersOf(server, options);
   return union(members, extrasIn(leader).catchUp?.servers ?? NONE);
 }
 

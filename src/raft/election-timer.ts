@@ -1,5 +1,5 @@
 /** Who waits for a leader: only those that would stand for election (LN-1, MC-13). */
-import { changeIndexOf, configurationAt, configurationOf, isAsBegun } from './configuration.ts';
+import { changeIndexOf, configurationAt, configurationOf, isInitialVoter } from './configuration.ts';
 import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from './timers.ts';
 import { emit, type Turn } from './turn.ts';
 import type { Configuration, Options, Server } from './types.ts';
@@ -16,7 +16,7 @@ export function followMembers(turn: Turn, options: Options): void {
 }
 
 export function standsForElection(server: Server, options: Options): boolean {
-  if (isAsBegun(server.persistent.log, options)) return true;
+  if (isInitialVoter(server, options)) return true;
   const now = configurationOf(server, options);
   return options.rules.mayCampaign(server.id, now, configurationBefore(server, now, options));
 }

@@ -5,8 +5,8 @@
 import { haveCaughtUp, withNewcomers } from './catching-up.ts';
 import {
   changeIndexOf,
-  isAsBegun,
   isDecider,
+  isInitialVoter,
   isJoint,
   latestConfiguration,
   membersIn,
@@ -60,7 +60,7 @@ export function plannedMembers({ persistent, volatile }: Server, options: Option
 export function continueChange(turn: Turn, options: Options): void {
   const { id, persistent, volatile } = turn.server;
   const { role, commitIndex } = volatile;
-  if (role.name !== 'leader' || (isAsBegun(persistent.log, options) && extrasIn(role).changes.length === 0)) return;
+  if (role.name !== 'leader' || (isInitialVoter(turn.server, options) && extrasIn(role).changes.length === 0)) return;
   const { rules } = options;
   const latest = latestConfiguration(persistent.log, options);
   const index = changeIndexOf(persistent.log);

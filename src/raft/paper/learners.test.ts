@@ -1,6 +1,6 @@
 /** Learners, and how a server catches up before it votes (diss. §4.2.1). */
 import { describe, expect, test } from 'vitest';
-import { defaultOptions, type MutantId, rulesWith, serverGiven, step } from '../index.ts';
+import { defaultOptions, emptyLog, type MutantId, rulesWith, serverGiven, step } from '../index.ts';
 import { timeoutNowRequest } from '../messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { asksVote, ELECTION_TIMEOUT, firedOf, from, messagesOf, setsTimer } from '../testing/servers.ts';
@@ -31,6 +31,18 @@ describe('a learner', () => {
     cluster.restart(1);
     cluster.timeout(1);
     expect(cluster.inFlight.map(({ to }) => to)).toEqual([2, 3]);
+  });
+
+  test('LN-1: does not start an election when its configuration shares the voter array of the options', () => {
+    const s4 = serverGiven({ id: 4, log: emptyLog({ voters: options.voters, outgoing: [], learners: [4] }) }, options);
+    expect(step(s4, ELECTION_TIMEOUT, options)).toMatchObject({ server: s4, effects: [] });
+  });
+
+  test('LN-1: receives heartbeats from a leader whose configuration shares the voter array of the options', () => {
+    const log = emptyLog({ voters: options.voters, outgoing: [], learners: [4] });
+    const s1 = serverGiven({ id: 1, currentTerm: 1, role: 'leader', log }, options);
+    const { effects } = step(s1, { type: 'timeout', timer: 'heartbeat' }, options);
+    expect(effects.flatMap((effect) => (effect.type === 'send' ? effect.to : []))).toEqual([2, 3, 4]);
   });
 
   test('LN-1, LT-1, LT-3: never stands for election, not even when it is told to', () => {
