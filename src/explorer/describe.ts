@@ -77,9 +77,10 @@ function describeExtras(shape: Shape, { heard, transferee, sending, changes, cat
   say(shape, changes.length);
   for (const change of changes) describeMembers(shape, change);
   if (catchUp === null) return;
-  const { servers, ...progress } = catchUp;
+  const { servers, progress, ...round } = catchUp;
   name(shape, ...servers);
-  say(shape, ...Object.values(progress));
+  sayOfEach(shape, progress);
+  say(shape, ...Object.values(round));
 }
 
 const sendingShape = shaped<Sending>((shape, { to, snapshot, offset, size }) => {

@@ -100,7 +100,7 @@ const IN_WORDS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   outgoing: [/new/, /old/],
   givenUp: [/./, /gives the change up/],
   leases: [/Leases are off/, /needs loyal voters/],
-  silent: [/./, /Nothing has arrived/],
+  silent: [/./, /has made no progress/],
   without: [/./, /itself not counted|members/],
 };
 

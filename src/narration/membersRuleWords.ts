@@ -121,7 +121,7 @@ export const membersRules: Readonly<Partial<Record<RuleId, Told>>> = {
       ...way(
         ['round', 'givenUp', 'silent'],
         (me, round) =>
-          say`Nothing has arrived in round ${round} for a whole election timeout. So ${S(me)} gives the change up.`,
+          say`A new server has made no progress in round ${round} for a whole election timeout. So ${S(me)} gives the change up.`,
       ),
       ...way(
         ['round', 'givenUp'],

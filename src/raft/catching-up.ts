@@ -1,9 +1,10 @@
 /** Future voters first come level with the log, in rounds (diss. §4.2.1): a voter that lacks most of it would hold all up. */
+import { sendingTo } from './chunks.ts';
 import { membersOf } from './configuration.ts';
 import { actedOn, refused } from './fired.ts';
 import { lastIndex } from './log.ts';
 import { appendEntries } from './replication.ts';
-import { extrasIn, leaderOf, withExtras, withSlots } from './state.ts';
+import { extrasIn, leaderOf, slotsFor, withExtras, withSlots } from './state.ts';
 import { SET_SILENCE_TIMER, CLEAR_SILENCE_TIMER } from './timers.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
 import type { CatchUp, Index, Leader, Options, ServerId } from './types.ts';
@@ -20,7 +21,7 @@ export function haveCaughtUp(turn: Turn, servers: readonly ServerId[], options: 
     return false;
   }
   if (catchUp.isLevel) return true;
-  if (!catchUp.servers.every((server) => leader.matchIndex[server]! >= catchUp.upTo)) return false;
+  if (laggingServers(leader, catchUp).length > 0) return false;
   if (catchUp.isSlow) {
     if (catchUp.round === MOST_ROUNDS) giveUp(turn, leader, catchUp);
     else beginRound(turn, leader, catchUp.servers, catchUp.round + 1);
@@ -46,21 +47,22 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
   const upTo = lastIndex(turn.server.persistent.log);
   report(turn, refused('MC-7', { round, upTo }));
   emit(turn, SET_SILENCE_TIMER);
-  const catchUp = { servers, round, upTo, isSlow: false, had: hadBy(leader, servers), isLevel: false };
+  const catchUp = { servers, round, upTo, isSlow: false, progress: progressOf(leader, servers), isLevel: false };
   changeRole(turn, withExtras(leader, { catchUp }));
 }
 
-/** The timer of the round has run out: the round is slow. If nothing has arrived since it was set, nobody answers. */
-export function timeRound(turn: Turn, leader: Leader): void {
+/** The round's timer has expired, so the round is slow. The change is aborted if any new server has stalled. */
+export function timeRound(turn: Turn, leader: Leader, { rules }: Options): void {
   const { catchUp } = extrasIn(leader);
   if (catchUp === null || catchUp.isLevel) return;
-  const had = hadBy(leader, catchUp.servers);
-  if (had === catchUp.had) {
+  const progress = progressOf(leader, catchUp.servers);
+  const advancing = catchUp.servers.filter((server) => progress[server] !== catchUp.progress[server]);
+  if (rules.abortsCatchUp(stalledServers(leader, catchUp).length, advancing.length)) {
     giveUp(turn, leader, catchUp);
     return;
   }
   emit(turn, SET_SILENCE_TIMER);
-  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, had } }));
+  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, progress } }));
 }
 
 /** MC-7: nothing comes of this change, nor of those that were to follow: nobody is removed because another was to come (MC-14). */
@@ -69,15 +71,27 @@ function giveUp(turn: Turn, leader: Leader, { round }: CatchUp): void {
   changeRole(turn, withExtras(leader, { changes: [], catchUp: null }));
 }
 
+/** The new servers that have not finished the current round. */
+export const laggingServers = ({ matchIndex }: Leader, { servers, upTo }: CatchUp): readonly ServerId[] =>
+  servers.filter((server) => matchIndex[server]! < upTo);
+
+/** The lagging servers that have made no progress since the round's timer was last set. */
+export function stalledServers(leader: Leader, catchUp: CatchUp): readonly ServerId[] {
+  const progress = progressOf(leader, catchUp.servers);
+  return laggingServers(leader, catchUp).filter((server) => progress[server] === catchUp.progress[server]);
+}
+
 /**
- * Grows with every entry that is acknowledged, with every part of a snapshot, and before the first with every step back in
- * search of an entry that fits.
+ * By server id, a number that changes whenever the server makes progress: when it acknowledges an entry or a snapshot
+ * chunk, or, before its first acknowledgment, when the leader decrements its nextIndex.
  */
-function hadBy(leader: Leader, servers: readonly ServerId[]): number {
-  const { nextIndex, matchIndex } = leader;
-  const { sending } = extrasIn(leader);
-  const parts = sending.reduce((sum, { to, offset }) => (servers.includes(to) ? sum + offset : sum), 0);
-  return servers.reduce((sum, server) => sum + (matchIndex[server]! || -nextIndex[server]!), parts);
+function progressOf(leader: Leader, servers: readonly ServerId[]): readonly number[] {
+  const progress = slotsFor(servers, 0);
+  for (const server of servers) {
+    const offset = sendingTo(extrasIn(leader), server)?.offset ?? 0;
+    progress[server] = offset + (leader.matchIndex[server]! || -leader.nextIndex[server]!);
+  }
+  return progress;
 }
 
 /** What a leader knew of one that was a member before says nothing of its disk now (PS-6). */

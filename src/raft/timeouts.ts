@@ -21,7 +21,7 @@ export function timeout(turn: Turn, timer: TimerKind, options: Options): void {
       if (role.name === 'leader') heartbeat(turn, options);
       break;
     case 'silence':
-      if (role.name === 'leader') timeRound(turn, role);
+      if (role.name === 'leader') timeRound(turn, role, options);
       else silence(turn, options);
       break;
     case 'election':

@@ -167,8 +167,8 @@ export interface CatchUp {
   readonly upTo: Index;
   /** The round has taken longer than a minimum election timeout. */
   readonly isSlow: boolean;
-  /** How much they had when the timer was last set: if it is no more when it runs out, they do not answer. */
-  readonly had: number;
+  /** By server id: each server's progress when the round's timer was last set. */
+  readonly progress: readonly number[];
   /** They have caught up; the change waits for the log alone (MC-4, MC-5). */
   readonly isLevel: boolean;
 }

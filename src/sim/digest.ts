@@ -105,7 +105,7 @@ function addRole(add: Add, role: Role): void {
   heard.forEach(add);
   sending.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
   changes.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
-  if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.had].forEach(add);
+  if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.progress.reduce((a, b) => a + b)].forEach(add);
   if (rounds !== undefined) [rounds.round, rounds.leaseUntil, ...rounds.answered].forEach(add);
 }
 

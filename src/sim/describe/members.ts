@@ -1,4 +1,5 @@
 /** What an event did about who the members are (§6, diss. §4). */
+import { stalledServers } from '../../raft/catching-up.ts';
 import { changeIndexOf, latestConfiguration } from '../../raft/configuration.ts';
 import type { Fired } from '../../raft/fired.ts';
 import { entryAt, sameEntry, sameMembers } from '../../raft/log.ts';
@@ -34,8 +35,12 @@ function ofReport(event: SimEvent, { rule, verdict, facts }: Fired, before: Serv
       return isBusy ? [{ what: 'waitsToChange', rule: 'LT-1', index: 0 }] : [];
     }
     case 'MC-7': {
+      if (givenUp === 1) {
+        return [
+          { what: 'givesUpChange', servers: failedServers(event, before), round, silent: event.envelope === null },
+        ];
+      }
       const servers = newcomersOf(before) ?? newcomersOf(after) ?? [];
-      if (givenUp === 1) return [{ what: 'givesUpChange', servers, round, silent: event.envelope === null }];
       return [{ what: verdict === 'acted' ? 'endsRounds' : 'beginsRound', servers, round, upTo }];
     }
     case 'MC-9':
@@ -52,6 +57,12 @@ const transfereeOf = (server: Server): ServerId => leading(server)?.extras.trans
 function newcomersOf(server: Server): readonly ServerId[] | undefined {
   const leader = leading(server);
   return leader === null ? undefined : extrasIn(leader).catchUp?.servers;
+}
+
+/** The new servers that caused an abort: those that stalled, or the one whose late response ended the last round. */
+function failedServers({ envelope }: SimEvent, before: Server): readonly ServerId[] {
+  const leader = leading(before)!;
+  return envelope === null ? stalledServers(leader, extrasIn(leader).catchUp!) : [envelope.from];
 }
 
 function whyNoCandidate(event: SimEvent): 'learner' | 'removed' | 'newcomer' {

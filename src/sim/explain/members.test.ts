@@ -29,6 +29,15 @@ const absenceOf = (history: History, question: Parameters<typeof explain>[1]) =>
 const voter = (server: ServerId) => ({ about: 'voter', server }) as const;
 
 describe('why the members have not changed', () => {
+  test('an abort names only the new server that stalled', () => {
+    const history = led();
+    issue(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
+    issue(history, 'crash', { server: 5 });
+    goOn(history, 400);
+    const { event } = explain(history, { about: 'change' });
+    expect(event!.happenings[0]).toMatchObject({ what: 'givesUpChange', servers: [5], silent: true });
+  });
+
   test('a future voter catches up, until it does not answer and all is given up', () => {
     const history = led();
     issue(history, 'addServer', { as: 'voter', leader: 0 });

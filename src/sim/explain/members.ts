@@ -1,4 +1,5 @@
 /** Why the members are as they are: what a change waits for, why a server is no voter, why it goes by others (§6, diss. §4). */
+import { laggingServers } from '../../raft/catching-up.ts';
 import {
   changeIndexOf,
   configurationOf,
@@ -37,7 +38,7 @@ export function changeWait(world: World): ChangeWait | null {
   const { catchUp } = extras;
   if (catchUp !== null && !catchUp.isLevel) {
     const { round, upTo, servers } = catchUp;
-    const behind = servers.filter((id) => roleOf(leader)!.matchIndex[id]! < upTo);
+    const behind = laggingServers(roleOf(leader)!, catchUp);
     const missing = behind.map((id) => whyNoCopy(world, leader, nodeOf(world, id), upTo));
     return { leader: leader.id, rule: 'MC-7', index: upTo, round, servers, missing };
   }
