@@ -19,7 +19,7 @@ export function configurationNow(world: World): Configuration {
   return latestConfiguration(newest.server.persistent.log, options);
 }
 
-/** The running leader of the highest term; null while there is none. */
+/** The leader of the highest term among servers that have not crashed. It may be paused. Null if there is none. */
 export function newestLeader({ nodes }: World): Node | null {
   let newest: Node | null = null;
   for (const node of nodes) {

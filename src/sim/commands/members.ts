@@ -19,7 +19,10 @@ export const ASKED = {
 
 /** Why nobody can be asked now; null when somebody can. */
 export function noLeader(world: World, leader: ServerId): Refusal | null {
-  if (leader === 0) return newestLeader(world) === null ? refuse('nobodyLeads') : null;
+  if (leader === 0) {
+    const newest = newestLeader(world);
+    return newest === null ? refuse('nobodyLeads') : notRunning(world, newest.id);
+  }
   const idle = notRunning(world, leader);
   if (idle !== null) return idle;
   return nodeOf(world, leader).server.volatile.role.name === 'leader'
