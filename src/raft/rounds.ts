@@ -6,7 +6,7 @@ import { configurationOf } from './configuration.ts';
 import { acted, actedOn } from './fired.ts';
 import { type Count, countOf, isEnough } from './quorum.ts';
 import { extrasIn, withExtras, withSlots } from './state.ts';
-import { changeRole, report, type Turn } from './turn.ts';
+import { changeRole, report, type Turn, turnOf } from './turn.ts';
 import type { Leader, Options, Rounds, Server, ServerId } from './types.ts';
 
 const LEASE_GIVEN_UP = acted('LT-5');
@@ -62,6 +62,15 @@ export function giveUpLease(turn: Turn, leader: Leader, options: Options): void 
   changeRole(turn, withExtras(leader, { hasHandedOver: true }));
   if (options.leases === true) report(turn, LEASE_GIVEN_UP);
   if (extrasIn(leader).rounds !== undefined) changeRounds(turn, { renewals: [], leaseUntil: 0 });
+}
+
+/** The server without its lease, and without the renewals that are still pending. Unchanged if they have all expired. */
+export function withoutLease(server: Server, now: number): Server {
+  const { leaseUntil, renewals } = roundsOf(server);
+  if (leaseUntil <= now && renewals.every(({ until }) => until <= now)) return server;
+  const turn = turnOf(server, undefined);
+  changeRounds(turn, { renewals: [], leaseUntil: 0 });
+  return turn.server;
 }
 
 const hasHandedOver = ({ volatile: { role } }: Server): boolean =>

@@ -158,6 +158,15 @@ export function messagesWaiting({ queue }: World, { id, inbox }: Node): Envelope
   return found;
 }
 
+/** Messages that wait for their sender's disk, are in the network, or wait at a paused server. */
+export const pendingMessages = (world: World): readonly Pick<Envelope, 'to' | 'body'>[] => [
+  ...world.nodes.flatMap(({ held }) =>
+    held.flatMap(({ to, message }) => (message === null ? [] : { to, body: message })),
+  ),
+  ...messagesInFlight(world),
+  ...world.nodes.flatMap((node) => messagesWaiting(world, node)),
+];
+
 export function messageInFlight({ queue, held }: World, id: MessageId): Envelope | null {
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;

@@ -59,7 +59,9 @@ const SENTENCES = {
   learnsAlready: ({ server }) => `S${server} is a learner already, or is about to be one.`,
   membersAreSo: () => 'These are the members already, or are about to be.',
   membersUnsettled: ({ server }) =>
-    `S${server} has not applied the last change of the members yet. Wait until every server has.`,
+    `S${server} has not applied its latest configuration entry, so switching now could allow two leaders in one term. Wait until it has.`,
+  configurationInFlight: ({ server, index }) =>
+    `Configuration entry ${index} is still on its way to S${server}, so switching now could allow two leaders in one term. Wait until S${server} has applied it, or the message is lost.`,
   tooManyServers: ({ servers }) => `A run has at most ${servers} servers.`,
   outOfRange: ({ problem }) => String(problem),
   dialStandsThere: ({ dial, value }) => `${dial} stands at ${value} already.`,

@@ -1,10 +1,11 @@
-import type { Log } from '../../raft/log.ts';
-import { type Index, NOBODY } from '../../raft/types.ts';
+import { usesLeases, withoutLease } from '../../raft/rounds.ts';
+import { NOBODY } from '../../raft/types.ts';
 import type { Node } from '../node.ts';
 import { OPTION_IDS, type OptionId, optionOf, type Switches } from '../options.ts';
+import { ownTime } from '../own-clock.ts';
 import { clearTimer, runs, setTimer } from '../timers.ts';
-import type { Refusal } from '../types.ts';
 import type { World } from '../world.ts';
+import { refusalToSwitchAtApply } from './at-apply-guard.ts';
 import { defineCommand } from './define.ts';
 import { refuse } from './refusals.ts';
 
@@ -26,26 +27,20 @@ export const setOption = defineCommand({
     if ((world.options[option as OptionId] === true) === isOn) {
       return refuse('optionIsSo', { option: labelOf(option), state });
     }
-    return option === 'membersAtApply' ? membersUnsettled(world) : null;
+    return option === 'membersAtApply' ? refusalToSwitchAtApply(world) : null;
   },
   apply: (world, { option, state }) => {
     switchOptions(world, { [option]: state === 'on' });
   },
 });
 
-/** Servers would go by other members from one moment to the next, and two majorities might not meet. */
-export function membersUnsettled({ nodes }: World): Refusal | null {
-  const isUnsettled = ({ change, applied = 0 }: Log, known: Index): boolean =>
-    (change?.index ?? 0) > Math.min(applied, known);
-  // After a restart a server may not know yet that the change is committed.
-  const unsettled = nodes.find(({ server, durable }) =>
-    [server.persistent, durable].some(({ log }) => isUnsettled(log, server.volatile.commitIndex)),
-  );
-  return unsettled === undefined ? null : refuse('membersUnsettled', { server: unsettled.id });
-}
-
 export function switchOptions(world: World, switches: Partial<Switches>): void {
+  const usedLeases = usesLeases(world.options);
   world.options = { ...world.options, ...switches };
+  // While leases were not in use, the voters were free to elect another leader. A lease from before that time is invalid.
+  if (!usedLeases && usesLeases(world.options)) {
+    for (const node of world.nodes) node.server = withoutLease(node.server, ownTime(world, node));
+  }
   if (switches.checkQuorum === undefined) return;
   for (const node of world.nodes) followCheckQuorum(world, node, switches.checkQuorum);
 }

@@ -1,7 +1,8 @@
 import { isSetTo, PRESETS, presetNamed, type PresetId, switchesOf } from '../options.ts';
+import { refusalToSwitchAtApply } from './at-apply-guard.ts';
 import { defineCommand } from './define.ts';
 import { refuse } from './refusals.ts';
-import { membersUnsettled, switchOptions } from './set-option.ts';
+import { switchOptions } from './set-option.ts';
 
 export const setPreset = defineCommand({
   id: 'setPreset',
@@ -11,7 +12,7 @@ export const setPreset = defineCommand({
   params: [
     { name: 'preset', type: 'choice', label: 'Preset', choices: PRESETS.map(({ id }) => id), default: PRESETS[0].id },
   ],
-  help: 'All options at once: as in the paper, in etcd or in hashicorp/raft.',
+  help: 'Sets several options to resemble the paper, etcd or hashicorp/raft. A preset sets only these options, and is not a full model of a real system.',
   sentence: ({ preset }) => `You set all options ${labelOf(preset)}.`,
   name: ({ preset }) => presetNamed(preset as PresetId).label,
   then: '',
@@ -19,7 +20,7 @@ export const setPreset = defineCommand({
     const wanted = presetNamed(preset as PresetId);
     const now = switchesOf(world);
     if (isSetTo(now, wanted)) return refuse('presetIsSo', { preset: labelOf(preset) });
-    return wanted.switches.membersAtApply === now.membersAtApply ? null : membersUnsettled(world);
+    return wanted.switches.membersAtApply === now.membersAtApply ? null : refusalToSwitchAtApply(world);
   },
   apply: (world, { preset }) => {
     switchOptions(world, presetNamed(preset as PresetId).switches);
