@@ -171,6 +171,7 @@ const nobodyCanWin = ({ most, candidates, needed }: Of<'noLeader'>): boolean =>
   most < needed && candidates.every(({ mayWin }) => !mayWin);
 
 function noLeader(absence: Of<'noLeader'>, now: Micros, words: WhyWords): AbsenceText {
+  if (absence.deadlock) return { headline: words.deadlock, sentences: words.whyDeadlock(absence.deadlock), lines: [] };
   const { needed, group, leader, leaderTerm, up, most, candidates, loyal, checksQuorum, slow, next, at, manual } =
     absence;
   const few =

@@ -324,6 +324,17 @@ describe('nobody leads', () => {
     expect(told(alone)[0]).toMatch(/^Nobody can win a newer term: no server can talk with another/);
   });
 
+  test('because of the deadlock that applying configurations late allows', () => {
+    const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
+    expect(plain(absenceText({ ...base, deadlock }, 0).headline)).toBe('No server can be elected');
+    const [text] = told({ ...base, next: 2, at: 1000, deadlock });
+    expect(text).toMatch(
+      /^S2 uses the last configuration it applied \(S1, S2\), and has no majority in it without S1\./,
+    );
+    expect(text).toContain('S1 has a more up-to-date log, so it never votes for S2. It never starts an election');
+    expect(text).not.toContain('timer');
+  });
+
   test('and under the manual clock no timer ends by itself', () =>
     expect(told({ ...base, manual: true })).toEqual(['No timer ends by itself: choose one.']));
 

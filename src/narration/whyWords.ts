@@ -1,7 +1,9 @@
 /** The words for reasons: why something happened, and why something has not. Another language is another value. */
 import type { Index, ServerId, Term } from '../raft/types.ts';
 import type { Candidacy, ChangeWait, MissingVote, Question, WhyMissing } from '../sim/index.ts';
+import type { Deadlock } from '../sim/deadlock.ts';
 import { plural } from '../sim/english.ts';
+import { configurationText } from '../sim/members.ts';
 import type { MessageKind, Micros } from '../sim/types.ts';
 import { answerWords, arrives } from './answerWords.ts';
 import { formatSpan } from './numbers.ts';
@@ -257,6 +259,17 @@ export const englishWhy = {
       : say`Collecting votes takes up to ${formatSpan(round)}, but timers may end after ${formatSpan(shortest)}.`,
   /** `led`: somebody leads an older term. */
   nobodyWins: (led: boolean, why: Parts): Parts => say`Nobody can win${led ? ' a newer term' : ''}: ${why}.`,
+  deadlock: say`No server can be elected`,
+  whyDeadlock: ({ candidate, configuration, blockers }: Deadlock): readonly Parts[] => {
+    const [me, others, many] = [S(candidate), servers(blockers), blockers.length > 1];
+    return [
+      say`${me} uses the last configuration it applied (${configurationText(configuration)}), and has no majority in it without ${others}.`,
+      many
+        ? say`${others} have more up-to-date logs, so they never vote for ${me}. They never start an election either, because they are not voters in the configurations they applied.`
+        : say`${others} has a more up-to-date log, so it never votes for ${me}. It never starts an election either, because it is not a voter in the configuration it applied.`,
+      say`Waiting does not help. This deadlock is possible only when a configuration takes effect once it is applied. In the Raft paper, it takes effect as soon as it is appended.`,
+    ];
+  },
   noneUp: say`no server is up`,
   /** `up`: how many run; `most`: with how many of them one can talk at most, itself included. */
   fewUp: (up: number, needed: number, group?: 'old' | 'new'): Parts =>

@@ -4,6 +4,7 @@ import { configurationOf, decidersIn } from '../../raft/configuration.ts';
 import { hearsLeader } from '../../raft/loyalty.ts';
 import type { Index, ServerId, Term } from '../../raft/types.ts';
 import { conflictIn, hasStored, holdersOf, heldAt, isCommitted, isDoomed, isIn } from '../commitment.ts';
+import { deadlockOf } from '../deadlock.ts';
 import type { History } from '../history/history.ts';
 import type { Node } from '../node.ts';
 import { isEnough } from '../../raft/quorum.ts';
@@ -209,9 +210,10 @@ export function noLeader(world: World, only?: Node): Absence {
   const next = nextToTimeOut(world, up);
   const { agreed: running, needed, group } = agreementNow(world, idsOf(up), world.options.rules);
   const together = up.map((node) => agreementAt(world, node, reachOf(network, node.id).back));
+  const deadlock = deadlockOf(world);
   return {
     kind: 'noLeader',
-    ...{ needed, ...(group && { group }) },
+    ...{ needed, ...(group && { group }), ...(deadlock && { deadlock }) },
     ...leading(leader),
     up: running,
     most: Math.max(0, ...together.map(({ agreed }) => agreed)),

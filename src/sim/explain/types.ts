@@ -1,6 +1,7 @@
 /** What can be asked about a history, and the answers as data. Words are made from them elsewhere. */
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/types.ts';
+import type { Deadlock } from '../deadlock.ts';
 import type { Decision } from '../decisions.ts';
 import type { Alone } from '../reach.ts';
 import type { EventId, EventRow, MessageId, MessageKind, Micros, Violation } from '../types.ts';
@@ -235,6 +236,8 @@ export type Absence =
       readonly checksQuorum: 'on' | 'off' | 'ruleOff' | 'newerTerm';
       /** Timers and votes do not go together (EL-7): a round of votes may take longer than a timer; null when not. */
       readonly slow: { readonly round: Micros; readonly shortest: Micros; readonly longest: Micros } | null;
+      /** Present when no server can ever be elected. */
+      readonly deadlock?: Deadlock;
       /** Whose election timer ends first, and when; 0 when all hear a leader, or none ends by itself: see `manual`. */
       readonly next: ServerId;
       readonly at: Micros;
