@@ -7,7 +7,7 @@ interface Definition {
   /** The rule that says most about it. */
   readonly rule: RuleId;
   readonly label: string;
-  /** What a server does with it on, in one short sentence. */
+  /** What a server does when the option is on. */
   readonly words: string;
   /** On in a new cluster: what the paper describes. */
   readonly default: boolean;
@@ -56,7 +56,8 @@ export const OPTIONS = [
     id: 'membersAtApply',
     rule: 'LN-4',
     label: 'Members at apply',
-    words: 'A change of the members counts when it is committed and applied, not when it is in the log.',
+    words:
+      'A configuration takes effect when it is applied, not when it is appended. Risk: if the leader removes itself and the others never learn that this is committed, elections can deadlock.',
     default: false,
   },
   {
@@ -122,7 +123,7 @@ export const protectsLeader = ({ preVote, stickiness }: Partial<Pick<Switches, '
 
 export const optionOf = (id: OptionId): Option => OPTIONS.find((option) => option.id === id)!;
 
-/** Options that people know together, by where they know them from. What is said of others is true of their defaults. */
+/** Combinations of options that resemble a known system. The Options panel lists the remaining differences. */
 export const PRESETS = [
   {
     id: 'paper',
@@ -135,7 +136,7 @@ export const PRESETS = [
     id: 'etcd',
     label: 'As in etcd',
     short: 'etcd',
-    words: 'All of them. PreVote is on by default since version 3.5; CheckQuorum always brings loyal voters with it.',
+    words: 'Sets only the options below. It is not a full model of etcd.',
     switches: {
       preVote: true,
       checkQuorum: true,
@@ -149,8 +150,7 @@ export const PRESETS = [
     id: 'hashicorp',
     label: 'As in hashicorp/raft',
     short: 'hashicorp/raft',
-    words:
-      'All of PreVote, CheckQuorum and loyal voters, without the fast back-off: a refusal there tells where the log ends, not where it differs. PreVote is on by default since version 1.7.',
+    words: 'Sets only the options below. It is not a full model of hashicorp/raft.',
     switches: {
       preVote: true,
       checkQuorum: true,

@@ -196,7 +196,7 @@ export const clusterSchema = shape('“cluster”', {
   clock: optional(described('manual: nothing happens that no step does.', word('The clock', ['auto', 'manual']))),
   preset: optional(
     described(
-      'Options that are known together; those that stand beside it have the last word.',
+      'Sets several options to resemble a known system, without modeling it fully. Options given next to it override it.',
       word(
         'The preset',
         PRESETS.map(({ id }) => id),

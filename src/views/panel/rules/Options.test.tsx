@@ -20,6 +20,16 @@ test('each option of servers is a switch with its rule and its words', () => {
   expect(html.match(/role="switch"/g)).toHaveLength(options.length);
 });
 
+test.each([
+  [1, 'etcd', 'lets a removed leader keep replicating'],
+  [2, 'hashicorp/raft', 'Here it costs one rejection per missing entry'],
+])('preset %i says that it only sets options, and lists how %s differs', (position, name, difference) => {
+  const html = draw(catalog.presets[position]!.switches);
+  for (const text of ['Sets only the options below', `How this differs from ${name}`, difference]) {
+    expect(html).toContain(text);
+  }
+});
+
 test('“My own” is among the presets only while no other one fits', () => {
   expect(draw(etcd!.switches)).not.toContain('My own');
   expect(draw({ ...paper!.switches, noop: false })).not.toContain('My own');

@@ -5,6 +5,7 @@ import { ToClients } from '../clients/ByHand.tsx';
 import { useCommand } from '../Commands.tsx';
 import { Problem, Quiet } from '../parts.tsx';
 import styles from './Options.module.css';
+import { PresetDifferences } from './PresetDifferences.tsx';
 import { Switches } from './Switches.tsx';
 
 const words = {
@@ -41,6 +42,7 @@ export function Options() {
       />
       <div className={styles.preset}>
         <Quiet size="small">{preset?.words ?? words.ownWords}</Quiet>
+        {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.short} />}
       </div>
       <Switches options={catalog.options.filter(isAboutLeaders)} />
       {isStuck && (
