@@ -1,5 +1,5 @@
 import { defineCondition } from './define.ts';
-import { does, SERVER } from './parts.ts';
+import { SERVER } from './parts.ts';
 
 export const clientWrites = defineCondition({
   id: 'clientWrites',
@@ -8,6 +8,7 @@ export const clientWrites = defineCondition({
     label: 'a client sends a write',
     sentence: ({ server }) => `a client sends a write${server === 0 ? '' : ` to S${server}`}`,
   },
-  /** To the server that it was sent to first; whoever does not lead only says who does. */
-  holds: (_, event, { server }) => does(event, 'write') && (server === 0 || event.operation?.asked === server),
+  /** Holds for manual writes and for those from `writeRate`. `server` is the one that the client contacts first. */
+  holds: (_, { id, operation }, { server }) =>
+    operation?.invokedBy === id && operation.way === null && (server === 0 || operation.asked === server),
 });

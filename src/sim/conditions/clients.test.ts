@@ -3,7 +3,7 @@ import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../clients/history.ts';
 import { type CommandArgs, createWorld, type History, type SimEvent, takeEvent, worldAt } from '../index.ts';
 import { clientLife } from '../testing/client-lives.ts';
-import { INCREMENT_AGAIN, lineOf, readAtOldLeader } from '../testing/misled.ts';
+import { dial, INCREMENT_AGAIN, lineOf, readAtOldLeader, set } from '../testing/misled.ts';
 import { type ConditionName, conditionNamed } from './index.ts';
 
 function stops({ end }: History, name: ConditionName, args: CommandArgs = {}): SimEvent[] {
@@ -23,6 +23,15 @@ test('a read is sent, has to wait, and only the writer hears an answer', () => {
   expect(stops(line, 'readWaits', { for: 'round', server: 0 })).toMatchObject([{ server: 1 }]);
   expect(stops(line, 'readWaits', { for: 'commit', server: 0 })).toEqual([]);
   expect(stops(line, 'clientFinishes', { client: 2, outcome: 'done' })).toMatchObject([{ operation: { result: '2' } }]);
+});
+
+test('clientWrites holds once for each write, also for those from writeRate, and never for a read', () => {
+  const line = lineOf([set('1', 1), dial('writeRate', 20), dial('readRate', 20), 500]);
+  const writes = clientHistory(line.end).operations.filter(({ way }) => way === null);
+  expect(writes.length).toBeGreaterThan(5);
+  expect(stops(line, 'clientWrites', { server: 0 }).map(({ id }) => id)).toEqual(
+    writes.map(({ invokedBy }) => invokedBy),
+  );
 });
 
 test('a retry stops a run once, and so does the repeat at a given server', () => {
