@@ -26,6 +26,7 @@ import {
   createDice,
   type Dice,
   heal,
+  type Missing,
   randomRun,
   type Swarmed,
   type SwarmOptions,
@@ -58,18 +59,12 @@ export function clientSwarm(seed: number, options: ClientSwarmOptions = {}): Cli
   const ways = [oneOf(reads, dice), oneOf(reads, dice)];
   const world = createWorld(runWithClients(seed, dice, ways, options));
   const breaksClocks = badClocks || !ways.includes('lease');
-  const faults = breaksClocks ? [...FAULTS, ...FAULTS_OF_CLOCKS] : FAULTS;
   const changesMembers = dice(3) === 0;
   for (let step = 0; step < steps; step++) {
     advanceTo(world, world.now + dice(1 << (12 + dice(7))));
     if (changesMembers && dice(5) === 0) changeSomeMembers(world, dice, breaksClocks);
-    else if (dice(9) === 0) replaceLeader(world, dice, oneOf(ways, dice), breaksClocks);
-    else disturb(world, dice, faults);
-    // Left to themselves, clients soon stop asking a leader that is cut off.
-    for (const { id, server } of world.nodes) {
-      if (server.volatile.role.name === 'leader')
-        act(world, 'read', { key: 'xyz'[dice(2)]!, way: oneOf(ways, dice), target: id });
-    }
+    else injectFault(world, dice, ways, breaksClocks);
+    readAtEveryLeader(world, dice, ways);
     watch?.(world);
   }
   heal(world, (name, args) => {
@@ -77,14 +72,33 @@ export function clientSwarm(seed: number, options: ClientSwarmOptions = {}): Cli
   });
   // Removed servers may go on disturbing (MC-12), and then no answer is promised.
   const missing = answersReads(world, ways) || changesMembers ? '' : 'read';
+  return resultOf(world, missing);
+}
+
+/** One random fault that clients reading in these ways must tolerate. */
+export function injectFault(world: World, dice: Dice, ways: readonly WayId[], breaksClocks: boolean): void {
+  if (dice(9) === 0) replaceLeader(world, dice, oneOf(ways, dice), breaksClocks);
+  else disturb(world, dice, breaksClocks ? [...FAULTS, ...FAULTS_OF_CLOCKS] : FAULTS);
+}
+
+/** Without these reads, clients would soon stop contacting a partitioned leader. */
+export function readAtEveryLeader(world: World, dice: Dice, ways: readonly WayId[]): void {
+  for (const { id, server } of world.nodes) {
+    if (server.volatile.role.name === 'leader')
+      act(world, 'read', { key: 'xyz'[dice(2)]!, way: oneOf(ways, dice), target: id });
+  }
+}
+
+/** The result of a finished run, with the linearizability verdict for its clients' history. */
+export function resultOf(world: World, missing: Missing): ClientsSwarmed {
   const { operations, recorded } = clientHistory(world);
   const { run, violations, events, now } = world;
   return { run, violations: toArray(violations), missing, events, now, operations, verdict: checkHistory(recorded) };
 }
 
-const oneOf = <T>(list: readonly T[], dice: Dice): T => list[dice(list.length - 1)]!;
+export const oneOf = <T>(list: readonly T[], dice: Dice): T => list[dice(list.length - 1)]!;
 
-function runWithClients(seed: number, dice: Dice, ways: readonly WayId[], wanted: ClientSwarmOptions): Run {
+export function runWithClients(seed: number, dice: Dice, ways: readonly WayId[], wanted: ClientSwarmOptions): Run {
   const { servers, on, unsafe = [], retrying = dice(2) === 0 ? 'none' : 'sessions' } = wanted;
   const run = randomRun(seed, dice, servers, on);
   const dials = runDials({
@@ -181,7 +195,7 @@ function bounce(world: World, server: ServerId): void {
   act(world, 'restart', { server });
 }
 
-function mend(world: World): void {
+export function mend(world: World): void {
   act(world, 'healAll', {});
   for (const { id, status } of world.nodes)
     if (status !== 'up') act(world, status === 'down' ? 'restart' : 'resume', { server: id });

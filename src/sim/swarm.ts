@@ -2,7 +2,7 @@
  * Random lives of random clusters: every fault of the registry, then everything healed, and progress demanded. For tests
  * and the command line; no page needs it, so it is not behind the door.
  */
-import { isJoint, membersIn } from '../raft/configuration.ts';
+import { membersIn } from '../raft/configuration.ts';
 import type { MutantId } from '../raft/mutants.ts';
 import type { ServerId } from '../raft/types.ts';
 import {
@@ -29,11 +29,12 @@ import {
   runDials,
   toArray,
 } from './index.ts';
+import { deadlockOf } from './deadlock.ts';
 import { configurationNow, newestLeader } from './members.ts';
 import { RIGHT_CLOCK } from './node.ts';
 import { OPTION_IDS, runSwitches } from './options.ts';
 import { draw, spread } from './random.ts';
-import { agree, belonging, isDisturbed, isSettled, spared } from './whole.ts';
+import { belonging, isDisturbed, isSettled, spared } from './whole.ts';
 import { nodeOf } from './world.ts';
 
 export interface Swarmed {
@@ -94,12 +95,17 @@ export function swarm(seed: number, { steps = 60, servers, unsafe = [], on, watc
   heal(world, (name, args) => {
     act(world, name, args);
   });
+  const missing = missingProgress(world, dice, changesMembers);
+  return { run: world.run, violations: toArray(world.violations), missing, events: world.events, now: world.now };
+}
+
+/** Checks liveness after `heal`: a leader is elected, stays, commits a write and finishes every membership change. */
+export function missingProgress(world: World, dice: Dice, changesMembers: boolean): Missing {
   const members = changesMembers ? settle(world, dice) : world.nodes.map(({ id }) => id);
   const whole = partAgain(world, dice, members);
   advanceTo(world, world.now + TIME_TO_ELECT);
   if (changesMembers) endChanges(world);
-  const missing = isDisturbed(world) ? '' : progress(world, whole, members);
-  return { run: world.run, violations: toArray(world.violations), missing, events: world.events, now: world.now };
+  return isDisturbed(world) ? '' : progress(world, whole);
 }
 
 /**
@@ -164,10 +170,10 @@ function partAgain(world: World, dice: Dice, members: readonly ServerId[]): read
 }
 
 /** L1 to L3 and LR-3: somebody leads, stays, answers a write, and brings every server of `whole` level. */
-function progress(world: World, whole: readonly ServerId[], members: readonly ServerId[]): Missing {
+function progress(world: World, whole: readonly ServerId[]): Missing {
   const leader = newestLeader(world);
-  // LN-4: no leader is promised while some have applied a change that others have only in their logs.
-  if (leader === null) return world.options.membersAtApply === true && !agree(world, members) ? '' : 'leader';
+  // The only accepted reason for having no leader is the documented deadlock of `membersAtApply`.
+  if (leader === null) return deadlockOf(world) === null ? 'leader' : '';
   const operation = world.clients.nextOperation;
   // Where nothing is cut, the client finds it by itself.
   const target = whole.length === world.nodes.length ? 0 : leader.id;
@@ -177,8 +183,8 @@ function progress(world: World, whole: readonly ServerId[], members: readonly Se
   const done = toArray(world.clients.closed).some(({ id, outcome }) => id === operation && outcome === 'done');
   if (!done) return 'commit';
   if (newestLeader(world) !== leader || leader.server.persistent.currentTerm !== currentTerm) return 'stability';
+  if (!isSettled(world)) return 'members';
   const configuration = configurationNow(world);
-  if (isJoint(configuration)) return 'members';
   const { applied } = leader.machine;
   const level = membersIn(configuration).every(
     (id) => !whole.includes(id) || nodeOf(world, id).machine.applied === applied,
@@ -268,7 +274,7 @@ function randomAct(world: World, dice: Dice, possible: readonly CommandDefinitio
 }
 
 /** How large a cluster may grow by chance. */
-const MOST_SERVERS = 9;
+export const MOST_SERVERS = 9;
 
 /** Two leaders that do not hear of each other, and each removes the other: what MC-5 is there for. */
 function removeEachOther(world: World, dice: Dice): void {

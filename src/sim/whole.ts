@@ -62,12 +62,6 @@ export function isDisturbed(world: World): boolean {
   return nodes.some(({ id, election }) => !members.includes(id) && election.deadline !== Infinity);
 }
 
-/** Whether all of them go by the same configuration. */
-export function agree(world: World, members: readonly ServerId[]): boolean {
-  const [first, ...others] = members.map((id) => configurationOf(nodeOf(world, id).server, world.options));
-  return others.every((other) => sameMembers(other, first!));
-}
-
 /** What it goes by, and what it is going to go by: with members at apply these differ for a while. */
 function believedBy(world: World, id: ServerId): readonly Configuration[] {
   const { server } = nodeOf(world, id);

@@ -3,6 +3,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { writeRun } from '../../address/index.ts';
 import { LIBRARY } from '../../scenarios/library/index.ts';
 import { advance, createHistory, defaultRun, digest, endOf, issue, momentOf } from '../../sim/index.ts';
+import { combinedSwarm } from '../../sim/combined-swarm.ts';
+import { swarm } from '../../sim/swarm.ts';
 import { readTraceHead, playTrace, traceLines } from '../../trace/index.ts';
 import { play } from './play.ts';
 import { readSource } from './source.ts';
@@ -186,8 +188,19 @@ describe('swarm', () => {
   test('nothing fails', async () => {
     expect(await call('swarm', '--seeds', '1-20')).toMatchObject({ code: 0, err: '' });
     expect((await call('swarm', '--seeds', '3', '--servers', '9')).out).toMatch(
-      /^1 life with \d+ events: nothing failed/,
+      /^1 random run with \d+ events: nothing failed/,
     );
+  });
+
+  test('adds a combined run for every tenth seed, unless --only selects one kind', async () => {
+    const counts = async (...args: string[]) =>
+      (await call('swarm', '--seeds', '10', ...args)).out.match(/\d+/g)!.map(Number);
+    const [basic, combined] = [await counts('--only', 'basic'), await counts('--only', 'combined')];
+    expect([basic, combined]).toEqual([
+      [1, swarm(10).events],
+      [1, combinedSwarm(10).events],
+    ]);
+    expect(await counts()).toEqual([2, basic[1]! + combined[1]!]);
   });
 
   test.each(['etcd', 'preVote,noop', 'paper'])('with the options that were asked for: %s', async (options) => {

@@ -10,6 +10,8 @@ import {
   SAFE_WAYS,
 } from '../../sim/client-swarm.ts';
 import { WAY_IDS } from '../../sim/clients/ways.ts';
+import { type CombinedResult, combinedSwarm } from '../../sim/combined-swarm.ts';
+import { counted } from '../../sim/english.ts';
 import {
   commandText,
   createWorld,
@@ -26,20 +28,22 @@ import type { Terminal } from './terminal.ts';
 
 export const swarmHelp = `raftarium swarm [options]
 
-Lives random lives: crashes, pauses, partitions, lost and delayed messages, writes,
-snapshots, transfers, changes of the members; then mends a majority of them and wants a
-leader that stays and commits.
-Every safety property is watched at every event. What fails is printed with its seed
-and a link to the run.
-With --reads, --retries or --clocks, or with a rule about clients off, the lives are
-those of several busy clients, and what they saw must be linearizable too.
+Simulates random runs with crashes, pauses, partitions, lost and delayed messages, writes,
+snapshots, leadership transfers and membership changes, and checks safety at every event.
+Then it stops the faults and requires a leader that stays in office, commits a write and
+finishes or aborts every membership change. Each failure is printed with its seed and a link.
 
-  --seeds A-B        which lives (default 1-1000)
-  --minutes M        so many minutes instead, from the first seed on
+Every tenth seed also gets a combined run, which adds starting logs, several new servers at
+once and busy clients, whose history must be linearizable. With --reads, --retries or
+--clocks, or with a client rule off, the basic runs have busy clients too.
+
+  --seeds A-B        which seeds (default 1-1000)
+  --minutes M        run for this many minutes instead, from the first seed on
+  --only KIND        basic or combined: one run of this kind for every seed
   --servers N        clusters of this size (1 to 51) instead of 1 to 7
   --options A,B      with these on and the others off: preVote, checkQuorum, stickiness,
                      noop, fastBacktrack, membersAtApply, sessions, leases, monotonicReads,
-                     or all of paper, etcd or hashicorp; without it each life draws its own
+                     or all of paper, etcd or hashicorp; without it each run picks its own
   --unsafe A,B       with these rules off, to see that it is noticed
   --reads A,B        how clients read: any, leader, log, readIndex, lease, follower,
                      or safe for the last four
@@ -52,11 +56,14 @@ Exit code: 0; 1 if something failed, five times at most; 2 for bad input.`;
 const LAST_SEED = 0xffff_ffff;
 const MOST_FAILURES = 5;
 const MINUTE = 60_000;
+const KINDS = ['basic', 'combined'] as const;
+/** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
+const SEEDS_PER_COMBINED_RUN = 10;
 
 export async function swarm(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values } = readOptions(
     args,
-    ['seeds', 'minutes', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'page'],
+    ['seeds', 'minutes', 'only', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'page'],
     terminal,
   );
   if (names.length > 0) throw new BadInput(`swarm takes no “${names[0]}”. Its options are in raftarium swarm --help.`);
@@ -72,30 +79,35 @@ export async function swarm(args: readonly string[], terminal: Terminal): Promis
   };
   const clients = clientOptions(values);
   const hasClients = Object.keys(clients).length > 0 || options.unsafe?.some((id) => id in CLIENTS) === true;
+  const only = values['only'] === undefined ? undefined : oneOf('--only', values['only'], KINDS);
   const page = values['page'] ?? LOCAL_PAGE;
   const start = performance.now();
-  let [lives, events, failures] = [0, 0, 0];
+  let [runs, events, failures] = [0, 0, 0];
   for (let seed = from; seed <= to && failures < MOST_FAILURES; seed++) {
     if (performance.now() - start > minutes * MINUTE) break;
-    const life: Life = hasClients ? clientSwarm(seed, { ...options, ...clients }) : live(seed, options);
-    lives++;
-    events += life.events;
-    if (isBad(life)) {
-      failures++;
-      for (const line of await told(seed, life, page)) terminal.err(line);
+    const kinds = only === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [only ?? 'basic'];
+    for (const kind of kinds) {
+      const simulate = kind === 'combined' ? combinedSwarm : hasClients ? clientSwarm : live;
+      const life: Life = simulate(seed, { ...options, ...clients });
+      runs++;
+      events += life.events;
+      if (isBad(life) && failures < MOST_FAILURES) {
+        failures++;
+        for (const line of await told(seed, life, page)) terminal.err(line);
+      }
     }
-    if (lives % 10 === 0) terminal.progress(progressText(lives, to - from + 1, minutes, start));
+    if (seed % 10 === 0) terminal.progress(progressText(seed - from + 1, to - from + 1, minutes, start));
   }
   terminal.progress('');
   terminal.out(
-    `${lives} ${lives === 1 ? 'life' : 'lives'} with ${events} events: ${failures === 0 ? 'nothing failed' : `${failures} failed`}.`,
+    `${counted(runs, 'random run', 'random runs')} with ${events} events: ${failures === 0 ? 'nothing failed' : `${failures} failed`}.`,
   );
   return failures === 0 ? 0 : 1;
 }
 
-type Life = Swarmed | ClientsSwarmed;
+type Life = Swarmed | ClientsSwarmed | CombinedResult;
 
-const isBad = (life: Life): boolean => life.violations.length > 0 || life.missing !== '' || badAnswer(life) !== null;
+const isBad = (life: Life): boolean => life.missing !== '' || findingIn(life) !== null;
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientSwarmOptions {
   const ways = reads?.split(',').map((way) => oneOf('--reads', way, [...WAY_IDS, 'safe'] as const));
@@ -117,6 +129,14 @@ interface Finding {
   readonly sentence: string;
 }
 
+function findingIn(life: Life): Finding | null {
+  const [violation] = life.violations;
+  if (violation !== undefined) return { event: violation.event, sentence: namedViolationSentence(violation) };
+  const paused = 'pausedActivity' in life ? life.pausedActivity : null;
+  if (paused !== null) return { event: paused.event, sentence: `S${paused.server} acts although it is paused.` };
+  return badAnswer(life);
+}
+
 /** A history that could not be decided has not passed either. */
 function badAnswer(life: Life): Finding | null {
   if (!('verdict' in life) || life.verdict.kind === 'linearizable') return null;
@@ -134,9 +154,9 @@ function badAnswer(life: Life): Finding | null {
   };
 }
 
-function progressText(lives: number, of: number, minutes: number, start: number): string {
+function progressText(seeds: number, of: number, minutes: number, start: number): string {
   const seconds = Math.round((performance.now() - start) / 1000);
-  return minutes === Infinity ? `${lives} of ${of} lives` : `${lives} lives, ${seconds} of ${minutes * 60} s`;
+  return minutes === Infinity ? `${seeds} of ${of} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
 }
 
 const MISSING: Readonly<Record<Swarmed['missing'], string>> = {
@@ -145,19 +165,20 @@ const MISSING: Readonly<Record<Swarmed['missing'], string>> = {
   commit: 'no write was committed',
   stability: 'the leader did not stay',
   copies: 'a server was not brought level',
-  members: 'a change of the members did not come to its end',
+  members: 'a membership change neither finished nor was aborted',
   read: 'a read was not answered',
 };
 
 async function told(seed: number, life: Life, page: string): Promise<string[]> {
-  const [violation] = life.violations;
-  const found =
-    violation === undefined ? badAnswer(life) : { event: violation.event, sentence: namedViolationSentence(violation) };
+  const found = findingIn(life);
   const what =
     found === null
-      ? `after a majority was mended, ${MISSING[life.missing]}.`
+      ? `after the faults stopped, ${MISSING[life.missing]}.`
       : `event ${found.event + 1}: ${found.sentence}`;
-  return [`FAILED seed ${seed}: ${what}`, `  ${page}${await linkTo(life, found)}`];
+  return [
+    `FAILED seed ${seed}: ${what}${'pausedActivity' in life ? ' (combined run)' : ''}`,
+    `  ${page}${await linkTo(life, found)}`,
+  ];
 }
 
 /** Opens at the event that broke it, or else at its end, with all that came after it known. */
