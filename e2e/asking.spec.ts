@@ -104,8 +104,8 @@ test('rules, logs, conditions and lessons each bring their question', async ({ p
 
   await page.keyboard.press('Shift+G');
   await page.getByRole('radio', { name: 'In all runs' }).check();
-  await press('a candidate starts over');
-  await answers(/^Yes.* 2 steps/);
+  await press('a split vote occurs');
+  await answers(/^Yes.* 3 steps/);
 
   await page.goto('./#lesson/split-vote/summary');
   await page.getByText('Test it in all runs').click();

@@ -5,7 +5,7 @@ import type { NamedCondition } from '../sim/conditions/parse.ts';
 import { listed } from '../sim/english.ts';
 import type { Question } from './types.ts';
 
-/** `server`: the one that an event changes. `cluster`: all that run, when one takes a role or applies an entry. */
+/** `server`: the one that an event changes. `cluster`: all running servers, when one changes its role, votes or applies an entry. */
 type Sight = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
 
 /** A condition that is not listed is refused. */
@@ -14,7 +14,8 @@ export const LOOKS_AT: Readonly<Partial<Record<ConditionName, Sight>>> = {
   startsElection: 'server',
   asksFirst: 'server',
   voteRefused: 'messages',
-  splitVote: 'server',
+  voteSplits: 'cluster',
+  candidateTimesOut: 'server',
   twoLeaders: 'cluster',
   leaderResigns: 'server',
   successorStarts: 'server',

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { MUTANT_IDS } from '../../raft/mutants.ts';
 import { DEFAULT_WAY, WAY_IDS } from '../../sim/clients/ways.ts';
 import { show } from '../../sim/commands/parse.ts';
-import { CONDITIONS } from '../../sim/conditions/index.ts';
+import { type ConditionName, conditionNamed, CONDITIONS } from '../../sim/conditions/index.ts';
 import { COMMANDS, type Dial, DIALS, OPTIONS, PRESETS } from '../../sim/index.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
@@ -76,19 +76,28 @@ export const expectSchema = described(
   ),
 );
 
+/** Names that released scenario files use, with the condition that each one stands for. */
+export const RENAMED_CONDITIONS: ReadonlyMap<string, ConditionName> = new Map([['splitVote', 'candidateTimesOut']]);
+
+const conditionSchema = (name: string, description: string, condition: Declared): v.GenericSchema =>
+  shape(`The condition “${name}”`, {
+    condition: described(description, v.literal(name)),
+    ...argEntries(condition),
+    within: optional(described(`${DEFAULT_WITHIN} where not said.`, milli('“within”', 0.001, LONGEST))),
+  });
+
 export const whenSchema = described(
   'Waits until this comes true, for at most “within” milliseconds.',
   oneOf(
     'A condition',
     'condition',
     CONDITIONS.map(({ id }) => id),
-    CONDITIONS.map((condition) =>
-      shape(`The condition “${condition.id}”`, {
-        condition: described(`Until ${condition.words.label}.`, v.literal(condition.id)),
-        ...argEntries(condition),
-        within: optional(described(`${DEFAULT_WITHIN} where not said.`, milli('“within”', 0.001, LONGEST))),
-      }),
-    ),
+    [
+      ...CONDITIONS.map((condition) => conditionSchema(condition.id, `Until ${condition.words.label}.`, condition)),
+      ...[...RENAMED_CONDITIONS].map(([name, id]) =>
+        conditionSchema(name, `The former name of “${id}”.`, conditionNamed(id)!),
+      ),
+    ],
   ),
 );
 

@@ -9,7 +9,7 @@ import { type Declared, readArgs } from './args.ts';
 import type { FileExpect, FileQuestion, FileStep } from './file.ts';
 import { checkNewcomers, namesNewcomers, startedBy } from './newcomers.ts';
 import type { Report } from './report.ts';
-import { STEP_KINDS, DEFAULT_WITHIN } from './schema.ts';
+import { DEFAULT_WITHIN, RENAMED_CONDITIONS, STEP_KINDS } from './schema.ts';
 import type { Path } from './text.ts';
 import { micros } from './values.ts';
 
@@ -83,7 +83,8 @@ function readWait({ at, n, after, when }: FileStep, servers: number, path: Path,
   if (at !== undefined) return { kind: 'at', at: micros(at), after: n ?? 0 };
   if (after !== undefined) return { kind: 'later', by: micros(after) };
   if (when === undefined) return null;
-  const { condition, within = DEFAULT_WITHIN } = when;
+  const { within = DEFAULT_WITHIN } = when;
+  const condition = RENAMED_CONDITIONS.get(when.condition) ?? when.condition;
   const here = [...path, 'when'];
   const args = checkedArgs(CONDITION_BY_NAME.get(condition)!, when, servers, here, report);
   if (args === null) return null;

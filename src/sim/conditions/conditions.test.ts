@@ -205,24 +205,6 @@ describe('a run stops where a teacher would stop it', () => {
     expect(holds(act(world, 'resume', { server }))).toBe(true);
   });
 
-  test('an election without a winner: both candidates have half of the votes', () => {
-    const world = createWorld({ ...defaultRun(1, 4), clock: 'manual' });
-    const { holds } = CONDITIONS.find(({ id }) => id === 'splitVote')!;
-    const done = (name: string, args: CommandArgs) => holds(world, act(world, name, args), {} as never);
-    advanceTo(world, 0);
-    expect([1, 3].map((server) => done('timeout', { server }))).toEqual([false, false]);
-    for (const [from, to] of [
-      [1, 2],
-      [3, 4],
-      [2, 1],
-      [4, 3],
-    ]) {
-      const message = messagesInFlight(world).find((one) => one.from === from && one.to === to)!;
-      expect(done('deliver', { message: message.id })).toBe(false);
-    }
-    expect(done('timeout', { server: 3 })).toBe(true);
-  });
-
   test('a heartbeat arrives at S2', () => {
     const world = createWorld(defaultRun(1));
     const event = runUntil(world, 'messageArrives', { kind: 'heartbeat', server: 2 });

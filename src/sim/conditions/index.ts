@@ -1,6 +1,7 @@
 /** All conditions, in the order in which menus show them. */
 import { applies } from './applies.ts';
 import { asksFirst } from './asks-first.ts';
+import { candidateTimesOut } from './candidate-times-out.ts';
 import { clientFinishes } from './client-finishes.ts';
 import { clientHears } from './client-hears.ts';
 import { clientReads } from './client-reads.ts';
@@ -24,13 +25,13 @@ import { serverCrashes } from './server-crashes.ts';
 import { serverRestarts } from './server-restarts.ts';
 import { session } from './session.ts';
 import { snapshotInstalled } from './snapshot-installed.ts';
-import { splitVote } from './split-vote.ts';
 import { startsElection } from './starts-election.ts';
 import { successorStarts } from './successor-starts.ts';
 import { termReaches } from './term-reaches.ts';
 import { twoLeaders } from './two-leaders.ts';
 import { violation } from './violation.ts';
 import { voteRefused } from './vote-refused.ts';
+import { voteSplits } from './vote-splits.ts';
 import { waitsForOwnTerm } from './waits-for-own-term.ts';
 
 export const CONDITIONS = [
@@ -38,7 +39,8 @@ export const CONDITIONS = [
   startsElection,
   asksFirst,
   voteRefused,
-  splitVote,
+  voteSplits,
+  candidateTimesOut,
   twoLeaders,
   leaderResigns,
   successorStarts,

@@ -1,4 +1,5 @@
 import { lastIndex, lastTerm } from '../../raft/log.ts';
+import type { Server } from '../../raft/types.ts';
 import { Mark } from '../types.ts';
 import { defineCondition } from './define.ts';
 
@@ -9,17 +10,17 @@ export const logsAgree = defineCondition({
     label: 'all logs agree',
     sentence: () => 'all running servers have applied their whole logs, which end in the same entry',
   },
-  /** The last entry tells of all before it (Log Matching, §5.3); of logs that break that, no more than this is known. */
-  holds: ({ nodes }, { marks }) => {
-    if ((marks & Mark.apply) === 0) return false;
-    const running = nodes.filter(({ status }) => status === 'up').map(({ server }) => server);
-    const { log } = running[0]!.persistent;
-    const last = lastIndex(log);
-    return running.every(
-      ({ persistent, volatile }) =>
-        lastIndex(persistent.log) === last &&
-        lastTerm(persistent.log) === lastTerm(log) &&
-        volatile.lastApplied === last,
-    );
-  },
+  holds: ({ nodes }, { marks }) =>
+    (marks & Mark.apply) !== 0 &&
+    haveAppliedSameLog(nodes.filter(({ status }) => status === 'up').map(({ server }) => server)),
 });
+
+/** Compares only the last entries: by Log Matching (§5.3), all earlier entries are then equal too. */
+export function haveAppliedSameLog(servers: readonly Server[]): boolean {
+  const { log } = servers[0]!.persistent;
+  const last = lastIndex(log);
+  return servers.every(
+    ({ persistent, volatile }) =>
+      lastIndex(persistent.log) === last && lastTerm(persistent.log) === lastTerm(log) && volatile.lastApplied === last,
+  );
+}

@@ -6,7 +6,7 @@ export const twoLeaders = defineCondition({
   params: [],
   words: {
     label: 'two leaders exist',
-    sentence: () => 'two servers lead at the same time, each in its own term',
+    sentence: () => 'two servers are leaders at the same time',
   },
   /** A new leader beside an old one that has not heard of it, or an old one that wakes up beside the new one. */
   holds: ({ nodes }, event) => {
