@@ -1,4 +1,4 @@
-/** The ghost of claims: who has led, and what was ever known to be committed. */
+/** The ghost of claims: who has led, and which entries a commitIndex has covered. */
 import { type Log, NOBODY, type Server, type ServerId, truncate } from '../raft/index.ts';
 import { logShape } from './describe.ts';
 import { include, name } from './shape.ts';
@@ -7,7 +7,7 @@ import type { Observer } from './types.ts';
 export interface Known {
   /** By term: who was first elected in it. */
   readonly leaders: readonly ServerId[];
-  /** The longest log that any server has ever known to be committed. */
+  /** The longest log prefix that any server’s commitIndex has ever covered. */
   readonly committed: Log;
 }
 

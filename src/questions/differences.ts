@@ -23,9 +23,10 @@ export function differencesOf(before: Server, after: Server): readonly Differenc
   const change = changeOf(before.persistent.log, log);
   if (change !== null) add('log', change);
   if (commitIndex > before.volatile.commitIndex) {
-    const entries = entriesText(before.volatile.commitIndex + 1, commitIndex);
-    if (commitIndex > lastIndex(log)) add('commit', `takes entry ${commitIndex} for committed without holding it`);
-    else add('commit', `${was === 'leader' && !isNewTerm ? 'commits' : 'applies'} ${entries}`);
+    const advances = `advances commitIndex to ${commitIndex}`;
+    if (commitIndex > lastIndex(log)) add('commit', `${advances}, past the end of its log`);
+    else if (was === 'leader' && !isNewTerm) add('commit', advances);
+    else add('commit', `applies ${entriesText(before.volatile.commitIndex + 1, commitIndex)}`);
   }
   if (was === 'leader' && is !== was) add('leader', 'stops leading');
   const votes = votedFor !== NOBODY && (isNewTerm || votedFor !== before.persistent.votedFor);

@@ -55,7 +55,7 @@ export const ALWAYS = {
       }),
   },
   'commits-with-a-majority': {
-    says: 'A leader commits only what a majority of all servers has stored.',
+    says: 'A leader advances commitIndex only to an entry that a majority of all servers has stored.',
     broken: (taken) =>
       ofAny(taken, (before, after) => {
         const { commitIndex } = after.volatile;
@@ -66,7 +66,7 @@ export const ALWAYS = {
       }),
   },
   'commits-by-its-own-term': {
-    says: 'A leader commits nothing until a majority has an entry of its own term.',
+    says: 'A leader does not advance commitIndex until a majority has stored an entry of the leader’s own term.',
     broken: (taken) =>
       ofAny(taken, (before, { persistent, volatile }) => {
         if (volatile.role.name !== 'leader' || volatile.commitIndex <= before.volatile.commitIndex) return false;
@@ -83,7 +83,7 @@ export const ALWAYS = {
     },
   },
   'committed-stays': {
-    says: 'No two servers ever take different entries at one index for committed.',
+    says: 'No two servers ever advance commitIndex over different entries at the same index.',
     broken: ({ after }) =>
       after.servers.some(
         ({ persistent, volatile }) => !agree(persistent.log, after.ghost.committed, volatile.commitIndex),
@@ -97,11 +97,11 @@ export const ALWAYS = {
       }),
   },
   'applies-what-is-committed': {
-    says: 'A server never applies more than it knows to be committed.',
+    says: 'A server never applies an entry beyond its commitIndex.',
     broken: (taken) => ofAny(taken, (_, { volatile }) => volatile.lastApplied > volatile.commitIndex),
   },
   'followers-learn-of-commits': {
-    says: 'A follower never knows more to be committed than a leader has known.',
+    says: 'A follower’s commitIndex never exceeds the highest commitIndex that a leader has had.',
     broken: (taken) =>
       ofAny(taken, (_, after) => !leads(after) && after.volatile.commitIndex > lastIndex(taken.before.ghost.committed)),
   },

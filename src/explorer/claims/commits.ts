@@ -66,7 +66,7 @@ export const COMMITS = {
     named: true,
   },
   'counting-fails-with-three-servers': {
-    says: 'Where leaders commit by counting copies alone, three servers are enough to lose what was applied.',
+    says: 'If leaders advance commitIndex just by counting replicas, three servers are enough to lose an applied entry.',
     holds: 'can',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [
@@ -84,7 +84,7 @@ export const COMMITS = {
     reached: isLostAfter(4),
   },
   'counting-fails-after-four-elections': {
-    says: 'Where leaders of three servers commit by counting copies alone, three won elections lose nothing yet.',
+    says: 'If leaders advance commitIndex just by counting replicas, three servers lose no applied entry within three successful elections.',
     holds: 'never',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [...stands(1, 3), ...writes(1)],
@@ -158,7 +158,7 @@ export const COMMITS = {
     reached: (after) => termAt(after.ghost.committed, 1) === 2,
   },
   'restarted-servers-wait-for-a-new-entry': {
-    says: 'After all servers have restarted, with no old message on its way, nothing is known to be committed until a leader commits an entry of its own term.',
+    says: 'After all servers have restarted, with no old message on its way, every commitIndex stays 0 until an entry of a new leader’s term is committed.',
     holds: 'never',
     start: { servers: 3, logs: ['1 1', '1 1', '1 1'], committed: 2 },
     after: [...restarts(1), ...restarts(2), ...restarts(3)],

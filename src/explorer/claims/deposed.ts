@@ -8,7 +8,7 @@ const REPLACED = [...stands(1, 2, 3), ...writes(1), ...brings(1, 2), ...stands(2
 
 export const DEPOSED = {
   'a-deposed-leader-can-commit': {
-    says: 'A leader can commit an entry of its term after another server was elected in a later one.',
+    says: 'A leader can advance commitIndex to an entry of its term after another server was elected in a later one.',
     holds: 'can',
     start: { servers: 5 },
     after: REPLACED,
@@ -17,7 +17,7 @@ export const DEPOSED = {
     named: true,
   },
   'two-leaders-can-commit': {
-    says: 'Two servers that lead at the same time can both commit, but never different entries at one index.',
+    says: 'Two servers that are leaders at the same time can both advance commitIndex, but never over different entries at the same index.',
     holds: 'can',
     start: { servers: 5 },
     after: [...REPLACED, ...writes(2), ...brings(2, 4, 5)],

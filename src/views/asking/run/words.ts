@@ -3,7 +3,12 @@ import { cellState } from '../../../geometry/logs.ts';
 import type { DrawnServer } from '../../../store/asking/index.ts';
 
 const ROLES = { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' };
-const STATES = { committed: 'committed', removed: 'will be removed', majority: 'on a majority', open: 'not committed' };
+const STATES = {
+  committed: 'committed',
+  removed: 'will be removed',
+  majority: 'on a majority',
+  open: 'not on a majority',
+};
 
 export const words = {
   server: ({ status, role, term }: DrawnServer) => `${status === 'up' ? ROLES[role] : status}, term ${term}`,
