@@ -1,4 +1,5 @@
 /** A world of the simulator, taken in hand so that it does what a search chooses and nothing else. */
+import type { ServerId } from '../raft/index.ts';
 import { serverNames } from '../sim/english.ts';
 import {
   act,
@@ -9,6 +10,7 @@ import {
   type CommandName,
   createWorld,
   forkWorld,
+  nodeOf,
   refusalOf,
   refusalSentence,
   type Run,
@@ -43,8 +45,8 @@ export function choose(world: World, name: CommandName, args: CommandArgs = {}):
   return event;
 }
 
-/** A copy without all that a search does not know: time, cuts, pauses, slow disks, sessions. */
-export function prepare(present: World): Prepared {
+/** A copy without all that a search does not know: time, cuts, pauses, slow disks, sessions. Crashes the servers in `down`. */
+export function prepare(present: World, down: readonly ServerId[] = []): Prepared {
   const world = forkWorld(present);
   world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
   const assumes: string[] = [];
@@ -66,6 +68,7 @@ export function prepare(present: World): Prepared {
   const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
   for (const { id } of paused) choose(world, 'resume', { server: id });
   if (behind.length > 0) assumes.push(`What has waited at ${serverNames(behind)} during the pause is handled first.`);
+  for (const server of down) if (nodeOf(world, server).status !== 'down') choose(world, 'crash', { server });
   if (world.options.sessions === true) {
     choose(world, 'setOption', { option: 'sessions', state: 'off' });
     assumes.push('Clients write without sessions.');

@@ -23,7 +23,18 @@ export function boundsFor(world: World, question: Question): Bounds {
     crashes: 1,
     snapshots: Number(dials.compactAfter > 0),
   };
+  const upTo = (highest = 0, index = 0): Bounds => ({
+    ...usual,
+    term: Math.max(usual.term, highest),
+    writes: Math.min(steps, Math.max(usual.writes, index - last)),
+  });
   switch (question.kind) {
+    case 'wins':
+    case 'votes':
+      return upTo(question.term);
+    case 'entryCommitted':
+    case 'entryApplied':
+      return upTo(question.term, question.index);
     case 'staleRead':
       return { ...usual, writes: 1, reads: 1 };
     case 'logs':
@@ -42,9 +53,9 @@ export function boundsFor(world: World, question: Question): Bounds {
       const { name, args } = question.condition;
       const about = `${name} ${args['kind']}`;
       return {
-        ...usual,
-        term: Math.max(usual.term, Number(args['term'] ?? 0)),
-        writes: Math.min(steps, Math.max(usual.writes, Number(args['index'] ?? 0) - last)),
+        ...upTo(Number(args['term'] ?? 0), Number(args['index'] ?? 0)),
+        // Otherwise the shortest way to make the running servers agree is to crash the one that differs.
+        crashes: name === 'logsAgree' ? 0 : usual.crashes,
         snapshots: /snapshot/.test(about) ? 1 : usual.snapshots,
         changes: Number(/membersChange|becomesVoter/.test(about)),
         transfers: Number(/successorStarts|timeoutNow/.test(about)),

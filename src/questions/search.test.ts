@@ -109,6 +109,7 @@ describe('conditions', () => {
   const WORLDS: Partial<Record<ConditionName, () => World>> = {
     asksFirst: () => running('etcd'),
     leaderResigns: () => running('etcd'),
+    logsAgree: () => withLogs('1', '1', ''),
     waitsForOwnTerm: () => withLogs('1', '', ''),
     violation: () => worldAfter(runFrom({ servers: 3, unsafe: ['votesTwice'] })),
   };

@@ -6,12 +6,13 @@ import type { Goal, Taken } from '../explorer/types.ts';
 import type { Parsed, World } from '../sim/index.ts';
 import { boundsProblem } from './bounds.ts';
 import { prepare, type Prepared } from './by-hand.ts';
-import { Unaskable } from './goals/aim.ts';
+import { demandServer, Unaskable } from './goals/aim.ts';
 import { aimOf } from './goals/index.ts';
 import { MOST_BYTES, sizeProblem } from './limits.ts';
 import { builtRun } from './logs/build.ts';
 import { modelOf } from './model.ts';
 import { replay } from './replay.ts';
+import { type Resolved, resolveQuestion } from './resolve-question.ts';
 import { stepOf } from './says.ts';
 import type { Bounds, Choice, Ending, Question, Search, Walk } from './types.ts';
 
@@ -56,7 +57,7 @@ export function openSearch(
     const { states, depth, share } = exploration;
     return { states, depth, share, ending };
   };
-  return { ok: true, search: { assumes: prepared.assumes, advance } };
+  return { ok: true, search: { ...opened.resolved, assumes: prepared.assumes, advance } };
 }
 
 /** After so many states the limits are looked at. */
@@ -80,6 +81,7 @@ export function walk(
 }
 
 interface Opened extends Followed<unknown> {
+  readonly resolved: Resolved;
   readonly prepared: Prepared;
   readonly space: Space<unknown>;
   readonly goal: Goal<unknown>;
@@ -88,15 +90,18 @@ interface Opened extends Followed<unknown> {
 function open(world: World, question: Question, bounds: Bounds, choices: readonly Choice[]): Parsed<Opened> {
   const problem = boundsProblem(bounds) ?? sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
-  const prepared = prepare(world);
   try {
-    const aim = aimOf(prepared.world, question, bounds);
+    const { down = [] } = question;
+    for (const server of down) demandServer(world, server);
+    const prepared = prepare(world, down);
+    const resolved = resolveQuestion(prepared.world, question);
+    const aim = aimOf(prepared.world, resolved.question, bounds);
     const space = new Space(modelOf(prepared.world, bounds, aim));
     const { run, state } = follow(space, choices);
     if (run.length < choices.length)
       return { ok: false, problem: `Step ${run.length + 1} cannot happen within these bounds.` };
     const assumes = [...prepared.assumes, ...(aim.assumes ?? [])];
-    return { ok: true, prepared: { ...prepared, assumes }, space, goal: aim.goal, run, state };
+    return { ok: true, resolved, prepared: { ...prepared, assumes }, space, goal: aim.goal, run, state };
   } catch (error) {
     if (error instanceof Unaskable) return { ok: false, problem: error.message };
     throw error;

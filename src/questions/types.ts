@@ -8,16 +8,50 @@ import type { CheckId, EventId, Moment, Run, RunCommand } from '../sim/index.ts'
 
 export type { Choice };
 
-/** `without`: only runs count in which that does not happen. */
-export type Question = Sought & { readonly without?: NamedCondition };
+export type Question = Sought & {
+  /** Only runs in which this condition does not come true count. */
+  readonly without?: NamedCondition;
+  /** These servers crash before the first step and stay down. */
+  readonly down?: readonly ServerId[];
+};
+
+/** A question about one specific entry. Another entry at the same index does not answer it. */
+export interface EntryQuestion {
+  readonly kind: 'entryLost' | 'entryOverwritten' | 'entryCommitted' | 'entryApplied';
+  readonly index: Index;
+  /** Identifies the entry where the logs differ at `index`. */
+  readonly term?: Term;
+  /** The server that overwrites, commits (as leader) or applies the entry. Not used by `entryLost`. */
+  readonly server?: ServerId;
+}
+
+/** The server wins an election after the start. */
+export interface ElectionQuestion {
+  readonly kind: 'wins';
+  readonly server: ServerId;
+  /** The term that it wins. */
+  readonly term?: Term;
+  /** No other server wins an election first. */
+  readonly next?: true;
+  /** When it wins, its log lacks the entry that is now at this index. */
+  readonly lacking?: Index;
+  /** Identifies that entry where the logs differ. */
+  readonly lackingTerm?: Term;
+}
+
+export interface VoteQuestion {
+  readonly kind: 'votes';
+  readonly server: ServerId;
+  readonly candidate: ServerId;
+  readonly term?: Term;
+}
 
 export type Sought =
-  /** No server holds it any more, or another is committed in its place. `term` says which, where logs differ there. */
-  | { readonly kind: 'entryLost'; readonly index: Index; readonly term?: Term }
-  /** The same of any entry that is committed, now or later. */
-  | { readonly kind: 'committedLost' }
-  /** It is elected from now on; with `lacking`, while its log lacks the entry that is now at that index. */
-  | { readonly kind: 'wins'; readonly server: ServerId; readonly lacking?: Index }
+  | EntryQuestion
+  /** The same for any entry that is committed, now or later. */
+  | { readonly kind: 'committedLost' | 'committedOverwritten' }
+  | ElectionQuestion
+  | VoteQuestion
   | { readonly kind: 'breaks'; readonly property: CheckId | 'any' }
   /** A read misses a write that was answered before the read began. It goes the clients' usual way unless said. */
   | { readonly kind: 'staleRead'; readonly way?: WayId }
@@ -54,6 +88,10 @@ export interface Inquiry {
 }
 
 export interface Search {
+  /** The question with its open details filled in from the start, such as the term of an entry. */
+  readonly question: Question;
+  /** Facts about the start that the reader needs to interpret any answer, a sentence or two each. */
+  readonly notes: readonly string[];
   /** What it takes for granted about its start, a sentence each. They belong beside every "no". */
   readonly assumes: readonly string[];
   /** Goes on from so many more states. To stop, call it no more; to go on, call it again. */

@@ -1,31 +1,55 @@
 /** Questions and the three endings as sentences. */
 import { claimNamed } from '../explorer/claims/index.ts';
+import type { Index, Term } from '../raft/index.ts';
 import { wayOf } from '../sim/clients/ways.ts';
 import { checkName } from '../sim/checks/index.ts';
-import { conditionNamed } from '../sim/conditions/index.ts';
+import { type ConditionName, conditionNamed } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
-import { counted } from '../sim/english.ts';
+import { named } from '../sim/conditions/parts.ts';
+import { counted, plural, serverNames } from '../sim/english.ts';
 import { boundsText } from './bounds.ts';
 import type { Bounds, Progress, Question, Sought } from './types.ts';
 
 /** Put so that a run that is found answers it with "yes". */
 export function questionText(question: Question): string {
   const before = question.without ? ` before ${conditionText(question.without)}` : '';
-  if (question.kind !== 'claim') return `Can ${soughtText(question)}${before}?`;
+  const { down = [] } = question;
+  const during = down.length === 0 ? '' : ` while ${serverNames(down)} ${plural(down.length, 'is', 'are')} down`;
+  if (question.kind !== 'claim') return `Can ${soughtText(question)}${during}${before}?`;
   const { says, holds } = claimNamed(question.claim);
   return `Does any run ${holds === 'can' ? 'show' : 'refute'} this${before}? “${says}”`;
 }
 
 const conditionText = ({ name, args }: NamedCondition): string => conditionNamed(name)!.words.sentence(args);
 
+export const entryText = (index: Index, term?: Term): string =>
+  term === undefined ? `entry ${index}` : `entry ${index} of term ${term}`;
+
+const inTerm = (term: Term | undefined): string => (term === undefined ? '' : ` in term ${term}`);
+
 function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
   switch (sought.kind) {
     case 'entryLost':
-      return `entry ${sought.index}${sought.term === undefined ? '' : ` of term ${sought.term}`} still be lost`;
+      return `${entryText(sought.index, sought.term)} still be lost`;
+    case 'entryOverwritten':
+      return `${entryText(sought.index, sought.term)} still be overwritten${sought.server ? ` on S${sought.server}` : ''}`;
+    case 'entryCommitted':
+      return sought.server === undefined
+        ? `${entryText(sought.index, sought.term)} be committed`
+        : `S${sought.server}, as leader, advance commitIndex to cover ${entryText(sought.index, sought.term)}`;
+    case 'entryApplied':
+      return `${named(sought.server ?? 0, 'a server')} apply ${entryText(sought.index, sought.term)}`;
     case 'committedLost':
       return 'a committed entry be lost';
-    case 'wins':
-      return `S${sought.server} still win an election${sought.lacking === undefined ? '' : ` without entry ${sought.lacking}`}`;
+    case 'committedOverwritten':
+      return 'a committed entry be overwritten';
+    case 'wins': {
+      const { server, next, term, lacking, lackingTerm } = sought;
+      const wins = next ? 'be the next server to win an election' : 'still win an election';
+      return `S${server} ${wins}${inTerm(term)}${lacking === undefined ? '' : ` without ${entryText(lacking, lackingTerm)}`}`;
+    }
+    case 'votes':
+      return `S${sought.server} vote for S${sought.candidate}${inTerm(sought.term)}`;
     case 'breaks':
       return `${sought.property === 'any' ? 'a safety property' : checkName(sought.property)} be broken`;
     case 'staleRead':
@@ -38,6 +62,23 @@ function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
       return 'these logs come about';
   }
 }
+
+/** By question kind or condition name. */
+const DEFINITIONS: Readonly<Partial<Record<Sought['kind'] | ConditionName, string>>> = {
+  entryLost:
+    'An entry is lost when no server holds it anymore, or a server’s commitIndex covers another entry at its index.',
+  entryOverwritten:
+    'An entry is overwritten when a follower deletes it because its log conflicts with the leader’s (§5.3).',
+  entryCommitted:
+    'An entry is committed when the leader that created it has replicated it on a majority, or a later entry in the same log is committed (§5.3).',
+  voteSplits: 'In a split vote, a term has two or more candidates and none of them can get a majority (§5.2).',
+  twoLeaders:
+    'Two leaders in different terms are normal in Raft. Election Safety only rules out two leaders in the same term.',
+};
+
+/** Defines the term that the question uses, where readers could take it in more than one way; otherwise ''. */
+export const definitionFor = (question: Question): string =>
+  DEFINITIONS[question.kind === 'condition' ? question.condition.name : question.kind] ?? '';
 
 /** "3,141 states" */
 export const statesText = (states: number): string =>

@@ -1,4 +1,5 @@
 /** A question in the terms of the explorer. */
+import { NO_GHOST } from '../../explorer/known.ts';
 import type { Bounds, Goal, Model } from '../../explorer/types.ts';
 import type { ServerId } from '../../raft/index.ts';
 import type { World } from '../../sim/index.ts';
@@ -13,6 +14,9 @@ export interface Aim<Ghost = unknown> extends Pick<Model<Ghost>, Needs> {
   /** What a "no" must say of them. */
   readonly assumes?: readonly string[];
 }
+
+/** For a question that the start already answers. */
+export const ALREADY_TRUE: Aim<null> = { observer: NO_GHOST, goal: { reached: () => true } };
 
 /** The question cannot be put to this world. The message is a sentence for whoever asked. */
 export class Unaskable extends Error {}

@@ -1,16 +1,42 @@
 /** The conditions of "Run until", asked of the steps of a search. */
+import { leads } from '../../explorer/facts.ts';
 import { feed } from '../../explorer/feed.ts';
 import { shows } from '../../explorer/follow.ts';
 import { NO_GHOST } from '../../explorer/known.ts';
 import type { Event, Goal, Taken } from '../../explorer/types.ts';
 import { conditionNamed } from '../../sim/conditions/index.ts';
+import { haveAppliedSameLog } from '../../sim/conditions/logs-agree.ts';
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
 import { Mark, type SimEvent, type World } from '../../sim/index.ts';
 import { LOOKS_AT } from '../judged.ts';
-import type { Aim } from './aim.ts';
+import { type Aim, ALREADY_TRUE } from './aim.ts';
 import { posed, retake, standInFor } from './stand-in.ts';
 
-export function comesTrue(prepared: World, condition: NamedCondition): Aim {
+/** Conditions report changes, but some describe a state. A start that is already in that state answers "yes". */
+export function isOrComesTrue(prepared: World, condition: NamedCondition): Aim {
+  return isAlreadyTrue(prepared, condition) ? ALREADY_TRUE : comesTrue(prepared, condition);
+}
+
+function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
+  const running = world.nodes.filter(({ status }) => status === 'up').map(({ server }) => server);
+  const named = running.filter(({ id }) => !args['server'] || id === args['server']);
+  switch (name) {
+    case 'twoLeaders':
+      return running.filter(leads).length > 1;
+    case 'termReaches':
+      return world.nodes.some(({ durable }) => durable.currentTerm >= Number(args['term']));
+    case 'commits':
+      return named.some(({ volatile }) => volatile.commitIndex >= Number(args['index']));
+    case 'applies':
+      return named.some(({ volatile }) => volatile.lastApplied >= Number(args['index']));
+    case 'logsAgree':
+      return running.length > 0 && haveAppliedSameLog(running);
+    default:
+      return false;
+  }
+}
+
+function comesTrue(prepared: World, condition: NamedCondition): Aim {
   const { name, args } = condition;
   const looksAt = LOOKS_AT[name];
   return {
@@ -28,7 +54,7 @@ export function avoiding(aim: Aim, prepared: World, condition: NamedCondition): 
   const avoided = comesTrue(prepared, condition);
   return {
     ...aim,
-    avoids: (taken) => shows(avoided.goal, taken),
+    avoids: (taken) => shows(avoided.goal, taken) || aim.avoids?.(taken) === true,
     named: [...(aim.named ?? []), ...(avoided.named ?? [])],
     seesCrashes: Boolean(aim.seesCrashes || avoided.seesCrashes),
     seesClients: Boolean(aim.seesClients || avoided.seesClients),
@@ -48,7 +74,7 @@ function goalOf(prepared: World, { name, args }: NamedCondition): Goal<unknown> 
 
   const retaken = once((event): SimEvent | null => {
     const simulated = retake(world, ghost, event);
-    return (simulated.marks & (Mark.role | Mark.apply)) === 0 ? null : simulated;
+    return (simulated.marks & (Mark.role | Mark.vote | Mark.apply)) === 0 ? null : simulated;
   });
   const is = ({ before, events }: Taken): boolean => {
     const nodes = before.nodes.slice();

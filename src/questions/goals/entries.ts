@@ -1,23 +1,25 @@
-/** Questions about an entry: whether it can be lost, and who can lead without it. */
+/** Questions about one entry: whether it can be lost, overwritten, committed or applied. */
 import { leads } from '../../explorer/facts.ts';
 import { NO_GHOST } from '../../explorer/known.ts';
-import type { Event } from '../../explorer/types.ts';
-import { type Entry, entryAt, type Index, type Log, type Server, type ServerId, type Term } from '../../raft/index.ts';
+import type { Event, Taken } from '../../explorer/types.ts';
+import { type Entry, entryAt, type Log, type Server } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/log.ts';
-import { listed } from '../../sim/english.ts';
-import { heldAt, newestLeader, type World } from '../../sim/index.ts';
-import { type Aim, Unaskable } from './aim.ts';
+import { heldAt, isCommitted, toArray, type World } from '../../sim/index.ts';
+import { at } from '../../sim/tail.ts';
+import type { EntryQuestion } from '../types.ts';
+import { type Aim, ALREADY_TRUE } from './aim.ts';
+import { entriesAt, existingEntry } from './entry-lookup.ts';
 import { type Watched, watching } from './watching.ts';
 
-export function entryLost(world: World, index: Index, term?: Term): Aim<null> {
-  const entry = entryMeant(world, index, term);
+export function entryLost(world: World, { index, term }: EntryQuestion): Aim<null> {
+  const entry = existingEntry(world, index, term);
   // A snapshot does not show what it covers.
   const covering = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
   const isReplaced = covering.some((log) => !sameEntry(heldAt(world, log, index) ?? entry, entry));
   return { observer: NO_GHOST, goal: { reached: ({ servers }) => isReplaced || isLost(entry, servers) } };
 }
 
-/** Also one that a broken rule has made a server take for committed: a client may have been told so. */
+/** With a rule off, this includes an uncommitted entry that a commitIndex covered: a client may have seen it succeed. */
 export function committedLost(world: World): Aim<Watched> {
   return {
     observer: watching(world, [], ['ledger']),
@@ -36,15 +38,81 @@ export function committedLost(world: World): Aim<Watched> {
   };
 }
 
-export function wins(world: World, server: ServerId, lacking?: Index): Aim<null> {
-  const entry = lacking === undefined ? null : entryMeant(world, lacking);
-  const elects = ({ before: { server: before }, after: { server: after } }: Event) =>
-    after.id === server && leads(after) && !leads(before) && (entry === null || !holds(after.persistent.log, entry));
-  return { observer: NO_GHOST, named: [server], goal: { happens: elects } };
+export function entryOverwritten(world: World, question: EntryQuestion): Aim<null> {
+  const entry = existingEntry(world, question.index, question.term);
+  return eventAt(question, (event) => overwrites(event, entry));
+}
+
+export function committedOverwritten(world: World): Aim<Watched> {
+  const is = ({ before, events }: Taken<Watched>): boolean =>
+    events.some(
+      (event) =>
+        event.before.server.persistent.log !== event.after.server.persistent.log &&
+        toArray(before.ghost.ghost.ledger).some(({ entry }) => overwrites(event, entry)),
+    );
+  return { observer: watching(world, [], ['ledger']), goal: { is } };
+}
+
+const overwrites = ({ input, before, after }: Event, entry: Entry): boolean =>
+  input.type === 'message' && holds(before.server.persistent.log, entry) && !holds(after.server.persistent.log, entry);
+
+export function entryCommitted(world: World, question: EntryQuestion): Aim {
+  const { index, server } = question;
+  const isEntry = matcherFor(world, question);
+  if (server !== undefined) {
+    return eventAt(question, ({ before: { server: before }, after: { server: after } }) => {
+      // A leader that commits its own removal steps down in the same event.
+      const asLeader =
+        leads(after) || (leads(before) && before.persistent.currentTerm === after.persistent.currentTerm);
+      const covers = before.volatile.commitIndex < index && after.volatile.commitIndex >= index;
+      return asLeader && covers && isEntry(entryAt(after.persistent.log, index));
+    });
+  }
+  const committed: Aim<Watched> = {
+    observer: watching(world, [], ['ledger']),
+    goal: {
+      reached({ ghost: { ghost } }) {
+        const entry = at(ghost.ledger, index - 1)?.entry;
+        return isEntry(entry) && isCommitted({ ...world, ghost }, entry!);
+      },
+    },
+  };
+  return committed;
+}
+
+export function entryApplied(world: World, question: EntryQuestion): Aim<null> {
+  const { index, server: asked } = question;
+  const isEntry = matcherFor(world, question);
+  const hasApplied = ({ id, status, server: { persistent, volatile } }: World['nodes'][number]): boolean =>
+    (asked ?? id) === id &&
+    status === 'up' &&
+    volatile.lastApplied >= index &&
+    isEntry(heldAt(world, persistent.log, index));
+  if (world.nodes.some(hasApplied)) return ALREADY_TRUE;
+  return eventAt(
+    question,
+    ({ before: { server: before }, after: { server: after } }) =>
+      before.volatile.lastApplied < index &&
+      after.volatile.lastApplied >= index &&
+      isEntry(entryAt(after.persistent.log, index)),
+  );
+}
+
+/** Looks for an event at the server that the question names, or at any server if it names none. */
+function eventAt({ server }: EntryQuestion, happens: (event: Event) => boolean): Aim<null> {
+  if (server === undefined) return { observer: NO_GHOST, goal: { happens } };
+  const goal = { happens: (event: Event) => event.after.server.id === server && happens(event) };
+  return { observer: NO_GHOST, named: [server], goal };
+}
+
+/** Recognizes the entry. If no server holds it yet, a leader of its term may still create it. */
+function matcherFor(world: World, { index, term }: EntryQuestion): (entry: Entry | undefined) => boolean {
+  const existing = entriesAt(world, index).find((entry) => entry.term === term);
+  return (entry) => entry !== undefined && (existing === undefined ? entry.term === term : sameEntry(entry, existing));
 }
 
 /** What a snapshot covers was committed before, and judged then. */
-function holds(log: Log, entry: Entry): boolean {
+export function holds(log: Log, entry: Entry): boolean {
   const own = entryAt(log, entry.index);
   return own === undefined ? entry.index <= log.base.index : sameEntry(own, entry);
 }
@@ -60,23 +128,3 @@ function isLost(entry: Entry, servers: readonly Server[]): boolean {
   }
   return !isHeld;
 }
-
-/** Where logs differ at the index and no term is said: the leader's, else the one that most servers hold. */
-function entryMeant(world: World, index: Index, term?: Term): Entry {
-  const held = world.nodes.flatMap(({ durable }) => heldAt(world, durable.log, index) ?? []);
-  if (held.length === 0) throw new Unaskable(`No server holds an entry ${index}.`);
-  const terms = [...new Set(held.map((entry) => entry.term))].sort((a, b) => a - b);
-  const choice = `term ${listed(terms.map(String), 'or')}`;
-  const leader = newestLeader(world);
-  const meant = term ?? (leader && heldAt(world, leader.server.persistent.log, index)?.term) ?? commonest(held);
-  if (meant === null)
-    throw new Unaskable(`The logs differ at index ${index}. Say which entry you mean: that of ${choice}.`);
-  const entry = held.find((one) => one.term === meant);
-  if (entry === undefined)
-    throw new Unaskable(`No server holds an entry ${index} of term ${meant}, only of ${choice}.`);
-  return entry;
-}
-
-/** Null where no term has more than half of them. */
-const commonest = (entries: readonly Entry[]): Term | null =>
-  entries.find(({ term }) => 2 * entries.filter((other) => other.term === term).length > entries.length)?.term ?? null;

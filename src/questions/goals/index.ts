@@ -3,7 +3,7 @@ import { knowing } from '../../explorer/known.ts';
 import type { Claim } from '../../explorer/claims/claim.ts';
 import { claimNamed } from '../../explorer/claims/index.ts';
 import { beginningOf } from '../../explorer/search.ts';
-import type { ReadWay } from '../../raft/index.ts';
+import type { ReadWay, ServerId } from '../../raft/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import { counted, serverNames } from '../../sim/english.ts';
 import { type CheckId, CHECKS, type World } from '../../sim/index.ts';
@@ -11,31 +11,57 @@ import { whyNotJudged } from '../judged.ts';
 import { newcomersWithin } from '../model.ts';
 import type { Bounds, Question, Sought } from '../types.ts';
 import { type Aim, demandServer, Unaskable } from './aim.ts';
-import { avoiding, comesTrue } from './conditions.ts';
-import { committedLost, entryLost, wins } from './entries.ts';
+import { avoiding, isOrComesTrue } from './conditions.ts';
+import { votes, wins } from './elections.ts';
+import {
+  committedLost,
+  committedOverwritten,
+  entryApplied,
+  entryCommitted,
+  entryLost,
+  entryOverwritten,
+} from './entries.ts';
 import { expected } from './expectations.ts';
 import { logsAre } from './logs.ts';
 import { staleRead } from './stale-read.ts';
 import { type Watched, watching } from './watching.ts';
 
-/** Throws `Unaskable`. */
-export function aimOf(world: World, asked: Question, bounds: Bounds): Aim {
-  const question = asked.kind === 'staleRead' ? { way: world.clients.reads, ...asked } : asked;
+/** Takes a question from `resolveQuestion`. Throws `Unaskable`. */
+export function aimOf(world: World, question: Question, bounds: Bounds): Aim {
   const reason = whyNotJudged(question);
   if (reason !== null) throw new Unaskable(reason);
   const aim = aimAt(world, question, bounds);
-  return question.without === undefined ? aim : avoiding(aim, world, valid(world, question.without, bounds));
+  const limited = question.down === undefined ? aim : keepingDown(aim, world, question.down, bounds);
+  return question.without === undefined ? limited : avoiding(limited, world, valid(world, question.without, bounds));
+}
+
+/** The servers have already crashed. Taking no part in the search keeps them from restarting. */
+function keepingDown(aim: Aim, { nodes }: World, down: readonly ServerId[], bounds: Bounds): Aim {
+  const all = Array.from({ length: nodes.length + newcomersWithin(bounds) }, (_, i) => i + 1);
+  const among = (aim.narrows?.among ?? all).filter((id) => !down.includes(id));
+  return { ...aim, narrows: { ...aim.narrows, among } };
 }
 
 function aimAt(world: World, sought: Sought, bounds: Bounds): Aim {
+  if ('server' in sought) demandServer(world, sought.server, newcomersWithin(bounds));
   switch (sought.kind) {
     case 'entryLost':
-      return entryLost(world, sought.index, sought.term);
+      return entryLost(world, sought);
+    case 'entryOverwritten':
+      return entryOverwritten(world, sought);
+    case 'entryCommitted':
+      return entryCommitted(world, sought);
+    case 'entryApplied':
+      return entryApplied(world, sought);
     case 'committedLost':
       return committedLost(world);
+    case 'committedOverwritten':
+      return committedOverwritten(world);
     case 'wins':
-      demandServer(world, sought.server, newcomersWithin(bounds));
-      return wins(world, sought.server, sought.lacking);
+      return wins(world, sought);
+    case 'votes':
+      demandServer(world, sought.candidate, newcomersWithin(bounds));
+      return votes(sought);
     case 'breaks':
       return breaks(world, sought.property);
     case 'staleRead':
@@ -45,7 +71,7 @@ function aimAt(world: World, sought: Sought, bounds: Bounds): Aim {
       const condition = valid(world, sought.condition, bounds);
       return condition.name === 'violation'
         ? breaks(world, condition.args['property'] as CheckId)
-        : comesTrue(world, condition);
+        : isOrComesTrue(world, condition);
     }
     case 'expect':
       return expected(world, sought.expect, sought.not === true, bounds);

@@ -45,7 +45,8 @@ function createService(wall: () => number): Service {
       const { search } = accepted(openSearch(at(start).searched, question, bounds, { after }));
       opened = { search, start, question, took: 0 };
       const need = start.kind === 'rule' ? needOf(start.rule) : null;
-      return need?.kind === 'search' ? [`It begins with ${need.from}.`, ...search.assumes] : search.assumes;
+      const begins = need?.kind === 'search' ? [`It begins with ${need.from}.`] : [];
+      return [...begins, ...search.notes, ...search.assumes];
     },
     advance(budget) {
       if (opened === null) throw new Error('No search is open.');

@@ -1,13 +1,12 @@
 /** One search of the command line, with its counts on the terminal while it runs. */
-import { type Bounds, openSearch, type Progress, type Question } from '../../questions/index.ts';
+import { type Bounds, openSearch, type Progress, type Question, type Search } from '../../questions/index.ts';
 import { statesText } from '../../questions/words.ts';
 import type { World } from '../../sim/index.ts';
 import { BadInput } from './options.ts';
 import type { Terminal } from './terminal.ts';
 
-export interface Searched {
+export interface Searched extends Omit<Search, 'advance'> {
   readonly progress: Progress;
-  readonly assumes: readonly string[];
   /** Of the processor. */
   readonly seconds: number;
 }
@@ -24,11 +23,11 @@ export function searchToEnd(
   const began = process.cpuUsage();
   const opened = openSearch(world, question, bounds, { mostStates });
   if (!opened.ok) throw new BadInput(opened.problem);
-  const { advance, assumes } = opened.search;
+  const { advance, ...about } = opened.search;
   let progress = advance(SLICE);
   for (; progress.ending === null; progress = advance(SLICE)) {
     terminal.progress(`Searching: step ${progress.depth + 1}, ${statesText(progress.states)}`);
   }
   terminal.progress('');
-  return { progress, assumes, seconds: process.cpuUsage(began).user / 1e6 };
+  return { ...about, progress, seconds: process.cpuUsage(began).user / 1e6 };
 }

@@ -30,11 +30,27 @@ test.each([
   [['figure-8'], 'wants a question'],
   [['--can', 'S1 win'], 'wants one start'],
   [['figure-8', '--can', 'S1', 'win'], 'want quotes'],
-  [['figure-8', '--can', 'S1 wni'], 'Did you mean “S1 win”'],
+  [['figure-8', '--can', 'S1 wni'], '  Can S1 still win an election?'],
   [['figure-8', '--can', 'S1 win', '--steps', '0'], '--steps wants a whole number'],
   [['figure-8', '--can', 'the network is partitioned'], 'cuts no links'],
   [['figure-8', '--rule', 'votesTwice'], 'brings its own start'],
   [['--logs', '1, 1 x'], 'Entry 2 of S2, “x”, is not a term'],
 ])('%j is refused', async (args, text) => {
   expect(await call('search', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) });
+});
+
+test.each([
+  ['entry 2 be overwritten', 'Can entry 2 of term 2 still be overwritten?'],
+  ['log entry 2 be lost', 'Can entry 2 of term 2 still be lost?'],
+  ['node 3 win', 'Can S3 still win an election?'],
+  ['S3 win the next election', 'Can S3 be the next server to win an election?'],
+  ['S3 be elected as leader in term 4', 'Can S3 still win an election in term 4?'],
+  ['there be two leaders at the same time', 'Can it happen that two servers are leaders at the same time?'],
+  ['split brain', 'Election Safety only rules out two leaders in the same term.'],
+  ['S1 vote for S3', 'Can S1 vote for S3?'],
+  ['S3 win if S1 is down', 'Can S3 still win an election while S1 is down?'],
+  ['a stale read', 'Can a client read an old value by ReadIndex?', 1],
+])('restates and answers “%s”', async (text, restated, code = 0) => {
+  const result = await call(...FIGURE_8, '--can', text, '--steps', '6');
+  expect(result).toEqual({ code, out: expect.stringContaining(restated), err: '' });
 });

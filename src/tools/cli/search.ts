@@ -10,10 +10,11 @@ import {
   type Question,
   worldAfter,
 } from '../../questions/index.ts';
-import { readQuestion } from '../../questions/read-question.ts';
-import { endingText, questionText, statesText } from '../../questions/words.ts';
+import { readQuestion } from '../../questions/parser/read-question.ts';
+import { definitionFor, endingText, questionText, statesText } from '../../questions/words.ts';
 import { MUTANTS } from '../../raft/mutants.ts';
 import { toArray, namedViolationSentence, type World } from '../../sim/index.ts';
+import { plural } from '../../sim/english.ts';
 import { BadInput, type Given, LOCAL_PAGE, readNumber, readOptions, readRules } from './options.ts';
 import { ruleTables, shownBy } from './search-rules.ts';
 import { impossibleReasons, startOf } from './search-start.ts';
@@ -31,14 +32,23 @@ link on. Prints the shortest run that shows what was asked, and a link that play
   --can QUESTION     you expect that it can happen
   --cannot QUESTION  you expect that it cannot
 
-Questions:
+Questions (everyday wording works too, such as "Can node 3 become leader?"):
   entry 2 be lost                   a committed entry be lost
-  S3 win                            S3 win without entry 2
+  entry 2 be overwritten on S1      a committed entry be overwritten
+  entry 2 of term 3 be committed    S1 commit entry 2 (as leader)
+  index 2 be committed (any entry)  S2 apply entry 2
+  S3 win                            S3 win the next election
+  S3 win in term 4                  S3 win without entry 2
+  S1 vote for S3                    a split vote
+  two leaders at the same time      two leaders in the same term
   a safety property be broken       log matching be broken
   the commit rule be broken         (stricter than Figure 3; "a safety property" includes it)
   a client read an old value        S2 applies index 3 (any condition of "Run until")
   {"leader": "S3"}                  not {"leader": "S3"} (as in "expect" of a scenario)
   S3 win before S1 crashes          (only runs in which that condition does not happen)
+  S3 win while S1 is down           (S1 crashes first and does not restart)
+
+The answer restates the question as it was understood. Any other question is rejected.
 
 Another start:
   --at 1.5s          this moment of the run
@@ -83,9 +93,17 @@ export async function search(args: readonly string[], terminal: Terminal): Promi
   if (text === undefined)
     throw new BadInput('search wants a question, such as --can "entry 2 be lost". --help lists more.');
   const world = await startOf(given, terminal);
+  const question = questionIn(text);
+  return ask(world, question, boundsFor(world, question), given, terminal);
+}
+
+function questionIn(text: string): Question {
   const read = readQuestion(text);
-  if (!read.ok) throw new BadInput(read.problem);
-  return ask(world, read.question, boundsFor(world, read.question), given, terminal);
+  if (read.ok) return read.question;
+  const { problem, suggestions = [] } = read;
+  if (suggestions.length === 0) throw new BadInput(problem);
+  const heading = `The closest supported ${plural(suggestions.length, 'question', 'questions')} (--help lists more):`;
+  throw new BadInput([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
 }
 
 function isNeeded(name: string, given: Given, terminal: Terminal): number | Promise<number> {
@@ -132,17 +150,18 @@ function demandAlone(what: string, { names, values }: Given, others: readonly st
 
 async function ask(
   world: World,
-  question: Question,
+  asked: Question,
   usual: Bounds,
   { values }: Given,
   terminal: Terminal,
 ): Promise<number> {
   const bounds = { ...usual, ...boundsIn(values) };
   const mostStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
-  const { progress, assumes, seconds } = searchToEnd(world, question, bounds, terminal, mostStates);
+  const { question, notes, progress, assumes, seconds } = searchToEnd(world, asked, bounds, terminal, mostStates);
   const { ending, states } = progress;
   printStartingLogs(world, terminal);
   terminal.out(questionText(question));
+  for (const note of [definitionFor(question), ...notes]) if (note !== '') terminal.out(`  ${note}`);
   terminal.out(endingText(progress, bounds));
   if (ending?.kind === 'found') await tell(ending.found, question, values['page'] ?? LOCAL_PAGE, terminal);
   else {

@@ -1,7 +1,7 @@
 /** What the page says of a search. A "no" always names what was covered, and never says "impossible". */
 import { counted, formatClock, formatCount } from '../../narration/index.ts';
 import { ruleOff } from '../../narration/rulesOff.ts';
-import { questionText, statesText } from '../../questions/words.ts';
+import { definitionFor, questionText, statesText } from '../../questions/words.ts';
 import type { MutantId } from '../../raft/mutants.ts';
 import type { Bounds, Query, SearchState, Start } from '../../store/asking/index.ts';
 
@@ -28,7 +28,6 @@ export const words = {
   withRule: 'Search with the rule on',
   show: 'Show',
   old: 'This answer is for what the form said before. Search again for the new one.',
-  lost: 'An entry is lost when no server holds it any more, or another one is committed in its place.',
   covered: 'What is covered',
   notCovered: 'What is not',
   beyond: 'Runs beyond these bounds, and what only slow disks or clocks bring about.',
@@ -48,7 +47,7 @@ export const words = {
     count === 0
       ? 'Nothing can change within two steps.'
       : `${counted(count, 'thing', 'things')} can be different within two steps.`,
-  about: { leader: 'Who leads', commit: 'What is committed', log: 'Logs', vote: 'Votes', role: 'Roles', term: 'Terms' },
+  about: { leader: 'Who leads', commit: 'commitIndex', log: 'Logs', vote: 'Votes', role: 'Roles', term: 'Terms' },
 } as const;
 
 export function startText(start: Start): string {
@@ -103,12 +102,11 @@ export function outcomeOf({ phase, progress, query, problem, found }: SearchStat
     }
     case 'found': {
       const { length } = ending.found.steps;
-      const meaning = query.question.kind === 'entryLost' ? words.lost : '';
       const run = ending.shortest ? 'Here is the shortest run' : 'Here is a run';
       return {
         kind: 'found',
         title: length === 0 ? 'Yes. It is so already.' : `Yes. ${run}: ${steps(length)}.`,
-        detail: found?.broken || (ending.shortest ? meaning : 'There may be a shorter one.'),
+        detail: found?.broken || (ending.shortest ? definitionFor(query.question) : 'There may be a shorter one.'),
       };
     }
   }

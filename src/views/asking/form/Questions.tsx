@@ -1,5 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import { whyNotJudged } from '../../../questions/judged.ts';
+import type { EntryQuestion } from '../../../questions/types.ts';
 import { questionText } from '../../../questions/words.ts';
 import { asking, type ClusterState, type Form, type Question } from '../../../store/asking/index.ts';
 import { catalog } from '../../../store/index.ts';
@@ -10,9 +11,12 @@ import styles from './Form.module.css';
 
 const WAYS = catalog.ways.filter(({ id }) => whyNotJudged({ kind: 'staleRead', way: id }) === null);
 
+const isAboutEntry = (question: Question): question is EntryQuestion => question.kind in words.outcomes;
+
 /** The row that a question stands in. */
 function rowOf(question: Question): string {
   if (question.kind === 'wins' && question.lacking !== undefined) return 'lacking';
+  if (isAboutEntry(question)) return 'entry';
   return ['breaks', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
 }
 
@@ -49,13 +53,43 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
       <Options of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
     </Select>
   );
-  const lost = (index: number): Question => {
-    const [term, other] = termsAt(cluster, index);
-    return { kind: 'entryLost', index, ...(term && other && { term }) };
+  const outcome = isAboutEntry(question) ? question.kind : 'entryLost';
+  const term = termIn(question);
+  /** Keeps the chosen term if possible. Undefined where all logs agree at the index. */
+  const termFor = (at: number): number | undefined => {
+    const terms = termsAt(cluster, at);
+    return terms.length > 1 ? (terms.find((one) => at === index && one === term) ?? terms[0]) : undefined;
   };
-  const terms = termsAt(cluster, index);
+  const entry = (index: number, kind = outcome): Question => {
+    const term = termFor(index);
+    return { kind, index, ...(term && { term }) };
+  };
   const wins = (server: number): Question => ({ kind: 'wins', server });
-  const lacks = (server: number, lacking = index): Question => ({ kind: 'wins', server, lacking });
+  const lacks = (server: number, lacking = index): Question => {
+    const lackingTerm = termFor(lacking);
+    return { kind: 'wins', server, lacking, ...(lackingTerm && { lackingTerm }) };
+  };
+  const outcomeField = (
+    <Select
+      label={words.outcome}
+      value={outcome}
+      onChange={(to) => void asking.setQuestion(entry(index, to as EntryQuestion['kind']))}
+    >
+      <Options of={Object.entries(words.outcomes)} />
+    </Select>
+  );
+  const termField = (withTerm: (term: number) => Question) =>
+    termFor(index) !== undefined && (
+      <div className={styles.other}>
+        <Select
+          label={words.whichEntry}
+          value={String(term)}
+          onChange={(to) => void asking.setQuestion(withTerm(Number(to)))}
+        >
+          <Options of={termsAt(cluster, index).map((one) => [String(one), words.ofTerm(one)])} />
+        </Select>
+      </div>
+    );
   return (
     <fieldset>
       <legend>{words.question}</legend>
@@ -73,18 +107,14 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
         </>
       )}
       {row({ kind: 'committedLost' })}
-      {cluster.longest > 0 && row(lost(index), <>Can entry {entryField(words.entry, lost)} still be lost?</>)}
-      {question.kind === 'entryLost' && terms.length > 1 && (
-        <div className={styles.other}>
-          <Select
-            label={words.whichEntry}
-            value={String(question.term)}
-            onChange={(to) => void asking.setQuestion({ ...question, term: Number(to) })}
-          >
-            <Options of={terms.map((term) => [String(term), words.ofTerm(term)])} />
-          </Select>
-        </div>
-      )}
+      {cluster.longest > 0 &&
+        row(
+          entry(index),
+          <>
+            Can entry {entryField(words.entry, entry)} be {outcomeField}?
+          </>,
+        )}
+      {isAboutEntry(question) && termField((term) => ({ ...question, term }))}
       {row(wins(server), <>Can {serverField(wins)} still win an election?</>)}
       {cluster.longest > 0 &&
         row(
@@ -93,6 +123,9 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
             Can {serverField(lacks)} win without entry {entryField(words.lacking, (to) => lacks(server, to))}?
           </>,
         )}
+      {question.kind === 'wins' &&
+        question.lacking !== undefined &&
+        termField((lackingTerm) => ({ ...question, lackingTerm }))}
       {row({ kind: 'staleRead' })}
       {question.kind === 'staleRead' && (
         <div className={styles.other}>
@@ -120,6 +153,11 @@ function termsAt({ servers }: ClusterState, index: number): readonly number[] {
   return [...new Set(servers.flatMap(({ entries }) => entries.find((entry) => entry.index === index)?.term ?? []))];
 }
 
+function termIn(question: Question): number | undefined {
+  if (question.kind === 'wins') return question.lackingTerm;
+  return isAboutEntry(question) ? question.term : undefined;
+}
+
 /** What the fields stand at: as in the question, else the last entry and a server that does not lead. */
 function subjectsOf(
   question: Question,
@@ -127,5 +165,5 @@ function subjectsOf(
 ): { readonly index: number; readonly server: number } {
   if (question.kind === 'wins') return { index: question.lacking ?? longest, server: question.server };
   const server = servers.find(({ role }) => role !== 'leader')?.id ?? 1;
-  return { index: question.kind === 'entryLost' ? question.index : longest, server };
+  return { index: isAboutEntry(question) ? question.index : longest, server };
 }

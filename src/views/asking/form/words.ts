@@ -6,6 +6,8 @@ export const words = {
   noEntries: 'All logs are empty.',
   question: 'Question',
   entry: 'Entry',
+  outcome: 'What happens to the entry',
+  outcomes: { entryLost: 'lost', entryOverwritten: 'overwritten', entryCommitted: 'committed' },
   whichEntry: 'Which of the entries at that index',
   ofTerm: (term: number) => `the one of term ${term}`,
   wanted: (server: number, log: readonly number[]) => `S${server}: ${log.join(' ') || 'empty'}`,

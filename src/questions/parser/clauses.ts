@@ -1,0 +1,50 @@
+/** Splits normalized text into the main question and its clauses: "while S1 is down" and "before S2 crashes". */
+import type { NamedCondition } from '../../sim/conditions/parse.ts';
+import type { Question, Sought } from '../types.ts';
+import { matchCondition } from './condition-phrases.ts';
+import { matchGrammar } from './grammar.ts';
+
+const SERVERS = 's[1-9]\\d*(?: (?:and )?s[1-9]\\d*)*';
+const DOWN = `(?:(?:even )?(?:if|when|while|with|though)|although) (${SERVERS}) (?:be |stays? |remains? )?(?:down|dead|offline|crashed)`;
+const DOWN_CLAUSE = new RegExp(`^${DOWN} | ${DOWN}(?=$| before | without )`);
+
+/** `matchMain` reads what is left without the clauses. Returns null unless every word is accounted for. */
+export function matchQuestion(
+  normalized: string,
+  matchMain: (main: string) => Sought | null = matchSought,
+): Question | null {
+  const [clause, leading, trailing] = DOWN_CLAUSE.exec(normalized) ?? [];
+  const rest = clause === undefined ? normalized : normalized.replace(clause, '');
+  const servers = (leading ?? trailing)?.match(/\d+/g)?.map(Number);
+  const down = servers && { down: [...new Set(servers)] };
+  const whole = matchMain(rest);
+  if (whole !== null) return { ...whole, ...down };
+  const [, main, excluded] = /^(.+) (?:before|without) (.+)$/.exec(rest) ?? [];
+  if (main === undefined || excluded === undefined) return null;
+  const sought = matchMain(main);
+  const without = sought && conditionOf(matchSought(excluded));
+  return sought && without && { ...sought, without, ...down };
+}
+
+function matchSought(normalized: string): Sought | null {
+  const sought = matchGrammar(normalized);
+  if (sought !== null) return sought;
+  const condition = matchCondition(normalized);
+  return condition && { kind: 'condition', condition };
+}
+
+/** Only conditions can be excluded. Returns null if no condition means exactly the same as the question. */
+function conditionOf(sought: Sought | null): NamedCondition | null {
+  switch (sought?.kind) {
+    case 'condition':
+      return sought.condition;
+    case 'breaks':
+      return { name: 'violation', args: { property: sought.property } };
+    case 'wins': {
+      const { kind: _kind, server, ...details } = sought;
+      return Object.keys(details).length === 0 ? { name: 'leaderElected', args: { server } } : null;
+    }
+    default:
+      return null;
+  }
+}
