@@ -59,6 +59,29 @@ test('a found run is presented step by step, and the step that decides names its
   }
 });
 
+test('a question about an entry follows the chosen term where the logs differ', async ({ page }) => {
+  await page.goto('./#figure-8-with-rule');
+  await expect(page.getByText('Figure 8, with the rule').first()).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(page.getByText('16 of 16', { exact: true })).toBeVisible();
+  await page.keyboard.press('Shift+Q');
+  const answer = page.getByRole('region', { name: 'Answer' });
+  const term = page.getByRole('combobox', { name: 'Which of the entries at that index' });
+  const search = page.getByRole('form', { name: 'Question and bounds' }).getByRole('button', { name: /^Search/ });
+
+  await page.getByRole('combobox', { name: 'What happens to the entry' }).selectOption('committed');
+  await term.selectOption('the one of term 3');
+  await search.click();
+  await expect(answer).toContainText('Can entry 2 of term 3 be committed?');
+  await expect(answer).toContainText('Yes.');
+
+  await page.getByRole('radio', { name: /without entry/ }).check();
+  await term.selectOption('the one of term 2');
+  await search.click();
+  await expect(answer).toContainText('without entry 2 of term 2?');
+  await expectAccessible(page);
+});
+
 test('Escape stops a search, which can go on, and then leaves', async ({ page }) => {
   await new Cluster(page).open();
   await page.keyboard.press('Shift+Q');
@@ -105,7 +128,7 @@ test('rules, logs, conditions and lessons each bring their question', async ({ p
   await page.keyboard.press('Shift+G');
   await page.getByRole('radio', { name: 'In all runs' }).check();
   await press('a split vote occurs');
-  await answers(/^Yes.* 3 steps/);
+  await answers(/^Yes.* 4 steps/);
 
   await page.goto('./#lesson/split-vote/summary');
   await page.getByText('Test it in all runs').click();
