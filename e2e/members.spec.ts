@@ -80,7 +80,10 @@ test('who removes a server is told that it runs on, and switches it off at once'
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3, servers: 5 });
   await cluster.goUntil(/^S3 leads/);
-  await cluster.travel('Shift+ArrowRight', async () => (await page.getByText('committed up to 1').count()) > 0);
+  await cluster.travel(
+    'Shift+ArrowRight',
+    async () => (await page.getByText('commitIndex 1', { exact: true }).count()) > 0,
+  );
   await page.keyboard.press('1');
   await page.getByRole('tab', { name: 'Inspect' }).click();
   await cluster.button('Remove from the cluster').click();

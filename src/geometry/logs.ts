@@ -10,6 +10,7 @@ interface CellFacts {
   /** Left out, a command. */
   readonly kind?: 'noop' | 'command' | 'configuration';
   readonly committed: boolean;
+  readonly historyUnknown?: true;
   readonly majority: boolean;
   readonly doomed: boolean;
 }
@@ -97,6 +98,10 @@ export function cellState({ committed, majority, doomed }: CellFacts, judges = t
   if (doomed && judges) return 'removed';
   return majority ? 'majority' : 'open';
 }
+
+/** The state to put in words. An entry from the starting logs is not called uncommitted, unless it will be removed. */
+export const spokenState = ({ historyUnknown }: CellFacts, state: CellState): CellState | 'starting' =>
+  historyUnknown && state !== 'removed' ? 'starting' : state;
 
 export function entryAt(window: WindowFacts, server: ServerId, index: Index): CellFacts | undefined {
   if (index < window.first || index > window.last) return undefined;

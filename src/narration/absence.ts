@@ -50,13 +50,14 @@ export function absenceText(absence: Absence, now: Micros, words: WhyWords = eng
 }
 
 function notCommitted(absence: Of<'notCommitted'>, now: Micros, words: WhyWords): AbsenceText {
-  const { index, term, copies, needed, group, everywhere, leader, leaderTerm, blocked, own } = absence;
+  const { index, term, copies, needed, group, everywhere, safety, leader, leaderTerm, blocked, own } = absence;
   return {
-    headline: words.notCommitted(index),
+    headline: safety === undefined ? words.notCommitted(index) : words.safety[safety](index),
     sentences: [
+      ...(safety === undefined ? [] : words.startingEntry(safety)),
       words.onDisks(index, copies, needed, group),
       ...(blocked === '' ? [] : words.blocked[blocked](term, leader, leaderTerm, own)),
-      ...(everywhere ? [words.everywhere] : []),
+      ...(everywhere && safety === undefined ? [words.everywhere] : []),
     ],
     lines: linesOf(absence, now, words),
   };

@@ -3,6 +3,7 @@ import type { ServerId } from '../raft/types.ts';
 import type { AnswerWait, NoAnswer, Stale } from '../sim/explain/types.ts';
 import type { Micros } from '../sim/types.ts';
 import { valueText } from './clientWords.ts';
+import { noLeaseText } from './no-lease.ts';
 import { formatSpan } from './numbers.ts';
 import { type Parts, S, say } from './parts.ts';
 
@@ -37,9 +38,9 @@ function waitText(wait: AnswerWait, now: Micros): Parts {
     case 'questionLost':
       return say`${server} has asked for a readIndex, but the question or its answer is lost.`;
     case 'entry':
-      return say`${server} has taken it as entry ${wait.number}, and answers once it has committed that.`;
+      return say`${server} has taken it as entry ${wait.number}, and replies once it has applied that entry.`;
     case 'commit':
-      return say`${server} cannot know what is committed until it commits an entry of its own term. ${wait.number === 0 ? "It has none yet: a client's write brings one." : `That is entry ${wait.number}.`}`;
+      return say`${server} cannot know what is committed until its commitIndex reaches an entry from its own term. ${wait.number === 0 ? "It has none yet: a client's write brings one." : `That is entry ${wait.number}.`}`;
     case 'round':
       return say`${server} cannot know whether it still leads until a majority answers round ${wait.number} of its heartbeats.`;
     case 'apply':
@@ -57,9 +58,10 @@ function whyBehind(server: ServerId, successor: ServerId, { by }: Stale['answer'
 export const answerWords = {
   nothingAsked: (client: number): Parts => say`C${client} has asked for nothing yet`,
   noAnswer: ({ client, command }: NoAnswer): Parts => say`C${client} has no answer to ${command} yet`,
-  whyNoAnswer: ({ client, asked, registers, wait, until }: NoAnswer, now: Micros): readonly Parts[] => [
+  whyNoAnswer: ({ client, asked, registers, wait, noLease, until }: NoAnswer, now: Micros): readonly Parts[] => [
     ...(registers ? [say`C${client} must first get a session.`] : []),
     ...(wait.server === asked ? [] : [say`${S(asked)} has asked ${S(wait.server)} for a readIndex.`]),
+    ...(noLease === undefined ? [] : [noLeaseText(asked, noLease)]),
     waitText(wait, now),
     ...(until === Infinity || ('at' in wait && wait.at < until)
       ? []

@@ -58,7 +58,7 @@ test('a leader that has been removed leads on, and says until when', () => {
   const servers = [leader(1, 3), ...followers(2, 3, 4)];
   const logs = Array<string>(4).fill('2 2 2 2');
   expect(say(cluster(servers, { members: goBy(members([2, 3, 4]), 4, 4), logs }))).toBe(
-    'S1 leads, and is no member any more. It steps down when entry 4 is committed.',
+    'S1 leads, and is no member any more. It steps down when its commitIndex reaches entry 4.',
   );
   const demoted = goBy(members([2, 3, 4], { learners: [1] }), 4, 4);
   expect(say(cluster(servers, { members: demoted, logs }))).toMatch(/^S1 leads, and is only a learner now\./);
@@ -75,9 +75,9 @@ test('whom a leader brings up to date, and what a change waits for', () => {
     'S4 catches up before it votes. Round 2: S1 sends all up to entry 7.',
   );
   expect(told({ waitsFor: 'MC-4' })).toBe(
-    'The next change of the members waits. Entry 5 has changed them, and must be committed first.',
+    "The next change of the members waits. The leader's commitIndex must first reach configuration entry 5.",
   );
-  expect(told({ waitsFor: 'MC-5' })).toMatch(/S1 must first commit an entry of its own term\.$/);
+  expect(told({ waitsFor: 'MC-5' })).toMatch(/S1's commitIndex must first reach an entry from its own term\.$/);
 });
 
 test('a removed server that asks for votes needs those of others', () => {

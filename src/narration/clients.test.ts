@@ -61,7 +61,33 @@ describe('a read', () => {
   });
 
   test('by lease goes by ReadIndex where there is none', () => {
-    expect(why(lineOf([get('lease', 1), 60])).story).toMatch(/It has no valid lease.*A majority has confirmed/s);
+    expect(why(lineOf([get('lease', 1), 60])).story).toMatch(/Leases are off.*A majority has confirmed/s);
+  });
+
+  describe('by lease that waits for a round of heartbeats says why it has no lease', () => {
+    const isolated: readonly Step[] = [CUT_OFF, get('lease', 1), 30];
+    const off = (option: string): Step => ['setOption', { option, state: 'off' }];
+    test.each<[string, readonly Step[]]>([
+      ['Leases are off.', isolated],
+      ['A lease needs leader stickiness, which is off.', [...LEASES, off('stickiness'), ...isolated]],
+      [
+        "S1's lease expired before a majority renewed it.",
+        [...LEASES, off('checkQuorum'), CUT_OFF, 400, get('lease', 1), 30],
+      ],
+      [
+        'S1 has no lease yet: a lease starts when a majority replies to a new heartbeat.',
+        [CUT_OFF, ...LEASES, get('lease', 1), 30],
+      ],
+    ])('%s', (reason, steps) => {
+      expect(why(lineOf(steps)).missing).toContain(reason);
+    });
+
+    test('and shows the TimeoutNow that ended it, also after the transfer was aborted', () => {
+      const aborted: readonly Step[] = [['transfer', { server: 1, to: 2 }], at('crash', 2), 1000];
+      const { missing, story } = why(lineOf([...LEASES, ...aborted, ...isolated]));
+      expect(missing).toContain('S1 sent TimeoutNow, so it has no lease for the rest of this term.');
+      expect(story).toMatch(/^You ask S1 to hand over to S2/);
+    });
   });
 
   test('at a deposed leader is stale, for the cut, the election and the write', () => {
@@ -89,7 +115,7 @@ describe('a read', () => {
   test.each<[string, readonly Step[], RegExp]>([
     ['a majority', readAtOldLeader('readIndex'), /until a majority answers round 1 .* 3,4,5: cut off from S1$/],
     ['its leader', [CUT_OFF, get('follower', 2), 50], /^S2 has asked S1 for a readIndex\. S1 cannot know whether/],
-    ['a first commit', NEW_LEADER, /until it commits an entry of its own term\. That is entry 2\./],
+    ['a first commit', NEW_LEADER, /until its commitIndex reaches an entry from its own term\. That is entry 2\./],
     ['a stalled server', [at('stall', 1), get('readIndex', 1), 20], /^S1 stands still/],
     [
       'entries',
@@ -168,7 +194,7 @@ test('a restarted voter is loyal to nobody that it knows', () => {
 describe('a rule that is off', () => {
   const RUNS: readonly (readonly [MutantId, readonly Step[], string])[] = [
     ['executesRepeats', [on('sessions'), set('1', 1), 90], 'S1 does not note that this is command 1 of session 2.'],
-    ['readsBeforeCommit', NEW_LEADER, 'S2 trusts its commitIndex, but has committed nothing of term 2.'],
+    ['readsBeforeCommit', NEW_LEADER, 'S2 trusts its commitIndex, which covers no entry from term 2.'],
     ['readsUnconfirmed', [get('readIndex', 1), 50], 'S1 does not wait for a majority of 3 to confirm that it leads.'],
     ['leasesWithoutLoyalty', [on('leases'), 100], 'S1 relies on a lease, though its voters are not loyal.'],
     ['votesAfterRestart', RESTART, 'S2 may vote at once, though a lease may rest on it.'],

@@ -1,6 +1,7 @@
 /** The rules for sessions, reads and leases as they met their values. */
 import type { RuleId } from '../raft/rule-ids.ts';
 import { plural } from '../sim/english.ts';
+import { noLeaseText } from './no-lease.ts';
 import { formatClock } from './numbers.ts';
 import { S, say, T } from './parts.ts';
 import { type Told, way } from './tellings.ts';
@@ -58,7 +59,7 @@ export const clientsRules: Readonly<Partial<Record<RuleId, Told>>> = {
     refused: way(
       ['currentTerm', 'commitIndex'],
       (me, term, index) =>
-        say`${S(me)} has committed nothing of term ${T(term)}, so its commitIndex ${index} may be too low. The read waits.`,
+        say`${S(me)}'s commitIndex ${index} covers no entry from term ${T(term)}, so it may be too low. The read waits.`,
     ),
   },
   'RI-2': {
@@ -108,11 +109,14 @@ export const clientsRules: Readonly<Partial<Record<RuleId, Told>>> = {
       (me, round, until) =>
         say`A majority has answered round ${round}. Counted from when it began, the lease runs to ${time(until)} on ${S(me)}'s clock.`,
     ),
-    refused: way(
-      ['now', 'leaseUntil'],
-      (me, now, until) =>
-        say`${S(me)}'s clock shows ${time(now)}, and ${until === 0 ? 'it has no lease' : `its lease ended at ${time(until)}`}. ${FALLS_BACK}`,
-    ),
+    refused: [
+      ...way(['sentTimeoutNow'], (me) => say`${noLeaseText(me, 'sentTimeoutNow')} ${FALLS_BACK}`),
+      ...way(['now', 'leaseUntil'], (me, now, until) =>
+        until === 0
+          ? say`${noLeaseText(me, 'notConfirmed')} ${FALLS_BACK}`
+          : say`${S(me)}'s clock shows ${time(now)}, and its lease ended at ${time(until)}. ${FALLS_BACK}`,
+      ),
+    ],
   },
   'LL-2': {
     acted: way(
@@ -121,8 +125,7 @@ export const clientsRules: Readonly<Partial<Record<RuleId, Told>>> = {
     ),
     refused: way(
       ['leases'],
-      (_, leases) =>
-        say`${leases === 0 ? 'Leases are off' : 'A lease needs loyal voters, and they are off'}. ${FALLS_BACK}`,
+      (me, leases) => say`${noLeaseText(me, leases === 0 ? 'leasesOff' : 'stickinessOff')} ${FALLS_BACK}`,
     ),
   },
   'LL-3': {
@@ -133,7 +136,8 @@ export const clientsRules: Readonly<Partial<Record<RuleId, Told>>> = {
     ),
     refused: way(
       ['currentTerm'],
-      (me, term) => say`${S(me)} has committed nothing of term ${T(term)}, and may use no lease yet. ${FALLS_BACK}`,
+      (me, term) =>
+        say`${S(me)} cannot use a lease until its commitIndex reaches an entry from term ${T(term)}. ${FALLS_BACK}`,
     ),
   },
   'LT-5': {

@@ -49,7 +49,7 @@ const told = (row: EventRow, rule: string) =>
 test('the current-term rule refuses the entry of term 2', () => {
   const { world, row } = partC([]);
   expect(told(row, 'CM-1')).toBe(
-    'S1 counts 3 copies of entry 1, and needs 3. It is of term 2, so S1 commits it only with an entry of term 4.',
+    "S1 counts 3 copies of entry 1, and needs 3. It is from term 2, so S1's commitIndex waits for an entry from term 4.",
   );
   expect(toArray(world.violations)).toEqual([]);
 });
@@ -60,7 +60,7 @@ test('where it is off, the entry keeps its term, and it is said what the rule wo
     'S1 counts 3 copies of entry 1, but it is of term 2, not 4. The rule against this is off.',
   );
   expect(told(row, 'CM-2')).toBe(
-    'S1 commits entry 1 of term 2 without one of term 4. The rule that asks for one is off.',
+    'S1 advances commitIndex to entry 1 from term 2. The rule that requires an entry from term 4 is off.',
   );
   const commits = sentencesOf(row).find(({ rule }) => rule === 'CM-1')!;
   expect(plain(commits.reason)).toBe(

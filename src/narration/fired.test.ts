@@ -99,7 +99,8 @@ function ofClients(): Iterable<Firing> {
 const IN_WORDS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   outgoing: [/new/, /old/],
   givenUp: [/./, /gives the change up/],
-  leases: [/Leases are off/, /needs loyal voters/],
+  leases: [/Leases are off/, /needs leader stickiness/],
+  sentTimeoutNow: [/./, /sent TimeoutNow/],
   silent: [/./, /has made no progress/],
   without: [/./, /itself not counted|members/],
 };
@@ -126,6 +127,8 @@ test('every rule that fires is told with every value that it looked at', () => {
       for (const sentence of text.split(/(?<=\.) /))
         expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16);
       for (const [name, value] of Object.entries(fired.facts)) {
+        // Without a lease, the time on the clock decides nothing.
+        if (name === 'now' && fired.facts['leaseUntil'] === 0) continue;
         const inWords = IN_WORDS[name]?.[value];
         const said =
           inWords?.test(text) ??

@@ -1,5 +1,5 @@
 /** Why logs cannot stand beside each other, in one sentence that names servers and entry. */
-import { type Holder, type Impossible, problemsIn } from '../sim/logs/possible.ts';
+import { type Holder, type Impossible, problemsIn, startingLogs } from '../sim/logs/possible.ts';
 import type { Run } from '../sim/types.ts';
 
 export { type Electable, electableAmong } from '../sim/logs/electable.ts';
@@ -28,11 +28,7 @@ export function impossibleLogsWarning(holders: readonly Holder[]): string {
 }
 
 /** The warning for a run's starting logs; '' if no problem is found, or if the run starts with a rule turned off. */
-export function impossibleStart({ initial = [], options }: Run): string {
-  if (initial.length === 0 || options.unsafe !== undefined) return '';
-  const holders = Array.from({ length: options.servers }, (_, i) => {
-    const fresh = { id: i + 1, currentTerm: 0, log: [] };
-    return initial.find(({ id }) => id === fresh.id) ?? fresh;
-  });
-  return impossibleLogsWarning(holders);
+export function impossibleStart(run: Run): string {
+  const { initial = [], options } = run;
+  return initial.length === 0 || options.unsafe !== undefined ? '' : impossibleLogsWarning(startingLogs(run));
 }

@@ -13,16 +13,17 @@ export const membersOffWords: Readonly<Partial<Record<RuleId, readonly Way[]>>> 
   'MC-4': way(
     ['index', 'commitIndex'],
     (me, index, commitIndex) =>
-      say`Entry ${index} has changed the members, and only ${commitIndex} is committed. ${S(me)} changes them again. ${off}`,
+      say`Entry ${index} has changed the members, and commitIndex is only ${commitIndex}. ${S(me)} changes them again. ${off}`,
   ),
   'MC-5': way(
     ['currentTerm'],
-    (me, term) => say`${S(me)} has committed nothing of its term ${T(term)}, but changes the members. ${off}`,
+    (me, term) =>
+      say`${S(me)} changes the configuration before its commitIndex reaches an entry from term ${T(term)}. ${off}`,
   ),
   'MC-7': way(['server'], (_, server) => say`${S(server)} becomes a voter before it has caught up. ${off}`),
   'MC-8': way(
     ['index'],
-    (me, index) => say`${S(me)} steps down, though entry ${index}, which removes it, is not committed. ${off}`,
+    (me, index) => say`${S(me)} steps down before its commitIndex reaches entry ${index}, which removes it. ${off}`,
   ),
   'MC-9': way([], (me) => say`${S(me)} is no voter any more, but counts itself. ${off}`),
   'JC-1': [

@@ -25,13 +25,13 @@ export const jointRules: Readonly<Partial<Record<RuleId, Told>>> = {
     acted: way(
       ['to', 'copies', 'needed', 'term', 'from', 'outgoing'],
       (me, to, copies, needed, term, from) =>
-        say`Entry ${to} is on ${copies} disks of the new members, and needs ${needed}. The old ones agree too. It is of the leader's own term ${T(term)}. So ${S(me)} commits all from ${from} on.`,
+        say`Entry ${to} is on ${copies} disks of the new members, and needs ${needed}. The old ones agree too. It is of the leader's own term ${T(term)}. So ${S(me)} advances commitIndex to ${to}${from === to ? '' : `, covering entries ${from} to ${to}`}.`,
     ),
     refused: [
       ...way(
         ['index', 'copies', 'needed', 'term', 'currentTerm', 'outgoing'],
         (me, index, copies, needed, term, now) =>
-          say`Entry ${index} is on ${copies} disks of the new members, and needs ${needed}. It is of term ${T(term)}, so ${S(me)} commits it only with an entry of term ${T(now)}.`,
+          say`Entry ${index} is on ${copies} disks of the new members, and needs ${needed}. It is from term ${T(term)}, so ${S(me)}'s commitIndex waits for an entry from term ${T(now)}.`,
       ),
       ...way(
         ['index', 'copies', 'needed', 'outgoing'],
@@ -92,14 +92,14 @@ export const membersRules: Readonly<Partial<Record<RuleId, Told>>> = {
     refused: way(
       ['index', 'commitIndex'],
       (me, index, commitIndex) =>
-        say`Entry ${index} has changed the members, but ${S(me)} knows only ${commitIndex} as committed. So the next change waits.`,
+        say`Entry ${index} has changed the members, but ${S(me)}'s commitIndex is only ${commitIndex}. So the next change waits.`,
     ),
   },
   'MC-5': {
     refused: way(['currentTerm', 'commitIndex'], (me, term, commitIndex) =>
       commitIndex === 0
-        ? say`${S(me)} leads term ${T(term)} and has committed nothing. So it does not change the members yet.`
-        : say`${S(me)} leads term ${T(term)}, but entry ${commitIndex}, the last committed, is older. So the change waits.`,
+        ? say`${S(me)} leads term ${T(term)} and its commitIndex is 0. So it does not change the members yet.`
+        : say`${S(me)} leads term ${T(term)}, but the entry at its commitIndex ${commitIndex} is from an earlier term. So the change waits.`,
     ),
   },
   'MC-6': {

@@ -26,9 +26,9 @@ export const membersWords = {
     pair(
       say`${S(me)} does not change the members yet`,
       rule === 'MC-4'
-        ? say`Entry ${index} has changed them, and is not committed.`
+        ? say`Its commitIndex has not reached configuration entry ${index}.`
         : rule === 'MC-5'
-          ? say`It has not committed an entry of its own term.`
+          ? say`Its commitIndex has not reached an entry from its own term.`
           : say`It is handing over to another leader.`,
     ),
   beginsRound: (me: ServerId, servers: readonly ServerId[], round: number, upTo: Index): Pair =>

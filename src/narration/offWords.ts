@@ -119,8 +119,8 @@ export const offWords: Readonly<Partial<Record<RuleId, readonly Way[]>>> = {
   ),
   'SN-6': way(['lastIncludedIndex', 'commitIndex'], (me, last, commitIndex) =>
     last === commitIndex
-      ? say`${S(me)} knows entry ${last} as committed, and takes the snapshot up to it. ${off}`
-      : say`${S(me)} knows ${commitIndex} as committed, but takes the snapshot up to ${last}. ${off}`,
+      ? say`${S(me)}'s commitIndex is already ${last}, but it installs the snapshot up to that entry. ${off}`
+      : say`${S(me)}'s commitIndex is ${commitIndex}, but it installs the snapshot up to ${last}. ${off}`,
   ),
   'SN-7': way(
     ['lastIncludedIndex'],
@@ -158,7 +158,7 @@ export const offWords: Readonly<Partial<Record<RuleId, readonly Way[]>>> = {
   ),
   'RI-1': way(
     ['currentTerm'],
-    (me, term) => say`${S(me)} trusts its commitIndex, but has committed nothing of term ${T(term)}. ${off}`,
+    (me, term) => say`${S(me)} trusts its commitIndex, which covers no entry from term ${T(term)}. ${off}`,
   ),
   'RI-3': way(
     ['needed'],

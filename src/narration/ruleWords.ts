@@ -303,13 +303,13 @@ const atAllTimes: Readonly<Partial<Record<RuleId, Told>>> = {
     acted: way(
       ['to', 'copies', 'needed', 'term', 'from'],
       (me, to, copies, needed, term, from) =>
-        say`${S(me)} counts ${copiesOf(copies)} of entry ${to}, and needs ${needed}. It is of term ${T(term)}, the leader's own. So ${S(me)} commits ${from === to ? say`it` : entries(from, to)}.`,
+        say`${S(me)} counts ${copiesOf(copies)} of entry ${to}, and needs ${needed}. It is of term ${T(term)}, the leader's own. So ${S(me)} advances commitIndex to ${to}${from === to ? '' : say`, covering ${entries(from, to)}`}.`,
     ),
     refused: [
       ...way(
         ['index', 'copies', 'needed', 'term', 'currentTerm'],
         (me, index, copies, needed, term, now) =>
-          say`${S(me)} counts ${copiesOf(copies)} of entry ${index}, and needs ${needed}. It is of term ${T(term)}, so ${S(me)} commits it only with an entry of term ${T(now)}.`,
+          say`${S(me)} counts ${copiesOf(copies)} of entry ${index}, and needs ${needed}. It is from term ${T(term)}, so ${S(me)}'s commitIndex waits for an entry from term ${T(now)}.`,
       ),
       ...way(
         ['index', 'copies', 'needed'],
@@ -321,22 +321,22 @@ const atAllTimes: Readonly<Partial<Record<RuleId, Told>>> = {
   'CM-2': {
     acted: way(['from', 'term', 'to', 'lastTerm', 'currentTerm'], (me, from, term, to, lastTerm, now) =>
       lastTerm === now
-        ? say`${S(me)} commits entry ${to} of term ${T(now)}. Entry ${from} of term ${T(term)} goes with it.`
-        : say`${S(me)} commits entry ${to} of term ${T(lastTerm)} without one of term ${T(now)}. The rule that asks for one is off.`,
+        ? say`${S(me)} advances commitIndex to entry ${to} from term ${T(now)}. That also covers entry ${from} from term ${T(term)}.`
+        : say`${S(me)} advances commitIndex to entry ${to} from term ${T(lastTerm)}. The rule that requires an entry from term ${T(now)} is off.`,
     ),
   },
   'CM-3': {
     refused: way(
       ['leaderCommit', 'commitIndex', 'leaderId'],
       (me, leaderCommit, commitIndex, leader) =>
-        say`${S(leader)} knows ${leaderCommit} as committed, ${S(me)} knows ${commitIndex}. So ${S(me)}'s commitIndex stays.`,
+        say`${S(leader)} sends leaderCommit ${leaderCommit}, but ${S(me)}'s commitIndex is already ${commitIndex}. So it does not change.`,
     ),
   },
   'AP-1': {
     acted: way(['from', 'to'], (me, from, to) =>
       from === to
-        ? say`${S(me)} takes ${entries(from, to)} for committed. So it applies it.`
-        : say`${S(me)} takes ${entries(from, to)} for committed. So it applies them in order.`,
+        ? say`${S(me)}'s commitIndex covers ${entries(from, to)}, so ${S(me)} applies it.`
+        : say`${S(me)}'s commitIndex covers ${entries(from, to)}, so ${S(me)} applies them in order.`,
     ),
   },
 

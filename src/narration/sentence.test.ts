@@ -163,14 +163,14 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'waitsToChange', rule: 'MC-4', index: 5 },
       'S3 does not change the members yet',
-      'Entry 5 has changed them, and is not committed.',
+      'Its commitIndex has not reached configuration entry 5.',
       'MC-4',
       'hollow',
     ],
     [
       { what: 'waitsToChange', rule: 'MC-5', index: 0 },
       'S3 does not change the members yet',
-      'It has not committed an entry of its own term.',
+      'Its commitIndex has not reached an entry from its own term.',
       'MC-5',
       'hollow',
     ],
@@ -362,7 +362,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'needsNoSnapshot', leader: 1, last: 8, rule: 'SN-6' },
       'S3 needs no snapshot from S1',
-      'It has committed entry 8 already.',
+      'Its commitIndex already covers entry 8.',
       'SN-6',
       'hollow',
     ],
@@ -675,7 +675,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   commits: [
     [
       { what: 'commits', first: 6, last: 6, copies: 3, of: 5, term: 4 },
-      'S3 commits entry 6',
+      'S3 advances commitIndex to 6',
       'It counts 3 copies on 5 servers, and entry 6 is of its term 4.',
       'CM-1',
       'solid',
@@ -693,8 +693,8 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   mustNotCommit: [
     [
       { what: 'mustNotCommit', index: 4, term: 2, copies: 3 },
-      'S3 must not commit entry 4 yet',
-      'It has enough copies, but is of the older term 2.',
+      'S3 must not advance commitIndex to 4 yet',
+      'Entry 4 has enough copies, but is from the earlier term 2.',
       'CM-1',
       'hollow',
     ],
@@ -703,7 +703,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'applies', index: 6, command: 'x=8' },
       'S3 applies x=8',
-      'It takes entry 6 for committed.',
+      'Its commitIndex covers entry 6.',
       'AP-1',
       'solid',
     ],
@@ -936,7 +936,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
         client: 2,
         follower: 0,
         leader: 1,
-        noLease: false,
+        noLease: null,
         waitsFor: 'apply',
         readIndex: 5,
         round: 0,
@@ -1107,7 +1107,7 @@ describe('an event in words', () => {
     const happening = { what: 'countsCopy', from: 2, index: 6, copies: 4, needed: 5 } as const;
     const facts = { index: 6, copies: 4, needed: 5 };
     const sentence = sentenceOf({ ...row([happening]), fired: [{ rule: 'CM-1', verdict: 'refused', facts }] });
-    expect(plain(spoken(sentence))).toBe('S3 does not commit entry 6 yet: it counts 4 copies and needs 5.');
+    expect(plain(spoken(sentence))).toBe('S3 cannot advance commitIndex to 6 yet: it counts 4 copies and needs 5.');
     expect([sentence.rule, sentence.mark]).toEqual(['CM-1', 'hollow']);
   });
 

@@ -142,7 +142,7 @@ function asPublished(h: Happening, me: ServerId, fired: readonly Told[], w: Word
     case 'stepsBack':
       return solid(w.stepsBack(me, h.follower, h.nextIndex, h.was), ruleAmong(fired, 'LR-6', 'LR-5'));
     case 'commits':
-      return solid(w.commits(me, h.first, h.last, h.copies, h.of, h.term, h.both), 'CM-1');
+      return solid(w.commits(me, h.last, h.copies, h.of, h.term, h.both), 'CM-1');
     case 'learnsCommit':
       return solid(w.learnsCommit(me, h.first, h.last, h.leader), 'AE-5');
     case 'mustNotCommit':

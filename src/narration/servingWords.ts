@@ -3,6 +3,7 @@ import type { ServerId } from '../raft/types.ts';
 import { plural } from '../sim/english.ts';
 import type { HappeningOf as Of } from '../sim/happening.ts';
 import { commandName, valueText } from './clientWords.ts';
+import { noLeaseText } from './no-lease.ts';
 import { formatClock } from './numbers.ts';
 import { type Pair, pair } from './pair.ts';
 import { type Parts, S, say } from './parts.ts';
@@ -70,11 +71,11 @@ export const servingWords = {
       );
     const whose = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a' : `C${client}'s`;
     const why = {
-      commit: 'It has not committed an entry of its own term yet.',
-      round: `${noLease ? 'It has no valid lease. ' : ''}A majority must first answer its heartbeats of round ${round}.`,
-      apply: `It must first apply the log up to ${readIndex}${client === 0 ? '' : ', which the client has seen'}.`,
+      commit: say`Its commitIndex has not reached an entry from its own term yet.`,
+      round: say`${noLease === null ? '' : say`${noLeaseText(me, noLease)} `}A majority must first answer its heartbeats of round ${round}.`,
+      apply: say`It must first apply the log up to ${readIndex}${client === 0 ? '' : ', which the client has seen'}.`,
     };
-    return pair(say`${S(me)} lets ${whose} read wait`, [why[waitsFor]]);
+    return pair(say`${S(me)} lets ${whose} read wait`, why[waitsFor]);
   },
   countsRound: (me: ServerId, { from, round, lacking, isOld }: Of<'countsRound'>): Pair =>
     pair(

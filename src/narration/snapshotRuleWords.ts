@@ -59,8 +59,8 @@ export const snapshotRules: Readonly<Partial<Record<RuleId, Told>>> = {
   'SN-6': {
     refused: way(['lastIncludedIndex', 'commitIndex'], (me, last, commitIndex) =>
       last === commitIndex
-        ? say`The snapshot covers all up to ${last}, and ${S(me)} knows that as committed. So nothing changes.`
-        : say`The snapshot covers all up to ${last}, but ${S(me)} knows ${commitIndex} as committed. So nothing changes.`,
+        ? say`The snapshot covers all up to ${last}, and ${S(me)}'s commitIndex is already ${last}. So nothing changes.`
+        : say`The snapshot covers all up to ${last}, but ${S(me)}'s commitIndex is already ${commitIndex}. So nothing changes.`,
     ),
   },
   'SN-7': {

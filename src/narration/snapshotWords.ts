@@ -43,6 +43,6 @@ export const snapshotWords = {
       say`${S(me)} needs no snapshot from ${S(leader)}`,
       holdsLog
         ? say`Its own log holds entry ${last}, and all that follows stays.`
-        : say`It has committed entry ${last} already.`,
+        : say`Its commitIndex already covers entry ${last}.`,
     ),
 };

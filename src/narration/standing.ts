@@ -3,10 +3,19 @@
  * here. The rules of it are the simulator's own; here they are asked about what a page knows.
  */
 import type { Index, ServerId, Term } from '../raft/types.ts';
+import { decidersIn } from '../raft/configuration.ts';
 import { isEnough } from '../raft/quorum.ts';
+import { rules } from '../raft/rules.ts';
 import { type Progress, progressOf } from '../sim/progress.ts';
-import { type Alone, type Network, type Reach, reachOf as reachIn, whyAlone as whyAloneIn } from '../sim/reach.ts';
-import { agreementAt, type ClusterView, isOff, type ServerView, serversOf } from './view.ts';
+import {
+  type Alone,
+  hasMajority as hasMajorityIn,
+  type Network,
+  type Reach,
+  reachOf as reachIn,
+  whyAlone as whyAloneIn,
+} from '../sim/reach.ts';
+import { agreementAt, type ClusterView, isOff, membersAt, type ServerView, serversOf } from './view.ts';
 
 /** What of the state is judged. */
 type Situation = Pick<ClusterView, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
@@ -31,6 +40,17 @@ export function leaderOf(view: Situation): ServerView | undefined {
     .filter(({ status, role }) => status === 'up' && role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
   return leaders.find((leader) => whyAlone(view, leader) === '') ?? leaders[0];
+}
+
+export const hasMajority = (view: Situation): boolean => hasMajorityIn(networkOf(view));
+
+/** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
+export function canWin(view: Situation, { id, lastTerm, lastIndex }: ServerView): boolean {
+  const voters = reachOf(view, id).back.filter((other) => {
+    const voter = view.servers[other]!;
+    return rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
+  });
+  return decidersIn(membersAt(view, id).configuration).includes(id) && isEnough(agreementAt(view, id, voters));
 }
 
 /** Whether somebody leads a majority. */

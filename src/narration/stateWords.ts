@@ -230,7 +230,7 @@ export const englishState = {
   /** MC-9. */
   leadsRemoved: (id: ServerId, isLearner: boolean): Parts =>
     isLearner ? say`${S(id)} leads, and is only a learner now` : say`${S(id)} leads, and is no member any more`,
-  untilCommitted: (index: Index): Parts => say`It steps down when entry ${index} is committed.`,
+  untilCommitted: (index: Index): Parts => say`It steps down when its commitIndex reaches entry ${index}.`,
   catchesUp: (ids: readonly ServerId[]): Parts =>
     ids.length === 1 ? say`${servers(ids)} catches up before it votes` : say`${named(ids)} catch up before they vote`,
   round: (leader: ServerId, round: number, upTo: Index): Parts =>
@@ -239,8 +239,9 @@ export const englishState = {
       : say`Round ${round}: ${S(leader)} sends all up to entry ${upTo}.`,
   changeWaits: say`The next change of the members waits`,
   waitsForRule: {
-    'MC-4': (index: Index): Parts => say`Entry ${index} has changed them, and must be committed first.`,
-    'MC-5': (_: Index, leader: ServerId): Parts => say`${S(leader)} must first commit an entry of its own term.`,
+    'MC-4': (index: Index): Parts => say`The leader's commitIndex must first reach configuration entry ${index}.`,
+    'MC-5': (_: Index, leader: ServerId): Parts =>
+      say`${S(leader)}'s commitIndex must first reach an entry from its own term.`,
   },
 
   yourMove: (choices: number | undefined): Parts =>

@@ -197,16 +197,19 @@ describe('an entry is not committed', () => {
   test.each<[typeof notCommitted.blocked, string]>([
     [
       'olderTerm',
-      'It is of term 2, and S1 leads term 4. S1 may take it for committed only together with an entry of its own term. ' +
+      'It is of term 2, and S1 leads term 4. S1 may advance commitIndex only to an entry from its own term. ' +
         "It has none yet: a client's write brings one.",
     ],
     ['leaderLacksIt', 'S1 leads term 4 without it, and may replace it.'],
-    ['ruleOff', 'It is of term 2, and S1 leads term 4. So copies alone do not commit it, but that rule is off.'],
+    [
+      'ruleOff',
+      'It is of term 2, and S1 leads term 4. Counting replicas must not advance commitIndex to it, but that rule is off.',
+    ],
     ['unreached', 'S1 cannot reach a majority.'],
     ['unheard', 'A majority cannot answer S1.'],
     ['overtaken', 'Too many servers are in a newer term and refuse what S1 sends.'],
     ['paused', 'S1 leads, but is paused.'],
-    ['noLeader', 'Nobody leads, so nobody can commit it.'],
+    ['noLeader', 'There is no leader to advance commitIndex.'],
   ])('although a majority holds it: %s', (blocked, text) => {
     const [sentences] = told({ ...notCommitted, term: 2, leaderTerm: 4, copies: 3, blocked, missing: [] });
     expect(sentences).toBe(`Entry 6 is on 3 disks, which is a majority. ${text}`);
@@ -214,7 +217,7 @@ describe('an entry is not committed', () => {
 
   test.each([
     [false, 'Another entry 5 is committed, so this one will be removed.'],
-    [true, 'Another entry 5 was taken as committed before, so this one must not be.'],
+    [true, 'A server has already treated a different entry 5 as committed.'],
   ])('since there is another, whatever its copies; it may stay: %s', (stays, text) =>
     expect(told({ kind: 'ousted', index: 6, term: 2, other: 5, stays })).toEqual([text]),
   );
@@ -222,7 +225,7 @@ describe('an entry is not committed', () => {
   test('although every server has it, which keeps it', () => {
     const all = { ...notCommitted, copies: 5, leader: 0, blocked: 'noLeader', missing: [], everywhere: true } as const;
     expect(told(all)[0]).toMatch(
-      /Nobody leads, so nobody can commit it\. But every server has it, so it cannot be lost\.$/,
+      /There is no leader to advance commitIndex\. But every server has it, so it cannot be lost\.$/,
     );
   });
 
@@ -251,7 +254,7 @@ describe('an entry is not committed', () => {
     ]);
     expect(told({ ...notKnown, blocked: 'olderTerm', own: 7, missing: [] })).toEqual([
       `${committed} It is of term 2, and S1 leads term 4. ` +
-        'S1 may take it for committed only together with an entry of its own term. That is entry 7.',
+        'S1 may advance commitIndex only to an entry from its own term. That is entry 7.',
     ]);
   });
   test('or nobody is left who tells it', () => {

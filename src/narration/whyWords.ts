@@ -1,6 +1,6 @@
 /** The words for reasons: why something happened, and why something has not. Another language is another value. */
 import type { Index, ServerId, Term } from '../raft/types.ts';
-import type { Candidacy, ChangeWait, MissingVote, Question, WhyMissing } from '../sim/index.ts';
+import type { Candidacy, ChangeWait, EntrySafety, MissingVote, Question, WhyMissing } from '../sim/index.ts';
 import type { Deadlock } from '../sim/deadlock.ts';
 import { plural } from '../sim/english.ts';
 import { configurationText } from '../sim/members.ts';
@@ -119,6 +119,17 @@ export const englishWhy = {
   },
 
   notCommitted: (index: Index): Parts => say`Entry ${index} is not committed`,
+  /** Headlines for an entry from the starting logs. */
+  safety: {
+    safe: (index: Index): Parts => say`Entry ${index} is safe`,
+    unsafe: (index: Index): Parts => say`Entry ${index} is not safe`,
+    undecided: (index: Index): Parts => say`Entry ${index} is from the starting logs`,
+  },
+  startingEntry: (safety: EntrySafety): readonly Parts[] => [
+    ...(safety === 'safe' ? [say`No future leader can overwrite it.`] : []),
+    ...(safety === 'unsafe' ? [say`A server without it can still be elected and overwrite it.`] : []),
+    say`The starting logs do not record which entries were committed.`,
+  ],
   /** `group`: JC-1, of whom so many must have it. */
   onDisks: (index: Index, copies: number, needed: number, group?: 'old' | 'new'): Parts =>
     copies < needed
@@ -130,22 +141,22 @@ export const englishWhy = {
   /** `other`: where another entry is committed; `stays`: this one may stay all the same. */
   ousted: (other: Index, stays: boolean): Parts =>
     stays
-      ? say`Another entry ${other} was taken as committed before, so this one must not be.`
+      ? say`A server has already treated a different entry ${other} as committed.`
       : say`Another entry ${other} is committed, so this one will be removed.`,
   blocked: {
-    noLeader: (): readonly Parts[] => [say`Nobody leads, so nobody can commit it.`],
+    noLeader: (): readonly Parts[] => [say`There is no leader to advance commitIndex.`],
     leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly Parts[] => [
       say`${S(leader)} leads term ${T(leaderTerm)} without it, and may replace it.`,
     ],
     /** `own`: the leader's entry of its own term that brings it along; 0 while there is none. */
     olderTerm: (term: Term, leader: ServerId, leaderTerm: Term, own: Index): readonly Parts[] => [
       say`It is of term ${T(term)}, and ${S(leader)} leads term ${T(leaderTerm)}.`,
-      say`${S(leader)} may take it for committed only together with an entry of its own term.`,
+      say`${S(leader)} may advance commitIndex only to an entry from its own term.`,
       own === 0 ? say`It has none yet: a client's write brings one.` : say`That is entry ${own}.`,
     ],
     ruleOff: (term: Term, leader: ServerId, leaderTerm: Term): readonly Parts[] => [
       say`It is of term ${T(term)}, and ${S(leader)} leads term ${T(leaderTerm)}.`,
-      say`So copies alone do not commit it, but that rule is off.`,
+      say`Counting replicas must not advance commitIndex to it, but that rule is off.`,
     ],
     unreached: (_: Term, leader: ServerId): readonly Parts[] => [say`${S(leader)} cannot reach a majority.`],
     unheard: (_: Term, leader: ServerId): readonly Parts[] => [say`A majority cannot answer ${S(leader)}.`],
@@ -184,13 +195,13 @@ export const englishWhy = {
   /** By the rule that a change waits for; `index`: the entry that must be committed, or reached. */
   changeWaits: {
     'MC-4': (_, index): readonly Parts[] => [
-      say`Entry ${index} has changed the members last, and is not committed.`,
+      say`The leader's commitIndex has not reached the latest configuration entry, ${index}.`,
       say`Two changes at once may lead to majorities that do not meet.`,
     ],
     'MC-5': (leader, index): readonly Parts[] => [
       index === 0
         ? say`${S(leader)} has no entry of its own term yet: a client's write brings one.`
-        : say`${S(leader)} has not committed entry ${index}, its first of its own term.`,
+        : say`${S(leader)}'s commitIndex has not reached entry ${index}, the first from its own term.`,
       say`Until that is committed, a change that an earlier leader began may come back.`,
     ],
     'MC-7': (leader, index, round, ids): readonly Parts[] => [
@@ -203,7 +214,9 @@ export const englishWhy = {
     'JC-1': (_, index): readonly Parts[] => [
       say`Old and new members must both agree to entry ${index}. Then the new ones decide alone.`,
     ],
-    'MC-3': (_, index): readonly Parts[] => [say`Entry ${index} says who the members are, and is not committed.`],
+    'MC-3': (_, index): readonly Parts[] => [
+      say`The leader's commitIndex has not reached configuration entry ${index}.`,
+    ],
     noLeader: (_, index): readonly Parts[] => [
       say`Entry ${index} changes the members, and is not committed. Nobody leads, so nobody can finish that.`,
     ],

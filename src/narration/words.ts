@@ -157,7 +157,7 @@ export const english = {
     say`${S(me)} steps down and removes its ${entries(first, last)}`,
   waitsForCopies: (me: ServerId, index: Index, copies: number, needed: number, group?: Group) =>
     pair(
-      say`${S(me)} does not commit entry ${index} yet`,
+      say`${S(me)} cannot advance commitIndex to ${index} yet`,
       say`It counts ${copies} ${plural(copies, 'copy', 'copies')}${membersWords.atGroup(group)} and needs ${needed}.`,
     ),
   /** `as`: why this copy does not count. */
@@ -175,9 +175,9 @@ export const english = {
       say`${S(me)} steps back to entry ${nextIndex} for ${S(follower)}`,
       say`${S(follower)} could not build on entry ${was - 1}.`,
     ),
-  commits: (me: ServerId, first: Index, last: Index, copies: number, of: number, term: Term, both = false) =>
+  commits: (me: ServerId, last: Index, copies: number, of: number, term: Term, both = false) =>
     pair(
-      say`${S(me)} commits ${entries(first, last)}`,
+      say`${S(me)} advances commitIndex to ${last}`,
       both
         ? membersWords.bothHold(last)
         : of === 1
@@ -191,16 +191,16 @@ export const english = {
     ),
   /** Of a follower that had no right to learn so. */
   takesForCommitted: (me: ServerId, first: Index, last: Index): Parts =>
-    say`${S(me)} takes ${entries(first, last)} for committed`,
+    say`${S(me)} treats ${entries(first, last)} as committed`,
   mustNotCommit: (me: ServerId, index: Index, term: Term) =>
     pair(
-      say`${S(me)} must not commit entry ${index} yet`,
-      say`It has enough copies, but is of the older term ${T(term)}.`,
+      say`${S(me)} must not advance commitIndex to ${index} yet`,
+      say`Entry ${index} has enough copies, but is from the earlier term ${T(term)}.`,
     ),
   applies: (me: ServerId, index: Index, command: string) =>
     command === ''
       ? pair(say`${S(me)} applies entry ${index}`, say`It is a no-op, so it changes nothing.`)
-      : pair(say`${S(me)} applies ${commandName(command)}`, say`It takes entry ${index} for committed.`),
+      : pair(say`${S(me)} applies ${commandName(command)}`, say`Its commitIndex covers entry ${index}.`),
   takesCommand: (me: ServerId, index: Index, command: string, term: Term, client: number) =>
     command === ''
       ? pair(say`${S(me)} adds a no-op as entry ${index}`, say`A new leader begins with an entry of its own term.`)

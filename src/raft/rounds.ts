@@ -73,7 +73,7 @@ export function withoutLease(server: Server, now: number): Server {
   return turn.server;
 }
 
-const hasHandedOver = ({ volatile: { role } }: Server): boolean =>
+export const hasHandedOver = ({ volatile: { role } }: Server): boolean =>
   role.name === 'leader' && extrasIn(role).hasHandedOver === true;
 
 function changeRounds(turn: Turn, changed: Partial<Rounds>): void {

@@ -1,6 +1,6 @@
 /** Figure 8 breaks the commit rule at (c), and State Machine Safety only at (d). */
 import { describe, expect, test } from 'vitest';
-import { mainViolation, toArray, violationSentence } from '../sim/index.ts';
+import { commitmentAt, mainViolation, toArray, violationSentence } from '../sim/index.ts';
 import { entryNamed } from './library/index.ts';
 import { rehearse } from './playing/perform.ts';
 import { scenarioOf } from './testing/scenarios.ts';
@@ -13,6 +13,7 @@ function playTo(label: string, ...more: readonly object[]) {
   const file = { raftarium: 1, title: 'Figure 8', cluster: figure8.cluster, steps: [...steps, ...more] };
   const { history, performance } = rehearse(scenarioOf(JSON.stringify(file)));
   return {
+    world: history.world,
     violations: toArray(history.world.violations),
     problems: performance.failures.map(({ problem }) => problem),
   };
@@ -38,6 +39,29 @@ test('State Machine Safety is broken when S5 applies a different entry', () => {
   expect(broken('applied-twice').map(violationSentence)).toEqual([
     'S5 applies a different entry at index 2 than S1 did.',
   ]);
+});
+
+test('an entry that was treated as committed becomes committed with a later entry of the same log', () => {
+  const replicas = ['S2', 'S3'].map((to) => ({ do: 'replicate', from: 'S1', to }));
+  const write = { do: 'client', target: 'S1', key: 'x', value: 'C' };
+  expect(commitmentAt(playTo('counted').world, 1, 2)).toMatchObject({ known: true, committed: false });
+  expect(commitmentAt(playTo('counted', write, ...replicas).world, 1, 2)).toMatchObject({ committed: true });
+});
+
+test('an entry that is committed after the election of a later leader is reported in that order', () => {
+  const removals = ['S5', 'S4', 'S3', 'S2'].map((server) => ({ after: 50, do: 'removeServer', server, leader: 'S1' }));
+  const steps = [
+    { do: 'timeout', server: 'S1' },
+    { when: { condition: 'leaderElected', server: 'S1' } },
+    { after: 200, do: 'partition', sides: [['S1'], ['S2', 'S3', 'S4', 'S5']] },
+    { after: 600 },
+    ...removals,
+  ];
+  const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['changesAgainAtOnce'] }, steps };
+  const { history } = rehearse(scenarioOf(JSON.stringify(file)));
+  expect(violationSentence(mainViolation(toArray(history.world.violations))!)).toMatch(
+    /^Entry \d is now committed in term 1, but S\d was already elected leader of term 2 without it\.$/,
+  );
 });
 
 describe('stateMachineSafety in a scenario file at (c)', () => {

@@ -87,7 +87,7 @@ export type ServingHappening =
       readonly client: number;
       readonly leader: ServerId;
       /** It was to go by lease. */
-      readonly noLease: boolean;
+      readonly noLease: NoLease | null;
     } & Omit<WaitingRead, 'request'>)
   /** RI-3: an answer that does not suffice for the oldest read. `isOld`: it is of an earlier round. */
   | {
@@ -114,3 +114,6 @@ export type ServingHappening =
       readonly session: Index;
       readonly rule: 'CL-3' | 'CL-4' | 'CL-7';
     };
+
+/** Why a leader could not answer a read from its lease. */
+export type NoLease = 'leasesOff' | 'stickinessOff' | 'noCommitInTerm' | 'sentTimeoutNow' | 'notConfirmed' | 'expired';

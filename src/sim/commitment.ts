@@ -2,6 +2,7 @@
 import { isMajority } from '../raft/configuration.ts';
 import { type Entry, entryAt, type Log, sameEntry } from '../raft/log.ts';
 import type { Index, ServerId } from '../raft/types.ts';
+import type { Row } from './checks/ghost.ts';
 import { configurationNow } from './members.ts';
 import type { Node } from './node.ts';
 import { at } from './tail.ts';
@@ -60,9 +61,20 @@ export const onMajority = (world: World, entry: Entry): boolean =>
   isMajority(configurationNow(world), (id) => hasStored(world, nodeOf(world, id), entry));
 
 export function isCommitted({ ghost }: World, entry: Entry): boolean {
-  const row = ghost === null ? undefined : at(ghost.ledger, entry.index - 1);
-  return row !== undefined && !row.claimed && sameEntry(row.entry, entry);
+  let row = ghost === null ? undefined : at(ghost.ledger, entry.index - 1);
+  if (row === undefined || !sameEntry(row.entry, entry)) return false;
+  // An entry that was only treated as committed becomes committed with a later entry of the same log (§5.3).
+  while (row.claimed) {
+    const next: Row | undefined = at(ghost!.ledger, row.entry.index);
+    if (next?.entry.prevTerm !== row.entry.term) return false;
+    row = next;
+  }
+  return true;
 }
+
+/** Whether the entry is in a log that the run started with. Whether it was committed before the run is unknown. */
+export const isFromStartingLogs = ({ run }: World, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
+  run.initial?.some(({ log }) => log[index - 1] === term) === true;
 
 /** At `index` of a log, or else last before it: where another entry is committed, or was taken for that; 0 for nowhere. */
 export function conflictIn({ ghost }: World, log: Log, index: Index): Index {

@@ -12,7 +12,7 @@ export { COMMANDS, commandNamed, type CommandName, commandSentence, isFault } fr
 export type { CommandDefinition, Param, Subject } from './commands/define.ts';
 export { type NamedCommand, paramProblem, parseCommand, type Parsed } from './commands/parse.ts';
 export { messageName, shortMessageName } from './commands/message-name.ts';
-export { refusalSentence } from './commands/refusal-words.ts';
+export { NO_MAJORITY, refusalSentence } from './commands/refusal-words.ts';
 export { type Decision, decisionIn } from './decisions.ts';
 export { DEFAULT_DIALS, type Dial, dialOf, DIALS, dialText, runDials } from './dials.ts';
 export {

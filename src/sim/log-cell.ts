@@ -1,7 +1,7 @@
 /** An entry as it is drawn: what it says, and how safe it is. */
 import type { Entry, Index, Log, Term } from '../raft/index.ts';
 import { type Serial, serialOf } from '../raft/sessions.ts';
-import { heldAt, isCommitted, isDoomed, onMajority } from './commitment.ts';
+import { heldAt, isCommitted, isDoomed, isFromStartingLogs, onMajority } from './commitment.ts';
 import { entryText } from './members.ts';
 import type { World } from './world.ts';
 
@@ -13,6 +13,8 @@ export interface LogCell {
   readonly kind: 'noop' | 'command' | 'configuration';
   /** Truly, whoever knows: every later leader must hold it. */
   readonly committed: boolean;
+  /** It is from the starting logs and was not committed during the run: whether it was committed before is unknown. */
+  readonly historyUnknown?: true;
   /** On a majority of disks. */
   readonly majority: boolean;
   /** It will be removed: another entry is committed there, or before it. */
@@ -24,12 +26,14 @@ export interface LogCell {
 export function logCell(entry: Entry, log: Log, world: World): LogCell {
   const { index, term, payload } = entry;
   const repeats = firstCopy(entry, log, world);
+  const committed = isCommitted(world, entry);
   return {
     index,
     term,
     command: entryText(entry),
     kind: payload.kind,
-    committed: isCommitted(world, entry),
+    committed,
+    ...(!committed && isFromStartingLogs(world, entry) && { historyUnknown: true }),
     majority: onMajority(world, entry),
     doomed: isDoomed(world, log, index),
     ...(repeats > 0 && { repeats }),

@@ -22,6 +22,10 @@ export interface Reach {
   readonly back: readonly ServerId[];
 }
 
+/** Whether any running server can exchange messages with a majority of its own configuration. */
+export const hasMajority = (network: Network): boolean =>
+  network.servers.some(({ id, status }) => status === 'up' && network.isEnough(id, reachOf(network, id).back));
+
 export function reachOf({ servers, isCut }: Network, id: ServerId): Reach {
   const up = servers.filter(({ status }) => status === 'up').map((server) => server.id);
   const there = up.filter((other) => other === id || !isCut(id, other));

@@ -5,8 +5,8 @@ import type { State } from '../../store/index.ts';
 type Change = NonNullable<State['members']['change']>;
 
 const words: Readonly<Record<NonNullable<Change['waitsFor']>, (change: Change) => string>> = {
-  'MC-4': () => 'It waits until the change before is committed (MC-4).',
-  'MC-5': ({ leader }) => `It waits until S${leader} has committed an entry of its own term (MC-5).`,
+  'MC-4': () => 'It waits until the leader knows that the previous change is committed (MC-4).',
+  'MC-5': ({ leader }) => `It waits until S${leader}'s commitIndex reaches an entry from its own term (MC-5).`,
   'MC-7': ({ catchUp }) => {
     const servers = catchUp?.servers ?? [];
     return `It waits until ${serverNames(servers)} ${servers.length === 1 ? 'is' : 'are'} level with the log (MC-7).`;

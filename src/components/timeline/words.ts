@@ -28,7 +28,7 @@ export const words = {
   /** Old and new members decide. */
   both: 'both',
   added: (servers: string) => `${servers} added`,
-  commit: (id: number, index: number, at: number) => `S${id} commits up to entry ${index} at ${seconds(at)}.`,
+  commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,
   mark: (label: string, at: number) => `${label} at ${seconds(at)}.`,
   server: (id: number, role: RoleName | 'learner', status: string, term: number, letter: string) =>
     `S${id}, ${status !== 'up' ? status : role === 'learner' ? role : roles[role]}, term ${term}${letter === '' ? '' : `, side ${letter}`}.`,

@@ -149,6 +149,18 @@ describe('what cannot be done says why, and what to do instead', () => {
     expect(ask(young, 'removeServer', { server: 1 })).toBe(problem);
   });
 
+  test.each<[string, string, readonly Parameters<typeof act>[2][]]>([
+    ['down', 'crash', [{ server: 2 }, { server: 3 }]],
+    ['isolated', 'partition', [{ sides: [[1], [2], [3]] }]],
+  ])('no leader can be elected, because two of three servers are %s', (_, name, all) => {
+    const stuck = settledWorld(defaultRun(1, 3, 'etcd'));
+    for (const args of all) expect(act(stuck, name, args).refusal).toBeNull();
+    advanceTo(stuck, stuck.now + 2_000_000);
+    for (const problem of [ask(stuck, 'addServer'), ask(stuck, 'removeServer', { server: 3 })]) {
+      expect(problem).toMatch(/^A membership change needs a majority.*outside Raft and can lose committed data\.$/);
+    }
+  });
+
   test('the only voter stays, be there learners or not', () => {
     const lonely = settledWorld(defaultRun(1, 1));
     ask(lonely, 'addServer', { as: 'learner' });

@@ -1,9 +1,11 @@
 /** What the commands that change the members have in common: who is asked, and for what. */
 import { plannedMembers } from '../../raft/membership.ts';
 import type { Configuration, ServerId } from '../../raft/types.ts';
+import { networkOf } from '../connectivity.ts';
 import { happensAt } from '../draft.ts';
 import { handle } from '../handle.ts';
 import { newestLeader } from '../members.ts';
+import { hasMajority } from '../reach.ts';
 import type { Refusal } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
 import { LAST_SERVER, type Param } from './define.ts';
@@ -21,7 +23,8 @@ export const ASKED = {
 export function noLeader(world: World, leader: ServerId): Refusal | null {
   if (leader === 0) {
     const newest = newestLeader(world);
-    return newest === null ? refuse('nobodyLeads') : notRunning(world, newest.id);
+    if (newest !== null) return notRunning(world, newest.id);
+    return refuse(hasMajority(networkOf(world)) ? 'nobodyLeads' : 'noMajority');
   }
   const idle = notRunning(world, leader);
   if (idle !== null) return idle;

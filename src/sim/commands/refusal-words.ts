@@ -1,6 +1,9 @@
 /** Why a command cannot be carried out, as a sentence. Apart from the reasons, because the simulation needs no words. */
 import type { Refusal } from '../types.ts';
 
+export const NO_MAJORITY =
+  'A membership change needs a majority of the current configuration, and no majority is running and connected. Restart, resume or reconnect servers first. If they are lost forever, the only option is to force a new cluster, which is outside Raft and can lose committed data.';
+
 const SENTENCES = {
   unknownServer: ({ server, servers }) =>
     servers === 1
@@ -50,6 +53,7 @@ const SENTENCES = {
   checksNothing: ({ server }) => `S${server} has no quorum to check: it does not lead, or CheckQuorum is off.`,
   waitsForNobody: ({ server }) => `S${server} counts on no leader now, and waits for no new server to catch up.`,
   nobodyLeads: () => 'Nobody leads now, so nobody can change the members. Wait for a leader.',
+  noMajority: () => NO_MAJORITY,
   cannotChange: ({ server }) => `S${server} does not lead, so it cannot change the members. Ask whoever leads.`,
   noMember: ({ server }) => `S${server} is no member of the cluster.`,
   notTheNext: ({ server, next }) => `There is no S${server} yet. The next new server is S${next}.`,

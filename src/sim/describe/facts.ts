@@ -4,6 +4,7 @@
  */
 import type { Facts, Fired } from '../../raft/fired.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/log.ts';
+import { hasHandedOver } from '../../raft/rounds.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { Leader, Server } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
@@ -162,6 +163,7 @@ const REFUSED: Partial<Record<RuleId, Read>> = {
     return term === currentTerm ? undefined : { term, currentTerm };
   },
   'CM-3': appended(({ leaderId }) => ({ leaderId })),
+  'LL-1': ({ after }) => (hasHandedOver(after) ? { sentTimeoutNow: 1 } : undefined),
   'LR-5': sender('follower'),
   'RI-5': sender('follower'),
 

@@ -1,7 +1,8 @@
 /** What became of the reads that wait at a server, and of the rounds and leases that they rest on (diss. §6.4). */
 import { readsOf } from '../../raft/read-index.ts';
-import { countRound } from '../../raft/rounds.ts';
+import { countRound, hasHandedOver } from '../../raft/rounds.ts';
 import { NOBODY, type Server, type WaitingRead } from '../../raft/types.ts';
+import type { NoLease } from '../client-happening.ts';
 import { clientOn } from '../envelope.ts';
 import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../types.ts';
@@ -17,13 +18,22 @@ export function readHappenings(event: SimEvent, before: Server, after: Server): 
 }
 
 /** Reads that move on together are told as one. */
-function held({ envelope, fired }: SimEvent, before: Server, after: Server): Happening[] {
+function held(event: SimEvent, before: Server, after: Server): Happening[] {
   const read = readsOf(after).findLast((one) => !readsOf(before).includes(one));
   if (read === undefined) return [];
   const { request: _, ...wait } = read;
-  const client = envelope === null ? 0 : clientOn(envelope);
-  const noLease = fired.some(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
-  return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease, ...wait }];
+  const client = event.envelope === null ? 0 : clientOn(event.envelope);
+  return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseIn(event), ...wait }];
+}
+
+/** Why the read that arrived in this event could not use a lease; null if it used one or did not ask for one. */
+export function noLeaseIn({ fired, after }: SimEvent): NoLease | null {
+  const refusal = fired.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
+  if (refusal === undefined || after === null) return null;
+  if (refusal.rule === 'LL-2') return refusal.facts['leases'] === 0 ? 'leasesOff' : 'stickinessOff';
+  if (refusal.rule === 'LL-3') return 'noCommitInTerm';
+  if (hasHandedOver(after)) return 'sentTimeoutNow';
+  return refusal.facts['leaseUntil'] === 0 ? 'notConfirmed' : 'expired';
 }
 
 function counted(event: SimEvent, after: Server): Happening[] {

@@ -3,25 +3,34 @@ import { type Entry, lastIndex, NOOP } from '../../raft/log.ts';
 import { configurationOf, decidersIn } from '../../raft/configuration.ts';
 import { hearsLeader } from '../../raft/loyalty.ts';
 import type { Index, ServerId, Term } from '../../raft/types.ts';
-import { conflictIn, hasStored, holdersOf, heldAt, isCommitted, isDoomed, isIn } from '../commitment.ts';
+import {
+  conflictIn,
+  hasStored,
+  holdersOf,
+  heldAt,
+  isCommitted,
+  isDoomed,
+  isFromStartingLogs,
+  isIn,
+} from '../commitment.ts';
+import { agreementAt, networkOf } from '../connectivity.ts';
 import { deadlockOf } from '../deadlock.ts';
 import type { History } from '../history/history.ts';
 import type { Node } from '../node.ts';
 import { isEnough } from '../../raft/quorum.ts';
 import { reachOf } from '../reach.ts';
 import { nodeOf, type World } from '../world.ts';
+import { safetyOf } from './entry-safety.ts';
 import { isEverywhere } from './everywhere.ts';
 import { nothing, whyNoCopy, whyNotTold } from './missing.ts';
 import { candidacyOf, isLedStill } from './missing-votes.ts';
 import {
-  agreementAt,
   agreementNow,
   decidersNow,
   isCut,
   keptFrom,
   leaderOf,
   leadersOf,
-  networkOf,
   progressOfLeader,
   roleOf,
   speaksTo,
@@ -46,9 +55,10 @@ export function absenceOfCommitment(history: History, server: ServerId, index: I
   const entry = heldAt(world, log, index)!;
   if (isCommitted(world, entry)) return notKnown(history, node, entry);
   const other = conflictIn(world, log, index);
-  return other === index || isDoomed(world, log, index)
-    ? { kind: 'ousted', index, term, other, stays: world.astray }
-    : notCommitted(history, leaderOf(world), entry);
+  if (other === index || isDoomed(world, log, index))
+    return { kind: 'ousted', index, term, other, stays: world.astray };
+  const absence = notCommitted(history, leaderOf(world), entry);
+  return isFromStartingLogs(world, entry) ? { ...absence, safety: safetyOf(world, index, term) } : absence;
 }
 
 /** Why a server cannot send an entry; null where it can. */
@@ -129,7 +139,7 @@ function tells(world: World, leader: Node, node: Node, entry: Entry): boolean {
   );
 }
 
-function notCommitted(history: History, leader: Node | null, entry: Entry): Absence {
+function notCommitted(history: History, leader: Node | null, entry: Entry): Extract<Absence, { kind: 'notCommitted' }> {
   const { world } = history;
   const { index, term } = entry;
   const { agreed: copies, needed, group } = agreementNow(world, holdersOf(world, entry));

@@ -1,5 +1,6 @@
 /** Why a client has no answer, or a stale one, as data. */
 import type { Index, ServerId } from '../../raft/types.ts';
+import type { NoLease } from '../client-happening.ts';
 import type { HappeningOf } from '../happening.ts';
 import type { Micros } from '../types.ts';
 import type { MissingCopy } from './missing-types.ts';
@@ -13,6 +14,8 @@ export interface NoAnswer {
   /** CL-2: what it has asked for so far is a session. */
   readonly registers: boolean;
   readonly wait: AnswerWait;
+  /** For a lease read that waits for a round of heartbeats instead: why it could not use the lease. */
+  readonly noLease?: NoLease;
   /** When it stops waiting for this request; Infinity where no timeout runs. */
   readonly until: Micros;
 }

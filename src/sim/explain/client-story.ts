@@ -1,9 +1,11 @@
 /** What an answer, a retry or a command that is not executed rests on, besides the messages that brought it about. */
 import { termAt } from '../../raft/log.ts';
 import { readsOf } from '../../raft/read-index.ts';
+import { hasHandedOver } from '../../raft/rounds.ts';
 import type { ServerId } from '../../raft/types.ts';
 import type { Operation } from '../clients/operation.ts';
 import { rowOf } from '../describe/describe.ts';
+import { noLeaseIn } from '../describe/reads.ts';
 import { acted } from '../describe/scene.ts';
 import type { History } from '../history/history.ts';
 import { type EventId, Mark, type SimEvent } from '../types.ts';
@@ -28,6 +30,7 @@ export function clientStory(history: History, event: SimEvent): SimEvent[] {
     ...ofSkipped(history, atServer),
     ...(isTimeout(event) ? ofUnanswered(history, event) : ofRetry(history, operation, event.id)),
     ofLease(history, atServer),
+    ofTimeoutNow(history, answering?.arrival ?? event),
     ...(operation?.retries ? [answering?.arrival ?? null, eventOf(history, operation.invokedBy)] : []),
   ];
   const earlier = found.filter((other): other is SimEvent => other !== null && other.id < event.id);
@@ -71,6 +74,12 @@ function againstLease(history: History, read: SimEvent, elected: SimEvent): Foun
 function ofLease(history: History, { fired, previous }: SimEvent): SimEvent | null {
   const until = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
   return until === 0 ? null : lastAt(history, previous, (other) => acted(other, 'LL-1'));
+}
+
+/** LT-5: the first TimeoutNow of the term, which ended the lease that a read asked for. */
+function ofTimeoutNow(history: History, arrival: SimEvent): SimEvent | null {
+  if (noLeaseIn(arrival) !== 'sentTimeoutNow') return null;
+  return lastAt(history, arrival.previous, ({ before }) => before !== null && !hasHandedOver(before));
 }
 
 /** CL-3: the copy that was executed. CL-4: the entry that took the session's place. */

@@ -2,6 +2,7 @@
  * What every server has: whoever leads next then holds it, so it cannot be lost, although nobody may count it as
  * committed yet (§5.4.2). Four of five are not enough for that, and one message on its way can be too much.
  */
+import type { Entry } from '../../raft/log.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Index, Persistent, ServerId, Term } from '../../raft/types.ts';
 import { messagesInFlight, messagesWaiting } from '../network.ts';
@@ -14,12 +15,14 @@ export function isEverywhere(world: World, index: Index, term: Term): boolean {
   const { nodes, astray } = world;
   if (astray || !nodes.every((node) => versionsOf(node).every(({ log }) => agrees(log, index, term)))) return false;
   const { log } = nodes[0]!.durable;
-  return !sentIn(world).some(({ from, body }) => {
-    // What a leader says that still leads is in its log; of one that leads no more it may replace what came after it.
-    if (body.type !== 'AppendEntriesRequest' || leads(nodeOf(world, from), body.term)) return false;
-    return body.entries.some((entry) => entry.index <= index && !agrees(log, entry.index, entry.term));
-  });
+  return !entriesOfFormerLeaders(world).some((entry) => entry.index <= index && !agrees(log, entry.index, entry.term));
 }
+
+/** Entries in flight from servers that no longer lead. They may replace newer entries; a current leader's are in its log. */
+export const entriesOfFormerLeaders = (world: World): readonly Entry[] =>
+  sentIn(world).flatMap(({ from, body }) =>
+    body.type !== 'AppendEntriesRequest' || leads(nodeOf(world, from), body.term) ? [] : body.entries,
+  );
 
 /** What a server holds, and what it may find on its disk after a crash. */
 function versionsOf({ status, server, durable, writes }: Node): readonly Persistent[] {

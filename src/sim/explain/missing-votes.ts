@@ -10,7 +10,8 @@ import type { Node } from '../node.ts';
 import type { Micros } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
 import { nothing, type Reason, underWay, writing } from './missing.ts';
-import { agreementAt, isCut, speaksTo } from './reach.ts';
+import { agreementAt } from '../connectivity.ts';
+import { isCut, speaksTo } from './reach.ts';
 import type { Candidacy, MissingVote, WhyNoVote } from './types.ts';
 
 /** How a server stands that wants to be elected; nothing of the others. */

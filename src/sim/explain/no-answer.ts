@@ -5,34 +5,44 @@ import { roundsOf } from '../../raft/rounds.ts';
 import type { WaitingRead } from '../../raft/types.ts';
 import type { Operation } from '../clients/operation.ts';
 import { clientOf } from '../clients/state.ts';
+import { noLeaseIn } from '../describe/reads.ts';
 import type { Envelope } from '../envelope.ts';
 import type { History } from '../history/history.ts';
 import { commandText } from '../machine.ts';
 import { messagesInFlight, messagesWaiting } from '../network.ts';
 import type { Node } from '../node.ts';
 import { Due } from '../queue.ts';
-import type { Micros } from '../types.ts';
+import { Mark, type Micros, type SimEvent } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
 import { missingCopies } from './absence.ts';
 import { lastCrash } from './faults.ts';
 import { whyNotAnswered, whyNotTold } from './missing.ts';
 import { isAbout } from './operations.ts';
 import { leadersOf, progressOfLeader, roleOf } from './reach.ts';
+import { lastWhere } from './reading.ts';
 import type { AnswerWait, NoAnswer } from './types.ts';
 
 export function absenceOfAnswer(history: History, operation: Operation): NoAnswer {
   const { client, command, asked, registers } = operation;
   const until = patienceEnds(history.world, operation);
+  const wait = waitOf(history, operation);
+  const arrival = operation.way === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
+  const noLease = arrival && noLeaseIn(arrival);
   return {
     kind: 'noAnswer',
     client,
     command: commandText(command),
     asked,
     registers,
-    wait: waitOf(history, operation),
+    wait,
+    ...(noLease && { noLease }),
     until,
   };
 }
+
+/** The event in which the server handled the operation's current request. */
+const arrivalOf = (history: History, { asked, request }: Operation): SimEvent | null =>
+  lastWhere(history, history.world.events, Mark.client, asked, ({ envelope }) => isAbout(envelope, request));
 
 function patienceEnds({ queue: { heap, size, kind, data, time } }: World, { request }: Operation): Micros {
   const slot = heap.slice(0, size).find((one) => kind[one] === Due.clientTimeout && data[one] === request);

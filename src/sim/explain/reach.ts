@@ -1,22 +1,18 @@
 /** Who leads, whom a server can talk to, and what a leader needs, in the true state of the world. */
-import { configurationOf, decidersIn, receiversOf } from '../../raft/configuration.ts';
+import { decidersIn, receiversOf } from '../../raft/configuration.ts';
 import { entryAt, lastIndex, termAt } from '../../raft/log.ts';
 import { type Leader, NOBODY, type ServerId } from '../../raft/types.ts';
 import { type Rules, rules as published } from '../../raft/rules.ts';
-import { isEnough } from '../../raft/quorum.ts';
 import { type Agreement, agreementOf } from '../agreeing.ts';
 import { holdersOf } from '../commitment.ts';
 import { configurationNow } from '../members.ts';
+import { agreementAt, networkOf } from '../connectivity.ts';
 import type { Node } from '../node.ts';
 import { type Progress, progressOf } from '../progress.ts';
-import { type Alone, type Network, whyAlone } from '../reach.ts';
-import { linkOf, nodeOf, type World } from '../world.ts';
+import { type Alone, whyAlone } from '../reach.ts';
+import { linkOf, type World } from '../world.ts';
 
-/** Whether these are enough to decide something, by the members that the server goes by (MC-2), and the rules in force. */
-export const agreementAt = ({ options }: World, { server }: Node, agreed: readonly ServerId[]): Agreement =>
-  agreementOf(options.rules, configurationOf(server, options), server.id, agreed);
-
-/** The same for the cluster as a whole. By the published rules: what truly commits an entry. */
+/** Whether these servers are enough for the cluster as a whole. By the published rules: what truly commits an entry. */
 export const agreementNow = (world: World, agreed: readonly ServerId[], rules: Rules = published): Agreement =>
   agreementOf(rules, configurationNow(world), NOBODY, agreed);
 
@@ -27,16 +23,6 @@ export function decidersNow(world: World): readonly Node[] {
 }
 
 export const isCut = (world: World, from: ServerId, to: ServerId): boolean => world.cut[linkOf(world, from, to)] === 1;
-
-export const networkOf = (world: World): Network => ({
-  servers: world.nodes.map(({ id, status, server }) => ({
-    id,
-    status,
-    currentTerm: server.persistent.currentTerm,
-  })),
-  isCut: (from, to) => isCut(world, from, to),
-  isEnough: (server, agreed) => isEnough(agreementAt(world, nodeOf(world, server), agreed)),
-});
 
 /** All who lead: first whoever can commit, then the others that run, then those that are paused; newest terms first. */
 export function leadersOf(world: World): readonly Node[] {

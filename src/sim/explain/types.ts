@@ -116,11 +116,14 @@ export type WhyInVain =
   /** Of two commits: it put one entry in the place of the other. */
   | 'replacedEntry';
 
+/** `safe`: no future leader can overwrite the entry. `undecided`: the logs by themselves do not settle it. */
+export type EntrySafety = 'safe' | 'unsafe' | 'undecided';
+
 /** Why something has not happened. */
 export type Absence =
   | NoAnswer
   | Stale
-  /** An entry is not committed. */
+  /** An entry has not been committed in this run. */
   | {
       readonly kind: 'notCommitted';
       readonly index: Index;
@@ -131,6 +134,8 @@ export type Absence =
       readonly group?: 'old' | 'new';
       /** Every server has it and keeps it: it cannot be lost all the same. */
       readonly everywhere: boolean;
+      /** Only for an entry from the starting logs, which may have been committed before the run began. */
+      readonly safety?: EntrySafety;
       /** Who would have to commit it; 0 when nobody leads. */
       readonly leader: ServerId;
       readonly leaderTerm: Term;

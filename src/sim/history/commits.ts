@@ -6,7 +6,7 @@ import type { Index, ServerId } from '../../raft/types.ts';
 import type { EventId, Micros } from '../types.ts';
 import { evenly, firstNot } from './sorted.ts';
 
-/** A leader committed up to `index`. */
+/** A leader advanced its commitIndex to `index`. */
 export interface TimelineCommit {
   readonly at: Micros;
   readonly event: EventId;

@@ -6,10 +6,17 @@
 import { majorityOf } from '../../raft/configuration.ts';
 import { rules } from '../../raft/rules.ts';
 import type { Index, ServerId, Term } from '../../raft/types.ts';
-import type { InitialServer } from '../types.ts';
+import type { InitialServer, Run } from '../types.ts';
 
 /** All servers of a cluster are needed: those that are down hold entries, too. */
 export type Holder = Pick<InitialServer, 'id' | 'currentTerm' | 'log'>;
+
+/** The logs and terms that a run's servers start with. */
+export const startingLogs = ({ initial = [], options }: Run): readonly Holder[] =>
+  Array.from(
+    { length: options.servers },
+    (_, i) => initial.find(({ id }) => id === i + 1) ?? { id: i + 1, currentTerm: 0, log: [] },
+  );
 
 export type Impossible =
   /** The entry is of an earlier term than the one before it. */

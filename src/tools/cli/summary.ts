@@ -89,10 +89,13 @@ function leadersOf(history: History): string {
 }
 
 function commitsOf({ end }: History): string {
-  const highest = Math.max(...end.nodes.map(({ server }) => server.volatile.commitIndex));
-  if (highest === 0) return 'none';
+  const committed = toArray(end.ghost!.ledger).findLastIndex(({ claimed }) => !claimed) + 1;
+  // Entries in the starting logs may have been committed before the run began.
+  const none = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
+  const reached = committed === 0 ? none : `up to index ${committed}`;
+  if (end.nodes.every(({ server }) => server.volatile.commitIndex === 0)) return reached;
   const each = end.nodes.map(({ id, server }) => `S${id} ${server.volatile.commitIndex}`);
-  return `up to index ${highest} (commitIndex: ${each.join(', ')})`;
+  return `${reached} (commitIndex: ${each.join(', ')})`;
 }
 
 function violationsOf(history: History): string[] {

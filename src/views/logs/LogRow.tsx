@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/shallow';
 import { markedEntries, selectJudges } from '../../components/question/look.ts';
 import { selectMembersChange } from '../../components/quorum/names.ts';
 import type { LogColumns } from '../../geometry/log-columns.ts';
-import { CELL_GAP, cellState, entryAt, shortText, wholeText } from '../../geometry/logs.ts';
+import { CELL_GAP, cellState, entryAt, shortText, spokenState, wholeText } from '../../geometry/logs.ts';
 import { configurationText, membersAt } from '../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
 import { Cell, CoveredCell, MissingCell } from './Cells.tsx';
@@ -110,7 +110,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             key={index}
             {...common}
             {...look}
-            name={words.entry(index, id, entry.term, saidIn(said), state, index <= lastApplied)}
+            name={words.entry(index, id, entry.term, saidIn(said), spokenState(entry, state), index <= lastApplied)}
             term={entry.term}
             text={textOf(said, layout)}
             isMembers={entry.kind === 'configuration'}

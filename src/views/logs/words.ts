@@ -22,6 +22,7 @@ const states = {
   majority: 'on a majority, not committed',
   open: 'not committed',
   removed: 'not committed',
+  starting: 'from the starting logs',
 } as const;
 
 const upTo = (last: number): string => (last === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(last)}`);

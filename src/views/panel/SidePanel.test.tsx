@@ -160,8 +160,14 @@ describe('Inspect', () => {
   test('says of what is not committed that servers take it for that, where a rule is off', () => {
     const entries = scene.logs.entries.map((one) => ({ ...one, committed: false, majority: true }));
     const read = inspect({ kind: 'entry', server: 1, index: 1, term: 1 }, { logs: { ...scene.logs, entries } });
-    expect(read).toMatch(/On a majority, but not committed yet\. .* taken for committed by S1, /);
+    expect(read).toMatch(/On a majority, but not committed yet\. .* treated as committed by S1, /);
     expect(read).not.toContain('known committed');
+  });
+  test('does not call an entry from the starting logs uncommitted', () => {
+    const entries = scene.logs.entries.map((one) => ({ ...one, historyUnknown: true as const }));
+    const read = inspect({ kind: 'entry', server: 1, index: 6, term: 3 }, { logs: { ...scene.logs, entries } });
+    expect(read).toContain('Is entry 6 safe?');
+    expect(read).not.toMatch(/not committed/i);
   });
   test('shows an event with the rule and its section', () =>
     expect(inspect({ kind: 'event', event: 140 })).toMatch(

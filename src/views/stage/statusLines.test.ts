@@ -23,9 +23,9 @@ test('each server of the cut cluster says what matters at it', () => {
   ]);
 });
 
-test('a leader tells what it has committed, or on how many servers the newest entry is', () => {
+test('a leader tells its commitIndex, or on how many servers the newest entry is', () => {
   const leader = { role: 'leader', matchIndex: [0, 5, 5, 5, 5, 5] } as const;
-  expect(line(1, open(server(1, leader)))).toBe('committed up to 5');
+  expect(line(1, open(server(1, leader)))).toBe('commitIndex 5');
   const ahead = server(1, { ...leader, lastIndex: 6 });
   const [second, third] = [server(2, { lastIndex: 6 }), server(3, { lastIndex: 6 })];
   expect(line(1, open(ahead, second))).toBe('entry 6 on 2, needs 3');
@@ -62,7 +62,7 @@ test('a leader of a majority stays one while a minority side counts its terms up
       server(5, { currentTerm: 3 }),
     ],
   });
-  expect(line(3, led)).toBe('committed up to 5');
+  expect(line(3, led)).toBe('commitIndex 5');
   expect(sideLine([3, 4, 5], led)).toBe('S3 leads and can commit');
 });
 
@@ -102,7 +102,7 @@ describe('beyond Figure 2', () => {
   test('a leader says to whom it hands over, and where its log begins', () => {
     expect(lines(1, open(server(1, { ...leader, transferee: 2 })))).toEqual(['hands over to S2', '']);
     expect(lines(1, open(server(1, { ...leader, snapshotIndex: 3 })))).toEqual([
-      'committed up to 5',
+      'commitIndex 5',
       'log begins with entry 4',
     ]);
   });
@@ -133,6 +133,29 @@ test('where half is enough, half elects and commits', () => {
   const asking = { ...halves, servers: four.with(3, server(3, { role: 'candidate', votes: [0, 0, 0, 1, 0] })) };
   expect(line(3, asking)).toBe('1 vote of the 3 it needs');
   expect(line(3, { ...asking, unsafe: ['halfIsEnough'] })).toBe('1 vote of the 2 it needs');
+});
+
+describe('a side of a partition counts by the configurations of its own servers', () => {
+  const of = (...voters: number[]) => ({ voters, outgoing: [], learners: [] });
+  const all = of(1, 2, 3, 4, 5);
+  /** S1 and S2 use a smaller configuration than the other side. */
+  const members = {
+    ...scene.members,
+    now: all,
+    goesBy: [-1, 1, 1, 0, 0, 0],
+    known: [
+      { index: 0, configuration: all },
+      { index: 5, configuration: of(1, 2) },
+    ],
+  };
+
+  test('a leader with a majority of its own configuration can commit', () => {
+    expect(sideLine([1, 2], cluster({ members }))).toBe('S1 leads and can commit');
+  });
+  test('a follower with such a majority can be elected', () => {
+    const followers = servers.with(1, server(1)).with(2, server(2));
+    expect(sideLine([1, 2], cluster({ members, servers: followers }))).toBe('can elect a leader and commit');
+  });
 });
 
 test('the sides of a partition say what they can do now', () => {

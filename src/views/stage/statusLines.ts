@@ -2,6 +2,7 @@
 import type { Slot } from '../../geometry/labels.ts';
 import { electionOf } from '../../components/quorum/deciding.ts';
 import { formatClock, progressOfLeader, quorumRows, reachOf, whyAlone } from '../../narration/index.ts';
+import { canWin } from '../../narration/standing.ts';
 import { agreementAt, agreementNow, isCut } from '../../narration/view.ts';
 import type { ServerState, State } from '../../store/index.ts';
 import { servingLines } from './servingLines.ts';
@@ -157,8 +158,11 @@ function highestTerm({ servers }: Cluster): number {
 export function sideLine(side: readonly number[], cluster: Cluster): string {
   const running = side.map((id) => cluster.servers[id]!).filter(({ status }) => status === 'up');
   const leader = running.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
+  // Each server counts by its own configuration, which may differ from the one that the newest leader uses.
+  if (leader && whyAlone(cluster, leader) === '') return words.side.leads(leader.id);
   if (lackingIn(agreementNow(cluster, side)) > 0) {
-    return leader ? words.side.stillLeads(leader.id) : words.side.cannot;
+    if (leader) return words.side.stillLeads(leader.id);
+    return running.some((server) => canWin(cluster, server)) ? words.side.canElect : words.side.cannot;
   }
   const here = agreementNow(
     cluster,
@@ -166,7 +170,6 @@ export function sideLine(side: readonly number[], cluster: Cluster): string {
   );
   const lacking = lackingIn(here);
   if (lacking > 0) return words.side.needs(lacking);
-  if (leader && whyAlone(cluster, leader) === '') return words.side.leads(leader.id);
   if (leader && !isOvertaken(leader, cluster)) return words.side.stillLeads(leader.id);
   const isAlone = ({ id }: ServerState) => lackingIn(agreementAt(cluster, id, reachOf(cluster, id).back)) > 0;
   if (running.every(isAlone)) return words.side.cannot;

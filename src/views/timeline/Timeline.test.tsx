@@ -178,7 +178,7 @@ describe('the grid', () => {
     expect(html()).toContain('S4, candidate of term 4 from 1.270 s.');
     expect(html()).toContain('S2, down from 1.150 s.');
     expect(html()).toContain('Partition at 1.104 s.');
-    expect(html()).toContain('S1 commits up to entry 7 at 1.250 s.');
+    expect(html()).toContain('S1 advances commitIndex to 7 at 1.250 s.');
     expect(html()).toContain('S1, leader, term 3, side A.');
   });
 

@@ -6,7 +6,7 @@ import { Button } from '../../../design/controls/index.ts';
 import { TermBullet } from '../../../design/glyphs/index.ts';
 import { entryAt } from '../../../geometry/logs.ts';
 import { holdersOf, leaderOf, plain, questionText } from '../../../narration/index.ts';
-import { actions, useStore, type State } from '../../../store/index.ts';
+import { actions, type Explanation, useStore, type State } from '../../../store/index.ts';
 import { AskAbout } from '../AllRuns.tsx';
 import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
 import { Field, Fields, Gone, Quiet, Title } from '../parts.tsx';
@@ -30,16 +30,23 @@ const words = {
   packed: 'in a snapshot at',
   known: 'known committed by',
   /** Where a rule is off, a commitIndex may pass what is not committed. */
-  taken: 'taken for committed by',
+  taken: 'treated as committed by',
   committed: 'Committed: every later leader must hold it.',
   everywhere: 'Every server has it, so it cannot be lost, although it is not committed yet (§5.4.2).',
   majority: 'On a majority, but not committed yet.',
   open: 'Not committed yet.',
   doomed: 'Not committed, and will be removed.',
+  /** For an entry from the starting logs, which may have been committed before the run began. */
+  safety: {
+    safe: 'Safe: no future leader can overwrite it.',
+    unsafe: 'Not safe: a future leader can still overwrite it.',
+    undecided: 'From the starting logs, which do not record whether it was committed.',
+  },
   withOwn: (leader: number, term: number) =>
-    `S${leader} leads term ${term}, so it is committed together with an entry of that term (CM-1).`,
+    `S${leader} leads term ${term}, so its commitIndex passes this entry only with an entry from that term (CM-1).`,
   whyHere: (index: number) => `Why is entry ${index} here?`,
   whyNot: (index: number) => `Why is entry ${index} not committed?`,
+  isSafe: (index: number) => `Is entry ${index} safe?`,
 } as const;
 
 /** One entry wherever it is. The same index and term is the same entry (Log Matching), unless a term had two leaders. */
@@ -53,8 +60,9 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
   const place = isIt(logs.entries[own]) ? own : logs.entries.findIndex(isIt);
   const entry = logs.entries[place];
   const holders = holdersOf({ logs, servers, size }, place);
-  const isKept = useKept(index, term, holders.length === size);
-  const spread = isKept ? 'everywhere' : 'majority';
+  const isStarting = entry?.historyUnknown === true && !entry.doomed;
+  const absence = useNotCommitted(index, term, isStarting || holders.length === size);
+  const spread = absence?.everywhere ? 'everywhere' : 'majority';
   if (entry === undefined) return <Gone kind="entry" />;
   // A crash takes what a server knew, though its commitIndex stays to be drawn.
   const knowing = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
@@ -64,7 +72,11 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
       <Title
         glyph={<TermBullet term={term} size={34} />}
         title={words.title(index)}
-        lead={words[entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? spread : 'open']}
+        lead={
+          isStarting
+            ? words.safety[absence?.safety ?? 'undecided']
+            : words[entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? spread : 'open']
+        }
       />
       <Fields>
         <Field name={words.term}>{term}</Field>
@@ -84,7 +96,7 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
             ? plain(questionText({ about: 'unsent', server, index }))
             : entry.committed
               ? words.whyHere(index)
-              : words.whyNot(index)}
+              : (isStarting ? words.isSafe : words.whyNot)(index)}
         </Button>
         <AskAbout />
         <SnapshotHere server={server} index={index} />
@@ -115,12 +127,14 @@ function Agreeing({ index, term }: { index: number; term: number }) {
   );
 }
 
-/** Whether an entry that all have cannot be lost, committed or not: what is under way has a say in it. */
-function useKept(index: number, term: number, isAtAll: boolean): boolean {
+type NotCommitted = Extract<Explanation['absence'], { kind: 'notCommitted' }>;
+
+/** Asks the worker whether an entry can still be lost, because that also depends on the messages in flight. */
+function useNotCommitted(index: number, term: number, isNeeded: boolean): NotCommitted | null {
   const question = useMemo(
-    () => (isAtAll ? ({ about: 'entry', server: 1, index, term } as const) : null),
-    [index, term, isAtAll],
+    () => (isNeeded ? ({ about: 'entry', server: 1, index, term } as const) : null),
+    [index, term, isNeeded],
   );
   const answer = useAnswer(explain, question);
-  return answer?.absence?.kind === 'notCommitted' && answer.absence.everywhere;
+  return answer?.absence?.kind === 'notCommitted' ? answer.absence : null;
 }

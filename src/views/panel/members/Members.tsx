@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Button } from '../../../design/controls/index.ts';
-import { leaderOf } from '../../../narration/index.ts';
+import { hasMajority, leaderOf, NO_MAJORITY } from '../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { OneOf, useCommand } from '../Commands.tsx';
 import { Problem, Quiet } from '../parts.tsx';
@@ -34,6 +34,7 @@ export const Members = () => (
 function Acts() {
   const { now, step } = useStore((state) => state.members);
   const isLed = useStore((state) => leaderOf(state) !== undefined);
+  const isMajorityUp = useStore(hasMajority);
   const { run, problem } = useCommand();
   const [asks, setAsks] = useState(false);
   const waits = !isLed || step !== null;
@@ -58,7 +59,8 @@ function Acts() {
           }}
         />
       )}
-      {waits && <Quiet>{isLed ? words.oneAtATime : words.nobodyLeads}</Quiet>}
+      {!isMajorityUp && <Quiet>{NO_MAJORITY}</Quiet>}
+      {isMajorityUp && waits && <Quiet>{isLed ? words.oneAtATime : words.nobodyLeads}</Quiet>}
       <Problem text={problem} />
     </div>
   );

@@ -50,8 +50,10 @@ describe('who must agree', () => {
 });
 
 describe('a change under way', () => {
+  const connected = { ...scene.network, cuts: [] };
+  const followers = [0, 1, 2, 3, 4, 5].map((id) => server(id));
   test('marks the step, and says why some buttons are grey', () => {
-    show({ members: change });
+    show({ members: change, network: connected });
     const html = renderToStaticMarkup(<Members />);
     expect(html).toMatch(/<li aria-current="step"><b>2 Both<\/b><span>now/);
     expect(html.match(/aria-disabled="true"/g)).toHaveLength(2);
@@ -70,8 +72,13 @@ describe('a change under way', () => {
     );
   });
   test('needs a leader', () => {
-    show({ members: { ...change, step: null }, servers: [leader, server(1), server(2)], size: 2 });
+    show({ members: { ...change, step: null }, servers: followers, network: connected });
     expect(textOf(<Members />)).toContain('nobody leads now');
+  });
+  test('needs a majority', () => {
+    const servers = followers.map((one) => (one.id > 1 ? server(one.id, { status: 'down' }) : one));
+    show({ members: { ...change, step: null }, servers, network: connected });
+    expect(textOf(<Members />)).toMatch(/needs a majority.*outside Raft/);
   });
 });
 
