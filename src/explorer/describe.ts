@@ -77,8 +77,9 @@ function describeExtras(shape: Shape, { heard, transferee, sending, changes, cat
   say(shape, changes.length);
   for (const change of changes) describeMembers(shape, change);
   if (catchUp === null) return;
-  const { servers, progress, ...round } = catchUp;
+  const { servers, progress, lagging, ...round } = catchUp;
   name(shape, ...servers);
+  name(shape, ...lagging);
   sayOfEach(shape, progress);
   say(shape, ...Object.values(round));
 }

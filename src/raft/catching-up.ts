@@ -47,22 +47,26 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
   const upTo = lastIndex(turn.server.persistent.log);
   report(turn, refused('MC-7', { round, upTo }));
   emit(turn, SET_SILENCE_TIMER);
-  const catchUp = { servers, round, upTo, isSlow: false, progress: progressOf(leader, servers), isLevel: false };
+  const catchUp = { servers, round, upTo, isSlow: false, ...measure(leader, { servers, upTo }), isLevel: false };
   changeRole(turn, withExtras(leader, { catchUp }));
 }
 
-/** The round's timer has expired, so the round is slow. The change is aborted if any new server has stalled. */
+/**
+ * The round's timer has expired, so the round is slow. The change is aborted if none of the servers that the round is waiting
+ * for has made progress. A server that has finished the round still acknowledges new entries, which must not hide a dead one.
+ */
 export function timeRound(turn: Turn, leader: Leader, { rules }: Options): void {
   const { catchUp } = extrasIn(leader);
   if (catchUp === null || catchUp.isLevel) return;
-  const progress = progressOf(leader, catchUp.servers);
-  const advancing = catchUp.servers.filter((server) => progress[server] !== catchUp.progress[server]);
-  if (rules.abortsCatchUp(stalledServers(leader, catchUp).length, advancing.length)) {
+  const now = measure(leader, catchUp);
+  const extendsRound = (server: ServerId): boolean =>
+    now.progress[server] !== catchUp.progress[server] && rules.extendsRound(catchUp.lagging.includes(server));
+  if (now.lagging.length > 0 && !catchUp.servers.some(extendsRound)) {
     giveUp(turn, leader, catchUp);
     return;
   }
   emit(turn, SET_SILENCE_TIMER);
-  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, progress } }));
+  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...now } }));
 }
 
 /** MC-7: nothing comes of this change, nor of those that were to follow: nobody is removed because another was to come (MC-14). */
@@ -71,15 +75,16 @@ function giveUp(turn: Turn, leader: Leader, { round }: CatchUp): void {
   changeRole(turn, withExtras(leader, { changes: [], catchUp: null }));
 }
 
-/** The new servers that have not finished the current round. */
-export const laggingServers = ({ matchIndex }: Leader, { servers, upTo }: CatchUp): readonly ServerId[] =>
-  servers.filter((server) => matchIndex[server]! < upTo);
+type Round = Pick<CatchUp, 'servers' | 'upTo'>;
 
-/** The lagging servers that have made no progress since the round's timer was last set. */
-export function stalledServers(leader: Leader, catchUp: CatchUp): readonly ServerId[] {
-  const progress = progressOf(leader, catchUp.servers);
-  return laggingServers(leader, catchUp).filter((server) => progress[server] === catchUp.progress[server]);
-}
+const measure = (leader: Leader, round: Round): Pick<CatchUp, 'progress' | 'lagging'> => ({
+  progress: progressOf(leader, round.servers),
+  lagging: laggingServers(leader, round),
+});
+
+/** The new servers that have not finished the current round. */
+export const laggingServers = ({ matchIndex }: Leader, { servers, upTo }: Round): readonly ServerId[] =>
+  servers.filter((server) => matchIndex[server]! < upTo);
 
 /**
  * By server id, a number that changes whenever the server makes progress: when it acknowledges an entry or a snapshot

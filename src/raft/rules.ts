@@ -106,8 +106,8 @@ export interface Rules {
   readonly mayChangeIn: (currentTerm: Term, committedTerm: Term) => boolean;
   /** MC-7: whether future voters must first catch up with the log. */
   readonly mustCatchUp: () => boolean;
-  /** MC-7: whether to abort a change, given how many new servers stalled and how many advanced in an election timeout. */
-  readonly abortsCatchUp: (stalled: number, advancing: number) => boolean;
+  /** MC-7: whether a new server's progress keeps a round going. It does only if that server had not finished the round. */
+  readonly extendsRound: (wasLagging: boolean) => boolean;
   /** MC-9: whether a leader that is no member any more leads on: until the change that removes it is committed. */
   readonly leadsOnRemoved: (changeIndex: Index, commitIndex: Index) => boolean;
   /**
@@ -227,7 +227,7 @@ export const rules: Rules = {
   mayChangeAfter: (changeIndex, commitIndex) => changeIndex <= commitIndex,
   mayChangeIn: (currentTerm, committedTerm) => committedTerm === currentTerm,
   mustCatchUp: () => true,
-  abortsCatchUp: (stalled) => stalled > 0,
+  extendsRound: (wasLagging) => wasLagging,
   leadsOnRemoved: (changeIndex, commitIndex) => changeIndex > commitIndex,
   mayCampaign: (id, now, before) => isDecider(now, id) || isDecider(before, id),
 

@@ -169,6 +169,8 @@ export interface CatchUp {
   readonly isSlow: boolean;
   /** By server id: each server's progress when the round's timer was last set. */
   readonly progress: readonly number[];
+  /** The servers that had not finished the round at that time. */
+  readonly lagging: readonly ServerId[];
   /** They have caught up; the change waits for the log alone (MC-4, MC-5). */
   readonly isLevel: boolean;
 }

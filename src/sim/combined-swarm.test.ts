@@ -41,7 +41,7 @@ describe('combined runs find a bug that is put in', () => {
     seedsFrom(1).some((seed) => isFailure(combinedSwarm(seed)));
 
   test('a catch-up phase that continues as long as any new server makes progress', () => {
-    vi.spyOn(rules, 'abortsCatchUp').mockImplementation((_, advancing) => advancing === 0);
+    vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
     expect(finds(({ missing }) => missing === 'members')).toBe(true);
   });
 

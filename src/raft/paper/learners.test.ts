@@ -185,6 +185,23 @@ describe('a future voter', () => {
     expect(added(['addsBehind'])).toEqual(['1 2 3 4 5 6', undefined]);
   });
 
+  test('MC-7: a new server that has caught up and keeps acknowledging writes does not hide a dead one', () => {
+    const cluster = new Cluster({ servers: 3, newcomers: 2 });
+    cluster.elect(1, 2);
+    cluster.client(1);
+    cluster.settle();
+    cluster.crash(5);
+    cluster.changeMembers(1, [1, 2, 3, 4, 5]);
+    const timeouts = [1, 2].map(() => {
+      cluster.client(1);
+      cluster.settle();
+      cluster.silence(1);
+      return cluster.history.at(-1)!.fired.map(({ facts }) => facts);
+    });
+    // S4 catches up before the first timeout. After that, the round waits only for S5.
+    expect(timeouts).toEqual([[], [{ round: 1, givenUp: 1 }]]);
+  });
+
   test('MC-7, LT-1: goes on catching up while leadership changes hands', () => {
     const cluster = led({ entries: 3, maxEntries: 1 });
     cluster.crash(2);

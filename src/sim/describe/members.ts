@@ -1,5 +1,4 @@
 /** What an event did about who the members are (§6, diss. §4). */
-import { stalledServers } from '../../raft/catching-up.ts';
 import { changeIndexOf, latestConfiguration } from '../../raft/configuration.ts';
 import type { Fired } from '../../raft/fired.ts';
 import { entryAt, sameEntry, sameMembers } from '../../raft/log.ts';
@@ -61,8 +60,7 @@ function newcomersOf(server: Server): readonly ServerId[] | undefined {
 
 /** The new servers that caused an abort: those that stalled, or the one whose late response ended the last round. */
 function failedServers({ envelope }: SimEvent, before: Server): readonly ServerId[] {
-  const leader = leading(before)!;
-  return envelope === null ? stalledServers(leader, extrasIn(leader).catchUp!) : [envelope.from];
+  return envelope === null ? extrasIn(leading(before)!).catchUp!.lagging : [envelope.from];
 }
 
 function whyNoCandidate(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
