@@ -71,7 +71,8 @@ const DEFINITIONS: Readonly<Partial<Record<Sought['kind'] | ConditionName, strin
     'An entry is overwritten when a follower deletes it because its log conflicts with the leader’s (§5.3).',
   entryCommitted:
     'An entry is committed when the leader that created it has replicated it on a majority, or a later entry in the same log is committed (§5.3).',
-  voteSplits: 'In a split vote, a term has two or more candidates and none of them can get a majority (§5.2).',
+  voteSplits:
+    'In a split vote, a term has two or more candidates and none of them can get a majority from the available servers (§5.2).',
   twoLeaders:
     'Two leaders in different terms are normal in Raft. Election Safety only rules out two leaders in the same term.',
 };

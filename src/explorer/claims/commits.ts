@@ -18,7 +18,7 @@ const FIGURE_8 = [
   ...stands(1, 2, 3),
 ];
 
-/** The newest leader lacks what a server has taken for committed and applied, after this many won elections at most. */
+/** The newest leader lacks an entry that a server has applied, after this many won elections at most. */
 const isLostAfter =
   (elections: number) =>
   (after: Cluster<Known>): boolean => {

@@ -76,7 +76,7 @@ export const ELECTIONS = {
       ),
   },
   'a-voter-of-the-loser-knows-more': {
-    says: 'A server can know of a committed entry that the candidate it has voted for lacks.',
+    says: 'A server’s commitIndex can cover an entry that is missing from the log of the candidate it voted for.',
     holds: 'can',
     start: { servers: 5 },
     after: [...stands(2, 1), ...stands(3, 4, 5)],

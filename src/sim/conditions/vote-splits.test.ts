@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo, createWorld, defaultRun, messagesInFlight, type SimEvent } from '../index.ts';
+import { act, advanceTo, createWorld, defaultRun, messagesInFlight, type SimEvent, takeEvent } from '../index.ts';
 import { conditionNamed, type ConditionName } from './index.ts';
 
 /** Plays steps such as "timeout 1" and "deliver 1 2", and returns the steps in which the condition is true. */
@@ -47,4 +47,23 @@ test.each([
 test('a candidate times out with or without a split vote', () => {
   expect(stepsThatSatisfy('candidateTimesOut', 4, TWO_VOTES_EACH)).toEqual(['timeout 3']);
   expect(stepsThatSatisfy('candidateTimesOut', 3, 'timeout 1, timeout 1')).toEqual(['timeout 1']);
+});
+
+test('in random runs without crashes, a term with a split vote never gets a leader', () => {
+  let splits = 0;
+  for (let seed = 1; seed <= 30; seed++) {
+    const run = defaultRun(seed, 3 + (seed % 3));
+    const dials = { ...run.options.dials, electionTimeoutMin: 150_000, electionTimeoutMax: 165_000 };
+    const world = createWorld({ ...run, options: { ...run.options, dials } });
+    const split = new Set<number>();
+    const won = new Set<number>();
+    while (world.now < 1_000_000) {
+      const event = takeEvent(world)!;
+      if (conditionNamed('voteSplits')!.holds(world, event, {})) split.add(event.after!.persistent.currentTerm);
+      if (event.after?.volatile.role.name === 'leader') won.add(event.after.persistent.currentTerm);
+    }
+    expect([...split].filter((term) => won.has(term))).toEqual([]);
+    splits += split.size;
+  }
+  expect(splits).toBeGreaterThan(10);
 });
