@@ -167,6 +167,18 @@ test('while it asks, a lesson covers the future, and its way on is within any wi
     });
 });
 
+test('the stage shows neither the scenario title nor the replica counts while a question is open', async ({ page }) => {
+  const lesson = new Lesson(page);
+  await page.goto('./#lesson/both-must-agree/three-of-five');
+  await lesson.expectTo('Predict');
+  const count = page.getByText('New members: only 1 of 3');
+  await expect(count).toBeAttached();
+  await expect(count).toBeHidden();
+  await expect(page.getByText('Other members, not just more')).toHaveCount(0);
+  await page.goto('./#lesson/both-must-agree/both');
+  await expect(page.getByText(/^New members: /)).toBeVisible();
+});
+
 test('a link to a question tells nothing of the run while the panel of the lesson is still on its way', async ({
   page,
 }) => {

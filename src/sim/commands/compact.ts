@@ -21,7 +21,7 @@ export const compact = defineCommand({
       default: 0,
     },
   ],
-  help: 'The server keeps the result of the entries that it has applied, and drops the entries.',
+  help: 'The server writes a snapshot of its state machine to disk, then discards the entries that it covers.',
   sentence: ({ server, upTo }) =>
     `You let S${server} take a snapshot${upTo === 0 ? '' : ` of all up to entry ${upTo}`}.`,
   name: ({ server }) => `S${server} takes a snapshot`,

@@ -14,7 +14,7 @@ export const words = {
   newRun: {
     title: 'New run',
     servers: 'Servers',
-    serversNote: 'A new run starts with empty logs. To resize the running cluster instead, use Members.',
+    serversNote: 'This starts a new cluster. To add or remove servers in the current one, use Members.',
     seed: 'Seed',
     seedNote: 'The same seed plays the same run.',
     badSeed: 'A seed is a whole number from 0 to 4294967295.',

@@ -15,9 +15,9 @@ import { words } from './words.ts';
 /** A scenario with steps to tell of is open: the strip above the stage says what runs. */
 export const selectTold = ({ scenario }: State): boolean => scenario !== null && scenario.story.length > 0;
 
-/** The scenario or the shared run; '' where the strip says it. */
+/** The scenario or the shared run. Empty where the strip shows it, and in a lesson, where it could give an answer away. */
 const selectTitle = (state: State): string =>
-  selectTold(state) ? '' : state.scenario?.title || words.caption(state.size);
+  selectTold(state) || state.lesson !== null ? '' : state.scenario?.title || words.caption(state.size);
 
 /** What is special about the run now, its branch or its clock; else its size, with the seed of a fresh cluster. */
 const selectFacts = (state: State): string | null => {

@@ -108,23 +108,24 @@ export const aNewServer: Lesson = {
       run: 'learner',
       at: 'two-copies',
       jump: true,
-      text: 'Here S1, S2 and S3 are voters, and S4 is a learner: it receives every entry but is not a voter. S1 and S4 have stored x=1.',
+      text: 'Here S1, S2 and S3 are voters. S4 is a learner, which receives every entry too. S1 and S4 have stored x=1.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
-        ask: 'Click every server whose copy of x=1 counts toward a majority right now.',
+        ask: 'How many servers will have x=1 at the moment it becomes committed?',
         prompt: {
-          kind: 'server',
-          right: [1],
+          kind: 'number',
+          right: 3,
+          unit: '',
           wrong: [
             {
-              answer: [1, 4],
+              answer: 2,
               misconception: 'Every copy counts.',
               because: 'A learner’s copy does not count. S1 still needs a copy on S2 or S3.',
             },
           ],
           otherwise: {
-            misconception: 'A server counts whether or not it is a voter that has the entry.',
-            because: 'A copy counts when a voter has stored it. S4 is not a voter, and S2 and S3 did not have x=1 yet.',
+            misconception: 'Every voter needs the entry, or the leader’s copy is enough.',
+            because: 'Two of the three voters need it. With the learner’s copy, that makes three servers.',
           },
         },
         hint: 'Which of the servers with x=1 are voters?',
@@ -134,7 +135,7 @@ export const aNewServer: Lesson = {
           options: [{ text: 'Two of three.', right: true }, { text: 'Three of four.' }],
         },
         because:
-          'S1’s copy counted, and the learner’s did not (LN-1). x=1 was committed once S2 stored it: two of three voters.',
+          'x=1 was committed once S2 stored it: two of three voters. The third copy, on the learner, did not count (LN-1).',
       },
     },
     {

@@ -25,7 +25,7 @@ export const replacingAServer: Lesson = {
       at: 'asked',
       jump: true,
       shows: 'logs',
-      text: 'S3 is dead for good. S2 leads, and it has been asked to replace S3 with a new server, S4. That takes two single-server changes. Here S2 adds S4 first, and then removes S3.',
+      text: 'S3 is dead for good. The leader, S2, replaces it in two single-server changes. Here S2 adds S4 first, and then removes S3.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
         ask: 'How many servers must store the entry that adds S4 before it is committed?',
