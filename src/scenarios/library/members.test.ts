@@ -34,6 +34,14 @@ describe.each<readonly [name: string, rule: MutantId, property: string]>([
   });
 });
 
+test('an entry that is applied after a membership change is attributed to the server that applied it', () => {
+  const { history } = rehearse(scenarioOf(entryNamed('bug-of-2015')!.text));
+  const violation = toArray(history.world.violations).find(
+    ({ check, index }) => check === 'stateMachineSafety' && index === 2,
+  );
+  expect(violation?.servers).toEqual([1, 2]);
+});
+
 /** These endanger no property: the cluster stands still. */
 test.each<readonly [name: string, rule: MutantId]>([
   ['remove-leader-too-early', 'resignsEarly'],

@@ -70,7 +70,9 @@ function watchSince(world: World, ghost: Ghost, node: Node, before: Server): voi
   const after = node.server;
   const durableChanged = node.durable !== ghost.durable[node.id];
   const acknowledged = ghost.acknowledgements.length > 0;
-  if (!durableChanged && !acknowledged && (before === after || isPrivate(before, after))) return;
+  // During a membership change the server is watched before its effects run, so its applications arrive afterward.
+  const applied = ghost.applications.length > 0;
+  if (!durableChanged && !acknowledged && !applied && (before === after || isPrivate(before, after))) return;
   const change = changeOf(world, ghost, node.id, before, after);
   if (before !== after) {
     watchRole(change, world);
@@ -87,7 +89,7 @@ function watchSince(world: World, ghost: Ghost, node: Node, before: Server): voi
   if (acknowledged) countAcknowledgements(change, node);
   if (before !== after) watchMembers(change, world);
   if (after.volatile.commitIndex > before.volatile.commitIndex) watchCommit(change);
-  if (ghost.applications.length > 0) watchApplications(change);
+  if (applied) watchApplications(change);
 }
 
 /** What changed is a server's own book-keeping, such as a leader's matchIndex: no property speaks about it. */
