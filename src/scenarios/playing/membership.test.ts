@@ -149,6 +149,7 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(deadlockOf(history.world)).toEqual(deadlock);
     expect(explain(history, { about: 'leader' }).absence).toMatchObject({ deadlock });
+    expect(issue(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
     advance(history, 60_000_000);
     expect([newestLeader(history.world), deadlockOf(history.world)]).toEqual([null, deadlock]);
   });

@@ -2,6 +2,7 @@
 import { plannedMembers } from '../../raft/membership.ts';
 import type { Configuration, ServerId } from '../../raft/types.ts';
 import { networkOf } from '../connectivity.ts';
+import { deadlockOf } from '../deadlock.ts';
 import { happensAt } from '../draft.ts';
 import { handle } from '../handle.ts';
 import { newestLeader } from '../members.ts';
@@ -24,6 +25,7 @@ export function noLeader(world: World, leader: ServerId): Refusal | null {
   if (leader === 0) {
     const newest = newestLeader(world);
     if (newest !== null) return notRunning(world, newest.id);
+    if (deadlockOf(world) !== null) return refuse('electionDeadlock');
     return refuse(hasMajority(networkOf(world)) ? 'nobodyLeads' : 'noMajority');
   }
   const idle = notRunning(world, leader);

@@ -53,6 +53,8 @@ const SENTENCES = {
   checksNothing: ({ server }) => `S${server} has no quorum to check: it does not lead, or CheckQuorum is off.`,
   waitsForNobody: ({ server }) => `S${server} counts on no leader now, and waits for no new server to catch up.`,
   nobodyLeads: () => 'Nobody leads now, so nobody can change the members. Wait for a leader.',
+  electionDeadlock: () =>
+    'A membership change needs a leader, and no server can be elected anymore. Why? explains the deadlock.',
   noMajority: () => NO_MAJORITY,
   cannotChange: ({ server }) => `S${server} does not lead, so it cannot change the members. Ask whoever leads.`,
   noMember: ({ server }) => `S${server} is no member of the cluster.`,
