@@ -114,7 +114,7 @@ export const snapshotMeetsLog: Lesson = {
     {
       id: 'why-it-matters',
       at: 's3-leads',
-      text: 'That mattered. S3’s response arrived, and S1 counted it to advance commitIndex to 5. Then S1 crashed. S3 alone still had them, and now it leads.',
+      text: 'That mattered. S3’s response arrived, and S1 counted it to advance commitIndex to 5. Then S1 crashed. S3 was the last running server with entries 4 and 5, and now it leads.',
       highlight: [{ kind: 'log', server: 3 }],
     },
     {
