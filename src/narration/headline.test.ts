@@ -377,7 +377,7 @@ describe('the headline says', () => {
     const early = { ...place, check: 'commitRule', servers: [1], facts: { unacknowledged: 1 } } as const;
     const applied = { ...place, check: 'stateMachineSafety', servers: [5, 1], facts: {} } as const;
     expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early] })).text).toBe(
-      'Commit rule broken: entry 2 wrongly treated as committed',
+      'Commit rule broken: premature commit of entry 2',
     );
     expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early, applied] })).text).toBe(
       'Safety broken: two commands at index 2',

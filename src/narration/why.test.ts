@@ -153,6 +153,16 @@ describe('the title', () => {
   });
 });
 
+test.each([
+  ['safe', 'Entry 6 is safe'],
+  ['unsafe', 'Entry 6 is not safe'],
+  ['undecided', 'Entry 6 is from the starting logs'],
+] as const)('an entry from the starting logs that is %s is not called uncommitted', (safety, title) => {
+  const { headline, sentences } = absenceText({ ...notCommitted, safety }, 0);
+  expect(plain(headline)).toBe(title);
+  expect(sentences.map(plain).join(' ')).not.toMatch(/is not committed/);
+});
+
 describe('an entry is not committed', () => {
   test('because acknowledgements are missing, and whose; what is the same of several is said once', () => {
     expect(told(notCommitted)).toEqual([

@@ -12,9 +12,7 @@ export const commitRule: Check<'commitRule'> = {
   section: '§5.3, §5.4.2',
   statement: 'Servers advance commitIndex only over committed entries, and they agree on which entries those are.',
   headline: ({ index, facts }) =>
-    facts['unacknowledged'] === 1
-      ? `Entry ${index} wrongly treated as committed`
-      : `A second entry ${index} treated as committed`,
+    facts['unacknowledged'] === 1 ? `Premature commit of entry ${index}` : `Conflict at index ${index}`,
   sentence: (violation) => {
     const { servers, index, facts } = violation;
     return `S${servers[0]} advances commitIndex to ${facts['commitIndex'] ?? index}, but ${reasonOf(violation)}.`;

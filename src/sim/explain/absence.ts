@@ -58,7 +58,10 @@ export function absenceOfCommitment(history: History, server: ServerId, index: I
   if (other === index || isDoomed(world, log, index))
     return { kind: 'ousted', index, term, other, stays: world.astray };
   const absence = notCommitted(history, leaderOf(world), entry);
-  return isFromStartingLogs(world, entry) ? { ...absence, safety: safetyOf(world, index, term) } : absence;
+  if (!isFromStartingLogs(world, entry)) return absence;
+  // The entry may have been sent before the run began.
+  const missing = absence.missing.filter(({ because }) => because !== 'notSent');
+  return { ...absence, missing, safety: safetyOf(world, index, term) };
 }
 
 /** Why a server cannot send an entry; null where it can. */

@@ -43,6 +43,7 @@ const words = {
   packed: 'How it came to that',
   /** An answer stands for a while, and the run goes on. */
   whyNot: (clock: string) => `Why not? At ${clock} s:`,
+  at: (clock: string) => `At ${clock} s:`,
   noAnswer: (clock: string) => `Why no answer yet? At ${clock} s:`,
   stale: 'Why is this answer stale?',
 } as const;
@@ -127,14 +128,9 @@ interface AbsentProps {
 /** Why something has not happened: what is missing, and of which servers. The title says what. */
 function Absent({ absence, now }: AbsentProps) {
   const { sentences, lines } = absenceText(absence, now);
+  const title = absence.kind === 'noAnswer' ? words.noAnswer : 'safety' in absence ? words.at : words.whyNot;
   return (
-    <Section
-      title={
-        absence.kind === 'stale'
-          ? words.stale
-          : words[absence.kind === 'noAnswer' ? 'noAnswer' : 'whyNot'](formatClock(now))
-      }
-    >
+    <Section title={absence.kind === 'stale' ? words.stale : title(formatClock(now))}>
       {sentences.map((sentence, i) => (
         <p key={i} className={styles.missing}>
           <Said parts={sentence} bullets />
