@@ -2,7 +2,7 @@
 import type { Refusal } from '../types.ts';
 
 export const NO_MAJORITY =
-  'A membership change needs a majority of the current configuration, and no majority is running and connected. Restart, resume or reconnect servers first. If they are lost forever, the only option is to force a new cluster, which is outside Raft and can lose committed data.';
+  'A membership change needs a majority of the voters to be running and connected. Restart or reconnect them first. Forcing a new cluster without a majority is outside Raft and can lose committed data.';
 
 const SENTENCES = {
   unknownServer: ({ server, servers }) =>
