@@ -129,7 +129,7 @@ export const PRESETS = [
     id: 'paper',
     label: 'As in the paper',
     short: 'Paper',
-    words: 'Figure 2. The no-op of §8 and the fast back-off of §5.3 may be on or off.',
+    words: 'Figure 2, without leader stickiness (§6). The no-op (§8) and fast log backtracking (§5.3) are optional.',
     switches: Object.fromEntries(PRESET_OPTIONS.map((option) => [option.id, option.default])) as PresetSwitches,
   },
   {

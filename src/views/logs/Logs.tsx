@@ -149,7 +149,7 @@ const selectNote =
   (state: State): string => {
     const { branch, branches, servers } = state;
     if (branches.length > 1) return words.branch(branch);
-    if (selectMembersChange(state)) return words.whatItGoesBy;
+    if (selectMembersChange(state)) return state.network.options.membersAtApply ? words.usesApplied : words.usesLatest;
     return servers.some((server) => server?.status === 'down')
       ? words.hollow
       : words[termsOnly ? 'whatIsNumber' : 'whatIsEntry'];

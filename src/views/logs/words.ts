@@ -49,7 +49,8 @@ export const words = {
   holds: (text: string) => `Its store has ${text}.`,
   goesBy: 'goes by',
   goesByMembers: (members: string) => `Goes by the members ${members}.`,
-  whatItGoesBy: 'a server goes by its latest members entry',
+  usesLatest: 'a server uses its latest configuration',
+  usesApplied: 'a server uses its applied configuration',
   knows: 'knows',
   applied: 'applied',
   server: (id: number, commitIndex: number, lastApplied: number, status: string) =>
