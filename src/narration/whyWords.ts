@@ -280,7 +280,7 @@ export const englishWhy = {
       many
         ? say`${others} have more up-to-date logs, so they never vote for ${me}. They never start an election either, because they are not voters in the configurations they applied.`
         : say`${others} has a more up-to-date log, so it never votes for ${me}. It never starts an election either, because it is not a voter in the configuration it applied.`,
-      say`Waiting does not help. This deadlock is possible only when a configuration takes effect once it is applied. In the Raft paper, it takes effect as soon as it is appended.`,
+      say`No server can ever be elected. This deadlock is possible only when a configuration takes effect once it is applied. In the Raft paper, it takes effect as soon as it is appended.`,
     ];
   },
   noneUp: say`no server is up`,

@@ -151,6 +151,8 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
     expect(explain(history, { about: 'leader' }).absence).toMatchObject({ deadlock });
     expect(issue(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
     advance(history, 60_000_000);
+    const latest = { about: 'event', event: history.world.events - 1 } as const;
+    expect(explain(history, latest).absence).toMatchObject({ deadlock });
     expect([newestLeader(history.world), deadlockOf(history.world)]).toEqual([null, deadlock]);
   });
 

@@ -2,6 +2,7 @@
 import type { Operation } from '../clients/operation.ts';
 import { rowFor } from '../history/rows.ts';
 import type { History } from '../history/history.ts';
+import { deadlockOf } from '../deadlock.ts';
 import { decisionIn } from '../decisions.ts';
 import type { SimEvent } from '../types.ts';
 import { type World, nodeOf } from '../world.ts';
@@ -72,6 +73,8 @@ function absenceIn(history: History, question: Question, event: SimEvent | null)
     case 'operation':
       return absenceForClient(history, operationOf(world, question), event);
     case 'event': {
+      // Nothing in a single failed election shows that all later ones will fail too.
+      if (event?.operation === null && deadlockOf(world) !== null) return noLeader(world);
       // A read often waits with nothing to show for it. A write has its entry, which can be asked about.
       const operation = event && operationIn(history, event);
       return absenceForClient(
