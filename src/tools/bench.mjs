@@ -1,5 +1,6 @@
 // npm run bench [part ...]: every figure beside its reference, measured in one go.
 // A benchmark, not a test: what falls short is printed as such and the exit code stays 0.
+// Only a part that fails or times out makes it 1.
 import { spawnSync } from 'node:child_process';
 import { install, requireNode } from './install.mjs';
 
@@ -32,7 +33,12 @@ for (const [name, file] of Object.entries(parts)) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;
   const { title, measure } = await import(file);
   console.log(title);
-  printTable(await measure());
+  try {
+    printTable(await measure());
+  } catch (error) {
+    console.error(`  The part ${name} failed: ${error instanceof Error ? error.message : error}`);
+    process.exitCode = 1;
+  }
   console.log('');
 }
 

@@ -1,4 +1,5 @@
 // The page while it plays: from frame to frame, and what the main thread works meanwhile.
+import { SHORT_WAIT_MS, within } from './deadline.mjs';
 
 export const WARM_UP_MS = 3000;
 const MEASURE_MS = 5000;
@@ -24,7 +25,7 @@ export async function watch(page) {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
   const before = await metrics(devtools);
-  const frames = await page.evaluate(recordFrames, MEASURE_MS);
+  const frames = await within(SHORT_WAIT_MS, 'animation frames', page.evaluate(recordFrames, MEASURE_MS));
   return { frames, seconds: (await metrics(devtools)) - before };
 }
 

@@ -1,13 +1,11 @@
 // Moving through a long run in a module worker of a real Chromium, and what remembering it takes there.
-import { buildBench } from './build-bench.mjs';
-import { withPage } from '../with-page.mjs';
 import { heapRow, journeyRows } from './history-rows.mjs';
+import { measureInWorkers } from './session.mjs';
 
 export const title = 'History, worker in Chromium';
 
 export async function measure() {
-  return withPage(await buildBench(), { width: 800, height: 600 }, async (page, address) => {
-    await page.goto(address);
+  return measureInWorkers(title, async (page) => {
     const inWorker = /** @type {any} */ (await page.evaluate('runHistoryBenchmark()'));
     const fromPage = /** @type {any} */ (await page.evaluate('runChannelBenchmark()'));
     // A worker's heap cannot be weighed from outside; the page's is of the same kind.

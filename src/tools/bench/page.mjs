@@ -1,8 +1,7 @@
 // The page in headless Chromium without a GPU at 1440x900, worker running: frames, main-thread work, message sizes.
-import { root } from '../install.mjs';
-import { buildApp } from '../build-app.mjs';
-import { withPage } from '../with-page.mjs';
+import { SHORT_WAIT_MS, within } from './deadline.mjs';
 import { begin, droppedOf, lateOf, WARM_UP_MS, watch } from './frames.mjs';
+import { measureApp } from './session.mjs';
 
 export const title = 'Page, 1440x900, software rendering';
 
@@ -12,17 +11,15 @@ const cases = [
   { servers: 51, work: 12, bytes: 50_000 },
 ];
 const SEEKS = 40;
+const VIEWPORT = { width: 1440, height: 900 };
 
 export async function measure() {
-  await buildApp();
   /** @type {import('./row.d.ts').Row[]} */
   const rows = [];
   for (const { servers, work, bytes } of cases) {
     for (const speed of [1, 100]) {
-      const result = await withPage(`${root}/dist`, { width: 1440, height: 900 }, (page, address) =>
-        drive(page, address, servers, speed),
-      );
       const name = `${servers} servers, ${speed}x`;
+      const result = await measureApp(name, VIEWPORT, (page, address) => drive(page, address, servers, speed));
       const dropped = (100 * result.dropped) / result.frames;
       rows.push(
         {
@@ -53,7 +50,7 @@ export async function measure() {
 
 /** From a press on the slider of the whole run to the picture of that moment. @param {number} servers */
 async function seekRow(servers) {
-  const waits = await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, address) => {
+  const waits = await measureApp(`${servers} servers, slider`, VIEWPORT, async (page, address) => {
     await page.addInitScript(countToNextClock);
     await begin(page, address, servers, 100);
     await page.waitForTimeout(WARM_UP_MS);
@@ -64,8 +61,10 @@ async function seekRow(servers) {
     const frames = [];
     for (let i = 0; i < SEEKS; i++) {
       const place = 0.02 + (((i * 37) % SEEKS) / SEEKS) * 0.8;
-      const next = page.evaluate('framesToNextClock()');
+      // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
+      await page.evaluate('countFromNextPress()');
       await page.mouse.click(box.x + place * box.width, box.y + box.height / 2);
+      const next = within(SHORT_WAIT_MS, 'the press on the slider', page.evaluate('framesToNextClock'));
       frames.push(/** @type {number} */ (await next));
     }
     return frames.sort((a, b) => a - b);
@@ -84,7 +83,8 @@ async function spaceTimeRows(servers, work) {
   /** @type {import('./row.d.ts').Row[]} */
   const rows = [];
   for (const speed of [1, 100]) {
-    const { p95, perFrame } = await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, address) => {
+    const name = `${servers} servers, ${speed}x, space-time`;
+    const { p95, perFrame } = await measureApp(name, VIEWPORT, async (page, address) => {
       await begin(page, address, servers, speed);
       await page.keyboard.press('e');
       await page
@@ -96,7 +96,7 @@ async function spaceTimeRows(servers, work) {
       return { p95: lateOf(frames), perFrame: (seconds * 1000) / frames.length };
     });
     rows.push({
-      figure: `${servers} servers, ${speed}x, space-time: frame p95, main-thread work a frame`,
+      figure: `${name}: frame p95, main-thread work a frame`,
       value: `${p95.toFixed(1)} ms, ${perFrame.toFixed(2)} ms`,
       bound: `<= 17.5 ms, ${work} ms`,
       met: p95 <= 17.5 && perFrame <= work,
@@ -117,7 +117,7 @@ async function drive(page, address, servers, speed) {
   await page.waitForTimeout(WARM_UP_MS);
   const { frames, seconds } = await watch(page);
   const counted = /** @type {{ messages: number, pictures: number, largest: number }} */ (
-    await page.evaluate('measureMessages(1500)')
+    await within(SHORT_WAIT_MS, 'the messages of the worker', page.evaluate('measureMessages(1500)'))
   );
   return {
     frames: frames.length,
@@ -134,8 +134,8 @@ async function drive(page, address, servers, speed) {
 function countToNextClock() {
   const clock = () => /\d+\.\d{3} s/.exec(document.querySelector('#transport')?.textContent ?? '')?.[0];
   Object.assign(window, {
-    framesToNextClock: () =>
-      new Promise((resolve) => {
+    countFromNextPress() {
+      const framesToNextClock = new Promise((resolve) => {
         addEventListener(
           'pointerdown',
           () => {
@@ -151,7 +151,9 @@ function countToNextClock() {
           },
           { once: true, capture: true },
         );
-      }),
+      });
+      Object.assign(window, { framesToNextClock });
+    },
   });
 }
 

@@ -2,15 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { root } from '../install.mjs';
-import { buildApp } from '../build-app.mjs';
-import { withPage } from '../with-page.mjs';
+import { measureApp } from './session.mjs';
 
 export const title = 'First picture, bytes over the wire';
 
 export async function measure() {
-  await buildApp();
   /** @type {string[]} */
-  const files = await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, address) => {
+  const files = await measureApp('first picture', { width: 1440, height: 900 }, async (page, address) => {
     await page.addInitScript(noteFirstPicture);
     await page.goto(address);
     await page.getByRole('button', { name: /^S5, / }).waitFor();
