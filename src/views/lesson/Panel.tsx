@@ -40,11 +40,11 @@ function Opened({ open }: { readonly open: OpenLesson }) {
   const { lesson, standing } = open;
   const { phase } = standing;
   const other = useStore((state) => state.comparing);
-  const body = useRef<HTMLDivElement>(null);
+  const scroller = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   const here = `${lesson.id} ${standing.step} ${phase}`;
   useEffect(() => {
-    body.current?.scrollTo(0, 0);
+    scroller.current?.scrollTo(0, 0);
     if (useStore.getState().rule !== '') actions.openRule('');
     if (takePressed()) heading.current?.focus({ preventScroll: true });
   }, [here]);
@@ -54,15 +54,17 @@ function Opened({ open }: { readonly open: OpenLesson }) {
   const Phase = phase === 'ended' && step.question?.open ? Answered : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={words.panel} onClickCapture={markOwn}>
-      <div ref={body} className={styles.body}>
-        <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
-          {kickerOf(open)}
-        </h2>
-        <Phase key={here} open={open} step={step}>
-          <RuleCard />
-          {step.compare && other !== 0 && <Compare other={other} />}
-          {isTold && step.claims?.[0] && <Claims ids={step.claims} />}
-        </Phase>
+      <div ref={scroller} className={styles.scroller}>
+        <div className={styles.body}>
+          <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
+            {kickerOf(open)}
+          </h2>
+          <Phase key={here} open={open} step={step}>
+            <RuleCard />
+            {step.compare && other !== 0 && <Compare other={other} />}
+            {isTold && step.claims?.[0] && <Claims ids={step.claims} />}
+          </Phase>
+        </div>
       </div>
       <Spoken open={open} />
     </aside>

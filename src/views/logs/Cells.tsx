@@ -99,11 +99,11 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
 });
 
 /** Where the longest log has an entry and this one has none. */
-export const MissingCell = memo(function MissingCell(props: PlaceProps) {
+export const MissingCell = memo(function MissingCell(props: PlaceProps & { readonly height: number }) {
   return (
     <div {...gridCell(props)} data-state="missing">
       <svg className={styles.box} aria-hidden="true">
-        <rect x="0.6" y="0.6" width={Math.max(0, props.width - 5.2)} height="100%" rx="3" />
+        <rect x="0.6" y="0.6" width={Math.max(0, props.width - 5.2)} height={props.height} rx="3" />
       </svg>
     </div>
   );

@@ -101,7 +101,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         };
         if (index <= snapshot)
           return <CoveredCell key={index} {...common} {...look} name={words.packedEntry(index, id, snapshot)} />;
-        if (!entry) return <MissingCell key={index} {...common} name={words.missing(index, id)} />;
+        if (!entry) return <MissingCell key={index} {...common} height={props.cell} name={words.missing(index, id)} />;
         const state = cellState(entry, judges);
         // Whether a copy is executed may be what a lesson asks.
         const said = judges ? entry : { ...entry, repeats: undefined };

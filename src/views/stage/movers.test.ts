@@ -29,6 +29,26 @@ test('on a bow the glyph leaves the straight line, and the line behind it ends a
   live.playhead = playhead;
 });
 
+test.each([
+  ['straight', null],
+  ['curved', { height: 4, span: 900 }],
+])('the trail of a %s flight never has a scale of 0, which WebKit does not recover from', (_, bow) => {
+  const way = { ...route({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(bow && { bow }) };
+  const drawn = elements();
+  const flight = {
+    route: way,
+    sentAt: live.playhead,
+    deliverAt: live.playhead + 100,
+    stands: null,
+    aside: null,
+    width: 0,
+  };
+  createMover().fly(1, flight, drawn as unknown as Elements);
+  const numbers = drawn.behind.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
+  const scales = bow ? [numbers[0]!, numbers[3]!] : numbers;
+  expect(scales.map((scale) => Math.abs(scale) > 0)).toEqual([true, true]);
+});
+
 test('words wait while another message flies over them', () => {
   const movers = createMover();
   const at = (x: number, y: number) => ({ x, y });

@@ -65,6 +65,8 @@ const fastestTimer = (timers: number): number => (timers > 25 ? 0.5 : 20);
 const LEAST = 0.3;
 /** Half a message. */
 const GLYPH = 12;
+/** In pixels; the message's glyph covers it. */
+const SHORTEST_TRAIL = 1;
 
 export function createMover(): Mover {
   const flights = new Map<number, FlightEntry>();
@@ -175,10 +177,12 @@ const movedTo = (route: Route, along: number): string =>
   `translate(${along.toFixed(1)} ${route.bow ? asideAt(route, along).toFixed(1) : 0})`;
 
 /** Of a line that is 1 long, or of y = x² from 0 to 1: it becomes the way so far. */
-function stretchedTo(route: Route, along: number): string {
+function stretchedTo(route: Route, traveled: number): string {
+  // After a transform that cannot be inverted, such as a scale of 0, WebKit never draws a non-scaling stroke again.
+  const along = Math.max(SHORTEST_TRAIL, traveled);
   if (!route.bow) return `scale(${along.toFixed(1)} 1)`;
   const ahead = (4 * route.bow.height * along) / route.bow.span;
-  return `matrix(${along.toFixed(1)} ${ahead.toFixed(2)} 0 ${(asideAt(route, along) - ahead).toFixed(4)} 0 0)`;
+  return `matrix(${along.toFixed(1)} ${ahead.toFixed(2)} 0 ${(asideAt(route, along) - ahead).toPrecision(6)} 0 0)`;
 }
 
 function turn(whole: SVGGElement, { from, angle }: Route, away: boolean): void {
