@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { Cluster } from './cluster.ts';
 import { hurry } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
@@ -15,6 +16,17 @@ test('a run survives a reload', async ({ page }) => {
   await expect(offer).toBeHidden();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
   await expect(cluster.button('Play')).toBeVisible();
+});
+
+test('the panel width and the run of the first release are restored', async ({ page }) => {
+  const copy = readFileSync(new URL('../src/app/testing/releases/c5dc288.json', import.meta.url), 'utf8');
+  await page.addInitScript((text) => {
+    Object.assign(localStorage, (JSON.parse(text) as { localStorage: object }).localStorage);
+  }, copy);
+  await page.goto('./');
+  await expect(page.getByRole('separator', { name: 'Width of the panel' })).toHaveAttribute('aria-valuenow', '518');
+  await page.getByRole('button', { name: 'Continue where you were' }).click();
+  await expect(new Cluster(page).clock).toHaveText('0.354 s');
 });
 
 test('what was stored and cannot be read is said, kept, and stops nothing', async ({ page }) => {

@@ -3,7 +3,13 @@ type Habit = 'teachersNote' | 'panelWidth' | 'choicesOpen' | 'tourOffered';
 
 const keyOf = (habit: Habit): string => `raftarium.${habit}`;
 
-export const habit = (name: Habit): string | null => stored(keyOf(name));
+/** Keys that an earlier release wrote. They are read until the user makes a new choice. */
+const FORMER_KEYS: Readonly<Partial<Record<Habit, string>>> = { panelWidth: 'raftarium.railWidth' };
+
+export function habit(name: Habit): string | null {
+  const former = FORMER_KEYS[name];
+  return stored(keyOf(name)) ?? (former === undefined ? null : stored(former));
+}
 
 export function remember(name: Habit, choice: string): void {
   try {
