@@ -33,6 +33,7 @@ import { OPTION_IDS, PRESETS } from './options.ts';
 import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
 import {
   actRandomly,
+  awaitReplication,
   changeSomeMembers,
   createDice,
   type Dice,
@@ -41,6 +42,7 @@ import {
   missingProgress,
   MOST_SERVERS,
   randomArgs,
+  SECOND,
 } from './swarm.ts';
 import type { InitialServer } from './types.ts';
 
@@ -146,10 +148,6 @@ function commandPausedServer(world: World, dice: Dice, breaksClocks: boolean): v
   if (dice(3) > 0) act(world, 'resume', { server });
 }
 
-const SECOND = 1_000_000;
-/** Long enough to probe and then send a log of thousands of entries, one per round trip. */
-const TIME_TO_CATCH_UP = 120 * SECOND;
-
 /**
  * Stops the faults, keeps the clients writing, and adds servers of which one may be dead. A leader that stays in office
  * must finish or abort the catch-up phase.
@@ -161,10 +159,7 @@ function catchUpHangs(world: World, dice: Dice): boolean {
   advanceTo(world, world.now + SECOND);
   addSeveralServers(world, dice, MOST_SERVERS + 3);
   const before = catchUpOf(world);
-  if (before === null) return false;
-  const deadline = world.now + TIME_TO_CATCH_UP;
-  while (world.now < deadline && catchUpOf(world) === before) advanceTo(world, world.now + SECOND);
-  return catchUpOf(world) === before;
+  return before !== null && !awaitReplication(world, () => catchUpOf(world) !== before);
 }
 
 /** Identifies the catch-up phase that the leader is in, or null. Its rounds share one list of servers. */

@@ -75,7 +75,10 @@ export function createDice(seed: number): Dice {
 
 /** L1 allows twenty election timeouts. */
 export const TIME_TO_ELECT = 20 * DEFAULT_DIALS.electionTimeoutMax;
-const TIME_TO_COMMIT = 5_000_000;
+export const SECOND = 1_000_000;
+const TIME_TO_COMMIT = 5 * SECOND;
+/** Long enough to probe and then send a log of thousands of entries, one per round trip. */
+const TIME_TO_REPLICATE = 120 * SECOND;
 
 export function swarm(seed: number, { steps = 60, servers, unsafe = [], on, watch }: SwarmOptions = {}): Swarmed {
   const dice = createDice(seed);
@@ -184,13 +187,18 @@ function progress(world: World, whole: readonly ServerId[]): Missing {
   if (!done) return 'commit';
   if (newestLeader(world) !== leader || leader.server.persistent.currentTerm !== currentTerm) return 'stability';
   if (!isSettled(world)) return 'members';
-  const configuration = configurationNow(world);
-  const { applied } = leader.machine;
-  const level = membersIn(configuration).every(
-    (id) => !whole.includes(id) || nodeOf(world, id).machine.applied === applied,
-  );
-  // One of the others may lead, and not reach all.
-  return level || !whole.includes(leader.id) ? '' : 'copies';
+  // A leader outside `whole` may not reach every member.
+  if (!whole.includes(leader.id)) return '';
+  const reachable = membersIn(configurationNow(world)).filter((id) => whole.includes(id));
+  const isUpToDate = (id: ServerId): boolean => nodeOf(world, id).machine.applied === leader.machine.applied;
+  return awaitReplication(world, () => reachable.every(isUpToDate)) ? '' : 'copies';
+}
+
+/** Runs until `isDone` holds, and returns false if it still does not after `TIME_TO_REPLICATE`. */
+export function awaitReplication(world: World, isDone: () => boolean): boolean {
+  const deadline = world.now + TIME_TO_REPLICATE;
+  while (world.now < deadline && !isDone()) advanceTo(world, world.now + SECOND);
+  return isDone();
 }
 
 /**
