@@ -9,7 +9,15 @@ export type { Syllabus } from './lessons/lessons.ts';
 export type { Actions } from './parts.ts';
 export type * from './run/state.ts';
 export type * from './scenarios/state.ts';
-export { hasLeft, isTold, presentStep, sameAsToldUntil, type StoryStep, toldBranch } from './scenarios/story.ts';
+export {
+  hasLeft,
+  isTold,
+  ownActs,
+  presentStep,
+  sameAsToldUntil,
+  type StoryStep,
+  toldBranch,
+} from './scenarios/story.ts';
 export { whyNotAsked } from './scenarios/telling.ts';
 export { isLocal, type OpensAt, type ShareLink } from './sharing/sharing.ts';
 export { asksHere } from './sharing/story.ts';

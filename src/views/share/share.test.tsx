@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import type { OpenLesson, ShareLink } from '../../store/index.ts';
+import { startScene } from '../../store/testing/scene.ts';
 import { scene } from '../../components/testing/scene.ts';
 import { show } from '../../components/testing/show.ts';
 import { CodePart } from './CodeDialog.tsx';
@@ -43,6 +44,15 @@ test('of a lesson its step comes first, and the bare moment second', () => {
   expect(placesIn(shown({ ...open, ofScenario: true }))).not.toContain('step');
   expect(projected(shown(open))).toBe('step');
   expect(projected(shown(null))).toBe('moment');
+});
+
+test('after a student acts at a question, the default link includes those actions', async () => {
+  const { actions, state } = await startScene();
+  const ask = { question: 'Can S2 win?', answers: [{ text: 'Yes', right: true }, { text: 'No' }] };
+  await actions.openScenarioText(JSON.stringify({ raftarium: 1, title: 'A task', steps: [{ ask }] }));
+  expect(placesIn(state())[0]).toBe('question');
+  await actions.command('timeout', { server: 2 });
+  expect(placesIn(state()).slice(0, 2)).toEqual(['moment', 'question']);
 });
 
 test('where a link reaches nobody the file is offered', () => {
