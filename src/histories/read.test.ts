@@ -53,6 +53,7 @@ describe('syntax', () => {
     [line('"return":02'), 'not valid JSON at column 53'],
     [`{"a":${'['.repeat(10_000)}`, 'nested more than 100 levels'],
     ['client,op,key', 'not a JSON object'],
+    [`${a}; ${b}`, 'not a JSON object'],
     ['[[1]]', 'not a JSON object'],
   ])('rejects %.40s', (text, problem) =>
     expect(readHistory(`\r\n${text}`)).toMatchObject({ ok: false, line: 2, problem: expect.stringContaining(problem) }),

@@ -9,7 +9,11 @@ const STRING_OR_COMMENT = {
   json: /"[^"\\\n]*(?:\\.[^"\\\n]*)*"|\/\/.*|\/\*[^]*?(?:\*\/|$)/y,
   edn: /"[^"\\]*(?:\\[^][^"\\]*)*"|;.*|\\[^]/y,
 } as const;
-const BETWEEN_RECORDS = new RegExp(String.raw`[\s,]+|${COMMENT.source}|#[a-z][\w./-]*`, 'iy');
+/** Commas, comments and, in EDN, the tag of a record. A semicolon starts a comment only in EDN. */
+const BETWEEN_RECORDS = {
+  json: new RegExp(String.raw`[\s,]+|(?!;)(?:${COMMENT.source})`, 'y'),
+  edn: new RegExp(String.raw`[\s,]+|${COMMENT.source}|#[a-z][\w./-]*`, 'iy'),
+} as const;
 const CLOSERS: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' };
 /** The JSON parser is recursive, so deeper nesting could overflow the stack. */
 const MAX_DEPTH = 100;
@@ -21,19 +25,20 @@ const EXAMPLES = {
 
 export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<Span> {
   const spanAt = createLocator(text);
+  const between = BETWEEN_RECORDS[syntax];
   let list: Span | null = null;
   let discardNext = false;
   for (let offset = 0; offset < text.length;) {
     const character = text[offset]!;
-    BETWEEN_RECORDS.lastIndex = offset;
+    between.lastIndex = offset;
     if (character === '{') {
       const restOfLine = spanAt(offset);
       offset = findRecordEnd(text, offset, syntax, restOfLine);
       if (!discardNext)
         yield { line: restOfLine.line, column: restOfLine.column, start: restOfLine.start, end: offset };
       discardNext = false;
-    } else if (BETWEEN_RECORDS.test(text)) {
-      offset = BETWEEN_RECORDS.lastIndex;
+    } else if (between.test(text)) {
+      offset = between.lastIndex;
     } else if (syntax === 'edn' && text.startsWith('#_', offset)) {
       discardNext = true;
       offset += 2;
