@@ -1,3 +1,4 @@
+import { lazy } from 'react';
 import { actions, useStore, type State } from '../store/index.ts';
 import { FoundActs } from './FoundActs.tsx';
 import { keyRows, presentationRows } from './keyRows.ts';
@@ -15,6 +16,11 @@ import { Branches } from '../views/dialogs/Branches.tsx';
 import { CodeDialog } from '../views/share/CodeDialog.tsx';
 import { ShareDialog } from '../views/share/ShareDialog.tsx';
 
+/** Few visits need this dialog, so it is not loaded with the others. */
+const HistoryDialog = lazy(() =>
+  import('../views/history/HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
+);
+
 const dialogs = {
   search: FoundActs,
   newRun: NewRun,
@@ -28,6 +34,7 @@ const dialogs = {
   members: ChangeMembers,
   sixWays: SixWays,
   stretch: Stretch,
+  history: HistoryDialog,
   share: ShareDialog,
   code: CodeDialog,
 };

@@ -5,7 +5,7 @@ import { rowLayout } from './rows.ts';
 const ROOM = { base: 0, scale: 1, width: 600, now: 600, playing: true, row: 36 };
 
 const told = (from: number, to: number, number = 0): ToldBar => ({
-  bar: { id: from, client: 1, op: 'get', key: 'x', value: '1', outcome: 'done', from, to, event: to },
+  bar: { id: from, outcome: 'done', from, to },
   texts: ['reads x=1'],
   number,
 });

@@ -16,15 +16,18 @@ export interface BarRoom {
   readonly row: number;
 }
 
-export interface ToldBar {
-  readonly bar: Bar;
+/** What it takes to place and draw a bar, for a simulated operation or a recorded one. */
+export type BarSpan = Pick<Bar, 'id' | 'from' | 'to' | 'point' | 'outcome' | 'stale'>;
+
+export interface ToldBar<B extends BarSpan = BarSpan> {
+  readonly bar: B;
   /** The longest first. */
   readonly texts: readonly string[];
   /** Its place in the conflict; 0 for none. */
   readonly number: number;
 }
 
-export interface PlacedBar extends ToldBar {
+export interface PlacedBar<B extends BarSpan = BarSpan> extends ToldBar<B> {
   readonly left: number;
   readonly right: number;
   /** Its middle, from the top of the row. */
@@ -57,13 +60,13 @@ const APART = 12;
 const OUTSIDE = 2000;
 
 /** `bars`: in the order of their calls. No words stand on the first `covered` pixels. */
-export function placeBars(bars: readonly ToldBar[], room: BarRoom, covered = 0): PlacedBar[] {
+export function placeBars<B extends BarSpan>(bars: readonly ToldBar<B>[], room: BarRoom, covered = 0): PlacedBar<B>[] {
   const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(room.width + OUTSIDE, (at - room.base) * room.scale));
   const placed = overlapping(bars).flatMap((lanes) => {
     const pitch = (room.row - 2) / lanes.length;
     const height = lanes.length === 1 ? Math.min(HIGHEST, pitch - 4) : Math.min(HIGHEST, 0.88 * pitch);
     return lanes.flatMap((lane, i) =>
-      lane.map((told): PlacedBar => {
+      lane.map((told): PlacedBar<B> => {
         const { from, point } = told.bar;
         const to = room.playing ? told.bar.to : Math.min(told.bar.to, room.now);
         const [left, right] = [Math.min(x(from), x(to) - NARROWEST), x(to)];
@@ -80,8 +83,8 @@ export function placeBars(bars: readonly ToldBar[], room: BarRoom, covered = 0):
 }
 
 /** Groups of bars that overlap in time, each in as few lanes as it takes. */
-function overlapping(bars: readonly ToldBar[]): ToldBar[][][] {
-  const groups: ToldBar[][][] = [];
+function overlapping<B extends BarSpan>(bars: readonly ToldBar<B>[]): ToldBar<B>[][][] {
+  const groups: ToldBar<B>[][][] = [];
   for (const told of bars) {
     const isFree = (lane: readonly ToldBar[]): boolean => lane.at(-1)!.bar.to <= told.bar.from;
     const lanes = groups.at(-1) ?? [];
@@ -96,7 +99,11 @@ function overlapping(bars: readonly ToldBar[]): ToldBar[][][] {
 type Span = Pick<PlacedBar, 'left' | 'right' | 'y' | 'height'>;
 
 /** Those of the conflict choose first. */
-function labelled(bars: readonly PlacedBar[], others: readonly Span[], edge: number): PlacedBar[] {
+function labelled<B extends BarSpan>(
+  bars: readonly PlacedBar<B>[],
+  others: readonly Span[],
+  edge: number,
+): PlacedBar<B>[] {
   const taken: Span[] = [...others, ...bars.map(reachOf)];
   return bars
     .toSorted((a, b) => b.number - a.number)

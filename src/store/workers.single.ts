@@ -1,5 +1,6 @@
 /** A page that is one file has no other to start a worker from: here the workers' texts are part of the page's. */
 import Experiments from '../experiments/entry.ts?worker&inline';
+import HistoryWorker from '../histories/entry.ts?worker&inline';
 import Searches from '../questions/worker/entry.ts?worker&inline';
 import Simulation from '../worker/entry.ts?worker&inline';
 import type { WorkerLike } from './run/connection.ts';
@@ -7,3 +8,4 @@ import type { WorkerLike } from './run/connection.ts';
 export const startSimulation = (): WorkerLike => new Simulation();
 export const startExperiments = (): WorkerLike => new Experiments();
 export const startSearches = (): WorkerLike => new Searches();
+export const startHistoryWorker = (): WorkerLike => new HistoryWorker();

@@ -10,3 +10,6 @@ export const startExperiments = (): WorkerLike =>
 
 export const startSearches = (): WorkerLike =>
   new Worker(new URL('../questions/worker/entry.ts', import.meta.url), { type: 'module' });
+
+export const startHistoryWorker = (): WorkerLike =>
+  new Worker(new URL('../histories/entry.ts', import.meta.url), { type: 'module' });

@@ -1,19 +1,19 @@
 import { ARROW, BADGE, BAR_TEXT, type PlacedBar } from '../../geometry/client-bars.ts';
-import { barName, conflictSign } from '../../narration/barWords.ts';
-import type { Bar } from '../../sim/answers/types.ts';
-import { actions } from '../../store/index.ts';
 import styles from './bars.module.css';
 
 interface Props {
   readonly placed: PlacedBar;
-  /** The operations that no order explains. */
-  readonly conflicting: readonly Bar[];
+  /** The tooltip. */
+  readonly name: string;
+  /** The text of its badge, if it is part of a conflict. */
+  readonly sign: string;
   /** It has the focus, or its end is selected. */
   readonly ringed: boolean;
+  readonly onClick: () => void;
 }
 
 /** One operation from its call to its answer. Without an answer it stays open: it may yet take effect. */
-export function BarShape({ placed, conflicting, ringed }: Props) {
+export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
   const { bar, number, left, right, y, height, point, badge, label } = placed;
   const half = height / 2;
   const gap = label?.across ? BAR_TEXT / 2 : 0;
@@ -25,9 +25,9 @@ export function BarShape({ placed, conflicting, ringed }: Props) {
       data-stale={bar.stale}
       data-conflict={number > 0 || undefined}
       transform={`translate(0 ${y})`}
-      onClick={() => actions.seekEvent(bar.event)}
+      onClick={onClick}
     >
-      <title>{barName(bar, conflicting)}</title>
+      <title>{name}</title>
       {bar.outcome === 'unknown' ? (
         <>
           <path className={styles.box} d={`M${right},${-half}H${left}V${half}H${right}`} />
@@ -43,7 +43,7 @@ export function BarShape({ placed, conflicting, ringed }: Props) {
         <g className={styles.badge} transform={`translate(${badge} 0)`}>
           <rect x={-BADGE / 2} y={-BADGE / 2} width={BADGE} height={BADGE} rx="3" />
           <text y="4.6" fontSize={BAR_TEXT} textAnchor="middle">
-            {conflictSign(number, conflicting.length)}
+            {sign}
           </text>
         </g>
       )}

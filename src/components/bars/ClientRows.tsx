@@ -2,7 +2,7 @@ import { range, sum } from 'd3';
 import { memo, useCallback, useMemo } from 'react';
 import { BAR_TEXT, placeBars } from '../../geometry/client-bars.ts';
 import { textWidth } from '../../geometry/text.ts';
-import { barLabels, barName } from '../../narration/barWords.ts';
+import { barLabels, barName, conflictSign } from '../../narration/barWords.ts';
 import type { Bar } from '../../sim/answers/types.ts';
 import type { Micros } from '../../sim/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
@@ -96,7 +96,9 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
                   <BarShape
                     key={one.bar.id}
                     placed={one}
-                    conflicting={conflicting}
+                    name={barName(one.bar, conflicting)}
+                    sign={conflictSign(one.number, conflicting.length)}
+                    onClick={() => actions.seekEvent(one.bar.event)}
                     ringed={focused ? at.row === i && at.column === j + 1 : one.bar.event === event}
                   />
                 ))}

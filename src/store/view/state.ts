@@ -50,6 +50,7 @@ export interface ViewState {
     | 'code'
     | 'members'
     | 'sixWays'
+    | 'history'
     | 'stretch';
   readonly notices: readonly Notice[];
   readonly hint: 'crashLeader' | 'none';

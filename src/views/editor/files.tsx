@@ -18,7 +18,7 @@ export function watchDrops(): () => void {
     const file = event.dataTransfer?.files[0];
     if (!file) return;
     event.preventDefault();
-    bringFile(file);
+    void openFile(file);
   };
   window.addEventListener('dragover', over);
   window.addEventListener('drop', drop);
@@ -26,6 +26,14 @@ export function watchDrops(): () => void {
     window.removeEventListener('dragover', over);
     window.removeEventListener('drop', drop);
   };
+}
+
+/** A history is checked in its dialog. Any other file goes to the editor, which also reports unreadable files. */
+async function openFile(file: File): Promise<void> {
+  const isHistory = await import('../../store/history/index.ts')
+    .then(({ openIfHistory }) => openIfHistory(file))
+    .catch(() => false);
+  if (!isHistory) bringFile(file);
 }
 
 /** To the editor, which is opened for it where it is not yet. */
@@ -47,7 +55,7 @@ export function takeFiles(take: (file: File) => void): () => void {
   };
 }
 
-/** Opens the file chooser for one scenario file. */
+/** Opens the file chooser for one scenario or history file. */
 export function FileButton({ label }: { readonly label: string }) {
   const input = useRef<HTMLInputElement>(null);
   return (
@@ -56,12 +64,12 @@ export function FileButton({ label }: { readonly label: string }) {
       <input
         ref={input}
         type="file"
-        accept=".json,application/json"
+        accept=".json,application/json,.jsonl,.ndjson,.edn,.log,.txt"
         hidden
         aria-label={label}
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
-          if (file) bringFile(file);
+          if (file) void openFile(file);
           // The same file again is a file again.
           currentTarget.value = '';
         }}

@@ -14,7 +14,7 @@ export const words = {
     `The run is here in ${steps === 1 ? '1 step' : `${steps} steps`}. Add notes and “expect”.`,
   noRun: 'There is no run to record yet.',
   openFile: 'Open a file',
-  dropNote: 'Or drop one anywhere on the page.',
+  dropNote: 'Or drop a scenario file or a client history anywhere on the page.',
   empty: 'New, empty',
   emptied: 'Here is an empty scenario.',
   takeBack: 'Take back the text before',

@@ -1,0 +1,67 @@
+import type { ReactNode } from 'react';
+import { TickOrCross } from '../../components/question/TickOrCross.tsx';
+import { Button } from '../../design/controls/index.ts';
+import type { HistoryProblem, HistorySummary } from '../../store/history/index.ts';
+import { words } from './words.ts';
+import styles from './History.module.css';
+
+interface VerdictProps {
+  readonly name: string;
+  readonly summary: HistorySummary;
+  readonly isEmpty: boolean;
+  readonly initial: string | null;
+  readonly onInitial: (initial: string) => void;
+}
+
+export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: VerdictProps): ReactNode {
+  const { verdict, size, explanation, conflictSize, suggestedInitial, warnings } = summary;
+  const lead = {
+    linearizable: isEmpty ? words.empty : words.linearizable,
+    notLinearizable: words.conflict(conflictSize),
+    undecided: words.undecided,
+  }[verdict];
+  return (
+    <>
+      <div className={styles.verdict} data-verdict={verdict}>
+        <div className={styles.heading}>
+          {verdict !== 'undecided' && <TickOrCross right={verdict === 'linearizable'} />}
+          <h3>{words.verdicts[verdict]}</h3>
+          <span>{words.file(name, size)}</span>
+        </div>
+        <p>{[lead, ...explanation, ...(initial === null ? [] : [words.initial(initial)])].join(' ')}</p>
+        {suggestedInitial !== null && (
+          <Button onClick={() => onInitial(suggestedInitial)}>{words.tryInitial(suggestedInitial)}</Button>
+        )}
+      </div>
+      {warnings.length > 0 && (
+        <ul className={styles.warnings} aria-label={words.warnings}>
+          {warnings.map(([warning, line]) => (
+            <li key={warning}>
+              <b>{words.line(line)}</b>
+              {warning}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+export function HistoryRejection(props: { readonly name: string; readonly problem: HistoryProblem }): ReactNode {
+  const { line, problem, source } = props.problem;
+  return (
+    <>
+      <div className={styles.verdict}>
+        <div className={styles.heading}>
+          <h3>{words.rejected(props.name)}</h3>
+        </div>
+        <p>
+          {line > 0 && <b>{words.line(line)}</b>}
+          {problem}
+        </p>
+        {source !== '' && <code>{source}</code>}
+      </div>
+      <p className={styles.formats}>{words.formats}</p>
+    </>
+  );
+}
