@@ -59,11 +59,8 @@ export function paramProblem(param: Param, value: unknown): string | null {
 /** A sentence to append to an error if `input` names a server past the limit; otherwise ''. */
 export function serverLimitNote(input: unknown): string {
   const parts = [input].flat(2).filter((part) => typeof part === 'string' || typeof part === 'number');
-  const isPastLimit =
-    parts
-      .join(' ')
-      .match(/\d+/g)
-      ?.some((digits) => Number(digits) > LAST_SERVER) === true;
+  const numbers = parts.join(' ').match(/\d+/g) ?? [];
+  const isPastLimit = numbers.some((digits) => Number(digits) > LAST_SERVER);
   return isPastLimit ? ` A cluster has at most ${LAST_SERVER} servers, S1 to S${LAST_SERVER}.` : '';
 }
 
