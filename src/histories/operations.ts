@@ -80,7 +80,7 @@ function readResponse(fields: Fields, request: Action, mayBeStored: MayBeStored,
     return { action: request, end: null };
   }
   if (end !== null) {
-    const action = withResult(fields, request, mayBeStored);
+    const action = withResult(fields, request, mayBeStored, warn);
     if (request.op === 'get' && result === undefined) warn('A get without “result” is not checked.', line);
     return { action, end };
   }
@@ -94,7 +94,7 @@ function readResponse(fields: Fields, request: Action, mayBeStored: MayBeStored,
 }
 
 /** Adds the result of a completed operation to its request. */
-function withResult(fields: Fields, request: Action, mayBeStored: MayBeStored): Action {
+function withResult(fields: Fields, request: Action, mayBeStored: MayBeStored, warn: Warn): Action {
   const result = fields.raw('result');
   if (result === undefined) return request;
   switch (request.op) {
@@ -115,7 +115,14 @@ function withResult(fields: Fields, request: Action, mayBeStored: MayBeStored): 
       if (result === null || result === '' || outcome === 'success') return request;
       // Some stores reply with the key's old or new value. The checker doesn't use it.
       const text = isScalar(result) && result !== false ? String(result) : null;
-      if (text !== null && (text === request.value || (outcome === undefined && mayBeStored(text)))) return request;
+      if (text !== null && text === request.value) return request;
+      if (text !== null && outcome === undefined && mayBeStored(text)) {
+        warn(
+          'The “result” of this write is taken to be the key’s value, not a status, and is not checked.',
+          fields.span.line,
+        );
+        return request;
+      }
       throw fields.error(
         `“result” is ${showDatum(result)}, so it is unclear whether this write took effect. If it did, leave out “result”. ${OUTCOME_ADVICE}`,
       );

@@ -113,10 +113,11 @@ describe('fields', () => {
     expect(readHistory(get('none'), 'none').ok).toBe(true);
   });
 
-  test('a put may return the previous value', () =>
-    expect(
-      readValid(`${put('"return":2')}\n${line('"op":"put","value":"w","result":"v","return":3')}`).operations[1],
-    ).toMatchObject({ value: 'w', return: 3 }));
+  test('a put may return the previous value, with a warning', () => {
+    const file = readValid(`${put('"return":2')}\n${line('"op":"put","value":"w","result":"v","return":3')}`);
+    expect(file.operations[1]).toMatchObject({ value: 'w', return: 3 });
+    expect([...file.warnings]).toEqual([[expect.stringContaining('not a status'), 2]]);
+  });
 
   test.each([
     [line('"op":"swap"'), '“op” must be get, read, put, write, set, append, cas, delete or increment, not "swap".'],
