@@ -20,7 +20,7 @@ export async function measure() {
     for (const speed of [1, 100]) {
       const name = `${servers} servers, ${speed}x`;
       const result = await measureApp(name, VIEWPORT, (page, address) => drive(page, address, servers, speed));
-      const dropped = (100 * result.dropped) / result.frames;
+      const dropped = (100 * result.dropped) / (result.frames + result.dropped);
       rows.push(
         {
           figure: `${name}, frame p95`,
