@@ -139,3 +139,10 @@ test.each([
 ])('the row %j is not read as a log', (text, problem) => {
   expect(read(text)).toMatchObject({ logs: [expect.stringContaining(problem)] });
 });
+
+test('a row for S52 is rejected with the limit', () => {
+  expect(parseLogTable('S1: 1\nS52: 1 2')).toEqual({
+    ok: false,
+    problem: 'The table has a row for S52. A cluster has at most 51 servers, S1 to S51.',
+  });
+});

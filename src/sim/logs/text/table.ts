@@ -1,6 +1,6 @@
 /** Parses the layout of a table of logs: its rows, their labels and its index row. `parseLogs` reads the terms. */
 import type { Index, ServerId } from '../../../raft/types.ts';
-import { type Parsed, show } from '../../commands/parse.ts';
+import { type Parsed, serverLimitNote, show } from '../../commands/parse.ts';
 import { type LabeledRow, labelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalize.ts';
 import { contentLines, type Line, splitLine } from './rows.ts';
@@ -162,6 +162,9 @@ function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: st
   }
   if (rows.every(({ server }) => server !== null && server > 0)) {
     const sorted = rows.toSorted((a, b) => a.server! - b.server!);
+    const last = sorted.at(-1)!.server!;
+    const limit = serverLimitNote(last);
+    if (limit !== '') throw new TableError(`The table has a row for S${last}.${limit}`);
     const first = sorted[0]!.server!;
     const gap = sorted.findIndex(({ server }, i) => server !== first + i);
     if (gap >= 0) throw new TableError(missingRowText(first + gap));
