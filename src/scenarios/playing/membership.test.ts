@@ -96,6 +96,27 @@ describe('switching membersAtApply on', () => {
   });
 });
 
+test('switching membersAtApply off is rejected until a deposed leader has stepped down', () => {
+  const exchange = (from: string, to: string) => [
+    { do: 'deliver', message: { type: 'AppendEntries', from, to } },
+    { do: 'deliver', message: { type: 'AppendEntriesResponse', from: to, to: from } },
+  ];
+  // S1 applies {S1, S2}. S3 still uses {S1, S2, S3}, wins term 2 with S2's vote, and commits an entry without S1.
+  const history = played({ ...MANUAL, membersAtApply: true }, [
+    ...ELECT_S1,
+    { do: 'removeServer', server: 'S3' },
+    ...exchange('S1', 'S2'),
+    ...exchange('S1', 'S3'),
+    { do: 'partition', sides: [['S1']] },
+    { do: 'timeout', server: 'S3' },
+    { do: 'deliverAll', expect: { role: { S1: 'leader' }, commitIndex: { S1: 2, S2: 3, S3: 3 } } },
+  ]);
+  const switchOff = () => issue(history, 'setOption', { option: 'membersAtApply', state: 'off' }).refusal;
+  expect(switchOff()).toEqual({ reason: 'staleLeader', facts: { server: 1 } });
+  issue(history, 'crash', { server: 1 });
+  expect(switchOff()).toBeNull();
+});
+
 test('a change is aborted when one of two new servers is dead, although clients keep the other one busy', () => {
   const history = played({ servers: 3, dials: { writeRate: 10 } }, [
     { at: 1000, do: 'changeMembers', voters: 'S1-S5' },

@@ -1,8 +1,9 @@
 /**
  * When `membersAtApply` may be switched. The option decides which configuration a server uses while its log holds an
- * unapplied configuration entry. Switching while such an entry exists can leave two servers two configurations apart,
- * and their majorities need not overlap.
+ * unapplied configuration entry. Switching at the wrong time can leave two servers two configurations apart, and their
+ * majorities need not overlap.
  */
+import { changeIndexOf } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Index, ServerId } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
@@ -14,20 +15,37 @@ import { refuse } from './refusals.ts';
 
 /** Why the option cannot be switched now, or null if it can. */
 export function refusalToSwitchAtApply(world: World): Refusal | null {
-  // With the option off, a server uses a configuration as soon as it has the entry. So messages and disk writes that are
-  // still pending matter only when the option is switched on.
-  const switchesOn = world.options.membersAtApply !== true;
-  const unsettled = world.nodes.find((node) => {
-    const versions = [node.server.persistent, node.durable];
-    if (switchesOn) versions.push(...node.writes.map(({ persistent }) => persistent));
-    return versions.some(({ log }) => hasUnappliedConfiguration(node, log));
-  });
+  const unsettled = world.nodes.find((node) =>
+    [node.server.persistent, node.durable].some(({ log }) => hasUnappliedConfiguration(node, log)),
+  );
   if (unsettled !== undefined) return refuse('membersUnsettled', { server: unsettled.id });
-  for (const { to, body } of switchesOn ? pendingMessages(world) : []) {
+  return world.options.membersAtApply === true ? refusalToSwitchOff(world) : refusalToSwitchOn(world);
+}
+
+/** A pending disk write or message could still give a server a configuration entry that it would then not use. */
+function refusalToSwitchOn(world: World): Refusal | null {
+  const writing = world.nodes.find((node) =>
+    node.writes.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
+  );
+  if (writing !== undefined) return refuse('membersUnsettled', { server: writing.id });
+  for (const { to, body } of pendingMessages(world)) {
     const index = unappliedConfigurationIn(world, to, body);
     if (index !== null) return refuse('configurationInFlight', { server: to, index });
   }
   return null;
+}
+
+/**
+ * A newer leader may have been elected, and may have committed entries, under the configuration before the latest one. A
+ * deposed leader could then move to the configuration after the latest one without asking anyone.
+ */
+function refusalToSwitchOff({ nodes }: World): Refusal | null {
+  const newestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
+  const deposed = nodes.find(({ status, server: { persistent, volatile } }) => {
+    const leads = status !== 'down' && volatile.role.name === 'leader';
+    return leads && persistent.currentTerm < newestTerm && changeIndexOf(persistent.log) > 0;
+  });
+  return deposed === undefined ? null : refuse('staleLeader', { server: deposed.id });
 }
 
 /** A restart resets commitIndex, so the server may have to learn again that the entry is committed. */

@@ -66,6 +66,8 @@ const SENTENCES = {
   membersAreSo: () => 'These are the members already, or are about to be.',
   membersUnsettled: ({ server }) =>
     `S${server} has not applied its latest configuration entry, so switching now could allow two leaders in one term. Wait until it has.`,
+  staleLeader: ({ server }) =>
+    `S${server} is still the leader of an old term, so switching now could lose committed entries. Wait until it has stepped down.`,
   configurationInFlight: ({ server, index }) =>
     `Configuration entry ${index} is still on its way to S${server}, so switching now could allow two leaders in one term. Wait until S${server} has applied it, or the message is lost.`,
   tooManyServers: ({ servers }) => `A run has at most ${servers} servers.`,
