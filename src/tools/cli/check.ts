@@ -26,7 +26,7 @@ to demand that, expect "linearizable": true.
 
 A submission must start from the task's cluster, play the task's opening steps (those up
 to its last question, if it has one), and meet the task's "expect" at its end. It must not
-switch rules or options, change settings that the task sets, or restart a server with
+switch rules, change options or settings that the task sets, or restart a server with
 persistent state lost. A task without a cluster and steps accepts any cluster and options.
 
 Exit code: 0 if all is well; 1 if an expectation failed, a submission did not follow its task,

@@ -11,7 +11,7 @@ import {
   type WayId,
   type World,
 } from '../../sim/index.ts';
-import { optionOf } from '../../sim/options.ts';
+import { OPTIONS, PRESET_OPTIONS, type PresetId, presetNamed, type Switches, switchesOf } from '../../sim/options.ts';
 import { timeText } from './summary.ts';
 import type { Task, TaskFailure } from './task.ts';
 
@@ -43,11 +43,13 @@ function changeBy({ name, args }: RunCommand, task: Task, given: World): string 
       if (args['lose'] === 'none' || needsUnsafeAction(task, given)) return null;
       return `restarts S${String(args['server'])} with persistent state lost (${String(args['lose'])})`;
     case 'setOption':
-      return task.definesStart ? `turns ${optionOf(args['option'] as OptionId).label} ${String(args['state'])}` : null;
+      return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, given);
     case 'setPreset':
-      return task.definesStart ? `switches to the ${String(args['preset'])} preset` : null;
+      return optionChange(presetNamed(args['preset'] as PresetId).switches, task, given);
     case 'setReads':
-      return readChange(args['way'] as WayId, task, given) ?? impliedOptions(args['way'] as WayId, task, given);
+      return (
+        readChange(args['way'] as WayId, task, given) ?? optionChange(switchesFor(args['way'] as WayId), task, given)
+      );
     case 'read':
       return args['way'] === 'usual' ? null : readChange(args['way'] as WayId, task, given);
     case 'setDial':
@@ -73,11 +75,16 @@ function readChange(way: WayId, { stated }: Task, { run, clients }: World): stri
   return isFixed && way !== clients.reads ? `uses the read method “${way}” instead of “${clients.reads}”` : null;
 }
 
-/** Choosing lease reads turns on the options that leases need. */
-function impliedOptions(way: WayId, { definesStart }: Task, { options }: World): string | null {
-  const turnedOn = (Object.keys(switchesFor(way)) as OptionId[]).filter((id) => options[id] !== true);
-  if (!definesStart || turnedOn.length === 0) return null;
-  return `turns on ${turnedOn.map((id) => optionOf(id).label).join(', ')} by choosing ${way} reads`;
+/** A student may switch the options that the task's cluster and opening steps don't set. */
+function optionChange(switches: Partial<Switches>, { stated, scenario }: Task, { run, options }: World): string | null {
+  const setsPreset = stated.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
+  const isFixed = (id: OptionId): boolean =>
+    stated.has(id) ||
+    (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
+    run.commands.some(({ args }) => args['option'] === id) ||
+    options[id] !== switchesOf(scenario.start)[id];
+  const changed = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
+  return changed === undefined ? null : `turns ${changed.label} ${switches[changed.id] === true ? 'on' : 'off'}`;
 }
 
 function dialChange(id: string, value: number, { stated }: Task, { run, dials }: World): string | null {

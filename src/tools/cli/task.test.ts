@@ -145,7 +145,13 @@ describe('the opening steps', () => {
 });
 
 describe('changes during the run', () => {
-  const fixed = { ...cluster, reads: 'log', unsafe: ['commitsByCount'], dials: { loss: 100, retries: 1, clients: 2 } };
+  const fixed = {
+    ...cluster,
+    preVote: false,
+    reads: 'log',
+    unsafe: ['commitsByCount'],
+    dials: { loss: 100, retries: 1, clients: 2 },
+  };
 
   test.each([
     [[ruleOff], 'turns rule votesTwice off'],
@@ -153,7 +159,7 @@ describe('changes during the run', () => {
     [[{ do: 'setRule', rule: 'commitsByCount', state: 'on' }], 'turns rule commitsByCount on'],
     [diskLoss, 'At 0.010 s: The submission restarts S3 with persistent state lost (vote)'],
     [[{ do: 'setOption', option: 'preVote', state: 'on' }], 'turns PreVote on'],
-    [[{ do: 'setPreset', preset: 'etcd' }], 'switches to the etcd preset'],
+    [[{ do: 'setPreset', preset: 'etcd' }], 'turns PreVote on'],
     [[{ do: 'setReads', way: 'any' }], 'uses the read method “any” instead of “log”'],
     [[{ do: 'read', key: 'x', way: 'any' }], 'uses the read method “any” instead of “log”'],
     [[{ do: 'setDial', dial: 'loss', value: 0 }], 'changes the setting “Loss”'],
@@ -178,9 +184,17 @@ describe('changes during the run', () => {
     return expectFailure({ steps: [lossy] }, { steps: [lossy, { ...lossy, value: 0 }] }, 'changes the setting');
   });
 
-  test('the read method is free if the task states none, unless it turns options on', async () => {
+  test('the read method is free if the task states none, unless it switches an option that the task sets', async () => {
     await expectPass({ cluster }, { cluster, steps: [{ do: 'setReads', way: 'any' }] });
-    await expectFailure({ cluster }, { cluster, steps: [{ do: 'setReads', way: 'lease' }] }, 'by choosing lease reads');
+    const paper = { ...cluster, preset: 'paper' };
+    const steps = [{ do: 'setReads', way: 'lease' }];
+    await expectFailure({ cluster: paper }, { cluster: paper, steps }, 'turns CheckQuorum on');
+  });
+
+  test('an option is free unless the cluster or an opening step sets it', async () => {
+    const preVote = { do: 'setOption', option: 'preVote', state: 'on' };
+    await expectPass({ cluster }, { cluster, steps: [preVote, { do: 'setPreset', preset: 'etcd' }] });
+    await expectFailure({ steps: [preVote] }, { steps: [preVote, { ...preVote, state: 'off' }] }, 'turns PreVote off');
   });
 
   test('a task without a cluster still forbids turning off rules and losing state', async () => {
