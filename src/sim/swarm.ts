@@ -79,6 +79,8 @@ export const SECOND = 1_000_000;
 const TIME_TO_COMMIT = 5 * SECOND;
 /** Long enough to probe and then send a log of thousands of entries, one per round trip. */
 const TIME_TO_REPLICATE = 120 * SECOND;
+/** A broken rule can cause an endless flood of messages. */
+const EVENTS_TO_REPLICATE = 200_000;
 
 export function swarm(seed: number, { steps = 60, servers, unsafe = [], on, watch }: SwarmOptions = {}): Swarmed {
   const dice = createDice(seed);
@@ -194,10 +196,11 @@ function progress(world: World, whole: readonly ServerId[]): Missing {
   return awaitReplication(world, () => reachable.every(isUpToDate)) ? '' : 'copies';
 }
 
-/** Runs until `isDone` holds, and returns false if it still does not after `TIME_TO_REPLICATE`. */
+/** Runs until `isDone` holds, and returns false if it still does not when the time or the events are used up. */
 export function awaitReplication(world: World, isDone: () => boolean): boolean {
   const deadline = world.now + TIME_TO_REPLICATE;
-  while (world.now < deadline && !isDone()) advanceTo(world, world.now + SECOND);
+  const lastEvent = world.events + EVENTS_TO_REPLICATE;
+  while (world.now < deadline && world.events < lastEvent && !isDone()) advanceTo(world, world.now + SECOND);
   return isDone();
 }
 
