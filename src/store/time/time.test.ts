@@ -120,6 +120,8 @@ describe('single steps', () => {
     actions.stepBack();
     await settled();
     expect(state()).toMatchObject({ events: 60, selection: { kind: 'event', event: 59 } });
+    // The texts for the live region are loaded on first use.
+    await vi.dynamicImportSettled();
     expect(state().narration.polite).toMatch(/^Back to /);
     actions.step();
     await settled();
