@@ -2,10 +2,10 @@ import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironmentOptions, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { offline } from './src/tools/build/offline.ts';
+import { serviceWorker } from './src/tools/build/offline.ts';
 import { contentSecurityPolicy } from './src/tools/build/policy.ts';
 import { registries } from './src/tools/build/registries.ts';
-import { single } from './src/tools/build/single.ts';
+import { singleFile } from './src/tools/build/single.ts';
 
 /**
  * What the page begins with is one file, and so is what the worker begins with: in a dozen small ones it compresses
@@ -30,7 +30,7 @@ const isOneFile: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** For any static host: relative addresses, so that it works under any path. */
 const forHosts: UserConfig = {
-  plugins: [contentSecurityPolicy, offline()],
+  plugins: [contentSecurityPolicy, serviceWorker()],
   build: {
     // Inlined assets would be data: addresses, which the policy refuses.
     assetsInlineLimit: 0,
@@ -48,7 +48,7 @@ const forHosts: UserConfig = {
 
 /** `npm run build:single`: one file that works by a double click. */
 const forSticks: UserConfig = {
-  plugins: single(),
+  plugins: singleFile(),
   define: { 'import.meta.env.VITE_SINGLE': 'true' },
   publicDir: false,
   build: {

@@ -1,10 +1,10 @@
 import { defaultRun, type Run } from '../src/sim/index.ts';
-import { createHandler } from '../src/worker/handler.ts';
-import type { Request, ViewPort } from '../src/worker/protocol.ts';
+import { createSimulationService } from '../src/worker/handler.ts';
+import type { SimulationRequest, FrameViewport } from '../src/worker/protocol.ts';
 import { expect, test } from './support/test.ts';
 
 const SECOND = 1_000_000;
-const view: ViewPort = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
+const view: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
 
 /** A troubled life: loss, duplicates, a slow disk, a partition, crashes, writes on both sides. */
 function troubled(): Run {
@@ -32,8 +32,8 @@ function troubled(): Run {
   };
 }
 
-function requests(): readonly Request[] {
-  const frames = Array.from({ length: 30 }, (_, i): Request => {
+function requests(): readonly SimulationRequest[] {
+  const frames = Array.from({ length: 30 }, (_, i): SimulationRequest => {
     return { type: 'frame', n: i + 2, to: (i + 1) * 333_333, budgetMs: 1e9, stopOnKey: false, view };
   });
   return [
@@ -68,7 +68,7 @@ test('the same run has the same history in the browser and in Node, to the bit',
     return answers;
   }, requests());
 
-  const handle = createHandler(() => 0);
+  const handle = createSimulationService(() => 0);
   const here = requests().map((request) =>
     JSON.stringify(handle(request), (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)),
   );

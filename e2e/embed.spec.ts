@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test, type FrameLocator, type Page } from 'playwright/test';
 import { expectAccessible } from './support/axe.ts';
 import { serve, type Host } from './support/host.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 
 // Somebody else's page on one origin, the picture in a frame from another.
 
@@ -59,7 +59,7 @@ test('it waits, plays, is broken and mended by keys, keeps nothing, and opens as
   // Another origin of the same site. A browser may deny storage to a frame of another site, which could then keep nothing anyway.
   await blog.close();
   blog = await serve({ '/': folder }, 'localhost');
-  await hurry(page);
+  await speedUpClock(page);
   const picture = await embed(page, '#cluster?seed=1&servers=5');
   const address = page.frames()[1]!.url();
   await expect(clockOf(picture)).toHaveText('0.000 s');
@@ -118,14 +118,14 @@ test('storage that the browser forbids is not missed', async ({ page, context })
         },
       });
   });
-  await hurry(page);
+  await speedUpClock(page);
   const picture = await embed(page, '&autoplay#cluster?seed=1&servers=3');
   await expect.poll(() => secondsOf(picture)).toBeGreaterThan(0.05);
   await expect(picture.getByText(/keeps nothing/)).toHaveCount(0);
 });
 
 test('the attributes: a span that plays by itself and stops at its end, a theme, a view', async ({ page }) => {
-  await hurry(page);
+  await speedUpClock(page);
   const picture = await embed(page, '&autoplay&from=0.1&to=0.3&theme=dark&view=logs#cluster?seed=1&servers=5');
   await expect(clockOf(picture)).toHaveText('0.300 s', { timeout: 45_000 });
   await expect(picture.getByRole('button', { name: 'Play' })).toBeVisible();

@@ -1,11 +1,11 @@
 import { Cluster } from './cluster.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 
 test('with a keyboard alone: elections, a crash, a partition with two truths, healing, a split vote', async ({
   page,
 }) => {
-  await hurry(page);
+  await speedUpClock(page);
   const cluster = new Cluster(page);
   const { headline } = cluster;
   const press = async (...keys: string[]) => {

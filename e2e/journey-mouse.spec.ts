@@ -1,13 +1,13 @@
 import type { Page } from 'playwright/test';
 import { Cluster } from './cluster.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 
 // A projector's page; the other tests have the size of a laptop.
 test.use({ viewport: { width: 1920, height: 1080 } });
 
 test('with a mouse alone: elections, a crash, a partition with two truths, healing, a split vote', async ({ page }) => {
-  await hurry(page);
+  await speedUpClock(page);
   const cluster = new Cluster(page);
   const { headline } = cluster;
   await cluster.open({ seed: 2 });

@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright/test';
 import { Cluster } from './cluster.ts';
 import { Keyboard } from './keyboard.ts';
 import { expectAccessible } from './support/axe.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 
 /** A lesson as somebody is led through it. "An ordered log" asks for an option, an entry of a log, and a log. */
@@ -38,7 +38,7 @@ class Lesson {
   }
 }
 
-test.beforeEach(({ page }) => hurry(page));
+test.beforeEach(({ page }) => speedUpClock(page));
 
 test('by mouse: predict wrongly, look again, be told why, and go on; each phase is accessible in both themes', async ({
   page,

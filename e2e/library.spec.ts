@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
-import { createHandler } from '../src/worker/handler.ts';
-import type { Request, Response } from '../src/worker/protocol.ts';
+import { createSimulationService } from '../src/worker/handler.ts';
+import type { SimulationRequest, SimulationResponse } from '../src/worker/protocol.ts';
 import { Cluster } from './cluster.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
@@ -256,7 +256,7 @@ const files = readdirSync(folder)
   .filter((name) => name.endsWith('.json'))
   .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));
 
-type Ask = (request: Request) => Promise<Response>;
+type Ask = (request: SimulationRequest) => Promise<SimulationResponse>;
 
 /** Plays every scenario, then the run that it is, up to its end: what failed, and the hash of the state. */
 async function playAll(ask: Ask) {
@@ -285,14 +285,14 @@ test('every scenario passes its expectations here, and ends in the same state as
   const there = await playAll((request) =>
     worker.evaluate(
       (worker, request) =>
-        new Promise<Response>((resolve) => {
+        new Promise<SimulationResponse>((resolve) => {
           worker.addEventListener('message', ({ data }) => resolve(data), { once: true });
           worker.postMessage(request);
         }),
       request,
     ),
   );
-  const handle = createHandler(() => 0);
+  const handle = createSimulationService(() => 0);
   const here = await playAll(async (request) => handle(request));
   expect(here.flatMap(({ failures }) => failures)).toEqual([]);
   expect(new Set(here.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);

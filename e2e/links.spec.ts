@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright/test';
 import { Cluster } from './cluster.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 
 // The address bar: what it says of a run, and what whoever opens it sees.
@@ -143,7 +143,7 @@ test('Back leads from a link to what was looked at before, and past one that can
 
 test('a link that arrives damaged is explained, kept to copy, and the default run plays', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await hurry(page);
+  await speedUpClock(page);
   const cluster = new Cluster(page);
   await cluster.open({ seed: 4 });
   await cluster.goUntil(/^S\d leads term 1/);

@@ -1,7 +1,7 @@
 import { expect, type Page } from 'playwright/test';
 
 /** Someone who cannot see the page: reads its accessibility tree, hears its live regions, and has a keyboard. */
-export class Listener {
+export class ScreenReader {
   readonly page: Page;
 
   constructor(page: Page) {

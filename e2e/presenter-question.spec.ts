@@ -1,12 +1,12 @@
 import { expectAccessible } from './support/axe.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 import { Presentation } from './presentation.ts';
 
 // A lesson in front of a class, on a projector.
 test.use({ viewport: { width: 1920, height: 1080 } });
 
-test.beforeEach(({ page }) => hurry(page));
+test.beforeEach(({ page }) => speedUpClock(page));
 
 test('hands are counted unseen, in the presentation and in the notes, then revealed with what was right', async ({
   page,

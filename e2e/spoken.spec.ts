@@ -1,5 +1,5 @@
-import { Listener } from './listener.ts';
-import { hurry } from './support/hurry.ts';
+import { ScreenReader } from './listener.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 
 /** Of what was offered by number, the option with these words: what "2: S1 and S2." makes the key 2. */
@@ -11,9 +11,9 @@ function keyOf(said: string, words: RegExp): string {
 }
 
 test('a whole lesson from the accessibility tree and the live regions alone, by keyboard alone', async ({ page }) => {
-  const listener = new Listener(page);
+  const listener = new ScreenReader(page);
   await listener.listen();
-  await hurry(page);
+  await speedUpClock(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('#lesson/losing-a-leader');
   const start = await listener.hears(/leads term/);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { Cluster } from './cluster.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 
 test('a run survives a reload', async ({ page }) => {
@@ -35,7 +35,7 @@ test('what was stored and cannot be read is said, kept, and stops nothing', asyn
     for (const key of ['run', 'preferences', 'done', 'progress', 'hintSeen', 'address'])
       localStorage.setItem(`raftarium.${key}`, '{"broken');
   });
-  await hurry(page);
+  await speedUpClock(page);
   const cluster = new Cluster(page);
   await page.goto('./');
   await expect(page.getByRole('list', { name: 'Notices' })).toContainText('cannot be read');

@@ -1,10 +1,10 @@
 import { Cluster } from './cluster.ts';
-import { hurry } from './support/hurry.ts';
+import { speedUpClock } from './support/hurry.ts';
 import { expect, test } from './support/test.ts';
 
 test('a bare address runs at once and follows what matters', async ({ page }) => {
   const cluster = new Cluster(page);
-  await hurry(page);
+  await speedUpClock(page);
   await page.goto('./');
   await expect(cluster.button('Pause')).toBeVisible();
   await expect(cluster.speed).toHaveValue('follow');

@@ -2,8 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { firstCycle, floors, forbiddenImports, isTest, roomOf } from './testing/arrows.ts';
-import { strayClasses } from './testing/classes.ts';
-import { colourLiterals, forbiddenWords, impurities, longestFile, overlong, styleColours } from './testing/words.ts';
+import { findMismatchedClasses } from './testing/classes.ts';
+import {
+  findColorLiterals,
+  findLeftovers,
+  findNondeterminism,
+  MAX_LINES,
+  findLongFile,
+  findStyleColors,
+} from './testing/words.ts';
 
 // The lock of the house: its scanners are tried on small strings first, then on every source.
 
@@ -69,11 +76,11 @@ describe('words', () => {
     'const x = n.toLocaleString();',
     'names.sort((a, b) => a.localeCompare(b));',
     'new Intl.NumberFormat();',
-  ])('impure: %s', (text) => expect(impurities('sim/a.ts', parse('sim/a.ts', text))).toHaveLength(1));
+  ])('impure: %s', (text) => expect(findNondeterminism('sim/a.ts', parse('sim/a.ts', text))).toHaveLength(1));
 
   test.each(['Math.floor(2 ** 32 * Math.max(a, Math.PI));', '// no Date, no Math.random', 'const t = a.performance;'])(
     'pure: %s',
-    (text) => expect(impurities('sim/a.ts', parse('sim/a.ts', text))).toEqual([]),
+    (text) => expect(findNondeterminism('sim/a.ts', parse('sim/a.ts', text))).toEqual([]),
   );
 
   test.each([
@@ -83,7 +90,7 @@ describe('words', () => {
     `const c = 'hsla(1, 2%, 3%)';`,
     '<path fill="red" />',
     '<path stroke="#123456" />',
-  ])('a colour: %s', (text) => expect(colourLiterals('a.tsx', parse('a.tsx', text))).toHaveLength(1));
+  ])('a colour: %s', (text) => expect(findColorLiterals('a.tsx', parse('a.tsx', text))).toHaveLength(1));
 
   test.each([
     `'#figure-8'`,
@@ -91,28 +98,28 @@ describe('words', () => {
     '<path fill="none" stroke="var(--ink)" />',
     '/* #fff */',
     '<a href="#x" />',
-  ])('no colour: %s', (text) => expect(colourLiterals('a.tsx', parse('a.tsx', text))).toEqual([]));
+  ])('no colour: %s', (text) => expect(findColorLiterals('a.tsx', parse('a.tsx', text))).toEqual([]));
 
   test('a colour in a style sheet, but not an id or a comment', () => {
-    expect(styleColours('a.css', '#abc { /* #fff */ color: var(--ink); }')).toEqual([]);
-    expect(styleColours('a.css', '.a { color: #fff; border: 1px solid rgb(0 0 0 / 0.5) }')).toHaveLength(2);
+    expect(findStyleColors('a.css', '#abc { /* #fff */ color: var(--ink); }')).toEqual([]);
+    expect(findStyleColors('a.css', '.a { color: #fff; border: 1px solid rgb(0 0 0 / 0.5) }')).toHaveLength(2);
   });
 
   test('unfinished texts, places on one machine, and long files are found', () => {
-    expect(forbiddenWords('a.ts', ['// FIX', 'ME later'].join(''))).toHaveLength(1);
-    expect(forbiddenWords('a.ts', ["open('", 'tmp', "a')"].join('/'))).toHaveLength(1);
-    expect(forbiddenWords('a.ts', "import './work/a.ts'; fixme")).toEqual([]);
-    expect(overlong('a.ts', 'x\n'.repeat(longestFile + 1))).toHaveLength(1);
-    expect(overlong('a.ts', 'x\n'.repeat(longestFile))).toEqual([]);
+    expect(findLeftovers('a.ts', ['// FIX', 'ME later'].join(''))).toHaveLength(1);
+    expect(findLeftovers('a.ts', ["open('", 'tmp', "a')"].join('/'))).toHaveLength(1);
+    expect(findLeftovers('a.ts', "import './work/a.ts'; fixme")).toEqual([]);
+    expect(findLongFile('a.ts', 'x\n'.repeat(MAX_LINES + 1))).toHaveLength(1);
+    expect(findLongFile('a.ts', 'x\n'.repeat(MAX_LINES))).toEqual([]);
   });
 });
 
 test('a class that a style sheet has not, and one that nobody uses', () => {
   const sheet = { path: 'src/a/A.module.css', text: '/* .old */ .box { margin: 0.5em } .title:hover {}' };
   const source = (text: string) => [{ path: 'src/a/A.tsx', text: `import styles from './A.module.css'; ${text}` }];
-  expect(strayClasses(source('styles.box; styles.title;'), [sheet])).toEqual([]);
-  expect(strayClasses(source('styles.box; styles.titel;'), [sheet])).toHaveLength(2);
-  expect(strayClasses(source('styles[kind]'), [sheet])).toEqual([]);
+  expect(findMismatchedClasses(source('styles.box; styles.title;'), [sheet])).toEqual([]);
+  expect(findMismatchedClasses(source('styles.box; styles.titel;'), [sheet])).toHaveLength(2);
+  expect(findMismatchedClasses(source('styles[kind]'), [sheet])).toEqual([]);
 });
 
 describe('every source', () => {
@@ -139,40 +146,42 @@ describe('every source', () => {
     expect(
       own
         .filter(({ path }) => /^(raft|linearizability|sim)\//.test(path))
-        .flatMap(({ path, source }) => impurities(path, source)),
+        .flatMap(({ path, source }) => findNondeterminism(path, source)),
     ).toEqual([]));
 
   test('holds no colour outside design', () =>
     expect(
-      own.filter(({ path }) => !path.startsWith('design/')).flatMap(({ path, source }) => colourLiterals(path, source)),
+      own
+        .filter(({ path }) => !path.startsWith('design/'))
+        .flatMap(({ path, source }) => findColorLiterals(path, source)),
     ).toEqual([]));
 
   test('takes its colours from the tokens of design', () =>
     expect(
       files
         .filter(({ path }) => path.endsWith('.css') && !path.startsWith('src/design/'))
-        .flatMap(({ path, text }) => styleColours(path, text)),
+        .flatMap(({ path, text }) => findStyleColors(path, text)),
     ).toEqual([]));
 
   test('names the classes that its style sheets have', () => {
     const code = files.filter(({ path }) => /\.tsx?$/.test(path) && !isTest(path));
     expect(
-      strayClasses(
+      findMismatchedClasses(
         code,
         files.filter(({ path }) => path.endsWith('.module.css')),
       ),
     ).toEqual([]);
   });
 
-  test(`has at most ${longestFile} lines`, () =>
+  test(`has at most ${MAX_LINES} lines`, () =>
     expect(
       files
         .filter(({ path }) => /\.(ts|tsx|mjs|css)$/.test(path) && !isTest(path))
-        .flatMap(({ path, text }) => overlong(path, text)),
+        .flatMap(({ path, text }) => findLongFile(path, text)),
     ).toEqual([]));
 
   test('is finished and speaks of the project alone', () =>
-    expect(files.flatMap(({ path, text }) => forbiddenWords(path, text))).toEqual([]));
+    expect(files.flatMap(({ path, text }) => findLeftovers(path, text))).toEqual([]));
 });
 
 function textsOf(folder: string) {

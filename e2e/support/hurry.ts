@@ -4,7 +4,7 @@ import type { Page } from 'playwright/test';
  * The clock of the pages that are opened from now on runs so many times as fast as the presentation's. They show the same, in
  * the same order, and a test that watches a run need not wait for a reader's pace.
  */
-export async function hurry(page: Page, times = 4): Promise<void> {
+export async function speedUpClock(page: Page, times = 4): Promise<void> {
   await page.addInitScript((times) => {
     const { requestAnimationFrame } = window;
     const now = performance.now.bind(performance);

@@ -4,17 +4,17 @@
  * there, a client writes y = 42. Since every part tells where it ends, a command needs no brackets and few commas, and
  * compresses to half of what it takes as a list.
  */
-import { commandNamed, FIRST_CLIENT, type Param, type RunCommand } from '../sim/index.ts';
-import { LETTERS, LEFT_OUT, type Shape, SHAPES, WORDS } from './codes.ts';
-import { Newer, NotARun } from './faults.ts';
-import { createReader, type Reader, small } from './text.ts';
-import { words } from './words.ts';
+import { findCommand, FIRST_CLIENT, type CommandParam, type RunCommand } from '../sim/index.ts';
+import { COMMAND_LETTERS, OMITTED_ARGS, type CommandLayout, COMMAND_LAYOUTS, KEYWORDS } from './codes.ts';
+import { NewerLinkError, InvalidLinkError } from './faults.ts';
+import { createCommandTextReader, type CommandTextReader, encodeSmallNumber } from './text.ts';
+import { linkMessages } from './words.ts';
 
 /** As many as a run may have. */
 const MOST_COMMANDS = 100_000;
 
 /** `from`: the time before which none of them lies. */
-export function toActs(commands: readonly RunCommand[], from: number, shapes = SHAPES): string {
+export function encodeCommands(commands: readonly RunCommand[], from: number, shapes = COMMAND_LAYOUTS): string {
   let [at, after, message] = [from, -1, 0];
   const texts = commands.map((command) => {
     const time = command.at - at;
@@ -35,9 +35,9 @@ export function toActs(commands: readonly RunCommand[], from: number, shapes = S
 }
 
 /** Commands as they stood there: whoever calls it has them parsed. */
-export function fromActs(raw: unknown, from: number, shapes = SHAPES): RunCommand[] {
-  if (typeof raw !== 'string') throw new NotARun(words.commandsUnreadable);
-  const reader = createReader(raw);
+export function decodeCommands(raw: unknown, from: number, shapes = COMMAND_LAYOUTS): RunCommand[] {
+  if (typeof raw !== 'string') throw new InvalidLinkError(linkMessages.commandsUnreadable);
+  const reader = createCommandTextReader(raw);
   const commands: RunCommand[] = [];
   let [at, after, message] = [from, -1, 0];
   while (!reader.atEnd()) {
@@ -46,28 +46,28 @@ export function fromActs(raw: unknown, from: number, shapes = SHAPES): RunComman
     after = time === 0 ? after + place + 1 : place;
     at += time;
     const shape = readShape(reader, shapes);
-    const args: Record<string, unknown> = { ...LEFT_OUT[shape[0]] };
+    const args: Record<string, unknown> = { ...OMITTED_ARGS[shape[0]] };
     for (const { name, type } of paramsOf(shape)) {
       if (type === 'message') message += reader.number();
       args[name] = type === 'message' ? message : readArgument(type, reader);
     }
     commands.push({ at, after, name: shape[0], args: args as RunCommand['args'] });
-    if (commands.length > MOST_COMMANDS) throw new NotARun(words.tooManyCommands(MOST_COMMANDS));
+    if (commands.length > MOST_COMMANDS) throw new InvalidLinkError(linkMessages.tooManyCommands(MOST_COMMANDS));
   }
   return commands;
 }
 
 /** None, one, or so many. */
-const placeText = (place: number): string => (place === 0 ? '' : place === 1 ? '.' : `:${small(place)}`);
+const placeText = (place: number): string => (place === 0 ? '' : place === 1 ? '.' : `:${encodeSmallNumber(place)}`);
 
-function readPlace(reader: Reader): number {
+function readPlace(reader: CommandTextReader): number {
   if (reader.skip('.')) return 1;
   return reader.skip(':') ? reader.small() : 0;
 }
 
 /** The shortest that says all arguments. */
-function shapeOf({ name, args }: RunCommand, shapes: typeof SHAPES): Shape {
-  const leftOut = LEFT_OUT[name] ?? {};
+function shapeOf({ name, args }: RunCommand, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
+  const leftOut = OMITTED_ARGS[name] ?? {};
   const fitting = shapes.filter(
     ([of, ...params]) =>
       of === name &&
@@ -80,54 +80,60 @@ function shapeOf({ name, args }: RunCommand, shapes: typeof SHAPES): Shape {
 }
 
 /** Of a command that no letter stands for: it travels by its name, with all that it has. */
-const wholeShape = (name: string): Shape => [name, ...(commandNamed(name)?.params ?? []).map((param) => param.name)];
+const wholeShape = (name: string): CommandLayout => [
+  name,
+  ...(findCommand(name)?.params ?? []).map((param) => param.name),
+];
 const BY_NAME = '!';
 
-function codeOf(shape: Shape, shapes: typeof SHAPES): string {
-  const letter = LETTERS[shapes.indexOf(shape)];
+function codeOf(shape: CommandLayout, shapes: typeof COMMAND_LAYOUTS): string {
+  const letter = COMMAND_LETTERS[shapes.indexOf(shape)];
   return letter ?? `${BY_NAME}${textOf(shape[0])}`;
 }
 
-function readShape(reader: Reader, shapes: typeof SHAPES): Shape {
+function readShape(reader: CommandTextReader, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
   const code = reader.character();
-  const shape = code === BY_NAME ? wholeShape(reader.text(reader.small())) : shapes[LETTERS.indexOf(code)];
-  if (shape === undefined || commandNamed(shape[0]) === undefined) throw new Newer(words.unknownCommand);
+  const shape = code === BY_NAME ? wholeShape(reader.text(reader.small())) : shapes[COMMAND_LETTERS.indexOf(code)];
+  if (shape === undefined || findCommand(shape[0]) === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
   return shape;
 }
 
-function paramsOf([command, ...names]: Shape): readonly { readonly name: string; readonly type: Param['type'] }[] {
-  const declared = commandNamed(command)?.params ?? [];
+function paramsOf([command, ...names]: CommandLayout): readonly {
+  readonly name: string;
+  readonly type: CommandParam['type'];
+}[] {
+  const declared = findCommand(command)?.params ?? [];
   return names.map((name) => ({ name, type: declared.find((param) => param.name === name)?.type ?? 'integer' }));
 }
 
-function argument(type: Param['type'], value: RunCommand['args'][string]): string {
+function argument(type: CommandParam['type'], value: RunCommand['args'][string]): string {
   switch (type) {
     case 'server':
     case 'target':
-      return small(value as number);
+      return encodeSmallNumber(value as number);
     case 'client':
-      return small((value as number | undefined) ?? FIRST_CLIENT);
+      return encodeSmallNumber((value as number | undefined) ?? FIRST_CLIENT);
     case 'message':
     case 'duration':
     case 'integer':
       return `${value as number},`;
     case 'choice': {
-      const code = WORDS.indexOf(value as string);
-      return code < 0 ? `'${textOf(value as string)}` : small(code);
+      const code = KEYWORDS.indexOf(value as string);
+      return code < 0 ? `'${textOf(value as string)}` : encodeSmallNumber(code);
     }
     case 'text':
       return textOf(value as string);
     case 'servers':
-      return `${(value as readonly number[]).map(small).join('')},`;
+      return `${(value as readonly number[]).map(encodeSmallNumber).join('')},`;
     case 'sides':
-      return `${(value as readonly (readonly number[])[]).map((side) => side.map(small).join('')).join('/')},`;
+      return `${(value as readonly (readonly number[])[]).map((side) => side.map(encodeSmallNumber).join('')).join('/')},`;
   }
 }
 
 /** Its length says where it ends, so it may hold anything. */
-const textOf = (text: string): string => `${small(text.length)}${text}`;
+const textOf = (text: string): string => `${encodeSmallNumber(text.length)}${text}`;
 
-function readArgument(type: Param['type'], reader: Reader): unknown {
+function readArgument(type: CommandParam['type'], reader: CommandTextReader): unknown {
   switch (type) {
     case 'server':
     case 'target':
@@ -149,12 +155,12 @@ function readArgument(type: Param['type'], reader: Reader): unknown {
 }
 
 function wordOf(code: number): string {
-  const word = WORDS[code];
-  if (word === undefined) throw new Newer(words.unknownWord);
+  const word = KEYWORDS[code];
+  if (word === undefined) throw new NewerLinkError(linkMessages.unknownWord);
   return word;
 }
 
-function readSides(reader: Reader): number[][] {
+function readSides(reader: CommandTextReader): number[][] {
   const sides: number[][] = [[]];
   while (!reader.skip(',')) {
     if (reader.skip('/')) sides.push([]);

@@ -33,15 +33,15 @@ export function fromBase64url(text: string): Uint8Array<ArrayBuffer> {
 }
 
 /** The text up to the first character that is no digit. */
-export function digitsAtStart(text: string): string {
+export function takeBase64urlPrefix(text: string): string {
   let length = 0;
   while (length < text.length && (VALUES[text.charCodeAt(length)] ?? -1) >= 0) length++;
   return text.slice(0, length);
 }
 
 /** A number below 2^24 as four digits. */
-export const toFour = (number: number): string =>
+export const encodeUint24 = (number: number): string =>
   [18, 12, 6, 0].map((shift) => DIGITS[(number >>> shift) & 63]!).join('');
 
-export const fromFour = (text: string): number =>
+export const decodeUint24 = (text: string): number =>
   [...text].reduce((number, digit) => number * 64 + DIGITS.indexOf(digit), 0);

@@ -5,10 +5,10 @@
 import type { ArgValue } from '../sim/types.ts';
 
 /** A command, and those of its parameters whose values a link has, in this order. */
-export type Shape = readonly [command: string, ...params: readonly string[]];
+export type CommandLayout = readonly [command: string, ...params: readonly string[]];
 
 /** What parameters are that a shape leaves out. */
-export const LEFT_OUT: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {
+export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {
   addServer: { as: 'voter', leader: 0 },
   changeMembers: { learners: [], leader: 0 },
   compact: { upTo: 0 },
@@ -23,7 +23,7 @@ export const LEFT_OUT: Readonly<Record<string, Readonly<Record<string, ArgValue>
 };
 
 /** The position gives the letter. A command may have several shapes, one of which has all of its parameters. */
-export const SHAPES: readonly Shape[] = [
+export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['crash', 'server'],
   ['restart', 'server'],
   ['pause', 'server'],
@@ -75,10 +75,10 @@ export const SHAPES: readonly Shape[] = [
 ];
 
 /** The letter of a shape is at the same position. */
-export const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
+export const COMMAND_LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /** Words that options and choices are made of. The position is the code; what is not listed travels as it is. */
-export const WORDS: readonly string[] = [
+export const KEYWORDS: readonly string[] = [
   'set',
   'delete',
   'increment',
@@ -136,7 +136,7 @@ export const WORDS: readonly string[] = [
 export const BASE_OPTIONS: Readonly<Record<string, unknown>> = { noop: true, fastBacktrack: true, maxEntries: 64 };
 
 /** Likewise the dials. */
-export const BASE_DIALS: Readonly<Record<string, unknown>> = {
+export const BASE_SETTINGS: Readonly<Record<string, unknown>> = {
   latency: 5000,
   jitter: 5000,
   loss: 0,

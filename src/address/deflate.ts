@@ -1,7 +1,7 @@
 /** The platform's compression, one and the same in browsers and in Node. What comes from a link is bounded as it grows. */
 
 /** No run that a person makes unfolds to more; a few hundred bytes can be made to unfold to gigabytes. */
-export const MOST_BYTES = 4_000_000;
+export const MAX_INFLATED_BYTES = 4_000_000;
 
 export async function deflate(text: string): Promise<Uint8Array> {
   const chunks = await through(new CompressionStream('deflate-raw'), new TextEncoder().encode(text), Infinity);
@@ -11,7 +11,7 @@ export async function deflate(text: string): Promise<Uint8Array> {
 /** `tooLarge` once more than `MOST_BYTES` have come, `damaged` where the bytes are not what `deflate` makes. */
 export async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<{ text: string } | 'tooLarge' | 'damaged'> {
   try {
-    const chunks = await through(new DecompressionStream('deflate-raw'), bytes, MOST_BYTES);
+    const chunks = await through(new DecompressionStream('deflate-raw'), bytes, MAX_INFLATED_BYTES);
     if (chunks === null) return 'tooLarge';
     return { text: new TextDecoder('utf-8', { fatal: true }).decode(joined(chunks)) };
   } catch {

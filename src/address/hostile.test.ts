@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { isBefore, parseRun, SIMULATOR_VERSION } from '../sim/index.ts';
-import { createDice, type Dice } from '../sim/swarm.ts';
+import { createRandomSource, type RandomSource } from '../sim/swarm.ts';
 import { fromBase64url } from './base64url.ts';
-import { type Address, readAddress, writeRun, writeScenarioLink } from './index.ts';
-import { pack } from './pack.ts';
-import { seal, sealBytes } from './seal.ts';
-import { branchedSession, session, sharedOf } from './testing/sessions.ts';
+import { type ParsedLink, readLink, writeRunLink, writeScenarioLink } from './index.ts';
+import { encodePayload } from './pack.ts';
+import { wrapPayload, wrapBytes } from './seal.ts';
+import { branchedSession, randomSession, toSharedRun } from './testing/sessions.ts';
 import { cases } from '../testing/cases.ts';
 
 const COUNT = cases(2000);
 
 const SHARED = [
-  sharedOf(session(1, 0)),
-  sharedOf(session(2, 20), { view: 'logs', selection: 'S3' }, 'A title'),
+  toSharedRun(randomSession(1, 0)),
+  toSharedRun(randomSession(2, 20), { view: 'logs', selection: 'S3' }, 'A title'),
   branchedSession(3, 10, 3),
 ];
-const TEXTS = SHARED.map(pack);
-const LINKS = await Promise.all(SHARED.map(writeRun));
+const TEXTS = SHARED.map(encodePayload);
+const LINKS = await Promise.all(SHARED.map(writeRunLink));
 const READABLE = [
   writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, { view: 'space-time', as: 2 }),
   '#cluster?seed=7&servers=9',
@@ -28,7 +28,7 @@ const MORSELS = [
 ];
 
 /** A text that something has gone over: parts of it changed, moved, doubled or lost. */
-function mangled(text: string, dice: Dice): string {
+function mangled(text: string, dice: RandomSource): string {
   let result = text;
   for (let changes = 1 + dice(3); changes > 0; changes--) {
     const at = dice(result.length);
@@ -46,15 +46,15 @@ function mangled(text: string, dice: Dice): string {
   return dice(9) === 0 ? result.slice(0, dice(result.length)) : result;
 }
 
-function withOtherBytes(link: string, dice: Dice): string {
+function withOtherBytes(link: string, dice: RandomSource): string {
   const bytes = fromBase64url(link.slice(10));
   for (let changes = 1 + dice(3); changes > 0; changes--) bytes[dice(bytes.length - 1)] = dice(255);
-  return sealBytes(dice(3) === 0 ? bytes.slice(0, dice(bytes.length)) : bytes);
+  return wrapBytes(dice(3) === 0 ? bytes.slice(0, dice(bytes.length)) : bytes);
 }
 
 /** What may arrive: nonsense, links that were changed, and links whose checksum is right and whose words are wrong. */
 async function hostile(seed: number): Promise<string> {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const pick = <T>(list: readonly T[]): T => list[dice(list.length - 1)]!;
   switch (dice(5)) {
     case 0:
@@ -66,12 +66,12 @@ async function hostile(seed: number): Promise<string> {
     case 3:
       return withOtherBytes(pick(LINKS), dice);
     default:
-      return seal(mangled(pick(TEXTS), dice));
+      return wrapPayload(mangled(pick(TEXTS), dice));
   }
 }
 
 /** What is wrong with an answer; '' when nothing is. */
-function flaw(hash: string, address: Address): string {
+function flaw(hash: string, address: ParsedLink): string {
   switch (address.kind) {
     case 'none':
     case 'cluster':
@@ -99,7 +99,7 @@ test(`of ${COUNT} hostile links each is a valid run or a sentence, and none an e
   const kinds: Record<string, number> = {};
   for (let seed = 1; seed <= COUNT; seed++) {
     const hash = await hostile(seed);
-    const address = await readAddress(hash);
+    const address = await readLink(hash);
     const found = flaw(hash, address);
     expect(found === '' ? '' : `seed ${seed}: ${found}\n${hash}`).toBe('');
     kinds[address.kind] = (kinds[address.kind] ?? 0) + 1;

@@ -3,6 +3,12 @@
  * is what a page can ask before.
  */
 export type * from './types.ts';
-export { readAddress } from './read.ts';
-export { writeRun } from './write.ts';
-export { writeCluster, writeExperiment, writeLesson, writeLessons, writeScenarioLink } from './write-readable.ts';
+export { readLink } from './read.ts';
+export { writeRunLink } from './write.ts';
+export {
+  writeClusterLink,
+  writeExperimentLink,
+  writeLessonLink,
+  writeCatalogLink,
+  writeScenarioLink,
+} from './write-readable.ts';

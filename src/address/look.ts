@@ -1,11 +1,11 @@
 /** What travels of what the sender looked at: by name in readable links, by position in others. */
-import type { Look } from './types.ts';
+import type { LinkViewState } from './types.ts';
 
 /** At most so many characters in what the sender called it. */
 const LONGEST_TITLE = 80;
 
 /** Position is the place in a link's payload: the list only grows at its end. `name` is that in a readable link. */
-export const LOOK: readonly { readonly key: keyof Look; readonly name: string }[] = [
+export const VIEW_STATE_FIELDS: readonly { readonly key: keyof LinkViewState; readonly name: string }[] = [
   { key: 'view', name: 'view' },
   { key: 'tab', name: 'tab' },
   { key: 'selection', name: 'select' },
@@ -14,8 +14,8 @@ export const LOOK: readonly { readonly key: keyof Look; readonly name: string }[
 ];
 
 /** By position; what is left out is 0. */
-export function toLook(look: Look): readonly unknown[] {
-  const values: unknown[] = LOOK.map(({ key }) => look[key] ?? 0);
+export function encodeViewState(look: LinkViewState): readonly unknown[] {
+  const values: unknown[] = VIEW_STATE_FIELDS.map(({ key }) => look[key] ?? 0);
   while (values.at(-1) === 0) values.pop();
   return values;
 }

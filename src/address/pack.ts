@@ -1,10 +1,10 @@
 /** A shared run as the text that a link compresses: lists by position, differences instead of values. */
-import type { KeptBranch, KeptBranches, Run } from '../sim/index.ts';
-import { BASE_DIALS, BASE_OPTIONS } from './codes.ts';
-import { toActs } from './acts.ts';
-import { toDifferences } from './differences.ts';
-import { cleanTitle, toLook } from './look.ts';
-import { toStory } from './story.ts';
+import type { StoredBranch, StoredBranches, Run } from '../sim/index.ts';
+import { BASE_SETTINGS, BASE_OPTIONS } from './codes.ts';
+import { encodeCommands } from './acts.ts';
+import { encodeDiff } from './differences.ts';
+import { cleanTitle, encodeViewState } from './look.ts';
+import { encodeStory } from './story.ts';
 import type { SharedRun } from './types.ts';
 
 /**
@@ -12,23 +12,23 @@ import type { SharedRun } from './types.ts';
  * the shown branch, [events, time] of the moment and then of the end beyond it, look, title, branches, story. What is
  * empty is 0, and left out at the end.
  */
-export function pack({ run, branches, moment, end, look, title, story }: SharedRun): string {
+export function encodePayload({ run, branches, moment, end, look, title, story }: SharedRun): string {
   const { servers, dials, ...options } = run.options;
   const positions: unknown[] = [
     run.simulatorVersion,
     run.seed,
     servers,
     run.clock === 'manual' ? 1 : 0,
-    orZero(toDifferences(options, BASE_OPTIONS)),
-    orZero(toDifferences(dials, BASE_DIALS)),
+    orZero(encodeDiff(options, BASE_OPTIONS)),
+    orZero(encodeDiff(dials, BASE_SETTINGS)),
     orZero(initialServers(run)),
     // Where there are branches, they say it.
-    (branches === null && toActs(run.commands, 0)) || 0,
+    (branches === null && encodeCommands(run.commands, 0)) || 0,
     [moment.events, moment.now, end.events - moment.events, end.now - moment.now],
-    orZero(toLook(look)),
+    orZero(encodeViewState(look)),
     cleanTitle(title) || 0,
     branches === null ? 0 : toBranches(branches),
-    story === undefined ? 0 : toStory(story),
+    story === undefined ? 0 : encodeStory(story),
   ];
   while (positions.at(-1) === 0) positions.pop();
   return JSON.stringify(positions);
@@ -39,10 +39,10 @@ const orZero = (list: readonly unknown[]) => (list.length === 0 ? 0 : list);
 const initialServers = ({ initial = [] }: Run) =>
   initial.map(({ id, currentTerm, votedFor, log }) => [id, currentTerm, votedFor, ...log]);
 
-const toBranches = ({ shown, next, list }: KeptBranches) => [shown, next, ...list.map(toBranch)];
+const toBranches = ({ shown, next, list }: StoredBranches) => [shown, next, ...list.map(toBranch)];
 
 /** [number, name, parent, events and time of the fork, whether an act made it, the end beyond the fork, shared, commands] */
-const toBranch = ({ id, name, parent, fork, acted, end, shared, commands }: KeptBranch) => [
+const toBranch = ({ id, name, parent, fork, acted, end, shared, commands }: StoredBranch) => [
   id,
   name || 0,
   parent,
@@ -52,5 +52,5 @@ const toBranch = ({ id, name, parent, fork, acted, end, shared, commands }: Kept
   end.events - fork.events,
   end.now - fork.now,
   shared,
-  toActs(commands, fork.now),
+  encodeCommands(commands, fork.now),
 ];

@@ -3,7 +3,7 @@
  * may have such a link in a book, a mail or a slide. Whoever changes the form of links adds one of the new form below.
  */
 import { expect, test } from 'vitest';
-import { type Address, readAddress, writeRun } from './index.ts';
+import { type ParsedLink, readLink, writeRunLink } from './index.ts';
 
 const VOTED_ONCE = {
   kind: 'run',
@@ -44,9 +44,9 @@ const VOTED_ONCE = {
       },
     ],
   },
-} as const satisfies Address;
+} as const satisfies ParsedLink;
 
-const MADE: readonly (readonly [hash: string, meaning: Address])[] = [
+const MADE: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
   [
     '#1AAAgIptlizbUMdcx1TGAw2goIzYWAA',
     {
@@ -383,13 +383,13 @@ const MADE: readonly (readonly [hash: string, meaning: Address])[] = [
 
 test.each(MADE.map(([hash, meaning]) => [hash.slice(0, 40), hash, meaning]))('%s', async (_, hash, meaning) => {
   // What came later stands at its default: more may be said of a run, never something else.
-  expect(await readAddress(hash as string)).toMatchObject(meaning as object);
+  expect(await readLink(hash as string)).toMatchObject(meaning as object);
 });
 
 // What comes later has codes of its own, so whoever shares a run without it gives away the same link as ever. Older links
 // may end on another character.
 const RUNS = MADE.filter(([hash, { kind }]) => kind === 'run' && /[^-_]$/.test(hash)).map(([hash]) => hash);
 test.each(RUNS.map((hash) => [hash.slice(0, 40), hash]))('%s is written the same again', async (_, hash) => {
-  const address = await readAddress(hash);
-  expect(address.kind === 'run' && (await writeRun(address.shared))).toBe(hash);
+  const address = await readLink(hash);
+  expect(address.kind === 'run' && (await writeRunLink(address.shared))).toBe(hash);
 });

@@ -1,8 +1,8 @@
 /** What a link may say of what its sender looked at. */
 import { RULES, type RuleId } from '../raft/rule-ids.ts';
-import { LAST_SERVER } from '../sim/commands/define.ts';
-import { LOOK } from './look.ts';
-import type { Look } from './types.ts';
+import { MAX_SERVER_ID } from '../sim/commands/define.ts';
+import { VIEW_STATE_FIELDS } from './look.ts';
+import type { LinkViewState } from './types.ts';
 
 interface Part {
   /** What it may be, for a sentence. */
@@ -10,13 +10,13 @@ interface Part {
   /** What says the same as leaving it out. */
   readonly usual?: string;
   /** Undefined for what it may not be. */
-  read(text: string): Look[keyof Look] | undefined;
+  read(text: string): LinkViewState[keyof LinkViewState] | undefined;
 }
 
 const matching = (pattern: RegExp) => (text: string) => (pattern.test(text) ? text : undefined);
 const inSmallLetters = (pattern: RegExp) => (text: string) => matching(pattern)(text.toLowerCase());
 
-export const PARTS: Readonly<Record<keyof Look, Part>> = {
+export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, Part>> = {
   view: {
     allowed: 'stage, space-time or logs',
     usual: 'stage',
@@ -31,7 +31,7 @@ export const PARTS: Readonly<Record<keyof Look, Part>> = {
     read: matching(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
   },
   as: {
-    allowed: `the number of a server from 1 to ${LAST_SERVER}, such as 2`,
+    allowed: `the number of a server from 1 to ${MAX_SERVER_ID}, such as 2`,
     read(text) {
       const number = text.replace(/^S/i, '');
       return /^([1-9]|[1-4]\d|5[01])$/.test(number) ? Number(number) : undefined;
@@ -47,8 +47,10 @@ export const PARTS: Readonly<Record<keyof Look, Part>> = {
 };
 
 /** What cannot be read is left out: nobody has typed it, and the run is worth seeing without it. */
-export function fromLook(raw: unknown): Look {
+export function decodeViewState(raw: unknown): LinkViewState {
   const values: readonly unknown[] = Array.isArray(raw) ? raw : [];
-  const read = LOOK.map(({ key }, i) => [key, values[i] ? PARTS[key].read(String(values[i])) : undefined] as const);
+  const read = VIEW_STATE_FIELDS.map(
+    ({ key }, i) => [key, values[i] ? VIEW_STATE_READERS[key].read(String(values[i])) : undefined] as const,
+  );
   return Object.fromEntries(read.filter(([, value]) => value !== undefined));
 }

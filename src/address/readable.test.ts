@@ -1,37 +1,44 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { LATEST } from '../sim/index.ts';
-import { readAddress, writeCluster, writeExperiment, writeLesson, writeLessons, writeScenarioLink } from './index.ts';
+import { MAX_RUN_TIME } from '../sim/index.ts';
+import {
+  readLink,
+  writeClusterLink,
+  writeExperimentLink,
+  writeLessonLink,
+  writeCatalogLink,
+  writeScenarioLink,
+} from './index.ts';
 
 async function problemOf(hash: string): Promise<string> {
-  const address = await readAddress(hash);
+  const address = await readLink(hash);
   if (address.kind !== 'unreadable') throw new Error(`This was read: ${hash}`);
   expect(address.text).toBe(hash);
   return address.problem;
 }
 
 test('an empty address asks for nothing', async () => {
-  for (const hash of ['', '#', ' ', '#\n']) expect(await readAddress(hash)).toEqual({ kind: 'none' });
+  for (const hash of ['', '#', ' ', '#\n']) expect(await readLink(hash)).toEqual({ kind: 'none' });
 });
 
 describe('a fresh cluster', () => {
   test('seed and servers in any order, each optional', async () => {
-    expect(await readAddress('#cluster?servers=9&seed=7')).toEqual({ kind: 'cluster', seed: 7, servers: 9 });
-    expect(await readAddress('#cluster?seed=0')).toEqual({ kind: 'cluster', seed: 0 });
-    expect(await readAddress('#cluster')).toEqual({ kind: 'cluster' });
+    expect(await readLink('#cluster?servers=9&seed=7')).toEqual({ kind: 'cluster', seed: 7, servers: 9 });
+    expect(await readLink('#cluster?seed=0')).toEqual({ kind: 'cluster', seed: 0 });
+    expect(await readLink('#cluster')).toEqual({ kind: 'cluster' });
   });
 
   test('options by the name of a preset', async () => {
-    expect(writeCluster(7, 5, 'paper')).toBe('#cluster?seed=7&servers=5');
-    for (const hash of [writeCluster(7, 5, 'etcd'), '#Cluster?Options=ETCD&seed=7&servers=5']) {
-      expect(await readAddress(hash)).toEqual({ kind: 'cluster', seed: 7, servers: 5, preset: 'etcd' });
+    expect(writeClusterLink(7, 5, 'paper')).toBe('#cluster?seed=7&servers=5');
+    for (const hash of [writeClusterLink(7, 5, 'etcd'), '#Cluster?Options=ETCD&seed=7&servers=5']) {
+      expect(await readLink(hash)).toEqual({ kind: 'cluster', seed: 7, servers: 5, preset: 'etcd' });
     }
     expect(await problemOf('#cluster?options=raft')).toContain(
       '“options” must be paper, etcd or hashicorp, not “raft”',
     );
     const asNamed = { kind: 'cluster', preset: 'hashicorp' };
-    expect(await readAddress('#cluster?options=hashicorp/raft')).toEqual(asNamed);
-    expect(await readAddress('#cluster?options=hashicorp%2FRaft')).toEqual(asNamed);
+    expect(await readLink('#cluster?options=hashicorp/raft')).toEqual(asNamed);
+    expect(await readLink('#cluster?options=hashicorp%2FRaft')).toEqual(asNamed);
     for (const part of ['option=etcd', 'preset=etcd', 'preVote=on'])
       expect(await problemOf(`#cluster?${part}`)).toContain(`“${part}” is not known here`);
   });
@@ -41,7 +48,7 @@ describe('a fresh cluster', () => {
     const sizes = fc.integer({ min: 1, max: 51 });
     await fc.assert(
       fc.asyncProperty(seeds, sizes, async (seed, servers) => {
-        expect(await readAddress(writeCluster(seed, servers))).toEqual({ kind: 'cluster', seed, servers });
+        expect(await readLink(writeClusterLink(seed, servers))).toEqual({ kind: 'cluster', seed, servers });
       }),
     );
   });
@@ -49,17 +56,17 @@ describe('a fresh cluster', () => {
 
 describe('a lesson', () => {
   test('by its id, at a step by its own', async () => {
-    expect(writeLesson('losing-a-leader', 'crash')).toBe('#lesson/losing-a-leader/crash');
-    expect(writeLesson('losing-a-leader', '')).toBe('#lesson/losing-a-leader');
+    expect(writeLessonLink('losing-a-leader', 'crash')).toBe('#lesson/losing-a-leader/crash');
+    expect(writeLessonLink('losing-a-leader', '')).toBe('#lesson/losing-a-leader');
     for (const hash of ['#lesson/losing-a-leader/crash', 'https://x.org/raft/#Lesson/Losing-A-Leader/crash/.']) {
-      expect(await readAddress(hash)).toEqual({ kind: 'lesson', lesson: 'losing-a-leader', step: 'crash' });
+      expect(await readLink(hash)).toEqual({ kind: 'lesson', lesson: 'losing-a-leader', step: 'crash' });
     }
-    expect(await readAddress('#lesson/tour')).toEqual({ kind: 'lesson', lesson: 'tour', step: '' });
+    expect(await readLink('#lesson/tour')).toEqual({ kind: 'lesson', lesson: 'tour', step: '' });
   });
 
   test('or the list of them, or the page of the experiment', async () => {
-    expect(await readAddress(writeLessons())).toEqual({ kind: 'lessons' });
-    expect(await readAddress(writeExperiment())).toEqual({ kind: 'experiment' });
+    expect(await readLink(writeCatalogLink())).toEqual({ kind: 'lessons' });
+    expect(await readLink(writeExperimentLink())).toEqual({ kind: 'experiment' });
   });
 
   test.each(['#lesson', '#lesson/', '#lesson/a/b/c', '#lesson/a?step=b', `#lesson/${'a'.repeat(65)}`])(
@@ -70,7 +77,7 @@ describe('a lesson', () => {
   );
 
   test('a scenario may have a name that begins so', async () => {
-    expect(await readAddress('#lesson-one')).toMatchObject({ kind: 'scenario', name: 'lesson-one' });
+    expect(await readLink('#lesson-one')).toMatchObject({ kind: 'scenario', name: 'lesson-one' });
   });
 });
 
@@ -81,7 +88,7 @@ describe('a scenario by its name', () => {
     expect(writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, look)).toBe(
       '#figure-8?at=1.288.2&view=space-time&tab=rules&select=S3&as=2&rule=CM-1',
     );
-    expect(await readAddress('#figure-8?view=logs')).toEqual({
+    expect(await readLink('#figure-8?view=logs')).toEqual({
       kind: 'scenario',
       name: 'figure-8',
       place: null,
@@ -96,18 +103,18 @@ describe('a scenario by its name', () => {
     ['5', 5_000_000, 0],
     ['5.5', 5_500_000, 0],
   ])('at=%s', async (text, at, taken) => {
-    expect(await readAddress(`#split-vote?at=${text}`)).toMatchObject({ name: 'split-vote', place: { at, taken } });
+    expect(await readLink(`#split-vote?at=${text}`)).toMatchObject({ name: 'split-vote', place: { at, taken } });
   });
 
   test('every moment and every selection comes back', async () => {
-    const at = fc.integer({ min: 0, max: LATEST });
+    const at = fc.integer({ min: 0, max: MAX_RUN_TIME });
     const taken = fc.integer({ min: 0, max: 9_999_999 });
     const selection = fc.constantFrom('S3', 'm7', 'S1-S2', 'S1:4', 'e120');
     await fc.assert(
       fc.asyncProperty(at, taken, selection, async (at, taken, selection) => {
         const hash = writeScenarioLink('read-only-2', { at, taken }, { selection });
         const look = { selection };
-        expect(await readAddress(hash)).toEqual({ kind: 'scenario', name: 'read-only-2', place: { at, taken }, look });
+        expect(await readLink(hash)).toEqual({ kind: 'scenario', name: 'read-only-2', place: { at, taken }, look });
       }),
     );
   });
@@ -139,8 +146,8 @@ describe('what programs between sender and reader do to a link does no harm', ()
     ['with blanks around its signs', LINK.replaceAll(/([?&=])/g, ' $1 ')],
     ['with blanks that do not break', LINK.replaceAll(/([?:])/g, '\u00a0$1')],
   ])('%s', async (_, hash) => {
-    expect(await readAddress(hash)).toEqual(await readAddress(LINK));
-    expect(await readAddress(hash)).toMatchObject({ kind: 'scenario', place: { at: 1_288_000, taken: 2 } });
+    expect(await readLink(hash)).toEqual(await readLink(LINK));
+    expect(await readLink(hash)).toMatchObject({ kind: 'scenario', place: { at: 1_288_000, taken: 2 } });
   });
 });
 
@@ -157,8 +164,8 @@ test.each([
   ['#lessons?fbclid=x', '#lessons'],
   ['#experiment&fbclid=x', '#experiment'],
 ])('what others have added is left alone: %s', async (hash, link) => {
-  expect(await readAddress(hash)).toEqual(await readAddress(link));
-  expect(await readAddress(hash)).not.toMatchObject({ kind: 'unreadable' });
+  expect(await readLink(hash)).toEqual(await readLink(link));
+  expect(await readLink(hash)).not.toMatchObject({ kind: 'unreadable' });
 });
 
 test.each([
@@ -168,8 +175,8 @@ test.each([
   ['#figure-8?view=Logs&tab=Rules&as=S2&rule=cm-1', '#figure-8?view=logs&tab=rules&as=2&rule=CM-1'],
   ['#figure-8?at=0.05s', '#figure-8?at=0.05'],
 ])('what is meant counts, not how it is spelled: %s', async (hash, link) => {
-  expect(await readAddress(hash)).toEqual(await readAddress(link));
-  expect(await readAddress(hash)).not.toMatchObject({ kind: 'unreadable' });
+  expect(await readLink(hash)).toEqual(await readLink(link));
+  expect(await readLink(hash)).not.toMatchObject({ kind: 'unreadable' });
 });
 
 test.each([
@@ -181,7 +188,7 @@ test.each([
   ['#figure-8?at=0.05 3', { kind: 'scenario', name: 'figure-8', place: { at: 50_000, taken: 0 }, look: {} }],
   ['#figure-8 3', { kind: 'scenario', name: 'figure-8', place: null, look: {} }],
 ])('a blank ends a link, and no number grows by what follows: %s', async (hash, meaning) => {
-  expect(await readAddress(hash)).toEqual(meaning);
+  expect(await readLink(hash)).toEqual(meaning);
 });
 
 const wrong: readonly (readonly [hash: string, part: string])[] = [

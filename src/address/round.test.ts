@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS, createWorld, defaultRun, parseRun, type Run, type RunCommand } from '../sim/index.ts';
-import { createDice, randomArgs } from '../sim/swarm.ts';
-import { readAddress, writeRun } from './index.ts';
-import { branchedSession, session, sharedOf } from './testing/sessions.ts';
+import { createRandomSource, randomArgs } from '../sim/swarm.ts';
+import { readLink, writeRunLink } from './index.ts';
+import { branchedSession, randomSession, toSharedRun } from './testing/sessions.ts';
 import type { SharedRun } from './types.ts';
 import { cases } from '../testing/cases.ts';
 
@@ -11,13 +11,13 @@ const START = { events: 0, now: 0 };
 const atStart = (run: Run): SharedRun => ({ run, branches: null, moment: START, end: START, look: {}, title: '' });
 
 async function back(shared: SharedRun): Promise<unknown> {
-  const address = await readAddress(await writeRun(shared));
+  const address = await readLink(await writeRunLink(shared));
   return address.kind === 'run' ? address.shared : address;
 }
 
 /** Any valid commands at all, applicable or not. */
 function randomCommands(seed: number, servers: number): readonly RunCommand[] {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const world = createWorld(defaultRun(seed, servers));
   let [at, after] = [0, 0];
   return Array.from({ length: dice(40) }, () => {
@@ -106,7 +106,7 @@ describe('what comes back is what was sent', () => {
   });
 
   test('a run of 5,000 commands', async () => {
-    const shared = sharedOf(session(1, 5000));
+    const shared = toSharedRun(randomSession(1, 5000));
     expect(await back(shared)).toEqual(shared);
   });
 

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { fromBase64url } from './base64url.ts';
-import { readAddress, writeRun } from './index.ts';
-import { MOST_BYTES } from './deflate.ts';
-import { seal, sealBytes } from './seal.ts';
-import { session, sharedOf } from './testing/sessions.ts';
+import { readLink, writeRunLink } from './index.ts';
+import { MAX_INFLATED_BYTES } from './deflate.ts';
+import { wrapPayload, wrapBytes } from './seal.ts';
+import { randomSession, toSharedRun } from './testing/sessions.ts';
 
-const SHARED = sharedOf(session(3, 30), { view: 'logs' }, 'A title');
-const LINK = await writeRun(SHARED);
+const SHARED = toSharedRun(randomSession(3, 30), { view: 'logs' }, 'A title');
+const LINK = await writeRunLink(SHARED);
 
 async function problemOf(hash: string): Promise<string> {
-  const address = await readAddress(hash);
+  const address = await readLink(hash);
   if (address.kind !== 'unreadable') throw new Error(`This was read: ${hash}`);
   expect(address.text).toBe(hash);
   return address.problem;
@@ -29,14 +29,14 @@ describe('what programs between sender and reader do to a link does no harm', ()
     ['the whole address before it', `http://127.0.0.1:5173/${LINK}`],
     ['nothing before it', LINK.slice(1)],
   ])('%s', async (_, hash) => {
-    expect(await readAddress(hash)).toEqual({ kind: 'run', shared: SHARED });
+    expect(await readLink(hash)).toEqual({ kind: 'run', shared: SHARED });
   });
 });
 
 test('a link ends on a letter or a digit, since `_` and `-` often stay outside of what can be clicked', () => {
   for (const last of [0xfe, 0xff]) {
     const bytes = Uint8Array.of(1, 2, last);
-    const link = sealBytes(bytes);
+    const link = wrapBytes(bytes);
     expect(link).toMatch(/[A-Za-z0-9]$/);
     expect(fromBase64url(link.slice(10))).toEqual(bytes);
   }
@@ -53,7 +53,7 @@ describe('a link that ends on `_` and holds `--`, as older ones may', () => {
     ['with hyphens that do not break', older.replaceAll('-', '\u2011')],
     ['with a dash, and without its last letter', older.replace('--', '–').slice(0, -1)],
   ])('%s', async (_, hash) => {
-    expect(await readAddress(hash)).toMatchObject({ kind: 'run', shared: { title: 'One vote' } });
+    expect(await readLink(hash)).toMatchObject({ kind: 'run', shared: { title: 'One vote' } });
   });
 
   test('and lacks more is cut short', async () => {
@@ -84,7 +84,7 @@ test('of a link in small letters it is said that it was changed, not how much of
 });
 
 test('what unfolds to gigabytes is not unfolded', async () => {
-  const bomb = await seal(' '.repeat(20 * MOST_BYTES));
+  const bomb = await wrapPayload(' '.repeat(20 * MAX_INFLATED_BYTES));
   expect(bomb.length).toBeLessThan(200_000);
   expect(await problemOf(bomb)).toContain('unfolds to more');
 });
@@ -131,7 +131,7 @@ describe('what is well sealed and no run', () => {
     ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,"a","b",0,"c"]]]', 'without answers'],
   ];
   test.each(cases.map(([text, part]) => [text.slice(0, 60), text, part]))('%s', async (_, text, part) => {
-    const problem = await problemOf(await seal(text));
+    const problem = await problemOf(await wrapPayload(text));
     expect(problem).toContain(part);
     expect(problem.length).toBeLessThan(600);
   });
@@ -140,7 +140,7 @@ describe('what is well sealed and no run', () => {
 test('a look that makes no sense is left out, and a title is one short line', async () => {
   const look = ['<script>', 5, '"><img onerror=x>', 99, 'constructor'];
   const text = JSON.stringify([1, 1, 5, 0, 0, 0, 0, 0, [0, 0], look, `<b>\u0000\n\u202e${'x'.repeat(200)}`]);
-  const address = await readAddress(await seal(text));
+  const address = await readLink(await wrapPayload(text));
   expect(address).toMatchObject({ kind: 'run', shared: { look: {} } });
   const { title } = (address as Extract<typeof address, { kind: 'run' }>).shared;
   // Markup in it is text like any other: whoever shows it must not make markup of it.

@@ -1,16 +1,16 @@
 /** What is told in a shared run, as lists by position: steps count events and time from the step before. */
 import { type Moment, parseMoment } from '../sim/index.ts';
-import { NotARun } from './faults.ts';
+import { InvalidLinkError } from './faults.ts';
 import type { SharedQuestion, SharedRun, SharedStep } from './types.ts';
-import { isList, whole } from './values.ts';
-import { words } from './words.ts';
+import { isList, requireInteger } from './values.ts';
+import { linkMessages } from './words.ts';
 
 type Story = NonNullable<SharedRun['story']>;
 
 const START: Moment = { events: 0, now: 0 };
 
 /** [events, time, note, question, 1 where the end decides it, answers]; an answer that is not told to be right is its text. */
-export function toStory(story: Story): unknown {
+export function encodeStory(story: Story): unknown {
   if (typeof story === 'string') return story;
   return story.map(({ moment, note, question }, i) => {
     const before = story[i - 1]?.moment ?? START;
@@ -24,21 +24,24 @@ const toAnswer = ({ text, right, because }: SharedQuestion['answers'][number]) =
   right || because !== '' ? [text, right ? 1 : 0, because] : text;
 
 /** Throws `NotARun`. */
-export function fromStory(raw: unknown): Story {
+export function decodeStory(raw: unknown): Story {
   if (typeof raw === 'string') return raw;
-  if (!isList(raw)) throw new NotARun(words.listExpected);
+  if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
   const steps: SharedStep[] = [];
   for (const step of raw) steps.push(fromStep(step, steps.at(-1)?.moment ?? START));
   return steps;
 }
 
 function fromStep(raw: unknown, before: Moment): SharedStep {
-  if (!isList(raw)) throw new NotARun(words.listExpected);
+  if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);
   const [events, time, note, ask, until, ...answers] = raw;
-  const moment = parseMoment({ events: before.events + whole(events), now: before.now + whole(time) });
-  if (moment === null) throw new NotARun(words.noSuchMoment);
+  const moment = parseMoment({
+    events: before.events + requireInteger(events),
+    now: before.now + requireInteger(time),
+  });
+  if (moment === null) throw new InvalidLinkError(linkMessages.noSuchMoment);
   if (ask === undefined) return { moment, note: text(note), question: null };
-  if (answers.length < 2) throw new NotARun(words.answersMissing);
+  if (answers.length < 2) throw new InvalidLinkError(linkMessages.answersMissing);
   const question = { text: text(ask), answers: answers.map(fromAnswer), until: until === 1 ? 'end' : '' } as const;
   return { moment, note: text(note), question };
 }
@@ -49,6 +52,6 @@ function fromAnswer(raw: unknown): SharedQuestion['answers'][number] {
 }
 
 function text(value: unknown): string {
-  if (typeof value !== 'string') throw new NotARun(words.textExpected);
+  if (typeof value !== 'string') throw new InvalidLinkError(linkMessages.textExpected);
   return value;
 }

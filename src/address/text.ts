@@ -1,13 +1,13 @@
 /** Numbers within a text, and a reader that goes through it once. */
-import { NotARun } from './faults.ts';
-import { words } from './words.ts';
+import { InvalidLinkError } from './faults.ts';
+import { linkMessages } from './words.ts';
 
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
 /** One character for what is below 62, as nearly everything is. */
-export const small = (number: number): string => DIGITS[number] ?? `~${number},`;
+export const encodeSmallNumber = (number: number): string => DIGITS[number] ?? `~${number},`;
 
-export interface Reader {
+export interface CommandTextReader {
   atEnd(): boolean;
   /** The next character; throws `NotARun` at the end, like all below where something else stands there. */
   character(): string;
@@ -22,10 +22,10 @@ export interface Reader {
   text(length: number): string;
 }
 
-export function createReader(source: string): Reader {
+export function createCommandTextReader(source: string): CommandTextReader {
   let at = 0;
   const character = (): string => {
-    if (at >= source.length) throw new NotARun(words.commandsUnreadable);
+    if (at >= source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return source[at++]!;
   };
   const skip = (wanted: string): boolean => {
@@ -37,13 +37,13 @@ export function createReader(source: string): Reader {
     const from = at;
     while (source[at]! >= '0' && source[at]! <= '9') at++;
     const number = Number(source.slice(from, at));
-    if (!Number.isSafeInteger(number)) throw new NotARun(words.commandsUnreadable);
+    if (!Number.isSafeInteger(number)) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return number;
   };
   const number = (): number => {
     const sign = skip('-') ? -1 : 1;
     const value = sign * digits();
-    if (!skip(',')) throw new NotARun(words.commandsUnreadable);
+    if (!skip(',')) throw new InvalidLinkError(linkMessages.commandsUnreadable);
     return value;
   };
   return {
@@ -55,12 +55,12 @@ export function createReader(source: string): Reader {
     small() {
       const digit = character();
       const value = digit === '~' ? number() : DIGITS.indexOf(digit);
-      if (digit !== '~' && value < 0) throw new NotARun(words.commandsUnreadable);
+      if (digit !== '~' && value < 0) throw new InvalidLinkError(linkMessages.commandsUnreadable);
       return value;
     },
     text(length) {
       at += length;
-      if (length < 0 || at > source.length) throw new NotARun(words.commandsUnreadable);
+      if (length < 0 || at > source.length) throw new InvalidLinkError(linkMessages.commandsUnreadable);
       return source.slice(at - length, at);
     },
   };

@@ -7,7 +7,7 @@ const MOST_ESCAPES = 4;
 const BEHIND = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
 
 /** What stands behind `#`, of a whole link too, as it was before it was escaped, broken into lines or put into a sentence. */
-export function tidy(text: string): string {
+export function cleanUpHash(text: string): string {
   let clean = text;
   for (let i = 0; i < MOST_ESCAPES; i++) {
     clean = clean.replaceAll(/&(amp|#38|#x26);/gi, '&').replaceAll(/(%[0-9a-f]{2})+/gi, unescaped);

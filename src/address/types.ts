@@ -1,13 +1,18 @@
 /** What an address says: which run to open, at which moment, and what to look at. */
-import type { KeptBranches, Micros, Moment, PresetId, Run } from '../sim/index.ts';
+import type { StoredBranches, Micros, Moment, PresetId, Run } from '../sim/index.ts';
 import type { RuleId } from '../raft/rule-ids.ts';
 
-export type Address =
+export type ParsedLink =
   | { readonly kind: 'none' }
   /** `#1<payload>`: a run by its parts. */
   | { readonly kind: 'run'; readonly shared: SharedRun }
   /** `#figure-8?at=1.288.2&view=space-time`: a scenario of the library, by its name. */
-  | { readonly kind: 'scenario'; readonly name: string; readonly place: Place | null; readonly look: Look }
+  | {
+      readonly kind: 'scenario';
+      readonly name: string;
+      readonly place: LinkPosition | null;
+      readonly look: LinkViewState;
+    }
   /** `#lesson/losing-a-leader/acked`: a lesson at a step, by their ids; `step` '': where the reader stopped. */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly step: string }
   /** `#lessons`: the list of them. */
@@ -18,9 +23,9 @@ export type Address =
   | { readonly kind: 'game' }
   /** `#cluster?seed=7&servers=9&options=etcd`: a fresh cluster. */
   | { readonly kind: 'cluster'; readonly seed?: number; readonly servers?: number; readonly preset?: PresetId }
-  | Unreadable;
+  | UnreadableLink;
 
-export interface Unreadable {
+export interface UnreadableLink {
   readonly kind: 'unreadable';
   /** What is wrong, where, and what to do, in one sentence or two. */
   readonly problem: string;
@@ -29,7 +34,7 @@ export interface Unreadable {
 }
 
 /** A moment as people and links write it: the time, after so many events taken at that very instant. */
-export interface Place {
+export interface LinkPosition {
   readonly at: Micros;
   readonly taken: number;
 }
@@ -38,11 +43,11 @@ export interface SharedRun {
   /** The branch that is shown; its `simulatorVersion` is that of whoever made the link. */
   readonly run: Run;
   /** All branches where there are several. */
-  readonly branches: KeptBranches | null;
+  readonly branches: StoredBranches | null;
   readonly moment: Moment;
   /** How far the shown branch is known. */
   readonly end: Moment;
-  readonly look: Look;
+  readonly look: LinkViewState;
   /** What the sender called it; '' for nothing. */
   readonly title: string;
   /** What is told in it: the name of its scenario in the library, or steps of its own; absent for nothing. */
@@ -65,7 +70,7 @@ export interface SharedQuestion {
 }
 
 /** What travels of what the sender looked at; what is left out stands at its default. */
-export interface Look {
+export interface LinkViewState {
   readonly view?: 'space-time' | 'logs';
   readonly tab?: string;
   /** "S3", "m7", "S1-S2", "S1:4", "e120"; see `selection.ts`. */

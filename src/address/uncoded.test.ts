@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { defaultRun, parseRun } from '../sim/index.ts';
-import { fromActs, toActs } from './acts.ts';
-import { type Shape, SHAPES } from './codes.ts';
+import { decodeCommands, encodeCommands } from './acts.ts';
+import { type CommandLayout, COMMAND_LAYOUTS } from './codes.ts';
 
 // As if these two had been added after the first links.
-const isNew = ([command]: Shape): boolean => command === 'delay' || command === 'partition';
-const shapes = SHAPES.map((shape): Shape => (isNew(shape) ? ['gone'] : shape));
+const isNew = ([command]: CommandLayout): boolean => command === 'delay' || command === 'partition';
+const shapes = COMMAND_LAYOUTS.map((shape): CommandLayout => (isNew(shape) ? ['gone'] : shape));
 
 test('a command that no letter stands for travels by its name, with all that it has', () => {
   const commands = [
@@ -14,11 +14,11 @@ test('a command that no letter stands for travels by its name, with all that it 
     { at: 900, after: 0, name: 'delay', args: { message: 7, by: 2000 } },
   ];
   expect(parseRun({ ...defaultRun(1, 3), commands }).ok).toBe(true);
-  expect(fromActs(toActs(commands, 0, shapes), 0, shapes)).toEqual(commands);
+  expect(decodeCommands(encodeCommands(commands, 0, shapes), 0, shapes)).toEqual(commands);
 });
 
 test('one that this version does not know says so', () => {
   const delay = { at: 1, after: 0, name: 'delay', args: { message: 7, by: 2000 } };
-  const unknown = toActs([delay], 0, shapes).replace('delay', 'relay');
-  expect(() => fromActs(unknown, 0)).toThrow(/command that this one does not know/);
+  const unknown = encodeCommands([delay], 0, shapes).replace('delay', 'relay');
+  expect(() => decodeCommands(unknown, 0)).toThrow(/command that this one does not know/);
 });

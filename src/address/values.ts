@@ -1,26 +1,26 @@
 /** The values that the payload of a link is made of. */
-import { WORDS } from './codes.ts';
-import { Newer, NotARun } from './faults.ts';
-import { words } from './words.ts';
+import { KEYWORDS } from './codes.ts';
+import { NewerLinkError, InvalidLinkError } from './faults.ts';
+import { linkMessages } from './words.ts';
 
 export const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 
 /** A whole number that arithmetic leaves exact. */
-export function whole(value: unknown): number {
-  if (!Number.isSafeInteger(value)) throw new NotARun(words.numberExpected);
+export function requireInteger(value: unknown): number {
+  if (!Number.isSafeInteger(value)) throw new InvalidLinkError(linkMessages.numberExpected);
   return value as number;
 }
 
 /** A word by its code; one without travels as it is. */
-export function toWord(word: string): number | string {
-  const code = WORDS.indexOf(word);
+export function encodeKeyword(word: string): number | string {
+  const code = KEYWORDS.indexOf(word);
   return code < 0 ? word : code;
 }
 
 /** What is no number comes back as it is. */
-export function fromWord(code: unknown): unknown {
+export function decodeKeyword(code: unknown): unknown {
   if (typeof code !== 'number') return code;
-  const word = WORDS[code];
-  if (word === undefined) throw new Newer(words.unknownWord);
+  const word = KEYWORDS[code];
+  if (word === undefined) throw new NewerLinkError(linkMessages.unknownWord);
   return word;
 }

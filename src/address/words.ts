@@ -2,7 +2,7 @@
 const AGAIN = 'Ask for the link again, or for the run as a file.';
 const CANNOT = 'This address cannot be opened:';
 
-export const words = {
+export const linkMessages = {
   /** `whole` is null when not even that arrived. */
   cutShort: (arrived: number, whole: number | null) =>
     whole === null

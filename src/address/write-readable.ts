@@ -1,34 +1,34 @@
 /** Writes links that people can read. All that is needed to say in the address what is shown, so it is in the first picture. */
 import type { PresetId } from '../sim/options.ts';
-import { LOOK } from './look.ts';
-import { placeText } from './place.ts';
-import type { Look, Place } from './types.ts';
+import { VIEW_STATE_FIELDS } from './look.ts';
+import { formatPosition } from './place.ts';
+import type { LinkViewState, LinkPosition } from './types.ts';
 
-export const CLUSTER = 'cluster';
-export const LESSONS = 'lessons';
-export const GAME = 'break-it';
-export const EXPERIMENT = 'experiment';
+export const CLUSTER_PATH = 'cluster';
+export const LESSONS_PATH = 'lessons';
+export const GAME_PATH = 'break-it';
+export const EXPERIMENT_PATH = 'experiment';
 
 /** `#figure-8?at=1.288.2&view=space-time`. */
-export function writeScenarioLink(name: string, place: Place | null, look: Look): string {
-  const at = place === null ? [] : [`at=${placeText(place)}`];
-  const looks = LOOK.flatMap(({ key, name }) => (look[key] === undefined ? [] : [`${name}=${look[key]}`]));
+export function writeScenarioLink(name: string, place: LinkPosition | null, look: LinkViewState): string {
+  const at = place === null ? [] : [`at=${formatPosition(place)}`];
+  const looks = VIEW_STATE_FIELDS.flatMap(({ key, name }) => (look[key] === undefined ? [] : [`${name}=${look[key]}`]));
   return withQuery(name, [...at, ...looks]);
 }
 
 /** `#cluster?seed=7&servers=9`, and `&options=etcd` where they are not the paper's. */
-export const writeCluster = (seed: number, servers: number, preset: PresetId = 'paper'): string =>
-  withQuery(CLUSTER, [`seed=${seed}`, `servers=${servers}`, ...(preset === 'paper' ? [] : [`options=${preset}`])]);
+export const writeClusterLink = (seed: number, servers: number, preset: PresetId = 'paper'): string =>
+  withQuery(CLUSTER_PATH, [`seed=${seed}`, `servers=${servers}`, ...(preset === 'paper' ? [] : [`options=${preset}`])]);
 
 /** `#lesson/losing-a-leader/acked`; `step` '': where the reader stopped. */
-export const writeLesson = (lesson: string, step: string): string =>
+export const writeLessonLink = (lesson: string, step: string): string =>
   step === '' ? `#lesson/${lesson}` : `#lesson/${lesson}/${step}`;
 
 /** `#lessons`: the list of them. */
-export const writeLessons = (): string => `#${LESSONS}`;
+export const writeCatalogLink = (): string => `#${LESSONS_PATH}`;
 
 /** `#experiment`: its page. */
-export const writeExperiment = (): string => `#${EXPERIMENT}`;
+export const writeExperimentLink = (): string => `#${EXPERIMENT_PATH}`;
 
 const withQuery = (name: string, parts: readonly string[]) =>
   parts.length === 0 ? `#${name}` : `#${name}?${parts.join('&')}`;

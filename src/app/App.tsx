@@ -1,51 +1,57 @@
 import { Activity, Component, lazy, type ReactNode, Suspense, useEffect, useRef } from 'react';
-import { firstPicture } from '../components/firstPicture.ts';
-import { Button, keepFocusHome, watchFocus } from '../design/controls/index.ts';
+import { afterFirstPaint } from '../components/firstPicture.ts';
+import { Button, trackLastFocus, trackPassiveFocus } from '../design/controls/index.ts';
 import { TermPatterns } from '../design/glyphs/index.ts';
 import { useStore, type State } from '../store/index.ts';
-import { watchDrops } from '../views/editor/files.tsx';
+import { watchFileDrops } from '../views/editor/files.tsx';
 import styles from './App.module.css';
-import { firstControl, focusPlay } from './firstControl.ts';
-import { Frame, Loading } from './Frame.tsx';
+import { findFirstControl, focusPlay } from './firstControl.ts';
+import { Frame, LoadingPlaceholder } from './Frame.tsx';
 import { LiveRegions } from './Notices.tsx';
-import { PageFrame } from './PageFrame.tsx';
-import { words } from './words.ts';
+import { RunLayout } from './PageFrame.tsx';
+import { appText } from './words.ts';
 
 const loadDialogs = () => import('./Dialogs.tsx').then(({ Dialogs }) => ({ default: Dialogs }));
 /** The first picture needs none; right after it they come, since who opens one may type at once. */
 const Dialogs = lazy(loadDialogs);
 
 const LessonFrame = lazy(() =>
-  import('./lesson/LessonFrame.tsx').then(({ LessonFrame }) => ({ default: LessonFrame })),
+  import('./lesson/LessonFrame.tsx').then(({ LessonLayout: LessonFrame }) => ({ default: LessonFrame })),
 );
 
 /** Within somebody else's page: another layout of the same run. */
-const Embed = lazy(() => import('./embed/Embed.tsx').then(({ Embed }) => ({ default: Embed })));
+const Embed = lazy(() => import('./embed/Embed.tsx').then(({ EmbedLayout: Embed }) => ({ default: Embed })));
 
 /** In front of a class. */
 const Presentation = lazy(() =>
-  import('./presenting/Presentation.tsx').then(({ Presentation }) => ({ default: Presentation })),
+  import('./presenting/Presentation.tsx').then(({ ProjectorLayout: Presentation }) => ({ default: Presentation })),
 );
 
 /** Pages that lie over the run. */
 const pages = {
-  library: lazy(() => import('../views/library/Library.tsx').then(({ Library }) => ({ default: Library }))),
-  lessons: lazy(() => import('../views/lessons/Lessons.tsx').then(({ Lessons }) => ({ default: Lessons }))),
+  library: lazy(() =>
+    import('../views/library/Library.tsx').then(({ ScenarioLibrary: Library }) => ({ default: Library })),
+  ),
+  lessons: lazy(() =>
+    import('../views/lessons/Lessons.tsx').then(({ LessonCatalog: Lessons }) => ({ default: Lessons })),
+  ),
   quiz: lazy(() => import('../views/quiz/Quiz.tsx').then(({ Quiz }) => ({ default: Quiz }))),
   experiment: lazy(() =>
     import('../views/experiment/Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })),
   ),
-  setLogs: lazy(() => import('../views/setlogs/SetLogs.tsx').then(({ SetLogs }) => ({ default: SetLogs }))),
-  asking: lazy(() => import('../views/asking/Asking.tsx').then(({ Asking }) => ({ default: Asking }))),
+  setLogs: lazy(() => import('../views/setlogs/SetLogs.tsx').then(({ LogEditor: SetLogs }) => ({ default: SetLogs }))),
+  asking: lazy(() =>
+    import('../views/asking/Asking.tsx').then(({ ModelCheckerPage: Asking }) => ({ default: Asking })),
+  ),
   game: lazy(() => import('../views/asking/game/Game.tsx').then(({ Game }) => ({ default: Game }))),
-  editor: lazy(() => import('../views/editor/Editor.tsx').then(({ Editor }) => ({ default: Editor }))),
+  editor: lazy(() => import('../views/editor/Editor.tsx').then(({ ScenarioEditor: Editor }) => ({ default: Editor }))),
 };
 
 /** What a scenario tells a class is told in the presentation alone. */
-const selectTaught = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.ofScenario);
+const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.ofScenario);
 
 export function App() {
-  useEffect(watchFocus, []);
+  useEffect(trackPassiveFocus, []);
   return (
     <>
       <TermPatterns />
@@ -62,9 +68,9 @@ export function App() {
 }
 
 function Page() {
-  useEffect(watchDrops, []);
+  useEffect(watchFileDrops, []);
   useEffect(() => {
-    void firstPicture()
+    void afterFirstPaint()
       .then(loadDialogs)
       .catch(() => undefined);
   }, []);
@@ -75,35 +81,35 @@ function Page() {
       <Suspense>{presenting && <Presentation />}</Suspense>
       {/* Behind the presentation it rests, and stays as it was left. */}
       <Activity mode={presenting ? 'hidden' : 'visible'}>
-        <Desk />
+        <Workspace />
       </Activity>
       <Suspense>{dialog !== 'none' && <Dialogs dialog={dialog} />}</Suspense>
     </>
   );
 }
 
-function Desk() {
+function Workspace() {
   useFirstFocus();
   const page = useStore((state) => state.page);
   const Over = page === 'run' ? null : pages[page];
   return (
     <>
       <a href="#transport" className={styles.skip} onClick={skip}>
-        {words.skip}
+        {appText.skip}
       </a>
-      {useStore(selectTaught) ? (
+      {useStore(selectShowsLesson) ? (
         // Not the page meanwhile: its headline and its panel may tell what the lesson is about to ask.
         <Suspense
           fallback={
             <Frame headline={null} main={{}}>
-              <Loading />
+              <LoadingPlaceholder />
             </Frame>
           }
         >
           <LessonFrame />
         </Suspense>
       ) : (
-        <PageFrame />
+        <RunLayout />
       )}
       <Suspense>{Over && <Over />}</Suspense>
     </>
@@ -118,7 +124,7 @@ function skip(event: { preventDefault(): void }): void {
 
 /** With reduced motion the page opens paused, and Play has the focus, unless the reader has put it somewhere already. */
 function useFirstFocus(): void {
-  useEffect(() => keepFocusHome(firstControl), []);
+  useEffect(() => trackLastFocus(findFirstControl), []);
   const waiting = useStore((state) => state.phase === 'ready' && state.reducedMotion && state.clock === 0);
   useEffect(() => {
     if (waiting && document.activeElement === document.body) focusPlay();
@@ -146,10 +152,10 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode }, {
     if (!this.state.broken) return this.props.children;
     return (
       <main className={styles.broken} role="alert">
-        <h1>{words.broken}</h1>
-        <p>{words.brokenAdvice}</p>
+        <h1>{appText.broken}</h1>
+        <p>{appText.brokenAdvice}</p>
         <Button look="primary" onClick={() => window.location.reload()}>
-          {words.reload}
+          {appText.reload}
         </Button>
       </main>
     );

@@ -1,19 +1,19 @@
 import { lazy } from 'react';
 import { actions, useStore, type State } from '../store/index.ts';
-import { FoundActs } from './FoundActs.tsx';
-import { keyRows, presentationRows } from './keyRows.ts';
-import { Keys } from '../views/dialogs/Keys.tsx';
-import { NewRun } from '../views/dialogs/NewRun.tsx';
-import { Operation } from '../views/dialogs/Operation.tsx';
-import { GoTo } from '../views/dialogs/GoTo.tsx';
-import { RunUntil } from '../views/dialogs/RunUntil.tsx';
-import { Stops } from '../views/dialogs/Stops.tsx';
-import { ChangeMembers } from '../views/dialogs/ChangeMembers.tsx';
-import { SixWays } from '../views/dialogs/SixWays.tsx';
-import { Stretch } from '../views/dialogs/Stretch.tsx';
-import { Bookmarks } from '../views/dialogs/Bookmarks.tsx';
-import { Branches } from '../views/dialogs/Branches.tsx';
-import { CodeDialog } from '../views/share/CodeDialog.tsx';
+import { SearchWithActions } from './FoundActs.tsx';
+import { shortcutRows, projectorShortcutRows } from './keyRows.ts';
+import { ShortcutsDialog } from '../views/dialogs/Keys.tsx';
+import { NewRunDialog } from '../views/dialogs/NewRun.tsx';
+import { OperationDialog } from '../views/dialogs/Operation.tsx';
+import { GoToTimeDialog } from '../views/dialogs/GoTo.tsx';
+import { RunUntilDialog } from '../views/dialogs/RunUntil.tsx';
+import { KeyEventsDialog } from '../views/dialogs/Stops.tsx';
+import { MembershipChangeDialog } from '../views/dialogs/ChangeMembers.tsx';
+import { ReadModesDialog } from '../views/dialogs/SixWays.tsx';
+import { IntervalCheckDialog } from '../views/dialogs/Stretch.tsx';
+import { BookmarksDialog } from '../views/dialogs/Bookmarks.tsx';
+import { BranchesDialog } from '../views/dialogs/Branches.tsx';
+import { QrCodeDialog } from '../views/share/CodeDialog.tsx';
 import { ShareDialog } from '../views/share/ShareDialog.tsx';
 
 /** Few visits need this dialog, so it is not loaded with the others. */
@@ -22,25 +22,25 @@ const HistoryDialog = lazy(() =>
 );
 
 const dialogs = {
-  search: FoundActs,
-  newRun: NewRun,
-  write: Operation,
-  read: Operation,
-  goTo: GoTo,
-  runUntil: RunUntil,
-  stops: Stops,
-  bookmarks: Bookmarks,
-  branches: Branches,
-  members: ChangeMembers,
-  sixWays: SixWays,
-  stretch: Stretch,
+  search: SearchWithActions,
+  newRun: NewRunDialog,
+  write: OperationDialog,
+  read: OperationDialog,
+  goTo: GoToTimeDialog,
+  runUntil: RunUntilDialog,
+  stops: KeyEventsDialog,
+  bookmarks: BookmarksDialog,
+  branches: BranchesDialog,
+  members: MembershipChangeDialog,
+  sixWays: ReadModesDialog,
+  stretch: IntervalCheckDialog,
   history: HistoryDialog,
   share: ShareDialog,
-  code: CodeDialog,
+  code: QrCodeDialog,
 };
 
 const mac = /Mac|iPhone|iPad/.test(navigator.userAgent);
-const rows = { page: keyRows(mac), presentation: presentationRows(mac) };
+const rows = { page: shortcutRows(mac), presentation: projectorShortcutRows(mac) };
 
 /** The dialog that is open. */
 export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
@@ -49,7 +49,7 @@ export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 
   const close = () => {
     if (useStore.getState().dialog === dialog) actions.openDialog('none');
   };
-  if (dialog === 'keys') return <Keys rows={presenting ? rows.presentation : rows.page} onClose={close} />;
+  if (dialog === 'keys') return <ShortcutsDialog rows={presenting ? rows.presentation : rows.page} onClose={close} />;
   const Open = dialogs[dialog];
   return <Open onClose={close} />;
 }

@@ -1,31 +1,31 @@
 import { type CSSProperties, type HTMLAttributes, type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { cx } from '../design/controls/index.ts';
-import { useBreakpoint, useNarrow, useTimelineRoom } from '../components/measuring/useScreen.ts';
-import { branchesHeight, rowLayout, type Screen } from '../geometry/rows.ts';
+import { useBreakpoint, useNarrow, useTimelineHeight } from '../components/measuring/useScreen.ts';
+import { branchesHeight, rowLayout, type ScreenClass } from '../geometry/rows.ts';
 import { useStore } from '../store/index.ts';
 import styles from './Frame.module.css';
 import { useKeyboard } from './keyboard.ts';
-import type { Key } from './keys.ts';
-import { Bars, ModeLine, Notices } from './Notices.tsx';
-import { words } from './words.ts';
+import type { Shortcut } from './keys.ts';
+import { NoticeBars, KeyboardModeLine, Notices } from './Notices.tsx';
+import { appText } from './words.ts';
 
 /** Where each lies is the style sheet's business. `whole`: in the place of the stage and of what belongs to it. */
 type Region = 'caption' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs' | 'sheet' | 'tabs';
 
 /** What stands in which region, in the order of the focus. */
-export type Regions = Readonly<Partial<Record<Region, ReactNode>>>;
+export type FrameRegions = Readonly<Partial<Record<Region, ReactNode>>>;
 
 interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'children'> {
   /** A layout whose grid is not that of the page. */
   readonly kind?: 'lesson' | 'presentation' | 'embed';
   readonly headline: ReactNode;
-  readonly main: Regions;
+  readonly main: FrameRegions;
   /** Landmarks do not nest: what is one of its own stands beside `main`. */
-  readonly beside?: Regions;
+  readonly beside?: FrameRegions;
   /** Also in `main`, and in no region. */
   readonly children?: ReactNode;
   /** Without them: those of the page. */
-  readonly keys?: readonly Key[];
+  readonly keys?: readonly Shortcut[];
   /** There is no room for notices that stay. */
   readonly passing?: boolean;
 }
@@ -48,10 +48,10 @@ export function Frame({
     <div className={cx(styles.frame, kind && styles[kind], className)} {...others}>
       {headline}
       <main>
-        <Bars />
+        <NoticeBars />
         {placed(main)}
         {children}
-        <ModeLine mode={mode} />
+        <KeyboardModeLine mode={mode} />
       </main>
       {placed(beside)}
       <Notices passing={passing} />
@@ -73,7 +73,7 @@ function useAppearance(): void {
 }
 
 /** Parts that come later appear in their place, and keep nothing else waiting. */
-const placed = (regions: Regions) =>
+const placed = (regions: FrameRegions) =>
   Object.entries(regions).map(
     ([region, content]) =>
       content && (
@@ -87,18 +87,18 @@ const placed = (regions: Regions) =>
 type Layout = 'wide' | 'tablet' | 'phone';
 
 /** How page and lesson are laid out. A low window has no room for a sheet: from 600 px on it gets the wide frame, folded. */
-export function useLayout(): { readonly layout: Layout; readonly screen: Screen } {
+export function useLayout(): { readonly layout: Layout; readonly screen: ScreenClass } {
   const screen = useBreakpoint();
   const narrow = useNarrow();
   return { screen, layout: screen === 'tablet' ? 'tablet' : narrow ? 'phone' : 'wide' };
 }
 
 /** As high as the rows of this cluster and the futures above them: logs and timeline share their rows. */
-export function useHeights(screen: Screen): CSSProperties {
+export function useRegionHeights(screen: ScreenClass): CSSProperties {
   const size = useStore((state) => state.size || 5);
   const branches = useStore((state) => state.branches.length);
   const clients = useStore((state) => state.verdict.clients);
-  const { height, overview, visible } = rowLayout(size, screen, useTimelineRoom(), clients);
+  const { height, overview, visible } = rowLayout(size, screen, useTimelineHeight(), clients);
   const above = branchesHeight(branches, screen);
   return {
     '--branches-height': `${above}px`,
@@ -109,13 +109,13 @@ export function useHeights(screen: Screen): CSSProperties {
 }
 
 /** The picture before the first frame: the ring and the rows in hair. */
-export function Loading() {
+export function LoadingPlaceholder() {
   return (
     <div className={styles.loading}>
       <svg viewBox="0 0 1020 520" aria-hidden="true">
         <ellipse cx="510" cy="250" rx="290" ry="160" />
       </svg>
-      <p>{words.loading}</p>
+      <p>{appText.loading}</p>
       <svg viewBox="0 0 1020 248" preserveAspectRatio="none" aria-hidden="true">
         {[0, 1, 2, 3, 4].map((row) => (
           <path key={row} d={`M20 ${46 + row * 39}H1000`} />

@@ -2,24 +2,24 @@
 import { useEffect, useState } from 'react';
 import { Button, IconButton, icons } from '../design/controls/index.ts';
 import { actions, useStore, type Notice } from '../store/index.ts';
-import { lineOf, type Mode } from './modes.ts';
+import { modeLineText, type KeyboardMode } from './modes.ts';
 import styles from './Notices.module.css';
-import { words } from './words.ts';
+import { appText } from './words.ts';
 
 /** What concerns the whole run stands under the headline until it is answered; it stops nothing. */
-export function Bars() {
+export function NoticeBars() {
   const continuable = useStore((state) => state.continuable);
   const stopped = useStore((state) => state.phase === 'stopped');
   const presenting = useStore((state) => state.presenting);
   if (stopped) return <Stopped />;
   if (!continuable || presenting) return null;
   return (
-    <section className={styles.bar} data-bar="" aria-label={words.continueRegion}>
-      <p>{words.continueOffer(continuable.at, continuable.commands, continuable.notes ?? 0)}</p>
+    <section className={styles.bar} data-bar="" aria-label={appText.continueRegion}>
+      <p>{appText.continueOffer(continuable.at, continuable.commands, continuable.notes ?? 0)}</p>
       <Button look="primary" onClick={actions.continueRun}>
-        {words.continueRun}
+        {appText.continueRun}
       </Button>
-      <Button onClick={actions.declineContinue}>{words.startNew}</Button>
+      <Button onClick={actions.declineContinue}>{appText.startNew}</Button>
     </section>
   );
 }
@@ -27,19 +27,19 @@ export function Bars() {
 function Stopped() {
   return (
     <section className={styles.bar} data-bar="" role="alert">
-      <p>{words.stopped(useStore((state) => state.clock))}</p>
+      <p>{appText.stopped(useStore((state) => state.clock))}</p>
       <Button look="primary" onClick={actions.restartWorker}>
-        {words.restart}
+        {appText.restart}
       </Button>
     </section>
   );
 }
 
 /** Says what a key waits for, or why it did nothing. */
-export function ModeLine({ mode }: { readonly mode: Mode }) {
+export function KeyboardModeLine({ mode }: { readonly mode: KeyboardMode }) {
   return (
     <p role="status" className={styles.line}>
-      {lineOf(mode)}
+      {modeLineText(mode)}
     </p>
   );
 }
@@ -54,7 +54,7 @@ const READING = 8000;
 export function Notices({ passing = false }: { readonly passing?: boolean }) {
   const notices = useStore((state) => state.notices);
   return (
-    <ul className={styles.notices} aria-label={words.notices} aria-live="polite">
+    <ul className={styles.notices} aria-label={appText.notices} aria-live="polite">
       {notices.map((notice) => (
         <Said key={notice.id} notice={notice} passing={passing} />
       ))}
@@ -81,8 +81,8 @@ function Said({ notice: { id, tone, text, act }, passing }: { readonly notice: N
       <p>{text}</p>
       {act && <Button onClick={act.run}>{act.label}</Button>}
       <IconButton
-        label={`${words.dismiss}: ${text}`}
-        tip={words.dismiss}
+        label={`${appText.dismiss}: ${text}`}
+        tip={appText.dismiss}
         look="quiet"
         onClick={() => actions.dismissNotice(id)}
       >

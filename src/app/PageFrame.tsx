@@ -1,14 +1,14 @@
 import { lazy } from 'react';
-import { Later } from '../components/Later.tsx';
+import { Deferred } from '../components/Later.tsx';
 import { useStore } from '../store/index.ts';
 import { SelectionSheet } from '../views/phone/SelectionSheet.tsx';
 import { TabBar } from '../views/phone/TabBar.tsx';
 import { SidePanel } from '../views/panel/SidePanel.tsx';
-import { Headline } from '../views/headline/Headline.tsx';
-import { ToldStage as Stage } from '../views/stage/Stage.tsx';
+import { HeadlineBar } from '../views/headline/Headline.tsx';
+import { StageWithScenario as Stage } from '../views/stage/Stage.tsx';
 import { Transport } from '../views/transport/Transport.tsx';
 import { Logs, Timeline } from './besideStage.ts';
-import { Frame, Loading, useHeights, useLayout, type Regions } from './Frame.tsx';
+import { Frame, LoadingPlaceholder, useRegionHeights, useLayout, type FrameRegions } from './Frame.tsx';
 import { Sheet } from './Sheet.tsx';
 
 /** Not of the first picture. */
@@ -17,20 +17,20 @@ const SpaceTime = lazy(() =>
 );
 
 /** The page as one works with it. Space-time takes the place of stage, timeline and logs. */
-export function PageFrame() {
+export function RunLayout() {
   const { layout, screen } = useLayout();
   const dock = useStore((state) => state.dock);
   const view = useStore((state) => state.phoneView);
   const loading = useStore((state) => state.phase === 'loading');
   const short = screen === 'short';
-  const picture: Regions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <Stage /> };
+  const picture: FrameRegions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <Stage /> };
   const timeline = dock === 'timeline' && <Timeline />;
   const transport = <Transport />;
   const regions = {
     wide: {
       main: picture,
       beside: {
-        panel: <Later>{short ? <Sheet /> : <SidePanel />}</Later>,
+        panel: <Deferred>{short ? <Sheet /> : <SidePanel />}</Deferred>,
         transport,
         timeline,
         logs: timeline && !short && <Logs />,
@@ -51,15 +51,15 @@ export function PageFrame() {
   };
   return (
     <Frame
-      headline={<Headline />}
+      headline={<HeadlineBar />}
       {...(loading ? { main: {} } : regions[layout])}
       data-layout={layout}
       data-screen={screen}
       data-dock={dock}
       data-panel={useStore((state) => state.panelOpen) ? 'open' : 'closed'}
-      style={useHeights(screen)}
+      style={useRegionHeights(screen)}
     >
-      {loading && <Loading />}
+      {loading && <LoadingPlaceholder />}
     </Frame>
   );
 }

@@ -4,12 +4,15 @@ import { SidePanel } from '../views/panel/SidePanel.tsx';
 import { Logs } from './besideStage.ts';
 import styles from './Sheet.module.css';
 import { useBreakpoint } from '../components/measuring/useScreen.ts';
-import { words } from './words.ts';
+import { appText } from './words.ts';
 
 const SIZES = ['peek', 'half', 'full'] as const;
 type Size = (typeof SIZES)[number];
-type Page = keyof typeof words.sheet.pages;
-const PAGES = (Object.keys(words.sheet.pages) as Page[]).map((value) => ({ value, label: words.sheet.pages[value] }));
+type Page = keyof typeof appText.sheet.pages;
+const PAGES = (Object.keys(appText.sheet.pages) as Page[]).map((value) => ({
+  value,
+  label: appText.sheet.pages[value],
+}));
 /** A drag of so many pixels is one size more or less. */
 const DRAG = 60;
 
@@ -23,8 +26,8 @@ export function Sheet() {
   const isAside = useBreakpoint() === 'short';
   return (
     <div className={styles.sheet} data-size={size} data-aside={isAside || undefined}>
-      <nav className={styles.head} aria-label={words.sheet.sheet}>
-        <ToggleGroup label={words.sheet.page} choices={PAGES} value={page} onChange={setPage} />
+      <nav className={styles.head} aria-label={appText.sheet.sheet}>
+        <ToggleGroup label={appText.sheet.page} choices={PAGES} value={page} onChange={setPage} />
         {!isAside && <Handle size={size} onSize={setSize} />}
       </nav>
       <div className={styles.page}>{page === 'panel' ? <SidePanel /> : <Logs />}</div>
@@ -54,7 +57,7 @@ function Handle({ size, onSize }: { readonly size: Size; readonly onSize: (size:
     <button
       type="button"
       className={styles.handle}
-      aria-label={words.sheet.size[size]}
+      aria-label={appText.sheet.size[size]}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         from.current = event.clientY;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { chordOf, isSingleKey, type Press } from './chord.ts';
+import { chordOf, isCharacterKey, type KeyPress } from './chord.ts';
 
-const press = (key: string, held: Partial<Press> = {}): Press => ({
+const press = (key: string, held: Partial<KeyPress> = {}): KeyPress => ({
   key,
   shiftKey: false,
   ctrlKey: false,
@@ -25,6 +25,6 @@ test.each([
 ])('%s', (chord, pressed) => expect(chordOf(pressed)).toBe(chord));
 
 test('single keys are those that type text', () => {
-  expect(['Space', 'K', 'Shift+K', '+', '?', '\\', '7'].filter(isSingleKey)).toHaveLength(7);
-  expect(['Mod+Z', 'ArrowRight', 'Esc', 'Enter', 'Shift+F10', 'Alt+K'].filter(isSingleKey)).toEqual([]);
+  expect(['Space', 'K', 'Shift+K', '+', '?', '\\', '7'].filter(isCharacterKey)).toHaveLength(7);
+  expect(['Mod+Z', 'ArrowRight', 'Esc', 'Enter', 'Shift+F10', 'Alt+K'].filter(isCharacterKey)).toEqual([]);
 });

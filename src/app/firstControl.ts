@@ -1,6 +1,6 @@
-import { restOn } from '../design/controls/index.ts';
+import { focusPassively } from '../design/controls/index.ts';
 
 /** Play; under the manual clock there is none. */
-export const firstControl = () => document.getElementById('play') ?? document.getElementById('transport');
+export const findFirstControl = () => document.getElementById('play') ?? document.getElementById('transport');
 
-export const focusPlay = () => restOn(firstControl());
+export const focusPlay = () => focusPassively(findFirstControl());

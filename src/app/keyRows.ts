@@ -1,32 +1,37 @@
-import type { KeyRow } from '../views/dialogs/Keys.tsx';
-import type { Chord } from './chord.ts';
-import { type Group, type Key, keys } from './keys.ts';
-import { keyWords as words } from './keyWords.ts';
-import { presentationKeys, presentationTable } from './presenting/keys.ts';
+import type { ShortcutRow } from '../views/dialogs/Keys.tsx';
+import type { KeyChord } from './chord.ts';
+import { type ShortcutGroup, type Shortcut, shortcuts } from './keys.ts';
+import { shortcutText as words } from './keyWords.ts';
+import { projectorOnlyShortcuts, projectorShortcuts } from './presenting/keys.ts';
 
 /** They act in `views/lesson/useLessonKeys.ts`, before the page's. */
-export const lessonKeys: readonly Omit<Key, 'run'>[] = [
+export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
   { chords: ['1', '2', '3', '4', '5'], group: 'lesson', does: 'answer' },
   { chords: ['Enter'], group: 'lesson', does: 'goOn' },
   { chords: ['Backspace'], group: 'lesson', does: 'goBack' },
 ];
 
-const groups = Object.keys(words.groups) as Group[];
+const groups = Object.keys(words.groups) as ShortcutGroup[];
 
 /** All keys in words, group by group. On a Mac, Mod is the command key. */
-export const keyRows = (mac: boolean) => rowsOf(groups, [...keys, ...lessonKeys, ...presentationKeys], mac);
+export const shortcutRows = (mac: boolean) =>
+  rowsOf(groups, [...shortcuts, ...lessonShortcuts, ...projectorOnlyShortcuts], mac);
 
 /** In front of a class: only those that do something there, and what a lecturer needs first. */
-export const presentationRows = (mac: boolean) =>
-  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], presentationTable, mac);
+export const projectorShortcutRows = (mac: boolean) =>
+  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], projectorShortcuts, mac);
 
-function rowsOf(order: readonly Group[], table: readonly Omit<Key, 'run'>[], mac: boolean): readonly KeyRow[] {
+function rowsOf(
+  order: readonly ShortcutGroup[],
+  table: readonly Omit<Shortcut, 'run'>[],
+  mac: boolean,
+): readonly ShortcutRow[] {
   return order.flatMap((group) =>
     table
       .filter((key) => key.group === group)
       .map(({ chords, does, needs }) => ({
         group: words.groups[group],
-        keys: shorten(chords).map((chord) => nameOf(chord, mac)),
+        keys: shorten(chords).map((chord) => formatChord(chord, mac)),
         does: typeof does === 'string' ? words.does[does] : does.label,
         when: needs ? words.when[needs] : '',
       })),
@@ -36,12 +41,12 @@ function rowsOf(order: readonly Group[], table: readonly Omit<Key, 'run'>[], mac
 const NAMES: Readonly<Record<string, string>> = { ArrowRight: '→', ArrowLeft: '←', ContextMenu: 'Menu' };
 
 /** Nine digits are one line. */
-function shorten(chords: readonly Chord[]): readonly Chord[] {
+function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {
   return chords.length > 4 ? [`${chords[0]} – ${chords.at(-1)}`] : chords;
 }
 
 /** As it stands on a keyboard: `Shift + K`. */
-export function nameOf(chord: Chord, mac: boolean): string {
+export function formatChord(chord: KeyChord, mac: boolean): string {
   if (chord === '+') return chord;
   return chord
     .split('+')

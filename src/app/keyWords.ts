@@ -1,5 +1,5 @@
 /** What the list of keys says. */
-export const keyWords = {
+export const shortcutText = {
   groups: {
     time: 'Time',
     select: 'Select',

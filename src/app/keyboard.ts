@@ -1,24 +1,25 @@
 import { useEffect, useMemo, useState } from 'react';
-import { isResting } from '../design/controls/index.ts';
+import { hasPassiveFocus } from '../design/controls/index.ts';
 import type { CommandArgs } from '../sim/types.ts';
 import { actions, useStore, type State } from '../store/index.ts';
-import { chordOf, isSingleKey } from './chord.ts';
-import { keys, type Key, type Pressed } from './keys.ts';
-import { pressInMode, type Mode } from './modes.ts';
-import { words } from './words.ts';
+import { chordOf, isCharacterKey } from './chord.ts';
+import { shortcuts, type Shortcut, type ShortcutContext } from './keys.ts';
+import { pressInMode, type KeyboardMode } from './modes.ts';
+import { appText } from './words.ts';
 
-const NONE: Mode = { kind: 'none' };
+const NONE: KeyboardMode = { kind: 'none' };
 
 /** What a key does and what it needs, whatever led to it. */
-type Doing = Pick<Key, 'needs' | 'run'>;
+type Doing = Pick<Shortcut, 'needs' | 'run'>;
 const FOUND = 'raftarium-act';
 
 /** Does it for whoever found it by a word; the layout that is shown carries it out, and says what is missing. */
-export const actAs = (doing: Doing): boolean => window.dispatchEvent(new CustomEvent(FOUND, { detail: doing }));
+export const triggerShortcut = (doing: Doing): boolean =>
+  window.dispatchEvent(new CustomEvent(FOUND, { detail: doing }));
 
 /** Listens to the keys of a layout; answers with the mode they are in. */
-export function useKeyboard(own: readonly Key[] = keys): Mode {
-  const [mode, setMode] = useState<Mode>(NONE);
+export function useKeyboard(own: readonly Shortcut[] = shortcuts): KeyboardMode {
+  const [mode, setMode] = useState<KeyboardMode>(NONE);
   const table = useMemo(() => new Map(own.flatMap((key) => key.chords.map((chord) => [chord, key] as const))), [own]);
   useEffect(() => {
     const command = (name: string, args: CommandArgs) => void say(actions.command(name, args));
@@ -64,11 +65,11 @@ export function useKeyboard(own: readonly Key[] = keys): Mode {
 }
 
 /** False when the browser may do with the key what it does. */
-function press(key: Doing, pressed: Pressed): boolean {
+function press(key: Doing, pressed: ShortcutContext): boolean {
   if (key.needs && !isSelected(key, pressed.state)) {
     // Enter and the menu keys mean other things elsewhere: no complaint about them.
     if (key.needs === 'selection') return false;
-    pressed.enter({ kind: 'said', text: words.missing[key.needs] });
+    pressed.enter({ kind: 'said', text: appText.missing[key.needs] });
   } else key.run(pressed);
   return true;
 }
@@ -95,7 +96,7 @@ const targetOf = ({ target }: KeyboardEvent) =>
 function isForThePage(event: KeyboardEvent, chord: string, state: State): boolean {
   // What the page sends itself has found its place already.
   if (event.defaultPrevented || event.isComposing || !event.isTrusted) return false;
-  if (isSingleKey(chord) && !state.singleKeys) return false;
+  if (isCharacterKey(chord) && !state.singleKeys) return false;
   // The run below a page of its own hears nothing.
   if (state.page !== 'run') return false;
   // Nor below a dialog that is still being loaded.
@@ -113,7 +114,7 @@ const GONE_ON = '[role=slider], [role=separator], [role=grid], input';
 /** Space and arrows mean the page as long as the focus has only come to a control by a click. */
 function passesBy(event: KeyboardEvent, chord: string): boolean {
   const target = targetOf(event);
-  if (!isResting(target)) return false;
+  if (!hasPassiveFocus(target)) return false;
   if (chord === 'Space') return true;
   // A clicker sends arrows, too, whatever was clicked before.
   const goesOn = !useStore.getState().presenting && target.closest(GONE_ON) !== null;

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { catalog } from '../store/index.ts';
 import { scene } from '../components/testing/scene.ts';
-import { keyRows, lessonKeys, presentationRows } from './keyRows.ts';
-import { keys, type Pressed } from './keys.ts';
-import type { Act, Mode } from './modes.ts';
-import { presentationKeys } from './presenting/keys.ts';
+import { shortcutRows, lessonShortcuts, projectorShortcutRows } from './keyRows.ts';
+import { shortcuts, type ShortcutContext } from './keys.ts';
+import type { KeyboardModeCommand, KeyboardMode } from './modes.ts';
+import { projectorOnlyShortcuts } from './presenting/keys.ts';
 
 /** What a key does to the scene of the main picture. */
-function pressed(chord: string, selection: Pressed['state']['selection'] = { kind: 'none' }) {
-  const acts: Act[] = [];
-  const modes: Mode[] = [];
-  keys
+function pressed(chord: string, selection: ShortcutContext['state']['selection'] = { kind: 'none' }) {
+  const acts: KeyboardModeCommand[] = [];
+  const modes: KeyboardMode[] = [];
+  shortcuts
     .find((key) => key.chords.includes(chord))
     ?.run({
       state: { ...scene, selection },
@@ -23,34 +23,34 @@ function pressed(chord: string, selection: Pressed['state']['selection'] = { kin
 
 describe('the table of keys', () => {
   test('gives each key one meaning', () => {
-    const chords = keys.flatMap((key) => key.chords);
+    const chords = shortcuts.flatMap((key) => key.chords);
     expect(chords.filter((chord, i) => chords.indexOf(chord) !== i)).toEqual([]);
   });
 
   test('has every command that the registry gives a key, under that key', () => {
     const missing = catalog.commands.filter(
       ({ id, key }) =>
-        key !== '' && !keys.some(({ chords, commands }) => chords.includes(key) && commands?.includes(id)),
+        key !== '' && !shortcuts.some(({ chords, commands }) => chords.includes(key) && commands?.includes(id)),
     );
     expect(missing.map(({ id }) => id)).toEqual([]);
   });
 
   test('names only commands that the registry has', () => {
     const ids = new Set<string>(catalog.commands.map(({ id }) => id));
-    expect(keys.flatMap(({ commands }) => commands ?? []).filter((id) => !ids.has(id))).toEqual([]);
+    expect(shortcuts.flatMap(({ commands }) => commands ?? []).filter((id) => !ids.has(id))).toEqual([]);
   });
 
   test('is the list that the dialog shows, each line once', () => {
-    const rows = keyRows(false);
-    expect(rows).toHaveLength(keys.length + lessonKeys.length + presentationKeys.length);
+    const rows = shortcutRows(false);
+    expect(rows).toHaveLength(shortcuts.length + lessonShortcuts.length + projectorOnlyShortcuts.length);
     expect(new Set(rows.map(({ does }) => does)).size).toBe(rows.length);
     expect(rows.find(({ does }) => does === 'Undo')?.keys).toEqual(['Ctrl + Z']);
-    expect(keyRows(true).find(({ does }) => does === 'Undo')?.keys).toEqual(['⌘ + Z']);
+    expect(shortcutRows(true).find(({ does }) => does === 'Undo')?.keys).toEqual(['⌘ + Z']);
   });
 });
 
 test('in front of a class the list begins with what is for it, and has nothing that the presentation has not', () => {
-  const rows = presentationRows(false);
+  const rows = projectorShortcutRows(false);
   expect(rows[0]).toMatchObject({ group: 'In front of a class', keys: ['PageDown'] });
   const does = rows.map((row) => row.does);
   expect(does).not.toContain('Go to a time');

@@ -2,31 +2,31 @@
 import type { ServerId } from '../raft/types.ts';
 import type { CommandArgs, MessageId } from '../sim/types.ts';
 import { actions, catalog, type CatalogCommand, type State } from '../store/index.ts';
-import { causeOf, effectOf, explain, LATEST } from '../views/panel/why/explain.ts';
-import { isFolded, setUnfolded } from '../components/measuring/useScreen.ts';
-import { openClients } from '../components/clientSettings.ts';
-import { questionOf } from '../components/questionOf.ts';
-import type { Chord } from './chord.ts';
-import type { keyWords } from './keyWords.ts';
-import type { Mode } from './modes.ts';
-import { words } from './words.ts';
+import { previousCause, firstEffect, loadExplanation, LATEST_KEY_EVENT } from '../views/panel/why/explain.ts';
+import { isTimelineFolded, setUnfolded } from '../components/measuring/useScreen.ts';
+import { openClientSettings } from '../components/clientSettings.ts';
+import { whyQueryFor } from '../components/questionOf.ts';
+import type { KeyChord } from './chord.ts';
+import type { shortcutText } from './keyWords.ts';
+import type { KeyboardMode } from './modes.ts';
+import { appText } from './words.ts';
 
-type Words = typeof keyWords;
-export type Group = keyof Words['groups'];
+type Words = typeof shortcutText;
+export type ShortcutGroup = keyof Words['groups'];
 type Condition = keyof Words['when'];
 
 /** What a key may look at and do. */
-export interface Pressed {
+export interface ShortcutContext {
   readonly state: State;
-  readonly chord: Chord;
-  enter(mode: Mode): void;
+  readonly chord: KeyChord;
+  enter(mode: KeyboardMode): void;
   /** Carries out a command of the registry; a refusal is said in the mode line. */
   command(name: string, args: CommandArgs): void;
 }
 
-export interface Key {
-  readonly chords: readonly Chord[];
-  readonly group: Group;
+export interface Shortcut {
+  readonly chords: readonly KeyChord[];
+  readonly group: ShortcutGroup;
   /** By its name in the list of keys; a command of the registry brings its label. */
   readonly does: keyof Words['does'] | { readonly label: string };
   /** What must be selected. */
@@ -35,18 +35,18 @@ export interface Key {
   readonly commands?: readonly string[];
   /** It goes on while it is held down. */
   readonly repeats?: boolean;
-  readonly run: (pressed: Pressed) => void;
+  readonly run: (pressed: ShortcutContext) => void;
 }
 
 /** In microseconds. */
 const MILLISECOND = 1000;
 
 /** Rows of the list of keys that stand under one heading. */
-export const inGroup = (group: Group, some: readonly Omit<Key, 'group'>[]): readonly Key[] =>
+export const shortcutsInGroup = (group: ShortcutGroup, some: readonly Omit<Shortcut, 'group'>[]): readonly Shortcut[] =>
   some.map((key) => ({ ...key, group }));
 
-const own: readonly Key[] = [
-  ...inGroup('time', [
+const own: readonly Shortcut[] = [
+  ...shortcutsInGroup('time', [
     { chords: ['Space'], does: 'togglePlay', run: actions.togglePlay },
     { chords: ['ArrowRight'], does: 'step', repeats: true, run: actions.step },
     { chords: ['ArrowLeft'], does: 'stepBack', repeats: true, run: actions.stepBack },
@@ -71,13 +71,13 @@ const own: readonly Key[] = [
     { chords: ['Mod+Z'], does: 'undo', run: actions.undo },
     { chords: ['Mod+Shift+Z'], does: 'redo', run: actions.redo },
   ]),
-  ...inGroup('select', [
+  ...shortcutsInGroup('select', [
     {
       chords: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
       does: 'server',
       run: ({ state, chord, enter }) => {
         const server = Number(chord);
-        const { noServer, onlyServer } = words.modes;
+        const { noServer, onlyServer } = appText.modes;
         if (server <= state.size) actions.select({ kind: 'server', server });
         else enter({ kind: 'said', text: state.size === 1 ? onlyServer(server) : noServer(server, state.size) });
       },
@@ -87,7 +87,7 @@ const own: readonly Key[] = [
     { chords: ['Enter'], does: 'card', needs: 'selection', run: () => actions.openPanel('inspect') },
     { chords: ['.', 'Shift+F10', 'ContextMenu'], does: 'menu', needs: 'selection', run: openSelectionMenu },
   ]),
-  ...inGroup('servers', [
+  ...shortcutsInGroup('servers', [
     { chords: ['C'], does: 'crash', ...turning('down', 'crash', 'restart') },
     { chords: ['P'], does: 'pause', ...turning('paused', 'pause', 'resume') },
     {
@@ -105,22 +105,22 @@ const own: readonly Key[] = [
       does: 'transfer',
       needs: 'server',
       commands: ['transfer'],
-      run: onServer((server, { state, enter }) => {
+      run: onSelectedServer((server, { state, enter }) => {
         const leads = state.servers[server]?.role === 'leader';
-        enter(leads ? { kind: 'transfer', server } : { kind: 'said', text: words.modes.leadsNot(server) });
+        enter(leads ? { kind: 'transfer', server } : { kind: 'said', text: appText.modes.leadsNot(server) });
       }),
     },
   ]),
-  ...inGroup('messages', [
+  ...shortcutsInGroup('messages', [
     {
       chords: ['D'],
       does: 'delay',
       needs: 'message',
       commands: ['delay'],
-      run: onMessage((message, { enter }) => enter({ kind: 'delay', message, digits: '' })),
+      run: onSelectedMessage((message, { enter }) => enter({ kind: 'delay', message, digits: '' })),
     },
   ]),
-  ...inGroup('network', [
+  ...shortcutsInGroup('network', [
     { chords: ['W'], does: 'write', commands: ['write'], run: () => actions.openDialog('write') },
     { chords: ['R'], does: 'read', commands: ['read'], run: () => actions.openDialog('read') },
     { chords: ['K'], does: 'cut', commands: ['cut', 'healLink'], run: (pressed) => cut(pressed, false) },
@@ -142,7 +142,7 @@ const own: readonly Key[] = [
       },
     },
   ]),
-  ...inGroup('page', [
+  ...shortcutsInGroup('page', [
     {
       chords: ['E'],
       does: 'spaceTime',
@@ -161,7 +161,7 @@ const own: readonly Key[] = [
     { chords: ['I'], does: 'inspect', run: () => actions.openPanel('inspect') },
     { chords: ['V'], does: 'safety', run: () => actions.openPanel('safety') },
     { chords: ['O'], does: 'network', run: () => actions.openPanel('network') },
-    { chords: ['Shift+W'], does: 'clientSettings', run: openClients },
+    { chords: ['Shift+W'], does: 'clientSettings', run: openClientSettings },
     { chords: ['Q'], does: 'tell', run: () => actions.openPanel('notes') },
     { chords: ['Shift+Y'], does: 'events', run: () => actions.openPanel('events') },
     { chords: ['\\'], does: 'panel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },
@@ -172,41 +172,45 @@ const own: readonly Key[] = [
 ];
 
 /** Commands that need nothing but the selection: the registry says all there is to say about their keys. */
-const fromRegistry: readonly Key[] = catalog.commands
+const fromRegistry: readonly Shortcut[] = catalog.commands
   .filter(({ id, key }) => key !== '' && !own.some(({ commands }) => commands?.includes(id)))
   .flatMap(keyOf);
 
-export const keys: readonly Key[] = [...own, ...fromRegistry];
+export const shortcuts: readonly Shortcut[] = [...own, ...fromRegistry];
 
 /** For other layouts of the run: without some, and of those of the page itself only some. */
-export const keysBut = (without: readonly Key['does'][], ofThePage: readonly Key['does'][]): readonly Key[] =>
-  keys.filter(({ does, group }) => (group === 'page' ? ofThePage.includes(does) : !without.includes(does)));
+export const shortcutsExcept = (
+  without: readonly Shortcut['does'][],
+  ofThePage: readonly Shortcut['does'][],
+): readonly Shortcut[] =>
+  shortcuts.filter(({ does, group }) => (group === 'page' ? ofThePage.includes(does) : !without.includes(does)));
 
 /** For `map`: keys that do this act in another way, which may begin or end with their own. */
-export const acting =
-  (some: readonly Key['does'][], act: (pressed: Pressed, own: Key['run']) => void) =>
-  (key: Key): Key =>
+export const overrideShortcut =
+  (some: readonly Shortcut['does'][], act: (pressed: ShortcutContext, own: Shortcut['run']) => void) =>
+  (key: Shortcut): Shortcut =>
     some.includes(key.does) ? { ...key, run: (pressed) => act(pressed, key.run) } : key;
 
-function keyOf({ id, label, key, subject, params }: CatalogCommand): readonly Key[] {
+function keyOf({ id, label, key, subject, params }: CatalogCommand): readonly Shortcut[] {
   const entry = { chords: [key], does: { label }, commands: [id] };
   const [only, ...others] = params.filter((param) => !('default' in param));
   if (others.length > 0) return [];
-  if (!only && subject === 'network') return inGroup('network', [{ ...entry, run: ({ command }) => command(id, {}) }]);
+  if (!only && subject === 'network')
+    return shortcutsInGroup('network', [{ ...entry, run: ({ command }) => command(id, {}) }]);
   if (only?.type === 'server') {
-    const run = onServer((server, { command }) => command(id, { [only.name]: server }));
-    return inGroup('servers', [{ ...entry, needs: 'server', run }]);
+    const run = onSelectedServer((server, { command }) => command(id, { [only.name]: server }));
+    return shortcutsInGroup('servers', [{ ...entry, needs: 'server', run }]);
   }
   if (only?.type === 'message') {
-    const run = onMessage((message, { command }) => command(id, { [only.name]: message }));
-    return inGroup('messages', [{ ...entry, needs: 'message', run }]);
+    const run = onSelectedMessage((message, { command }) => command(id, { [only.name]: message }));
+    return shortcutsInGroup('messages', [{ ...entry, needs: 'message', run }]);
   }
   return [];
 }
 
 /** Each time more of it: strip, rows, space-time diagram; then back. Only low pages have the strip. */
 function unfoldTime(dock: State['dock']): void {
-  const folded = isFolded();
+  const folded = isTimelineFolded();
   setUnfolded(dock === 'timeline' && folded);
   if (dock === 'spaceTime' || !folded) actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline');
 }
@@ -219,14 +223,14 @@ function openSelectionMenu(): void {
 }
 
 /** Along the reasons of what Why? tells; what it arrives at is shown and selected. */
-async function walk({ state: { question, selection }, enter }: Pressed, to: 'cause' | 'effect'): Promise<void> {
-  const explanation = await explain(question ?? questionOf(selection) ?? LATEST);
-  const event = explanation && (to === 'cause' ? causeOf(explanation) : effectOf(explanation));
-  if (event === null) enter({ kind: 'said', text: words.modes.noMore[to] });
+async function walk({ state: { question, selection }, enter }: ShortcutContext, to: 'cause' | 'effect'): Promise<void> {
+  const explanation = await loadExplanation(question ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT);
+  const event = explanation && (to === 'cause' ? previousCause(explanation) : firstEffect(explanation));
+  if (event === null) enter({ kind: 'said', text: appText.modes.noMore[to] });
   else actions.seekEvent(event);
 }
 
-function leave({ state }: Pressed): void {
+function leave({ state }: ShortcutContext): void {
   if (state.search) actions.cancelSearch();
   else if (state.tool !== 'select') actions.setTool('select');
   else if (state.selection.kind !== 'none') actions.select({ kind: 'none' });
@@ -234,38 +238,38 @@ function leave({ state }: Pressed): void {
   else if (state.comparing !== 0) actions.compareWith(0);
 }
 
-function cut({ enter }: Pressed, oneWay: boolean): void {
+function cut({ enter }: ShortcutContext, oneWay: boolean): void {
   enter({ kind: 'cut', oneWay, from: 0 });
 }
 
 /** One key for a command and for what takes it back, which is carried out where the server has that status already. */
-function turning(status: 'down' | 'paused', there: string, back: string): Pick<Key, 'needs' | 'commands' | 'run'> {
-  const run = onServer((server, { state, command }) =>
+function turning(status: 'down' | 'paused', there: string, back: string): Pick<Shortcut, 'needs' | 'commands' | 'run'> {
+  const run = onSelectedServer((server, { state, command }) =>
     command(state.servers[server]?.status === status ? back : there, { server }),
   );
   return { needs: 'server', commands: [there, back], run };
 }
 
-export function onServer(act: (server: ServerId, pressed: Pressed) => void): Key['run'] {
+export function onSelectedServer(act: (server: ServerId, pressed: ShortcutContext) => void): Shortcut['run'] {
   return (pressed) => {
     const { selection } = pressed.state;
     if (selection.kind === 'server') act(selection.server, pressed);
   };
 }
 
-export function onMessage(act: (message: MessageId, pressed: Pressed) => void): Key['run'] {
+export function onSelectedMessage(act: (message: MessageId, pressed: ShortcutContext) => void): Shortcut['run'] {
   return (pressed) => {
     const { selection } = pressed.state;
     if (selection.kind === 'message') act(selection.message, pressed);
   };
 }
 
-function selectMessage({ state, enter }: Pressed, step: 1 | -1): void {
+function selectMessage({ state, enter }: ShortcutContext, step: 1 | -1): void {
   const byArrival = [...state.messages].sort((a, b) => a.deliverAt - b.deliverAt || a.id - b.id);
   const { selection } = state;
   const here = selection.kind === 'message' ? byArrival.findIndex(({ id }) => id === selection.message) : -1;
   const start = here < 0 && step < 0 ? 0 : here;
   const next = byArrival[(start + step + byArrival.length) % byArrival.length];
   if (next) actions.select({ kind: 'message', message: next.id });
-  else enter({ kind: 'said', text: words.modes.noMessages });
+  else enter({ kind: 'said', text: appText.modes.noMessages });
 }

@@ -4,7 +4,7 @@ import '../design/base.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { start } from '../store/index.ts';
-import { firstPicture } from '../components/firstPicture.ts';
+import { afterFirstPaint } from '../components/firstPicture.ts';
 import { App, ErrorBoundary } from './App.tsx';
 
 const root = createRoot(document.getElementById('root')!);
@@ -14,17 +14,20 @@ const presentation = /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
 if (presentation === undefined) {
   show(<App />);
   start();
-} else void import('../views/speaker/Speaker.tsx').then(({ speakerOf }) => show(speakerOf(presentation)));
+} else
+  void import('../views/speaker/Speaker.tsx').then(({ connectNotesWindow: speakerOf }) =>
+    show(speakerOf(presentation)),
+  );
 
 // The browser's own print command leaves no time to load anything.
-void firstPicture()
+void afterFirstPaint()
   .then(() => import('../views/print/handing.tsx'))
-  .then(({ readyToPrint }) => readyToPrint())
+  .then(({ prepareBrowserPrint: readyToPrint }) => readyToPrint())
   .catch(() => undefined);
 
 // While developing files change under the page; a page that is one file has all of them.
 if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
-  void firstPicture()
+  void afterFirstPaint()
     .then(() => import('./offline.ts'))
-    .then(({ stayOffline }) => stayOffline())
+    .then(({ registerServiceWorker: stayOffline }) => stayOffline())
     .catch(() => undefined);

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { NetworkState } from '../store/index.ts';
 import { scene } from '../components/testing/scene.ts';
-import { lineOf, pressInMode, type Mode } from './modes.ts';
+import { modeLineText, pressInMode, type KeyboardMode } from './modes.ts';
 
 const open: { size: number; network: NetworkState } = { size: 5, network: { ...scene.network, cuts: [] } };
 
 /** Presses one key after the other; answers with the last mode and all that was done. */
-function type(mode: Mode, chords: readonly string[], cluster = open) {
+function type(mode: KeyboardMode, chords: readonly string[], cluster = open) {
   const acts = [];
   for (const chord of chords) {
     const next = pressInMode(mode, chord, cluster);
@@ -17,9 +17,9 @@ function type(mode: Mode, chords: readonly string[], cluster = open) {
   return { mode, acts };
 }
 
-const cut: Mode = { kind: 'cut', oneWay: false, from: 0 };
-const partition: Mode = { kind: 'partition', side: [] };
-const delay: Mode = { kind: 'delay', message: 7, digits: '' };
+const cut: KeyboardMode = { kind: 'cut', oneWay: false, from: 0 };
+const partition: KeyboardMode = { kind: 'partition', side: [] };
+const delay: KeyboardMode = { kind: 'delay', message: 7, digits: '' };
 
 describe('cut', () => {
   test('takes two numbers', () =>
@@ -51,12 +51,12 @@ describe('partition', () => {
       },
     ]));
   test.each([[[]], [['1', '2', '3', '4', '5']]])('needs a server on each side: %j', (numbers) =>
-    expect(lineOf(type(partition, [...numbers, 'Enter']).mode)).toBe('A partition needs a server on each side.'),
+    expect(modeLineText(type(partition, [...numbers, 'Enter']).mode)).toBe('A partition needs a server on each side.'),
   );
 });
 
 describe('transfer', () => {
-  const transfer: Mode = { kind: 'transfer', server: 1 };
+  const transfer: KeyboardMode = { kind: 'transfer', server: 1 };
   test('takes the number of the next leader', () =>
     expect(type(transfer, ['3'])).toEqual({
       mode: { kind: 'none' },
@@ -73,8 +73,8 @@ describe('delay', () => {
       { name: 'delay', args: { message: 7, by: 80_000 } },
     ]));
   test('says what it waits for', () => {
-    expect(lineOf(delay)).toMatch(/type milliseconds/);
-    expect(lineOf(type(delay, ['8', '0']).mode)).toMatch(/by 80 ms/);
+    expect(modeLineText(delay)).toMatch(/type milliseconds/);
+    expect(modeLineText(type(delay, ['8', '0']).mode)).toMatch(/by 80 ms/);
   });
 });
 

@@ -2,11 +2,11 @@
 import type { ServerId } from '../raft/types.ts';
 import type { CommandArgs, MessageId } from '../sim/types.ts';
 import type { NetworkState } from '../store/index.ts';
-import { isCut } from '../components/commands.ts';
-import type { Chord } from './chord.ts';
-import { words } from './words.ts';
+import { isDirectionCut } from '../components/commands.ts';
+import type { KeyChord } from './chord.ts';
+import { appText } from './words.ts';
 
-export type Mode =
+export type KeyboardMode =
   | { readonly kind: 'none' }
   /** A sentence that the next key takes away. */
   | { readonly kind: 'said'; readonly text: string }
@@ -16,35 +16,35 @@ export type Mode =
   | { readonly kind: 'transfer'; readonly server: ServerId }
   | { readonly kind: 'delay'; readonly message: MessageId; readonly digits: string };
 
-export interface Act {
+export interface KeyboardModeCommand {
   readonly name: string;
   readonly args: CommandArgs;
 }
 
 /** What the mode line says; '' = no line. */
-export function lineOf(mode: Mode): string {
+export function modeLineText(mode: KeyboardMode): string {
   switch (mode.kind) {
     case 'none':
       return '';
     case 'said':
       return mode.text;
     case 'cut':
-      return words.modes.cut(mode.oneWay, mode.from);
+      return appText.modes.cut(mode.oneWay, mode.from);
     case 'partition':
-      return words.modes.partition(mode.side);
+      return appText.modes.partition(mode.side);
     case 'transfer':
-      return words.modes.transfer(mode.server);
+      return appText.modes.transfer(mode.server);
     case 'delay':
-      return words.modes.delay(mode.message, mode.digits);
+      return appText.modes.delay(mode.message, mode.digits);
   }
 }
 
 /** The next mode and what is to be done; null when the key means nothing to the mode and keeps its own meaning. */
 export function pressInMode(
-  mode: Mode,
-  chord: Chord,
+  mode: KeyboardMode,
+  chord: KeyChord,
   cluster: { readonly size: number; readonly network: NetworkState },
-): { readonly mode: Mode; readonly act?: Act } | null {
+): { readonly mode: KeyboardMode; readonly act?: KeyboardModeCommand } | null {
   if (mode.kind === 'none' || mode.kind === 'said') return null;
   if (chord === 'Esc') return { mode: { kind: 'none' } };
   const digit = /^\d$/.test(chord) ? Number(chord) : -1;
@@ -59,19 +59,22 @@ export function pressInMode(
 }
 
 /** The second number cuts the link; a link that is cut both ways already heals. */
-function pressInCut(mode: Extract<Mode, { kind: 'cut' }>, server: ServerId, { cuts }: NetworkState) {
+function pressInCut(mode: Extract<KeyboardMode, { kind: 'cut' }>, server: ServerId, { cuts }: NetworkState) {
   const { from, oneWay } = mode;
   if (from === 0) return { mode: { ...mode, from: server } };
   if (server === from) return { mode: { ...mode, from: 0 } };
   const both = { a: from, b: server };
   const act = oneWay
     ? { name: 'cutOneWay', args: { from, to: server } }
-    : { name: isCut(cuts, from, server) && isCut(cuts, server, from) ? 'healLink' : 'cut', args: both };
+    : {
+        name: isDirectionCut(cuts, from, server) && isDirectionCut(cuts, server, from) ? 'healLink' : 'cut',
+        args: both,
+      };
   return { mode: { kind: 'none' } as const, act };
 }
 
 /** Its own number changes nothing. */
-function pressInTransfer(mode: Extract<Mode, { kind: 'transfer' }>, to: ServerId) {
+function pressInTransfer(mode: Extract<KeyboardMode, { kind: 'transfer' }>, to: ServerId) {
   const { server } = mode;
   if (to === server) return { mode };
   return { mode: { kind: 'none' } as const, act: { name: 'transfer', args: { server, to } } };
@@ -80,11 +83,11 @@ function pressInTransfer(mode: Extract<Mode, { kind: 'transfer' }>, to: ServerId
 function finishPartition(side: readonly ServerId[], size: number) {
   const rest = Array.from({ length: size }, (_, i) => i + 1).filter((id) => !side.includes(id));
   if (side.length === 0 || rest.length === 0)
-    return { mode: { kind: 'said', text: words.modes.needsTwoSides } as const };
+    return { mode: { kind: 'said', text: appText.modes.needsTwoSides } as const };
   return { mode: { kind: 'none' } as const, act: { name: 'partition', args: { sides: [side, rest] } } };
 }
 
-function pressInDelay(mode: Extract<Mode, { kind: 'delay' }>, chord: Chord, digit: number) {
+function pressInDelay(mode: Extract<KeyboardMode, { kind: 'delay' }>, chord: KeyChord, digit: number) {
   const { message, digits } = mode;
   if (digit >= 0 && digits.length < 6) return { mode: { ...mode, digits: digits + String(digit) } };
   if (chord === 'Backspace') return { mode: { ...mode, digits: digits.slice(0, -1) } };

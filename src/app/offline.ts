@@ -1,6 +1,6 @@
 /** After the first visit the page needs no server: starts the service worker, and offers a newer version of itself. */
 import { actions, useStore } from '../store/index.ts';
-import { TAKE_OVER } from '../sw/messages.ts';
+import { SKIP_WAITING_MESSAGE } from '../sw/messages.ts';
 
 const words = {
   newer: 'A newer version is ready.',
@@ -9,7 +9,7 @@ const words = {
 } as const;
 
 /** Never rejects. Where there can be no service worker the page is what it was. */
-export async function stayOffline(): Promise<void> {
+export async function registerServiceWorker(): Promise<void> {
   const { embedded } = useStore.getState();
   if (embedded || !('serviceWorker' in navigator)) return;
   const registration = await navigator.serviceWorker
@@ -44,5 +44,5 @@ async function takeOver(newer: ServiceWorker): Promise<void> {
     window.location.reload();
   };
   navigator.serviceWorker.addEventListener('controllerchange', reload, { once: true });
-  newer.postMessage(TAKE_OVER);
+  newer.postMessage(SKIP_WAITING_MESSAGE);
 }

@@ -1,31 +1,36 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { LESSONS, PARTS, PLAYLISTS, QUIZ } from '../lessons/index.ts';
-import { CONCEPTS } from '../lessons/topics/index.ts';
-import { libraryOf } from '../store/scenarios/library.ts';
-import { entriesOf, type Entry } from '../views/search/entries.ts';
-import { type Finder, finderIn } from '../views/search/results.ts';
-import { words } from '../views/search/words.ts';
-import { acts } from './acts.ts';
+import { LESSONS, SYLLABUS_PARTS, PLAYLISTS, QUIZ } from '../lessons/index.ts';
+import { GLOSSARY } from '../lessons/topics/index.ts';
+import { loadLibrary } from '../store/scenarios/library.ts';
+import { buildSearchEntries, type SearchEntry } from '../views/search/entries.ts';
+import { type SearchFunction, createSearch } from '../views/search/results.ts';
+import { searchText } from '../views/search/words.ts';
+import { searchableActions } from './acts.ts';
 
-const TOPICS = CONCEPTS.flatMap(({ topics }) => topics);
-let entries: readonly Entry[];
-let find: Finder;
+const TOPICS = GLOSSARY.flatMap(({ topics }) => topics);
+let entries: readonly SearchEntry[];
+let find: SearchFunction;
 
 beforeAll(async () => {
-  const syllabus = { parts: PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
-  entries = entriesOf({ syllabus, library: await libraryOf(), acts: acts(false), lesson: null });
-  find = finderIn(entries, CONCEPTS);
+  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  entries = buildSearchEntries({
+    syllabus,
+    library: await loadLibrary(),
+    acts: searchableActions(false),
+    lesson: null,
+  });
+  find = createSearch(entries, GLOSSARY);
 });
 
 /** The first of each kind, as ids. */
 const firstOf = (typed: string) => find(typed).groups.map(({ hits }) => hits[0]!.entry.id);
 
 test('where to read on is said in full', () => {
-  expect(words.readIn('§5.3, §5.4.2, diss. §3.6.2')).toBe(
+  expect(searchText.readIn('§5.3, §5.4.2, diss. §3.6.2')).toBe(
     'Read §5.3, §5.4.2 of the Raft paper, or §3.6.2 of Ongaro’s dissertation.',
   );
-  expect(words.readIn('§7, diss. §5')).toBe('Read §7 of the Raft paper, or chapter 5 of Ongaro’s dissertation.');
-  expect(words.readIn('diss. §9.6')).toBe('Read §9.6 of Ongaro’s dissertation.');
+  expect(searchText.readIn('§7, diss. §5')).toBe('Read §7 of the Raft paper, or chapter 5 of Ongaro’s dissertation.');
+  expect(searchText.readIn('diss. §9.6')).toBe('Read §9.6 of Ongaro’s dissertation.');
 });
 
 describe('the words of the textbook lead', () => {
@@ -163,14 +168,16 @@ test('what is nowhere is said, with the nearest words', () => {
 test('every entry and every action is there once', () => {
   const ids = entries.map(({ id }) => id);
   expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
-  const titles = acts(false).map(({ title }) => title);
+  const titles = searchableActions(false).map(({ title }) => title);
   expect(titles.filter((title, i) => titles.indexOf(title) !== i)).toEqual([]);
 });
 
 test('a lesson that is open tells nothing beyond the step of its reader', () => {
-  const syllabus = { parts: PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
-  const lesson = { lesson: LESSONS[1]!, standing: { step: 2 } } as unknown as Parameters<typeof entriesOf>[0]['lesson'];
-  const told = entriesOf({ syllabus, library: { packs: [], cards: [] }, acts: [], lesson });
+  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  const lesson = { lesson: LESSONS[1]!, standing: { step: 2 } } as unknown as Parameters<
+    typeof buildSearchEntries
+  >[0]['lesson'];
+  const told = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, acts: [], lesson });
   const steps = told.filter(({ id }) => id.startsWith(`lesson/${LESSONS[1]!.id}/`));
   expect(steps).toHaveLength(3);
 });

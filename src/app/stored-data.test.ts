@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { habit, remember } from '../components/habits.ts';
+import { readPreference, savePreference } from '../components/habits.ts';
 import { createGame } from '../store/asking/game.ts';
-import { browser } from '../store/presenting/environment.ts';
-import { readTalk } from '../store/presenting/messages.ts';
+import { browserPresentationEnvironment } from '../store/presenting/environment.ts';
+import { parseTalkTimer } from '../store/presenting/messages.ts';
 import { readStoredRun } from '../store/storage/stored-run.ts';
 import { FakeStorage } from '../store/testing/environment.ts';
-import { type Scene, startScene } from '../store/testing/scene.ts';
-import { searchWorkers } from '../store/testing/searches.ts';
+import { type TestStore, startTestStore } from '../store/testing/scene.ts';
+import { createFakeModelCheckerWorkers } from '../store/testing/searches.ts';
 import second from './testing/releases/9dcba91c.json?raw';
 import first from './testing/releases/c5dc288.json?raw';
 
@@ -19,7 +19,7 @@ interface Release {
 }
 
 /** Opens the stored `text` of one key in the current version. */
-type Check = (scene: Scene, text: string, release: Release) => void | Promise<void>;
+type Check = (scene: TestStore, text: string, release: Release) => void | Promise<void>;
 
 const CHECKS: Readonly<Record<string, Check>> = {
   async run({ actions, state }, _, { shown: { digest, ...moment } }) {
@@ -63,7 +63,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     expect(state().hint).toBe('none');
   },
   async scores(scene, text) {
-    const game = createGame(scene, searchWorkers().start);
+    const game = createGame(scene, createFakeModelCheckerWorkers().start);
     await game.enter();
     const { scores, levels } = game.useGame.getState();
     game.leave();
@@ -71,25 +71,27 @@ const CHECKS: Readonly<Record<string, Check>> = {
     expect(levels.map(({ rule }) => rule)).toEqual(expect.arrayContaining(Object.keys(scores)));
   },
   railWidth(_, text) {
-    expect(habit('panelWidth')).toBe(text);
-    remember('panelWidth', '400');
-    expect(habit('panelWidth')).toBe('400');
+    expect(readPreference('panelWidth')).toBe(text);
+    savePreference('panelWidth', '400');
+    expect(readPreference('panelWidth')).toBe('400');
   },
-  panelWidth: (_, text) => expect(habit('panelWidth')).toBe(text),
-  choicesOpen: () => expect(habit('choicesOpen')).toBe('true'),
-  teachersNote: () => expect(habit('teachersNote')).toBe('folded'),
-  tourOffered: () => expect(habit('tourOffered')).toBe('answered'),
+  panelWidth: (_, text) => expect(readPreference('panelWidth')).toBe(text),
+  choicesOpen: () => expect(readPreference('choicesOpen')).toBe('true'),
+  teachersNote: () => expect(readPreference('teachersNote')).toBe('folded'),
+  tourOffered: () => expect(readPreference('tourOffered')).toBe('answered'),
   async wall(_, text) {
     // The module remembers the first name that it reads, so each release needs a fresh copy of it.
     const fresh = (await import(/* @vite-ignore */ `../store/presenting/environment.ts?${text}`)) as {
-      browser: typeof browser;
+      browser: typeof browserPresentationEnvironment;
     };
     expect(fresh.browser.presentationName()).toBe(text);
   },
-  talk: (_, text) => expect(readTalk(browser.keptTalk())).toEqual(JSON.parse(text)),
+  talk: (_, text) => expect(parseTalkTimer(browserPresentationEnvironment.keptTalk())).toEqual(JSON.parse(text)),
   place() {
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([]);
-    expect(readStoredRun(JSON.parse(browser.takePlace()))?.run.commands).toMatchObject([{ name: 'crash' }]);
+    expect(readStoredRun(JSON.parse(browserPresentationEnvironment.takePlace()))?.run.commands).toMatchObject([
+      { name: 'crash' },
+    ]);
   },
 };
 
@@ -112,7 +114,7 @@ describe.each([
   test.each(Object.entries({ ...release.localStorage, ...release.sessionStorage }))('%s opens', async (key, text) => {
     const local = storageOf(release.localStorage);
     vi.stubGlobal('localStorage', local);
-    const scene = await startScene((environment) => (environment.store = local));
+    const scene = await startTestStore((environment) => (environment.store = local));
     // After the start, because resuming a presentation needs a real window.
     vi.stubGlobal('sessionStorage', storageOf(release.sessionStorage));
     await CHECKS[key.replace('raftarium.', '')]!(scene, text, release);

@@ -1,9 +1,9 @@
 /** Every word of the frame around the views. */
-import { counted, formatClock } from '../narration/index.ts';
+import { pluralize, formatClock } from '../narration/index.ts';
 
 const server = (id: number) => `S${id}`;
 
-export const words = {
+export const appText = {
   skip: 'Skip to transport',
   loading: 'Preparing the run…',
   stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Your run is kept.`,
@@ -11,8 +11,8 @@ export const words = {
   continueRegion: 'Your last run',
   continueOffer: (at: number, acts: number, notes: number) => {
     const yours = [
-      ...(acts > 0 || notes === 0 ? [counted(acts, 'act', 'acts')] : []),
-      ...(notes > 0 ? [counted(notes, 'note or question', 'notes and questions')] : []),
+      ...(acts > 0 || notes === 0 ? [pluralize(acts, 'act', 'acts')] : []),
+      ...(notes > 0 ? [pluralize(notes, 'note or question', 'notes and questions')] : []),
     ];
     return `Your last run is at ${formatClock(at)} s, with ${yours.join(' and ')} of yours.`;
   },

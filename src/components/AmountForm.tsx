@@ -1,7 +1,7 @@
-import { FigureForm } from '../design/controls/FigureForm.tsx';
+import { NumberForm } from '../design/controls/FigureForm.tsx';
 import type { CommandArgs } from '../sim/types.ts';
 import { actions, type CatalogCommand } from '../store/index.ts';
-import { askedBy } from './commands.ts';
+import { extraParameterOf } from './commands.ts';
 
 interface Props {
   readonly command: CatalogCommand;
@@ -14,7 +14,7 @@ const PER_CENT = / in per cent$/;
 
 /** The one figure that a command asks for; a refusal stands at the field. */
 export function AmountForm({ command, args, onDone }: Props) {
-  const param = askedBy(command, args);
+  const param = extraParameterOf(command, args);
   if (param?.type !== 'duration' && param?.type !== 'integer') return null;
   const isTime = param.type === 'duration';
   const carryOut = async (figure: number) => {
@@ -28,7 +28,7 @@ export function AmountForm({ command, args, onDone }: Props) {
   // "Delay" goes on with "by"; a longer name leaves no room for that.
   const isVerb = !command.label.includes(' ');
   return (
-    <FigureForm
+    <NumberForm
       label={isVerb ? `${command.label} ${param.label.toLowerCase()}` : param.label.replace(PER_CENT, '')}
       initial={(param.default ?? param.min) / (isTime ? 1000 : 1)}
       unit={isTime ? 'ms' : PER_CENT.test(param.label) ? '%' : ''}

@@ -1,11 +1,11 @@
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
-import { firstPicture } from './firstPicture.ts';
+import { afterFirstPaint } from './firstPicture.ts';
 
 /**
  * Drawn right after all else: nobody waits for it to see the cluster. It is no deferred value, and what is fetched below is not
  * `lazy`: React draws those when nothing else is to do, and while a run plays, a slow computer has always something to do.
  */
-export function Later({ children }: { readonly children: ReactNode }): ReactNode {
+export function Deferred({ children }: { readonly children: ReactNode }): ReactNode {
   const [isDue, setDue] = useState(false);
   useEffect(() => {
     const timer = setTimeout(setDue, 0, true);
@@ -25,7 +25,7 @@ export function later<Props extends object>(load: () => Promise<ComponentType<Pr
         setPart(() => {
           throw error;
         });
-      firstPicture()
+      afterFirstPaint()
         .then(load)
         .then((part) => setPart(() => (fetched = part)), failed);
     }, []);

@@ -2,7 +2,7 @@
 import type { ServerId } from '../raft/types.ts';
 import type { State } from '../store/index.ts';
 
-export interface Arriving {
+export interface IncomingSnapshot {
   readonly from: ServerId;
   /** The snapshot covers all entries up to here. */
   readonly last: number;
@@ -12,7 +12,7 @@ export interface Arriving {
 }
 
 /** The snapshot that a leader sends to server `id` and that is not installed yet; null for none. */
-export function arrivingAt({ servers }: Pick<State, 'servers'>, id: ServerId): Arriving | null {
+export function findIncomingSnapshot({ servers }: Pick<State, 'servers'>, id: ServerId): IncomingSnapshot | null {
   const { receiving = null, commitIndex = 0 } = servers[id] ?? {};
   const [newest] = servers
     .flatMap((leader) => (leader?.sending ?? []).map((sending) => ({ ...sending, leader })))

@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest';
-import type { ClientOperation } from '../store/index.ts';
-import { awaitedBy, clientLine, nameOfClient, selectClient } from './client.ts';
+import type { ClientOperationState } from '../store/index.ts';
+import { serversAwaitedBy, clientStatusLine, describeClient, selectClient } from './client.ts';
 import { scene } from './testing/scene.ts';
 
 const [asking] = scene.clients;
-const operation = (changes: Partial<ClientOperation>): ClientOperation => ({ ...asking!, command: 'x=8', ...changes });
+const operation = (changes: Partial<ClientOperationState>): ClientOperationState => ({
+  ...asking!,
+  command: 'x=8',
+  ...changes,
+});
 
 test.each([
   ['asks', 'asks S1 for x=8', 'Client, asks S1 for x=8, no answer yet.'],
@@ -16,8 +20,8 @@ test.each([
   ['gaveUp', 'gave up: x=8', 'Client, gave up, x=8 was not done.'],
 ] as const)('a client that %s says so', (state, line, name) => {
   const knows = operation({ state });
-  expect(clientLine(knows)[0]).toBe(line);
-  expect(nameOfClient(knows)).toBe(name);
+  expect(clientStatusLine(knows)[0]).toBe(line);
+  expect(describeClient(knows)).toBe(name);
 });
 
 test('what it came to know last is told, of whichever operation that is', () => {
@@ -29,8 +33,8 @@ test('what it came to know last is told, of whichever operation that is', () => 
 
 test('it waits for those that it has asked and has not heard from', () => {
   const states = ['asks', 'sentOn', 'tries', 'looks', 'done', 'unknown', 'gaveUp'] as const;
-  expect(awaitedBy(states.map((state, i) => operation({ state, target: i + 1 })))).toEqual([1, 2, 3]);
-  expect(awaitedBy([operation({}), operation({})])).toEqual([1]);
+  expect(serversAwaitedBy(states.map((state, i) => operation({ state, target: i + 1 })))).toEqual([1, 2, 3]);
+  expect(serversAwaitedBy([operation({}), operation({})])).toEqual([1]);
 });
 
 test.each([
@@ -43,10 +47,10 @@ test.each([
   [{ state: 'done', remark: 'repeated', result: '8' }, 'C2, done: x=8, stored answer 8.'],
   [{ state: 'unknown', remark: 'expired' }, 'C2, unknown: x=8, session expired.'],
 ] as const)('reads and sessions: %j', (changes, name) => {
-  expect(nameOfClient(operation(changes), 'C2')).toBe(name);
+  expect(describeClient(operation(changes), 'C2')).toBe(name);
 });
 
 test('the answer to an increment is shown, and a value that only looks like one is not taken for it', () => {
-  expect(clientLine(operation({ state: 'done', command: 'n+1', result: '2' }))[0]).toBe('n+1 gives 2');
-  expect(clientLine(operation({ state: 'done', command: 'x=n+1', result: 'n+1' }))[0]).toBe('done: x=n+1');
+  expect(clientStatusLine(operation({ state: 'done', command: 'n+1', result: '2' }))[0]).toBe('n+1 gives 2');
+  expect(clientStatusLine(operation({ state: 'done', command: 'x=n+1', result: 'n+1' }))[0]).toBe('done: x=n+1');
 });

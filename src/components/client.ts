@@ -1,29 +1,32 @@
 /** What a client knows, in the words that stand beside it. */
 import { greatest } from 'd3';
-import type { AnswerConflict } from '../sim/answers/types.ts';
-import type { ClientKnows } from '../sim/index.ts';
-import type { ClientOperation, State } from '../store/index.ts';
-import { selectJudges } from './question/look.ts';
+import type { LinearizabilityViolation } from '../sim/answers/types.ts';
+import type { ClientStatus } from '../sim/index.ts';
+import type { ClientOperationState, State } from '../store/index.ts';
+import { selectShowsVerdicts } from './question/look.ts';
 
-type Knows = ClientKnows & Partial<Pick<ClientOperation, 'result' | 'remark' | 'registers'>>;
+type Knows = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'registers'>>;
 
 /** What it has come to know last; undefined before its first operation. */
-export const selectClient = ({ clients }: Pick<State, 'clients'>, id = 1): ClientOperation | undefined =>
+export const selectClient = ({ clients }: Pick<State, 'clients'>, id = 1): ClientOperationState | undefined =>
   greatest(
     clients.filter(({ client }) => client === id),
     (a, b) => a.since - b.since || a.request - b.request,
   );
 
 /** One client that only writes is "the client". Where answers are checked or sessions kept, each goes by its number. */
-export const selectNumbered = ({ network, verdict }: State): boolean =>
+export const selectClientsAreNumbered = ({ network, verdict }: State): boolean =>
   verdict.clients > 0 || network.clients.length > 1 || network.options.sessions;
 
 /** The first answer that no order explains, if it may be told; else undefined. */
-export const selectConflict = (state: State): AnswerConflict | undefined =>
-  state.verdict.kind === 'notLinearizable' && selectJudges(state) ? state.verdict.conflict : undefined;
+export const selectConflict = (state: State): LinearizabilityViolation | undefined =>
+  state.verdict.kind === 'notLinearizable' && selectShowsVerdicts(state) ? state.verdict.conflict : undefined;
 
 /** What we know of a client's last answer, and it cannot; undefined where nothing is known to be wrong with it. */
-export function wrongLine(conflict: AnswerConflict | undefined, knows: ClientOperation | undefined): Line | undefined {
+export function wrongResponseLine(
+  conflict: LinearizabilityViolation | undefined,
+  knows: ClientOperationState | undefined,
+): Line | undefined {
   if (conflict === undefined || knows === undefined) return undefined;
   const { wrong, newer, cause } = conflict;
   if (wrong.id !== knows.request) return knows.stale && knows.returnedAt >= wrong.to ? ['stale'] : undefined;
@@ -37,22 +40,24 @@ export function wrongLine(conflict: AnswerConflict | undefined, knows: ClientOpe
 /** For screen readers, no more than these eyes see; a question of a lesson may be about what a lone writer knows. */
 export function selectClientName(state: State, id = 1): string {
   const knows =
-    state.viewAs === 0 && (selectNumbered(state) || selectJudges(state)) ? selectClient(state, id) : undefined;
-  const name = nameOfClient(knows, selectNumbered(state) ? `C${id}` : 'Client');
-  const wrong = wrongLine(selectConflict(state), knows);
+    state.viewAs === 0 && (selectClientsAreNumbered(state) || selectShowsVerdicts(state))
+      ? selectClient(state, id)
+      : undefined;
+  const name = describeClient(knows, selectClientsAreNumbered(state) ? `C${id}` : 'Client');
+  const wrong = wrongResponseLine(selectConflict(state), knows);
   return wrong ? `${name.slice(0, -1)}, ${wrong[0]}.` : name;
 }
 
 /** The servers from which it waits for an answer. */
-export const awaitedBy = (clients: readonly ClientKnows[]): readonly number[] => [
+export const serversAwaitedBy = (clients: readonly ClientStatus[]): readonly number[] => [
   ...new Set(clients.filter(({ state }) => WAITS.has(state)).map(({ target }) => target)),
 ];
-const WAITS: ReadonlySet<ClientKnows['state']> = new Set(['asks', 'sentOn', 'tries', 'repeats']);
+const WAITS: ReadonlySet<ClientStatus['state']> = new Set(['asks', 'sentOn', 'tries', 'repeats']);
 
 /** A list of texts, the longest first: the one that fits is shown. */
 type Line = readonly string[];
 
-export const clientLine = (knows: Knows): Line => sessionLine(knows) ?? readLine(knows) ?? writeLine(knows);
+export const clientStatusLine = (knows: Knows): Line => sessionLine(knows) ?? readLine(knows) ?? writeLine(knows);
 
 function sessionLine({ state, target, command, registers, remark, result }: Knows): Line | undefined {
   if (remark === 'expired')
@@ -99,7 +104,7 @@ function writeLine({ state, target, command, result }: Knows): Line {
   }
 }
 
-const TOLD: Readonly<Record<ClientKnows['state'], (command: string, target: number) => string>> = {
+const TOLD: Readonly<Record<ClientStatus['state'], (command: string, target: number) => string>> = {
   asks: (command, target) => `asks S${target} for ${command}, no answer yet`,
   sentOn: (command, target) => `sent on to S${target} with ${command}, no answer yet`,
   tries: (command, target) => `tries S${target} with ${command}, no answer yet`,
@@ -112,7 +117,7 @@ const TOLD: Readonly<Record<ClientKnows['state'], (command: string, target: numb
 };
 
 /** For screen readers: "Client, asks S4 for x=8, no answer yet." */
-export function nameOfClient(knows: Knows | undefined, name = 'Client'): string {
+export function describeClient(knows: Knows | undefined, name = 'Client'): string {
   if (!knows) return `${name}.`;
   const [line] = sessionLine(knows) ?? readLine(knows) ?? [];
   if (line === undefined) return `${name}, ${TOLD[knows.state](knows.command, knows.target)}.`;

@@ -2,16 +2,16 @@
 import { actions, type NetworkState, type State, useStore } from '../store/index.ts';
 
 /** A lesson, a presentation and an embedded picture have no side panel. */
-export const selectHasPanel = ({ lesson, presenting, embedded }: State): boolean =>
+export const selectHasSidePanel = ({ lesson, presenting, embedded }: State): boolean =>
   lesson === null && !presenting && !embedded;
 
-export function openClients(): void {
+export function openClientSettings(): void {
   if (useStore.getState().selection.kind !== 'client') actions.select({ kind: 'client', client: 1 });
   actions.openPanel('inspect');
 }
 
 /** The arguments of `cutClient` that cut this one link, or heal it. */
-export function turnedLink(
+export function toggleClientLinkArgs(
   { clients }: NetworkState,
   client: number,
   server: number,

@@ -2,42 +2,42 @@
  * Which commands make sense for a thing as it is: menus and cards leave out what would be refused at sight. What only
  * the simulation can know it refuses with its sentence.
  */
-import type { Param } from '../sim/index.ts';
-import type { CommandArgs, PoorLink } from '../sim/types.ts';
+import type { CommandParam } from '../sim/index.ts';
+import type { CommandArgs, DegradedLink } from '../sim/types.ts';
 import {
   catalog,
   type CatalogCommand,
-  type MessageState,
+  type MessageInFlight,
   type NetworkState,
   type ServerState,
 } from '../store/index.ts';
 
-export const commandNamed = (name: string): CatalogCommand | undefined =>
-  catalog.commands.find(({ id }) => id === name);
+export const findCommand = (name: string): CatalogCommand | undefined => catalog.commands.find(({ id }) => id === name);
 
-export const commandsAtServer = (server: ServerState): readonly CatalogCommand[] =>
-  catalog.commands.filter(({ subject, id }) => subject === 'server' && offeredAtServer(id, server));
+export const commandsForServer = (server: ServerState): readonly CatalogCommand[] =>
+  catalog.commands.filter(({ subject, id }) => subject === 'server' && isOfferedForServer(id, server));
 
-export const commandsAtMessage = (message: MessageState): readonly CatalogCommand[] =>
-  catalog.commands.filter(({ subject, id }) => subject === 'message' && offeredAtMessage(id, message));
+export const commandsForMessage = (message: MessageInFlight): readonly CatalogCommand[] =>
+  catalog.commands.filter(({ subject, id }) => subject === 'message' && isOfferedForMessage(id, message));
 
 /** What a command asks for besides what is selected; undefined where it can be done at once. */
-export const askedBy = ({ params, fault }: CatalogCommand, given: CommandArgs): Param | undefined =>
+export const extraParameterOf = ({ params, fault }: CatalogCommand, given: CommandArgs): CommandParam | undefined =>
   params.find((param) => !(param.name in given) && !('unsafe' in param) && !isLeftAlone(param, fault));
 
 /** Nobody is asked for what says enough where it is not given: whoever leads, or a default that is no fault's amount. */
-const isLeftAlone = (param: Param, isFault = false): boolean =>
+const isLeftAlone = (param: CommandParam, isFault = false): boolean =>
   param.type === 'target' || (param.type === 'integer' && param.default !== undefined && !isFault);
 
 /** In the order of buttons: more of them fit into a row, and what is done most often has the shortest names. */
-export const shortestFirst = <Named extends { readonly label: string }>(offers: readonly Named[]): readonly Named[] =>
-  [...offers].sort((a, b) => a.label.length - b.label.length);
+export const sortByLabelLength = <Named extends { readonly label: string }>(
+  offers: readonly Named[],
+): readonly Named[] => [...offers].sort((a, b) => a.label.length - b.label.length);
 
-export const offeredAtServer = (id: string, server: ServerState): boolean =>
-  commandNamed(id)?.suits?.({ server }) ?? true;
+export const isOfferedForServer = (id: string, server: ServerState): boolean =>
+  findCommand(id)?.suits?.({ server }) ?? true;
 
-export const offeredAtMessage = (id: string, message: Pick<MessageState, 'fate'>): boolean =>
-  commandNamed(id)?.suits?.({ message }) ?? true;
+export const isOfferedForMessage = (id: string, message: Pick<MessageInFlight, 'fate'>): boolean =>
+  findCommand(id)?.suits?.({ message }) ?? true;
 
 interface LinkAct {
   readonly command: string;
@@ -48,7 +48,7 @@ interface LinkAct {
 }
 
 /** What can be done to a link now, in the order of the registry: what is done one way (`from`, `to`) for each way. */
-export function linkActs(network: NetworkState, a: number, b: number): readonly LinkAct[] {
+export function commandsForLink(network: NetworkState, a: number, b: number): readonly LinkAct[] {
   return catalog.commands
     .filter(({ subject }) => subject === 'link')
     .flatMap(({ id, label, key, help, params }) => {
@@ -70,20 +70,22 @@ const way = (label: string, from: number, to: number) => ({
 function offeredAtLink(id: string, network: NetworkState, ends: Readonly<Record<string, number>>): boolean {
   const [from, to] = Object.values(ends) as [number, number];
   const { cuts } = network;
-  const poor = (poorWay(network, from, to) ?? poorWay(network, to, from)) !== undefined;
+  const poor = (findDegradedDirection(network, from, to) ?? findDegradedDirection(network, to, from)) !== undefined;
   return (
-    commandNamed(id)?.suits?.({ link: { poor, there: isCut(cuts, from, to), back: isCut(cuts, to, from) } }) ?? true
+    findCommand(id)?.suits?.({
+      link: { poor, there: isDirectionCut(cuts, from, to), back: isDirectionCut(cuts, to, from) },
+    }) ?? true
   );
 }
 
 /** Whether nothing passes from the one to the other; the way back is another question. */
-export const isCut = (cuts: NetworkState['cuts'], from: number, to: number): boolean =>
+export const isDirectionCut = (cuts: NetworkState['cuts'], from: number, to: number): boolean =>
   cuts.some(([a, b]) => a === from && b === to);
 
 /** Undefined unless this direction is flaky or slow. */
-export const poorWay = ({ poor }: NetworkState, from: number, to: number): PoorLink | undefined =>
+export const findDegradedDirection = ({ poor }: NetworkState, from: number, to: number): DegradedLink | undefined =>
   poor.find((link) => link.from === from && link.to === to);
 
 /** `loses 50 %, +100 ms`. */
-export const poorText = ({ loss, delay }: PoorLink): string =>
+export const describeDegradation = ({ loss, delay }: DegradedLink): string =>
   [loss > 0 && `loses ${loss} %`, delay > 0 && `+${delay / 1000} ms`].filter(Boolean).join(', ');

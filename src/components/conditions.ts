@@ -1,8 +1,8 @@
 /** The parameters of a condition, as forms offer them. */
 import type { OfferedCondition } from '../narration/searching.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
-import type { CommandArgs, Param } from '../sim/index.ts';
-import { catalog, MOST_CLIENTS } from '../store/index.ts';
+import type { CommandArgs, CommandParam } from '../sim/index.ts';
+import { catalog, MAX_CLIENTS } from '../store/index.ts';
 
 const CHOICES: Readonly<Record<string, string>> = {
   voteRequest: 'a request for a vote',
@@ -31,13 +31,16 @@ const CHOICES: Readonly<Record<string, string>> = {
 };
 
 /** Without `args`, as its form begins. */
-export function conditionWith({ id, params }: OfferedCondition, args?: CommandArgs): NamedCondition {
-  const initial = params.map((param) => [param.name, 'default' in param ? param.default : Number(initialOf(param))]);
+export function buildCondition({ id, params }: OfferedCondition, args?: CommandArgs): NamedCondition {
+  const initial = params.map((param) => [
+    param.name,
+    'default' in param ? param.default : Number(initialParameterValue(param)),
+  ]);
   return { name: id as NamedCondition['name'], args: args ?? Object.fromEntries(initial) };
 }
 
 /** Values with their labels; null for what is typed. */
-export function optionsOf(param: Param, size: number): readonly (readonly [string, string])[] | null {
+export function parameterOptions(param: CommandParam, size: number): readonly (readonly [string, string])[] | null {
   const servers = Array.from({ length: size }, (_, i) => [String(i + 1), `S${i + 1}`] as const);
   switch (param.type) {
     case 'server':
@@ -45,7 +48,7 @@ export function optionsOf(param: Param, size: number): readonly (readonly [strin
     case 'target':
       return [['0', param.zero], ...servers];
     case 'client':
-      return Array.from({ length: MOST_CLIENTS }, (_, i) => [String(i + 1), `C${i + 1}`] as const);
+      return Array.from({ length: MAX_CLIENTS }, (_, i) => [String(i + 1), `C${i + 1}`] as const);
     case 'choice':
       return param.choices.map((choice) => [choice, nameOfChoice(choice)] as const);
     default:
@@ -53,7 +56,7 @@ export function optionsOf(param: Param, size: number): readonly (readonly [strin
   }
 }
 
-export function initialOf(param: Param): string {
+export function initialParameterValue(param: CommandParam): string {
   if (param.type === 'server' || param.type === 'client') return '1';
   if (param.type === 'integer') return String(Math.max(1, param.min));
   if (param.type === 'choice' || param.type === 'text') return param.default;

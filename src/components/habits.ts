@@ -1,17 +1,17 @@
 /** Small choices of a reader that this device remembers. Where the browser keeps nothing, they last as long as the page. */
-type Habit = 'teachersNote' | 'panelWidth' | 'choicesOpen' | 'tourOffered';
+type Preference = 'teachersNote' | 'panelWidth' | 'choicesOpen' | 'tourOffered';
 
-const keyOf = (habit: Habit): string => `raftarium.${habit}`;
+const keyOf = (habit: Preference): string => `raftarium.${habit}`;
 
 /** Keys that an earlier release wrote. They are read until the user makes a new choice. */
-const FORMER_KEYS: Readonly<Partial<Record<Habit, string>>> = { panelWidth: 'raftarium.railWidth' };
+const FORMER_KEYS: Readonly<Partial<Record<Preference, string>>> = { panelWidth: 'raftarium.railWidth' };
 
-export function habit(name: Habit): string | null {
+export function readPreference(name: Preference): string | null {
   const former = FORMER_KEYS[name];
-  return stored(keyOf(name)) ?? (former === undefined ? null : stored(former));
+  return readStoredValue(keyOf(name)) ?? (former === undefined ? null : readStoredValue(former));
 }
 
-export function remember(name: Habit, choice: string): void {
+export function savePreference(name: Preference, choice: string): void {
   try {
     localStorage.setItem(keyOf(name), choice);
   } catch {
@@ -20,7 +20,7 @@ export function remember(name: Habit, choice: string): void {
 }
 
 /** What stands under a key of this device; null for nothing, and where nothing can be read. */
-export function stored(key: string): string | null {
+export function readStoredValue(key: string): string | null {
   try {
     return localStorage.getItem(key);
   } catch {

@@ -8,14 +8,14 @@ const callbacks = new Set<FrameCallback>();
 let scheduled = 0;
 
 /** Register a callback that returns true while it wants another frame; returns how to leave. It is called at once in the next frame. */
-export function onFrame(callback: FrameCallback): () => void {
+export function onAnimationFrame(callback: FrameCallback): () => void {
   callbacks.add(callback);
-  requestFrame();
+  wakeAnimationLoop();
   return () => void callbacks.delete(callback);
 }
 
 /** Something changed (a new frame of the simulation, play was pressed, a token was dragged): run the loop again. */
-export function requestFrame(): void {
+export function wakeAnimationLoop(): void {
   if (scheduled === 0 && callbacks.size > 0) scheduled = requestAnimationFrame(tick);
 }
 
@@ -23,5 +23,5 @@ function tick(now: DOMHighResTimeStamp): void {
   scheduled = 0;
   let moving = false;
   for (const callback of callbacks) moving = callback(now) || moving;
-  if (moving) requestFrame();
+  if (moving) wakeAnimationLoop();
 }

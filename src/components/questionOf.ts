@@ -1,7 +1,7 @@
-import type { Question, Selection } from '../store/index.ts';
+import type { ExplanationQuery, Selection } from '../store/index.ts';
 
 /** What Why? asks about a selection; null where it has no story of its own. */
-export function questionOf(selection: Selection): Question | null {
+export function whyQueryFor(selection: Selection): ExplanationQuery | null {
   switch (selection.kind) {
     case 'none':
     case 'link':

@@ -1,10 +1,10 @@
 /** The way to what has gone wrong first: a safety property, else an answer to a client. */
 import { actions, mainViolation, type State, useStore } from '../store/index.ts';
 
-export const selectIsBroken = ({ violations, verdict }: State): boolean =>
+export const selectHasViolation = ({ violations, verdict }: State): boolean =>
   violations.length > 0 || verdict.kind === 'notLinearizable';
 
-export function showMe(): void {
+export function showFirstViolation(): void {
   const { violations, verdict } = useStore.getState();
   actions.openPanel('safety');
   const violation = mainViolation(violations);

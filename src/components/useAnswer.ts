@@ -17,7 +17,7 @@ const momentOf = ({ epoch, branch, events, end }: State): string => `${epoch} ${
  * next one is there, so a panel does not flicker from moment to moment. `about` null asks nothing; keep its identity
  * while the question is the same. `held`: the reader is at the answer, leave it as it is.
  */
-export function useAnswer<About, T>(
+export function useWorkerQuery<About, T>(
   fetch: (about: About) => Promise<T | null>,
   about: About | null,
   held = false,

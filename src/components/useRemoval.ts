@@ -1,11 +1,11 @@
 import { type RefObject, useEffect, useRef } from 'react';
-import { focusHome } from '../design/controls/index.ts';
+import { recoverFocus } from '../design/controls/index.ts';
 import { actions, type BranchId, type State, useStore } from '../store/index.ts';
 
 const selectBranches = (state: State) => state.branches;
 
 /** Removes a branch; when it is gone, the focus that was at it goes to the shown one in `list`, else back to the page. */
-export function useRemoval(list: RefObject<HTMLElement | null>): (branch: BranchId) => void {
+export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: BranchId) => void {
   const branches = useStore(selectBranches);
   const removed = useRef(0);
   useEffect(() => {
@@ -14,7 +14,7 @@ export function useRemoval(list: RefObject<HTMLElement | null>): (branch: Branch
     list.current?.querySelector<HTMLElement>('[data-shown] button')?.focus();
   }, [branches, list]);
   // The last but one may take the list with it.
-  useEffect(() => () => void (removed.current !== 0 && focusHome()), []);
+  useEffect(() => () => void (removed.current !== 0 && recoverFocus()), []);
   return (branch) => {
     removed.current = branch;
     actions.removeBranch(branch);

@@ -1,15 +1,19 @@
 import { expect, test } from 'vitest';
 import { handleExperiment } from './handler.ts';
 import { EXPERIMENTS } from './index.ts';
-import { measure } from './random-timeouts/trial.ts';
-import { SETTINGS } from './random-timeouts/settings.ts';
+import { measureTrial } from './random-timeouts/trial.ts';
+import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
 
 const asked = { n: 4, experiment: 'random-timeouts', setting: '150-300' } as const;
 const still = () => 0;
 
 test('tries consecutive seeds, each as it would be tried alone', () => {
   const answer = handleExperiment({ ...asked, type: 'trials', firstSeed: 11, count: 3 }, still);
-  const trials = [11, 12, 13].map((seed) => ({ setting: '150-300', seed, took: measure(SETTINGS[5]!, seed) }));
+  const trials = [11, 12, 13].map((seed) => ({
+    setting: '150-300',
+    seed,
+    took: measureTrial(TIMEOUT_RANGES[5]!, seed),
+  }));
   expect(answer).toEqual({ type: 'trials', n: 4, trials });
 });
 

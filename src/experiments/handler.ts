@@ -1,5 +1,5 @@
 /** Request in, answer out. The wall clock bounds how many trials one answer holds, and nothing else. */
-import { LABORATORIES } from './laboratories.ts';
+import { TRIAL_RUNNERS } from './laboratories.ts';
 import type { ExperimentRequest, ExperimentResponse, Trial } from './types.ts';
 
 /** Wall milliseconds: so often the page hears how far it has come. */
@@ -7,7 +7,7 @@ const SLICE = 60;
 
 export function handleExperiment(request: ExperimentRequest, wall: () => number): ExperimentResponse {
   const { n, experiment, setting } = request;
-  const laboratory = LABORATORIES[experiment];
+  const laboratory = TRIAL_RUNNERS[experiment];
   if (request.type === 'open') return { type: 'opened', n, trial: laboratory.open(setting, request.seed) };
   const { firstSeed, count } = request;
   const until = wall() + SLICE;

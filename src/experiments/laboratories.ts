@@ -1,13 +1,13 @@
 /** What each experiment does, on the simulator. */
-import { SETTINGS } from './random-timeouts/settings.ts';
-import { measure, openTrial } from './random-timeouts/trial.ts';
-import type { ExperimentId, Laboratory } from './types.ts';
+import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
+import { measureTrial, buildTrialScenario } from './random-timeouts/trial.ts';
+import type { ExperimentId, TrialRunner } from './types.ts';
 
-const rangeOf = (setting: string) => SETTINGS.find(({ id }) => id === setting)!;
+const rangeOf = (setting: string) => TIMEOUT_RANGES.find(({ id }) => id === setting)!;
 
-export const LABORATORIES: Readonly<Record<ExperimentId, Laboratory>> = {
+export const TRIAL_RUNNERS: Readonly<Record<ExperimentId, TrialRunner>> = {
   'random-timeouts': {
-    measure: (setting, seed) => measure(rangeOf(setting), seed),
-    open: (setting, seed) => openTrial(rangeOf(setting), seed),
+    measure: (setting, seed) => measureTrial(rangeOf(setting), seed),
+    open: (setting, seed) => buildTrialScenario(rangeOf(setting), seed),
   },
 };

@@ -3,7 +3,7 @@ import type { Moment } from '../sim/index.ts';
 import type { Micros } from '../sim/types.ts';
 
 /** One line of the picture: a setting, how often it is tried, and after which time a trial is given up. */
-export interface Setting {
+export interface ExperimentSetting {
   readonly id: string;
   /** "150–155 ms". */
   readonly label: string;
@@ -38,10 +38,10 @@ export type ExperimentRequest = { readonly n: number; readonly experiment: Exper
 export type ExperimentResponse =
   /** As many as fitted into a slice of time, at least one. */
   | { readonly type: 'trials'; readonly n: number; readonly trials: readonly Trial[] }
-  | { readonly type: 'opened'; readonly n: number; readonly trial: OpenTrial };
+  | { readonly type: 'opened'; readonly n: number; readonly trial: TrialScenario };
 
 /** A trial as the text of a scenario. */
-export interface OpenTrial {
+export interface TrialScenario {
   readonly text: string;
   /** Just before what is measured begins. */
   readonly from: Moment;
@@ -50,12 +50,12 @@ export interface OpenTrial {
 /** What the page knows of an experiment without the simulator. */
 export interface Experiment {
   readonly id: ExperimentId;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly ExperimentSetting[];
 }
 export type ExperimentId = 'random-timeouts';
 
 /** What the worker knows of it. Settings are named by their ids, which exist. */
-export interface Laboratory {
+export interface TrialRunner {
   measure(setting: string, seed: number): Micros | null;
-  open(setting: string, seed: number): OpenTrial;
+  open(setting: string, seed: number): TrialScenario;
 }

@@ -1,32 +1,32 @@
 /** What the world can do to one server, besides bringing it messages. */
-import { configurationOf, decidersIn, union } from '../raft/configuration.ts';
+import { configurationOf, allVotersIn, union } from '../raft/configuration.ts';
 import { type Command, lastIndex, NOBODY, type Server, type ServerId } from '../raft/index.ts';
-import { plannedMembers } from '../raft/membership.ts';
-import type { Act, Change, Transfer } from './choice.ts';
-import type { Event, Model, Node } from './types.ts';
+import { plannedConfiguration } from '../raft/membership.ts';
+import type { ServerChoice, MembershipChoice, TransferChoice } from './choice.ts';
+import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 
 /** What a run may do only so often. */
-export type Cost = 'writes' | 'crashes' | 'snapshots' | 'changes' | 'transfers' | 'reads';
+export type BudgetKind = 'writes' | 'crashes' | 'snapshots' | 'changes' | 'transfers' | 'reads';
 
-export interface Possible {
-  readonly choice: Act | Transfer | Change;
-  readonly input: Event['input'];
-  readonly cost: Cost | null;
+export interface EnabledAction {
+  readonly choice: ServerChoice | TransferChoice | MembershipChoice;
+  readonly input: ModelEvent['input'];
+  readonly cost: BudgetKind | null;
 }
 
 /** Raft never looks into a command, so one stands for all: index and term tell entries apart. */
-export const WRITE = { op: 'set', key: 'x', value: '?' } as const satisfies Command;
+export const PLACEHOLDER_WRITE = { op: 'set', key: 'x', value: '?' } as const satisfies Command;
 
-export function actsOf({ server, down }: Node, model: Model<unknown>): readonly Possible[] {
+export function enabledActions({ server, down }: ModelNode, model: RaftModel<unknown>): readonly EnabledAction[] {
   const { options, bounds } = model;
   const { id, persistent, volatile } = server;
   const { role, lastApplied } = volatile;
   const { log } = persistent;
-  const act = (name: Act['do'], input: Event['input'], cost: Cost | null = null): Possible => {
+  const act = (name: ServerChoice['do'], input: ModelEvent['input'], cost: BudgetKind | null = null): EnabledAction => {
     return { choice: { do: name, server: id }, input, cost };
   };
   if (down) return [act('restart', { type: 'restart' })];
-  const acts: Possible[] = [];
+  const acts: EnabledAction[] = [];
   const leads = role.name === 'leader';
   if (!leads || options.checkQuorum === true || role.extras.transferee !== NOBODY) {
     acts.push(act('timeout', { type: 'timeout', timer: 'election' }));
@@ -35,7 +35,7 @@ export function actsOf({ server, down }: Node, model: Model<unknown>): readonly 
     acts.push(act('silence', { type: 'timeout', timer: 'silence' }));
   }
   if (leads && lastIndex(log) < (bounds.entries ?? Infinity)) {
-    const command = model.signsEntries ? { ...WRITE, by: id } : WRITE;
+    const command = model.signsEntries ? { ...PLACEHOLDER_WRITE, by: id } : PLACEHOLDER_WRITE;
     acts.push(act('write', { type: 'clientRequest', request: 0, command }, 'writes'));
   }
   const { way = 'readIndex' } = model;
@@ -52,17 +52,17 @@ export function actsOf({ server, down }: Node, model: Model<unknown>): readonly 
   return [...acts, act(failure, { type: failure }, 'crashes')];
 }
 
-function transfersOf(leader: Server, { options }: Model<unknown>): readonly Possible[] {
+function transfersOf(leader: Server, { options }: RaftModel<unknown>): readonly EnabledAction[] {
   const { id, volatile } = leader;
   const chosen = volatile.role.name === 'leader' ? volatile.role.extras.transferee : NOBODY;
-  return decidersIn(configurationOf(leader, options))
+  return allVotersIn(configurationOf(leader, options))
     .filter((to) => to !== id && to !== chosen)
     .map((to) => ({ choice: { do: 'transfer', server: id, to }, input: { type: 'transfer', to }, cost: 'transfers' }));
 }
 
 /** One voter comes or goes (MC-1), or two do, which takes both majorities (JC-1). */
-function changesOf(leader: Server, { options, nodes }: Model<unknown>): readonly Possible[] {
-  const { voters: planned, learners } = plannedMembers(leader, options);
+function changesOf(leader: Server, { options, nodes }: RaftModel<unknown>): readonly EnabledAction[] {
+  const { voters: planned, learners } = plannedConfiguration(leader, options);
   const ids = nodes.map(({ server }) => server.id);
   const ones = ids.map((id) => toggled(planned, id));
   const twos = ones.flatMap((voters, i) => ids.slice(i + 1).map((id) => toggled(voters, id)));

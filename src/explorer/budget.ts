@@ -1,19 +1,19 @@
 /** What a run may still do. It is a part of the state: the same cluster has more futures with a crash to spare. */
-import type { Cost, Possible } from './acts.ts';
-import type { Model } from './types.ts';
+import type { BudgetKind, EnabledAction } from './acts.ts';
+import type { RaftModel } from './types.ts';
 
-export interface Budget extends Readonly<Record<Cost, number>> {
+export interface ActionBudget extends Readonly<Record<BudgetKind, number>> {
   /** How many servers exist. */
   readonly servers: number;
 }
 
-export function budgetOf({ bounds, nodes, newcomers = 0 }: Model<unknown>): Budget {
+export function initialBudget({ bounds, nodes, newcomers = 0 }: RaftModel<unknown>): ActionBudget {
   const { writes = Infinity, crashes = Infinity, snapshots = 0, changes = 0, transfers = 0, reads = 0 } = bounds;
   return { writes, crashes, snapshots, changes, transfers, reads, servers: nodes.length - newcomers };
 }
 
 /** What is left after an act; null where it is one too many. New servers take the next numbers, without a gap. */
-export function spend(budget: Budget, { choice, cost }: Possible): Budget | null {
+export function spendBudget(budget: ActionBudget, { choice, cost }: EnabledAction): ActionBudget | null {
   if (cost === null) return budget;
   const added = choice.do === 'changeMembers' ? choice.voters.filter((id) => id > budget.servers) : [];
   const servers = budget.servers + added.length;
@@ -22,5 +22,5 @@ export function spend(budget: Budget, { choice, cost }: Possible): Budget | null
 }
 
 /** Acts of one price do the same to every budget. */
-export const priceOf = ({ choice, cost }: Possible): string =>
+export const costKey = ({ choice, cost }: EnabledAction): string =>
   choice.do === 'changeMembers' ? choice.voters.join() : (cost ?? '');

@@ -3,30 +3,30 @@
  * state that is done with, only its fingerprint stays, its parent, and which of the parent's steps led to it.
  */
 import { successors } from './follow.ts';
-import { Recent } from './recent.ts';
-import { Rows } from './rows.ts';
-import { Seen } from './seen.ts';
-import type { Space, State } from './space.ts';
-import type { Goal, Taken } from './types.ts';
+import { RecentRows } from './recent.ts';
+import { RowStore } from './rows.ts';
+import { FingerprintSet } from './seen.ts';
+import type { StateSpace, StateRow } from './space.ts';
+import type { SearchGoal, ModelStep } from './types.ts';
 
-export type Outcome<Ghost> =
-  | { readonly kind: 'found'; readonly run: readonly Taken<Ghost>[] }
+export type SearchOutcome<Ghost> =
+  | { readonly kind: 'found'; readonly run: readonly ModelStep<Ghost>[] }
   /** `exhausted`: more steps would reach no new state. */
   | { readonly kind: 'none'; readonly exhausted: boolean };
 
-export class Exploration<Ghost> {
+export class BreadthFirstSearch<Ghost> {
   /** All runs of up to so many steps are checked. */
   depth = 0;
   /** Null while it can go on. */
-  outcome: Outcome<Ghost> | null = null;
-  private readonly space: Space<Ghost>;
-  private readonly goal: Goal<Ghost>;
+  outcome: SearchOutcome<Ghost> | null = null;
+  private readonly space: StateSpace<Ghost>;
+  private readonly goal: SearchGoal<Ghost>;
   private readonly steps: number;
-  private readonly first: State;
-  private readonly recent: Recent;
-  private readonly seen = new Seen();
-  private readonly queue = new Rows();
-  private readonly origins = new Rows();
+  private readonly first: StateRow;
+  private readonly recent: RecentRows;
+  private readonly seen = new FingerprintSet();
+  private readonly queue = new RowStore();
+  private readonly origins = new RowStore();
   /** The number of the state that is gone on from, and of the step from it. */
   private readonly origin = new Int32Array(2);
   private hit: Int32Array | null = null;
@@ -35,12 +35,12 @@ export class Exploration<Ghost> {
   private to = 1;
   private done = 0;
 
-  constructor(space: Space<Ghost>, goal: Goal<Ghost>, steps = Infinity, first: State = space.first) {
+  constructor(space: StateSpace<Ghost>, goal: SearchGoal<Ghost>, steps = Infinity, first: StateRow = space.first) {
     this.space = space;
     this.goal = goal;
     this.steps = steps;
     this.first = first;
-    this.recent = new Recent(first.length);
+    this.recent = new RecentRows(first.length);
     this.admit(first);
     if (goal.reached?.(space.cluster(first))) this.outcome = { kind: 'found', run: [] };
     else if (steps === 0) this.outcome = { kind: 'none', exhausted: false };
@@ -63,7 +63,7 @@ export class Exploration<Ghost> {
   }
 
   /** Goes on from so many more states. */
-  advance(states: number): Outcome<Ghost> | null {
+  advance(states: number): SearchOutcome<Ghost> | null {
     const state = this.first.slice();
     for (let i = 0; i < states && this.outcome === null; i++) {
       this.origin[0] = this.done;
@@ -87,7 +87,7 @@ export class Exploration<Ghost> {
   };
 
   /** Whether the state is new. */
-  private admit(state: State): boolean {
+  private admit(state: StateRow): boolean {
     if (!this.recent.add(state)) return false;
     const { fingerprints } = this.space.parts;
     fingerprints.take(state);
@@ -106,7 +106,7 @@ export class Exploration<Ghost> {
   }
 
   /** States are kept under the names with which they were first reached, so the steps to one are a real run. */
-  private runTo(origin: Int32Array): readonly Taken<Ghost>[] {
+  private runTo(origin: Int32Array): readonly ModelStep<Ghost>[] {
     const turns = [origin[1]!];
     while (origin[0] !== 0) {
       this.origins.read(origin[0]!, origin);

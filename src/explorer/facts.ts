@@ -9,18 +9,18 @@ import {
   type Server,
   type ServerId,
 } from '../raft/index.ts';
-import type { Known } from './known.ts';
-import type { Cluster, Taken } from './types.ts';
+import type { CommitGhost } from './known.ts';
+import type { ModelCluster, ModelStep } from './types.ts';
 
-export const leads = ({ volatile }: Server): boolean => volatile.role.name === 'leader';
+export const isLeading = ({ volatile }: Server): boolean => volatile.role.name === 'leader';
 
 /** Who has become leader in this choice. */
-export const elected = ({ before, after }: Taken): readonly Server[] =>
-  after.servers.filter((server, i) => leads(server) && !leads(before.servers[i]!));
+export const electedIn = ({ before, after }: ModelStep): readonly Server[] =>
+  after.servers.filter((server, i) => isLeading(server) && !isLeading(before.servers[i]!));
 
 /** The leader of the highest term in which anybody ever led, as long as it leads. */
-export function newestLeader({ servers, ghost: { leaders } }: Cluster<Known>): Server | undefined {
-  return servers.find((server) => leads(server) && server.persistent.currentTerm === leaders.length - 1);
+export function newestLeader({ servers, ghost: { leaders } }: ModelCluster<CommitGhost>): Server | undefined {
+  return servers.find((server) => isLeading(server) && server.persistent.currentTerm === leaders.length - 1);
 }
 
 /** By index and term, and by the server that made it: a broken rule lets two servers lead one term. */
@@ -30,13 +30,13 @@ export const sameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =
 const makerOf = ({ payload }: Entry) => (payload.kind === 'command' ? payload.command['by'] : undefined);
 
 /** Whether `a` holds the first `length` entries of `b`. */
-export function agree(a: Log, b: Log, length: Index): boolean {
+export function sharePrefix(a: Log, b: Log, length: Index): boolean {
   for (let index = 1; index <= length; index++) if (!sameEntry(entryAt(a, index), entryAt(b, index))) return false;
   return true;
 }
 
 /** How many servers hold the entry of `log` at `index`. */
-export const copiesOf = ({ servers }: Cluster, log: Log, index: Index): number =>
+export const countCopies = ({ servers }: ModelCluster, log: Log, index: Index): number =>
   servers.filter(({ persistent }) => sameEntry(entryAt(persistent.log, index), entryAt(log, index))).length;
 
 /** RV-3, said once more: its last entry is of a later term, or as late and no shorter. */
@@ -44,4 +44,5 @@ export const isUpToDate = (a: Log, b: Log): boolean =>
   lastTerm(a) === lastTerm(b) ? lastIndex(a) >= lastIndex(b) : lastTerm(a) > lastTerm(b);
 
 /** Whether `id` is still the process it was: a restart begins with what the disk holds, and with nothing else. */
-export const goesOn = ({ choice }: Taken, id: ServerId): boolean => choice.do !== 'restart' || choice.server !== id;
+export const survivesStep = ({ choice }: ModelStep, id: ServerId): boolean =>
+  choice.do !== 'restart' || choice.server !== id;

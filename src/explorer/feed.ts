@@ -1,24 +1,24 @@
 /** One input at one server, by `step` of `raft`, with a disk that writes at once. */
 import { type Answer, type Options, type RequestId, type Server, step } from '../raft/index.ts';
-import type { Flight } from './choice.ts';
-import { beatInSameRound, HEARTBEAT } from './rounds.ts';
-import type { Event } from './types.ts';
+import type { ModelMessage } from './choice.ts';
+import { heartbeatInSameRound, HEARTBEAT } from './rounds.ts';
+import type { ModelEvent } from './types.ts';
 
-export interface Fed {
+export interface ServerStepResult {
   readonly server: Server;
-  readonly sent: readonly Flight[];
+  readonly sent: readonly ModelMessage[];
   /** What clients are told. */
   readonly told: readonly { readonly request: RequestId; readonly answer: Answer }[];
 }
 
-export function feed(before: Server, input: Event['input'], options: Options): Fed {
-  const sent: Flight[] = [];
-  const told: Fed['told'][number][] = [];
+export function stepServer(before: Server, input: ModelEvent['input'], options: Options): ServerStepResult {
+  const sent: ModelMessage[] = [];
+  const told: ServerStepResult['told'][number][] = [];
   const inputs = input.type === 'crash' ? [] : [input];
   let server = before;
   // The list grows while it is gone through: a step may write, and the disk's report is the next input.
   for (const next of inputs) {
-    const stepped = next === HEARTBEAT ? beatInSameRound(server, options) : step(server, next, options);
+    const stepped = next === HEARTBEAT ? heartbeatInSameRound(server, options) : step(server, next, options);
     server = stepped.server;
     for (const effect of stepped.effects) {
       if (effect.type === 'persist') inputs.push({ type: 'written', write: effect.write, lastIndex: effect.lastIndex });
@@ -30,9 +30,9 @@ export function feed(before: Server, input: Event['input'], options: Options): F
 }
 
 /** Whether the sender's next heartbeat says this again, or something newer. */
-export const isRepeated = ({ message: { type } }: Flight, sender: Server): boolean =>
+export const isRepeatedByHeartbeat = ({ message: { type } }: ModelMessage, sender: Server): boolean =>
   sender.volatile.role.name === 'leader' && (type === 'AppendEntriesRequest' || type === 'InstallSnapshotRequest');
 
 /** Whether a message answers the request that has just arrived. */
-export const answers = ({ to, message }: Flight, input: Event['input']): boolean =>
+export const isResponseTo = ({ to, message }: ModelMessage, input: ModelEvent['input']): boolean =>
   input.type === 'message' && input.from === to && message.type === input.message.type.replace(/Request$/, 'Response');

@@ -3,7 +3,7 @@
  * each, and the state is hashed in that order. Equal fingerprints mean equal states but for names. Servers that tie keep
  * their order, so a few states are seen under two sets of names: that costs time and loses nothing.
  */
-import { type Shape, stirHigh, stirLow } from './shape.ts';
+import { type HashShape, mixHigh, mixLow } from './shape.ts';
 
 export class Fingerprints {
   /** The halves of the last fingerprint taken. */
@@ -18,7 +18,7 @@ export class Fingerprints {
   private readonly order: Int32Array;
 
   /** Only servers about which `fixed` says the same can change places. */
-  constructor(servers: number, fixed: Shape) {
+  constructor(servers: number, fixed: HashShape) {
     this.servers = servers;
     this.said = new Int32Array(2 * servers * 256);
     this.keys = new Int32Array(servers);
@@ -27,7 +27,7 @@ export class Fingerprints {
   }
 
   /** Numbers a part of states: a node, a message, a ghost. */
-  register(shape: Shape): number {
+  register(shape: HashShape): number {
     const width = 2 * this.servers;
     const start = this.parts * width;
     if (start === this.said.length) {
@@ -36,8 +36,8 @@ export class Fingerprints {
       this.said = larger;
     }
     for (let at = 0; at < width; at += 2) {
-      this.said[start + at] = stirLow(shape[0]!, shape[at + 2] ?? 0);
-      this.said[start + at + 1] = stirHigh(shape[1]!, shape[at + 3] ?? 0);
+      this.said[start + at] = mixLow(shape[0]!, shape[at + 2] ?? 0);
+      this.said[start + at + 1] = mixHigh(shape[1]!, shape[at + 3] ?? 0);
     }
     return this.parts++;
   }

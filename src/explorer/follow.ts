@@ -1,32 +1,36 @@
 /** Steps that somebody names, found among those that are possible. */
-import type { AnswerFate, Choice, Flight } from './choice.ts';
-import type { Space, State } from './space.ts';
-import type { Goal, Taken } from './types.ts';
+import type { ResponseFate, ModelChoice, ModelMessage } from './choice.ts';
+import type { StateSpace, StateRow } from './space.ts';
+import type { SearchGoal, ModelStep } from './types.ts';
 
 /** A choice, or a request by its ends alone. */
-export type Cue =
-  | Choice
-  | { readonly do: 'request' | 'send'; readonly flight: Omit<Flight, 'message'>; readonly answer?: AnswerFate };
+export type ScriptedStep =
+  | ModelChoice
+  | { readonly do: 'request' | 'send'; readonly flight: Omit<ModelMessage, 'message'>; readonly answer?: ResponseFate };
 
-export interface Followed<Ghost> {
+export interface ScriptResult<Ghost> {
   /** Shorter than the cues where one of them is not possible. */
-  readonly run: readonly Taken<Ghost>[];
-  readonly state: State;
+  readonly run: readonly ModelStep<Ghost>[];
+  readonly state: StateRow;
 }
 
-export interface Successor<Ghost> {
-  readonly taken: Taken<Ghost>;
-  readonly state: State;
+export interface SuccessorState<Ghost> {
+  readonly taken: ModelStep<Ghost>;
+  readonly state: StateRow;
 }
 
-export function successors<Ghost>(space: Space<Ghost>, state: State): readonly Successor<Ghost>[] {
-  const found: Successor<Ghost>[] = [];
+export function successors<Ghost>(space: StateSpace<Ghost>, state: StateRow): readonly SuccessorState<Ghost>[] {
+  const found: SuccessorState<Ghost>[] = [];
   space.each(state, () => found.push({ taken: space.taken(), state: space.next.slice() }));
   return found;
 }
 
-export function follow<Ghost>(space: Space<Ghost>, cues: readonly Cue[], from: State = space.first): Followed<Ghost> {
-  const run: Taken<Ghost>[] = [];
+export function followScript<Ghost>(
+  space: StateSpace<Ghost>,
+  cues: readonly ScriptedStep[],
+  from: StateRow = space.first,
+): ScriptResult<Ghost> {
+  const run: ModelStep<Ghost>[] = [];
   let state = from;
   for (const cue of cues) {
     const next = successors(space, state).find(({ taken }) => fits(cue, taken.choice));
@@ -38,15 +42,15 @@ export function follow<Ghost>(space: Space<Ghost>, cues: readonly Cue[], from: S
 }
 
 /** For steps that a program names: one that is not possible is its mistake. */
-export function followAll<Ghost>(space: Space<Ghost>, cues: readonly Cue[]): Followed<Ghost> {
-  const followed = follow(space, cues);
+export function followWholeScript<Ghost>(space: StateSpace<Ghost>, cues: readonly ScriptedStep[]): ScriptResult<Ghost> {
+  const followed = followScript(space, cues);
   const { length } = followed.run;
   if (length < cues.length) throw new Error(`Step ${length + 1} cannot happen: ${JSON.stringify(cues[length])}`);
   return followed;
 }
 
 /** Whether a step shows what is looked for. */
-export const shows = <Ghost>({ reached, happens, is }: Goal<Ghost>, taken: Taken<Ghost>): boolean =>
+export const reachesGoal = <Ghost>({ reached, happens, is }: SearchGoal<Ghost>, taken: ModelStep<Ghost>): boolean =>
   Boolean(reached?.(taken.after) || is?.(taken) || (happens && taken.events.some(happens)));
 
 /** Whether all that `said` says is so in `whole`. */

@@ -1,11 +1,17 @@
 /** A server without what nothing follows from in a search. Servers that differ in that alone are one state. */
 import { lastIndex, NOBODY, type Role, type Server } from '../raft/index.ts';
-import { extrasIn, leaderOf, serverOf, volatileOf, writesOf } from '../raft/state.ts';
-import type { Model } from './types.ts';
+import { extrasIn, leaderRoleOf, serverOf, volatileOf, writesOf } from '../raft/state.ts';
+import type { RaftModel } from './types.ts';
 
 const NO_WRITES = writesOf(0, 0, 0, 0);
 
-export function forgetting({ options, bounds, nodes, seesClients, way }: Model<unknown>): (server: Server) => Server {
+export function createStateReducer({
+  options,
+  bounds,
+  nodes,
+  seesClients,
+  way,
+}: RaftModel<unknown>): (server: Server) => Server {
   // PV-2 and RI-5 ask who leads. Otherwise that serves redirects alone, and the clients of a search go to a leader.
   const keepsLeader = options.preVote === true || way === 'follower';
   // What was sent lately only spares messages that a heartbeat repeats. But it can decide which snapshot sets out (SN-5).
@@ -16,7 +22,7 @@ export function forgetting({ options, bounds, nodes, seesClients, way }: Model<u
     // A refusal counts as little as no answer (EL-3).
     if (role.name !== 'leader') return { name: role.name, votes: role.votes.map((vote) => (vote === 1 ? 1 : 0)) };
     const sent = keepsSent ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
-    return leaderOf(role.nextIndex, role.matchIndex, sent, seesClients ? role.pending : [], extrasIn(role));
+    return leaderRoleOf(role.nextIndex, role.matchIndex, sent, seesClients ? role.pending : [], extrasIn(role));
   }
 
   return (server) => {

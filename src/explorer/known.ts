@@ -1,17 +1,17 @@
 /** The ghost of claims: who has led, and which entries a commitIndex has covered. */
 import { type Log, NOBODY, type Server, type ServerId, truncate } from '../raft/index.ts';
 import { logShape } from './describe.ts';
-import { include, name } from './shape.ts';
-import type { Observer } from './types.ts';
+import { addShapes, addServers } from './shape.ts';
+import type { GhostObserver } from './types.ts';
 
-export interface Known {
+export interface CommitGhost {
   /** By term: who was first elected in it. */
   readonly leaders: readonly ServerId[];
   /** The longest log prefix that any server’s commitIndex has ever covered. */
   readonly committed: Log;
 }
 
-export const knowing = (first: Known): Observer<Known> => ({
+export const commitObserver = (first: CommitGhost): GhostObserver<CommitGhost> => ({
   first,
   gistOf: ({ id, before: { server: before }, after: { server: after } }) => {
     const isElected = after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader';
@@ -23,13 +23,13 @@ export const knowing = (first: Known): Observer<Known> => ({
     return { leaders: led(leaders, server), committed: known };
   },
   describe: (shape, { leaders, committed }) => {
-    include(shape, logShape(committed));
-    for (const leader of leaders) name(shape, leader);
+    addShapes(shape, logShape(committed));
+    for (const leader of leaders) addServers(shape, leader);
   },
 });
 
 /** For questions that look at the servers alone. */
-export const NO_GHOST: Observer<null> = { first: null, gistOf: () => null, after: () => null, describe: () => {} };
+export const NO_GHOST: GhostObserver<null> = { first: null, gistOf: () => null, after: () => null, describe: () => {} };
 
 /** The first to lead a term stays in the list: Election Safety is about all who ever led it. */
 function led(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {

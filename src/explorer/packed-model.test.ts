@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { type Entry, type Message, NOBODY, type Server } from '../raft/index.ts';
 import * as P from './packed-model.ts';
-import { newCluster, type Start } from './start.ts';
-import { deeper } from './testing/deeper.ts';
+import { createPlainModel, type InitialCluster } from './start.ts';
+import { extendedBounds } from './testing/deeper.ts';
 import { inOneOnly, statesOf } from './testing/states.ts';
-import type { Cluster } from './types.ts';
+import type { ModelCluster } from './types.ts';
 
 const { put, Kind } = P;
 const logOf = (entries: readonly Entry[]) => entries.reduce((log, { index, term }) => log | (term << (3 * index)), 0);
@@ -47,23 +47,23 @@ function packedBody(m: Message): number {
   }
 }
 
-function packed({ servers, flights }: Cluster): string {
+function packed({ servers, flights }: ModelCluster): string {
   const messages = flights.map(
     ({ from, to, message }) => message.term | put(P.FROM, from - 1) | put(P.TO, to - 1) | packedBody(message),
   );
   return P.canonical([...servers.map(packedServer), ...messages]).join();
 }
 
-const START: Start = { servers: 3, fastBacktrack: false };
+const START: InitialCluster = { servers: 3, fastBacktrack: false };
 
 test.each([
   { term: 3, entries: 2, flights: 0 },
   { term: 2, entries: 1, flights: 1 },
   { term: 1, entries: 1, flights: 2 },
 ])('within %o the real core and the packed model come to the same states', (everyday) => {
-  const bounds = { ...everyday, ...deeper(everyday) };
-  const real = statesOf({ ...newCluster(START, bounds), seesMessages: true }, packed);
-  const oracle = P.packedStates(bounds).map(String);
+  const bounds = { ...everyday, ...extendedBounds(everyday) };
+  const real = statesOf({ ...createPlainModel(START, bounds), seesMessages: true }, packed);
+  const oracle = P.referenceStates(bounds).map(String);
   expect(inOneOnly(real, oracle)).toEqual([]);
   // Hardly any is seen under two sets of names.
   expect(real.length).toBeLessThan(oracle.length * 1.01);
@@ -71,8 +71,8 @@ test.each([
 
 test('with a rule off they do not', () => {
   const bounds = { term: 2, entries: 1, flights: 0 };
-  const real = statesOf(newCluster({ ...START, unsafe: ['commitsByCount'] }, bounds), packed);
-  expect(inOneOnly(real, P.packedStates(bounds).map(String))).not.toEqual([]);
+  const real = statesOf(createPlainModel({ ...START, unsafe: ['commitsByCount'] }, bounds), packed);
+  expect(inOneOnly(real, P.referenceStates(bounds).map(String))).not.toEqual([]);
 });
 
 test.each([
@@ -80,8 +80,8 @@ test.each([
   { term: 3, entries: 0, flights: 1 },
   { term: 1, entries: 2, flights: 1 },
 ])('within %o no state of the servers is missed where spent messages are lost at once', (bounds) => {
-  const real = statesOf(newCluster(START, bounds), (cluster) => packed({ ...cluster, flights: [] }));
-  const oracle = P.packedStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());
+  const real = statesOf(createPlainModel(START, bounds), (cluster) => packed({ ...cluster, flights: [] }));
+  const oracle = P.referenceStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());
   expect(inOneOnly(real, oracle)).toEqual([]);
   expect(real.length).toBeLessThan(oracle.length);
 });

@@ -3,8 +3,8 @@
  * shares no rule with `raft`. The tests want the same states of both, and the benchmark sets their speeds side by side.
  * Up to 7 terms and 2 entries; no entry on election, and a refusal costs one entry.
  */
-import { Seen } from './seen.ts';
-import { stirHigh, stirLow } from './shape.ts';
+import { FingerprintSet } from './seen.ts';
+import { mixHigh, mixLow } from './shape.ts';
 
 export interface PackedBounds {
   readonly term: number;
@@ -177,12 +177,12 @@ function mirrored(server: number): number {
 }
 
 /** Every state that three new servers can come to, with any number of crashes. */
-export function packedStates(bounds: PackedBounds): readonly Packed[] {
+export function referenceStates(bounds: PackedBounds): readonly Packed[] {
   const states: Packed[] = [];
-  const seen = new Seen();
+  const seen = new FingerprintSet();
   const visit = (next: Packed) => {
     const state = canonical(next);
-    if (seen.add(state.reduce(stirLow, 1), state.reduce(stirHigh, 1))) states.push(state);
+    if (seen.add(state.reduce(mixLow, 1), state.reduce(mixHigh, 1))) states.push(state);
   };
   visit([0, 0, 0]);
   for (const state of states) eachNext(state, bounds, visit);

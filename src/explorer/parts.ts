@@ -4,29 +4,29 @@
  */
 import type { Log, Server } from '../raft/index.ts';
 import { persistentOf, serverOf } from '../raft/state.ts';
-import { actsOf, type Possible } from './acts.ts';
-import { type Budget, priceOf, spend } from './budget.ts';
-import type { Flight } from './choice.ts';
-import { flightShape, logShape, nodeShape } from './describe.ts';
-import { feed } from './feed.ts';
+import { enabledActions, type EnabledAction } from './acts.ts';
+import { type ActionBudget, costKey, spendBudget } from './budget.ts';
+import type { ModelMessage } from './choice.ts';
+import { messageShape, logShape, nodeShape } from './describe.ts';
+import { stepServer } from './feed.ts';
 import { Fingerprints } from './fingerprint.ts';
-import { forgetting } from './forget.ts';
-import { happen } from './happen.ts';
+import { createStateReducer } from './forget.ts';
+import { stepNode } from './happen.ts';
 import { HEARTBEAT, isInFirstRound } from './rounds.ts';
-import { emptyShape, keyOf, say, type Shape } from './shape.ts';
-import { distinctions } from './symmetry.ts';
-import type { Event, Model, Node } from './types.ts';
+import { emptyShape, shapeKey, addValue, type HashShape } from './shape.ts';
+import { symmetryClasses } from './symmetry.ts';
+import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 
-export interface NodePart extends Node {
+export interface NodePart extends ModelNode {
   readonly id: number;
-  offers: Offers | null;
+  offers: EnabledSteps | null;
   /** By the number of a message. */
-  arrivals: Map<number, Transition> | null;
+  arrivals: Map<number, NodeTransition> | null;
 }
-export interface FlightPart {
+export interface MessagePart {
   readonly id: number;
-  readonly flight: Flight;
-  readonly input: Event['input'];
+  readonly flight: ModelMessage;
+  readonly input: ModelEvent['input'];
   /** The places of its ends in a state. */
   readonly from: number;
   readonly to: number;
@@ -39,39 +39,39 @@ export interface GhostPart<Ghost> {
 }
 export interface BudgetPart {
   readonly id: number;
-  readonly budget: Budget;
+  readonly budget: ActionBudget;
   /** By price, the number of what is left; 0 where it is too high. */
   readonly next: Map<string, number>;
 }
 
-export interface Transition extends Event {
+export interface NodeTransition extends ModelEvent {
   readonly after: NodePart;
   /** Of its node in a state. */
   readonly place: number;
-  readonly answer: FlightPart | null;
+  readonly answer: MessagePart | null;
   /** The number of the first event with the same gist for the observer; -1 where it has none. */
   readonly gist: number;
   readonly isWithinBounds: boolean;
 }
 
 /** What can begin at a node. */
-export interface Offers {
-  readonly acts: readonly Offer[];
+export interface EnabledSteps {
+  readonly acts: readonly EnabledStep[];
   /** `heartbeat`: what makes it leave; null where it has left already. */
-  readonly requests: readonly { readonly request: FlightPart; readonly heartbeat: Transition | null }[];
+  readonly requests: readonly { readonly request: MessagePart; readonly heartbeat: NodeTransition | null }[];
 }
-export interface Offer extends Possible {
+export interface EnabledStep extends EnabledAction {
   readonly price: string;
-  readonly transition: Transition;
+  readonly transition: NodeTransition;
 }
 
-type Part<Ghost> = NodePart | FlightPart | GhostPart<Ghost> | BudgetPart;
+type Part<Ghost> = NodePart | MessagePart | GhostPart<Ghost> | BudgetPart;
 
-export class Parts<Ghost> {
+export class StateParts<Ghost> {
   readonly fingerprints: Fingerprints;
   /** About how much memory all that is remembered here takes. */
   bytes = 0;
-  private readonly model: Model<Ghost>;
+  private readonly model: RaftModel<Ghost>;
   private readonly forget: (server: Server) => Server;
   private readonly byNumber: (Part<Ghost> | null)[] = [null, null];
   private readonly byKey = new Map<string, Part<Ghost>>();
@@ -79,10 +79,10 @@ export class Parts<Ghost> {
   private readonly gists = new Map<string | number, number>();
   private events = 0;
 
-  constructor(model: Model<Ghost>) {
+  constructor(model: RaftModel<Ghost>) {
     this.model = model;
-    this.forget = forgetting(model);
-    this.fingerprints = new Fingerprints(model.nodes.length, distinctions(model));
+    this.forget = createStateReducer(model);
+    this.fingerprints = new Fingerprints(model.nodes.length, symmetryClasses(model));
   }
 
   /** The place of a number in a state says which kind of part it stands for. */
@@ -90,16 +90,16 @@ export class Parts<Ghost> {
     return this.byNumber[id] as Kind;
   }
 
-  node({ server: whole, down, disk, outbox }: Node): NodePart {
+  node({ server: whole, down, disk, outbox }: ModelNode): NodePart {
     const server = this.forget(whole);
     return this.once(nodeShape({ server, down, disk, outbox }), (id) => {
       return { id, server: this.withKnownLog(server), down, disk, outbox, offers: null, arrivals: null };
     });
   }
 
-  flight(flight: Flight): FlightPart {
+  flight(flight: ModelMessage): MessagePart {
     const { from, to, message } = flight;
-    return this.once<FlightPart>(flightShape(flight), (id) => ({
+    return this.once<MessagePart>(messageShape(flight), (id) => ({
       id,
       flight,
       input: { type: 'message', from, message },
@@ -110,26 +110,26 @@ export class Parts<Ghost> {
 
   ghost(ghost: Ghost): GhostPart<Ghost> {
     const shape = emptyShape();
-    say(shape, 'ghost');
+    addValue(shape, 'ghost');
     this.model.observer.describe(shape, ghost);
     return this.once(shape, (id) => ({ id, ghost, next: new Map() }));
   }
 
-  budget(budget: Budget): BudgetPart {
+  budget(budget: ActionBudget): BudgetPart {
     const shape = emptyShape();
-    say(shape, Object.values(budget).join());
+    addValue(shape, Object.values(budget).join());
     return this.once(shape, (id) => ({ id, budget, next: new Map() }));
   }
 
-  offers(node: NodePart): Offers {
+  offers(node: NodePart): EnabledSteps {
     if (node.offers !== null) return node.offers;
-    const acts = actsOf(node, this.model).map((act): Offer => {
+    const acts = enabledActions(node, this.model).map((act): EnabledStep => {
       const { choice, input, cost } = act;
-      return { choice, input, cost, price: priceOf(act), transition: this.transition(node, input) };
+      return { choice, input, cost, price: costKey(act), transition: this.transition(node, input) };
     });
     const beats = !node.down && node.server.volatile.role.name === 'leader';
     const heartbeat = beats ? this.transition(node, HEARTBEAT) : null;
-    const repeated = beats ? feed(node.server, HEARTBEAT, this.model.options).sent : [];
+    const repeated = beats ? stepServer(node.server, HEARTBEAT, this.model.options).sent : [];
     const requests = [
       ...node.outbox.map((flight) => ({ request: this.flight(flight), heartbeat: null })),
       ...repeated.map((flight) => ({ request: this.flight(flight), heartbeat })),
@@ -137,13 +137,13 @@ export class Parts<Ghost> {
     return (node.offers = { acts: acts.filter(({ transition }) => transition.isWithinBounds), requests });
   }
 
-  arrival(node: NodePart, { id, input }: FlightPart): Transition {
-    let transition = (node.arrivals ??= new Map<number, Transition>()).get(id);
+  arrival(node: NodePart, { id, input }: MessagePart): NodeTransition {
+    let transition = (node.arrivals ??= new Map<number, NodeTransition>()).get(id);
     if (transition === undefined) node.arrivals.set(id, (transition = this.transition(node, input)));
     return transition;
   }
 
-  ghostAfter(id: number, event: Transition): number {
+  ghostAfter(id: number, event: NodeTransition): number {
     const { ghost, next } = this.numbered<GhostPart<Ghost>>(id);
     let after = next.get(event.gist);
     if (after === undefined) {
@@ -155,19 +155,19 @@ export class Parts<Ghost> {
   }
 
   /** 0 where the budget does not allow it. */
-  budgetAfter({ id, budget, next }: BudgetPart, offer: Offer): number {
+  budgetAfter({ id, budget, next }: BudgetPart, offer: EnabledStep): number {
     if (offer.cost === null) return id;
     let after = next.get(offer.price);
     if (after === undefined) {
-      const left = spend(budget, offer);
+      const left = spendBudget(budget, offer);
       next.set(offer.price, (after = left === null ? 0 : this.budget(left).id));
     }
     return after;
   }
 
-  private transition(before: NodePart, input: Event['input']): Transition {
+  private transition(before: NodePart, input: ModelEvent['input']): NodeTransition {
     const { options, bounds } = this.model;
-    const happened = happen(before, input, options);
+    const happened = stepNode(before, input, options);
     const after = happened.after === before ? before : this.node(happened.after);
     const answer = happened.answer === undefined ? null : this.flight(happened.answer);
     const id = this.events++;
@@ -180,7 +180,7 @@ export class Parts<Ghost> {
     return { id, input, before, after, place: server.id - 1, answer, gist, isWithinBounds };
   }
 
-  private gistOf(event: Event): number {
+  private gistOf(event: ModelEvent): number {
     const gist = this.model.observer.gistOf(event);
     if (gist === null) return -1;
     if (!this.gists.has(gist)) this.gists.set(gist, event.id);
@@ -189,7 +189,7 @@ export class Parts<Ghost> {
 
   /** Equal logs are one object: a long one is neither kept nor described again. */
   private withKnownLog({ id, persistent: { currentTerm, votedFor, log }, volatile }: Server): Server {
-    const key = keyOf(logShape(log));
+    const key = shapeKey(logShape(log));
     if (!this.logs.has(key)) {
       this.logs.set(key, log);
       this.bytes += log.length * BYTES.entry;
@@ -197,8 +197,8 @@ export class Parts<Ghost> {
     return serverOf(id, persistentOf(currentTerm, votedFor, this.logs.get(key)!), volatile);
   }
 
-  private once<Kind extends Part<Ghost>>(shape: Shape, make: (id: number) => Kind): Kind {
-    const key = keyOf(shape);
+  private once<Kind extends Part<Ghost>>(shape: HashShape, make: (id: number) => Kind): Kind {
+    const key = shapeKey(shape);
     let part = this.byKey.get(key);
     if (part === undefined) {
       part = make(this.fingerprints.register(shape));

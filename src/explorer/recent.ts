@@ -2,7 +2,7 @@
  * The rows that came up lately. Steps at different servers can be taken in either order, so most states are soon reached
  * again, under the same names. To see that here is exact, and cheaper than a fingerprint and a look among millions.
  */
-export class Recent {
+export class RecentRows {
   private readonly rows: Int32Array;
 
   constructor(width: number) {

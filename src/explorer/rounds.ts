@@ -5,12 +5,12 @@
 import { type Input, type Options, type Server, type Step, step } from '../raft/index.ts';
 import { roundsOf } from '../raft/rounds.ts';
 import { extrasWith } from '../raft/state.ts';
-import type { Flight } from './choice.ts';
+import type { ModelMessage } from './choice.ts';
 
 export const HEARTBEAT: Input = { type: 'timeout', timer: 'heartbeat' };
 
 /** Only leases and waiting reads make a heartbeat begin a round. */
-export function beatInSameRound(server: Server, options: Options): Step {
+export function heartbeatInSameRound(server: Server, options: Options): Step {
   const { reads } = server.volatile;
   if (reads === undefined && options.leases !== true) return step(server, HEARTBEAT, options);
   const beaten = step(withReads(server, undefined), HEARTBEAT, { ...options, leases: false });
@@ -22,7 +22,7 @@ export const isInFirstRound = (server: Server): boolean =>
   roundsOf(server).round <= 1 && (server.volatile.reads?.length ?? 0) <= 1;
 
 /** Without the reads and rounds from before a search. */
-export function beforeAnyRound(server: Server): Server {
+export function withoutRounds(server: Server): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return withReads(server, undefined);
   const { rounds: _rounds, ...extras } = role.extras;
@@ -32,7 +32,7 @@ export function beforeAnyRound(server: Server): Server {
   };
 }
 
-export function inNoRound(flight: Flight): Flight {
+export function withoutRound(flight: ModelMessage): ModelMessage {
   if (!('round' in flight.message)) return flight;
   const { round: _round, ...message } = flight.message;
   return { ...flight, message };

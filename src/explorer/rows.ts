@@ -1,5 +1,5 @@
 /** Millions of equally long rows of integers. They lie in blocks, so that growing copies nothing and a queue can shrink. */
-export class Rows {
+export class RowStore {
   private length = 0;
   private readonly blocks: (Int32Array | null)[] = [];
 

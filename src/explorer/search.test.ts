@@ -1,33 +1,39 @@
 import { expect, test } from 'vitest';
 import { rules } from '../raft/index.ts';
-import { asks } from './claims/claim.ts';
-import { Exploration } from './exploration.ts';
-import { leads } from './facts.ts';
-import type { Known } from './known.ts';
-import { search } from './search.ts';
-import { Space } from './space.ts';
-import { newCluster, optionsOf } from './start.ts';
+import { exchange } from './claims/claim.ts';
+import { BreadthFirstSearch } from './exploration.ts';
+import { isLeading } from './facts.ts';
+import type { CommitGhost } from './known.ts';
+import { runStandaloneSearch } from './search.ts';
+import { StateSpace } from './space.ts';
+import { createPlainModel, initialOptions } from './start.ts';
 import { inOneOnly, statesOf } from './testing/states.ts';
-import { told } from './testing/told.ts';
-import type { Cluster, Model, Taken } from './types.ts';
+import { runText } from './testing/told.ts';
+import type { ModelCluster, RaftModel, ModelStep } from './types.ts';
 
 const start = { servers: 3 };
 
 test('the first run that it finds is a shortest one', () => {
-  const { run } = search({ start, bounds: { term: 2, entries: 0 }, is: ({ after }) => after.servers.some(leads) });
-  expect(told(run!)).toBe('timeout S1, request S1 S2');
+  const { run } = runStandaloneSearch({
+    start,
+    bounds: { term: 2, entries: 0 },
+    is: ({ after }) => after.servers.some(isLeading),
+  });
+  expect(runText(run!)).toBe('timeout S1, request S1 S2');
 });
 
 test('it sees most clusters under one set of names alone', () => {
   const bounds = { term: 2, entries: 1 };
-  expect(search({ start, bounds }).states).toBeLessThan(search({ start, bounds, named: true }).states / 5);
+  expect(runStandaloneSearch({ start, bounds }).states).toBeLessThan(
+    runStandaloneSearch({ start, bounds, named: true }).states / 5,
+  );
 });
 
-const plain = newCluster({ servers: 3, noop: true }, { term: 2, writes: 0, crashes: 0, steps: 7 });
+const plain = createPlainModel({ servers: 3, noop: true }, { term: 2, writes: 0, crashes: 0, steps: 7 });
 const within = (bounds: object) => ({ bounds: { ...plain.bounds, ...bounds } });
 const ask = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
 
-test.each<[string, Partial<Model<unknown>>]>([
+test.each<[string, Partial<RaftModel<unknown>>]>([
   ['a server that the question names', { named: [2] }],
   ['servers that take no part', within({ among: [2, 3] })],
   ['a message from before the start', { earlier: [{ from: 3, to: 2, message: ask }] }],
@@ -40,7 +46,7 @@ test.each<[string, Partial<Model<unknown>>]>([
   ['reads at a follower', { way: 'follower', ...within({ reads: 1, term: 1 }) }],
 ])('symmetry loses no state with %s', (_, changed) => {
   const model = { ...plain, ...changed };
-  const outline = ({ servers }: Cluster) =>
+  const outline = ({ servers }: ModelCluster) =>
     servers
       .map(({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex, reads } }) =>
         [
@@ -60,7 +66,8 @@ test.each<[string, Partial<Model<unknown>>]>([
 });
 
 test('in slices it comes to the same as in one go, and tells a bound on steps from the end of all states', () => {
-  const begin = (steps?: number) => new Exploration(new Space(newCluster(start, { term: 2, entries: 1 })), {}, steps);
+  const begin = (steps?: number) =>
+    new BreadthFirstSearch(new StateSpace(createPlainModel(start, { term: 2, entries: 1 })), {}, steps);
   const [whole, sliced, short] = [begin(), begin(), begin(3)];
   expect(whole.advance(Infinity)).toEqual({ kind: 'none', exhausted: true });
   while (sliced.advance(7) === null) expect(sliced.share).toBeLessThan(1);
@@ -69,14 +76,18 @@ test('in slices it comes to the same as in one go, and tells a bound on steps fr
 });
 
 test('a broken rule is the rule of every server in the search', () => {
-  expect(optionsOf(start).rules).toBe(rules);
-  const twoLeaders = ({ after }: Taken<Known>) =>
-    after.servers.some((server) => leads(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id);
+  expect(initialOptions(start).rules).toBe(rules);
+  const twoLeaders = ({ after }: ModelStep<CommitGhost>) =>
+    after.servers.some(
+      (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
+    );
   const question = { bounds: { term: 1, entries: 0 }, is: twoLeaders };
-  expect(search({ ...question, start }).run).toBeNull();
-  expect(search({ ...question, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
+  expect(runStandaloneSearch({ ...question, start }).run).toBeNull();
+  expect(runStandaloneSearch({ ...question, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
 });
 
 test('what begins in a state that no server can ask from is a mistake, and is told', () => {
-  expect(() => search({ start, after: [asks(1, 2)], bounds: { term: 1 } })).toThrow('Step 1 cannot happen');
+  expect(() => runStandaloneSearch({ start, after: [exchange(1, 2)], bounds: { term: 1 } })).toThrow(
+    'Step 1 cannot happen',
+  );
 });

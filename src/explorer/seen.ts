@@ -1,5 +1,5 @@
 /** A set of fingerprints in one typed array, by open addressing: 11 to 21 bytes each, and no work for the collector. */
-export class Seen {
+export class FingerprintSet {
   size = 0;
   /** Two halves a slot. Both 0: empty. */
   private slots = new Int32Array(1024);

@@ -5,25 +5,25 @@
 import { NOBODY, type ServerId } from '../raft/index.ts';
 
 /** Two halves a hash. The nameless one stands first; that of server `id` at `2 * id`, where anything is said about it. */
-export type Shape = number[];
+export type HashShape = number[];
 
-export const emptyShape = (): Shape => [1, 2];
+export const emptyShape = (): HashShape => [1, 2];
 
 /** Each half has constants of its own, so that they collide independently. */
-export function stirLow(hash: number, value: number): number {
+export function mixLow(hash: number, value: number): number {
   const once = Math.imul(hash ^ value, 0x9e3779b1);
   const twice = Math.imul(once ^ (once >>> 15), 0x85ebca6b);
   return ((twice ^ (twice >>> 13)) + 1) | 0;
 }
 
-export function stirHigh(hash: number, value: number): number {
+export function mixHigh(hash: number, value: number): number {
   const once = Math.imul(hash ^ value, 0xc2b2ae35);
   const twice = Math.imul(once ^ (once >>> 16), 0x27d4eb2f);
   return ((twice ^ (twice >>> 14)) + 1) | 0;
 }
 
 /** Adds what names no server. The order matters. */
-export function say(shape: Shape, ...values: readonly (number | boolean | string)[]): void {
+export function addValue(shape: HashShape, ...values: readonly (number | boolean | string)[]): void {
   for (const value of values) {
     if (typeof value === 'string') for (let i = 0; i < value.length; i++) stir(shape, value.charCodeAt(i));
     stir(shape, typeof value === 'string' ? ~value.length : Number(value));
@@ -31,19 +31,19 @@ export function say(shape: Shape, ...values: readonly (number | boolean | string
 }
 
 /** Adds a set of servers. */
-export function name(shape: Shape, ...ids: readonly ServerId[]): void {
+export function addServers(shape: HashShape, ...ids: readonly ServerId[]): void {
   stir(shape, 0);
   for (const id of ids) if (id !== NOBODY) add(shape, id, 1, 1);
 }
 
 /** Adds a number for each server, by its id. One that is missing counts as 0. */
-export function sayOfEach(shape: Shape, slots: ArrayLike<number>): void {
+export function addPerServer(shape: HashShape, slots: ArrayLike<number>): void {
   stir(shape, 0);
   for (let id = 1; id < slots.length; id++) if (slots[id]) add(shape, id, slots[id]!, slots[id]!);
 }
 
 /** Adds other shapes, in any order. Several that differ in names alone must differ in one name only, such as a receiver. */
-export function include(shape: Shape, ...members: readonly Shape[]): void {
+export function addShapes(shape: HashShape, ...members: readonly HashShape[]): void {
   let [low, high] = [0, 0];
   for (const member of members) {
     low += member[0]!;
@@ -57,8 +57,10 @@ export function include(shape: Shape, ...members: readonly Shape[]): void {
 }
 
 /** Describes each object once: the same entry, log or message stands in many others. */
-export function shaped<Value extends object>(describe: (shape: Shape, value: Value) => void): (value: Value) => Shape {
-  const known = new WeakMap<Value, Shape>();
+export function memoizeShape<Value extends object>(
+  describe: (shape: HashShape, value: Value) => void,
+): (value: Value) => HashShape {
+  const known = new WeakMap<Value, HashShape>();
   return (value) => {
     let shape = known.get(value);
     if (shape === undefined) {
@@ -70,23 +72,23 @@ export function shaped<Value extends object>(describe: (shape: Shape, value: Val
 }
 
 /** Equal for equal shapes, names included. */
-export function keyOf(shape: Shape): string {
+export function shapeKey(shape: HashShape): string {
   let [low, high] = [0, 0];
   for (const half of shape) {
-    low = stirLow(low, half);
-    high = stirHigh(high, half);
+    low = mixLow(low, half);
+    high = mixHigh(high, half);
   }
   return String.fromCharCode(low, low >>> 16, high, high >>> 16);
 }
 
-function stir(shape: Shape, value: number): void {
-  shape[0] = stirLow(shape[0]!, value);
-  shape[1] = stirHigh(shape[1]!, value);
+function stir(shape: HashShape, value: number): void {
+  shape[0] = mixLow(shape[0]!, value);
+  shape[1] = mixHigh(shape[1]!, value);
 }
 
 /** The nameless hash so far tells where in the value this is said. */
-function add(shape: Shape, id: ServerId, low: number, high: number): void {
+function add(shape: HashShape, id: ServerId, low: number, high: number): void {
   while (shape.length < 2 * id + 2) shape.push(0);
-  shape[2 * id] = (shape[2 * id]! + stirLow(shape[0]!, low)) | 0;
-  shape[2 * id + 1] = (shape[2 * id + 1]! + stirHigh(shape[1]!, high)) | 0;
+  shape[2 * id] = (shape[2 * id]! + mixLow(shape[0]!, low)) | 0;
+  shape[2 * id + 1] = (shape[2 * id + 1]! + mixHigh(shape[1]!, high)) | 0;
 }

@@ -2,45 +2,52 @@
  * The states of a model, and the steps between them. A state is the numbers of its parts: the nodes, the ghost, the budget,
  * and a place for each message that may be in flight. Going through steps allocates nothing; `taken` makes one readable.
  */
-import { budgetOf } from './budget.ts';
-import type { AnswerFate, Choice } from './choice.ts';
-import { type BudgetPart, type FlightPart, type GhostPart, type NodePart, Parts, type Transition } from './parts.ts';
-import { type IsSpent, spentIn } from './spent.ts';
-import type { Cluster, Event, Model, Taken } from './types.ts';
+import { initialBudget } from './budget.ts';
+import type { ResponseFate, ModelChoice } from './choice.ts';
+import {
+  type BudgetPart,
+  type MessagePart,
+  type GhostPart,
+  type NodePart,
+  StateParts,
+  type NodeTransition,
+} from './parts.ts';
+import { type ObsoleteMessageTest, obsoleteMessageTest } from './spent.ts';
+import type { ModelCluster, ModelEvent, RaftModel, ModelStep } from './types.ts';
 
-export type State = Int32Array;
-type Carrying = Extract<Choice, { flight: unknown }>['do'];
+export type StateRow = Int32Array;
+type Carrying = Extract<ModelChoice, { flight: unknown }>['do'];
 const NOWHERE = -1;
 
-export class Space<Ghost> {
-  readonly parts: Parts<Ghost>;
-  readonly first: State;
+export class StateSpace<Ghost> {
+  readonly parts: StateParts<Ghost>;
+  readonly first: StateRow;
   /** Where the step that is being visited leads. The next step overwrites it. */
-  readonly next: State;
-  private readonly model: Model<Ghost>;
-  private readonly earlier: readonly FlightPart[];
+  readonly next: StateRow;
+  private readonly model: RaftModel<Ghost>;
+  private readonly earlier: readonly MessagePart[];
   private readonly takesPart: readonly boolean[];
-  private readonly isSpent: IsSpent | null;
+  private readonly isSpent: ObsoleteMessageTest | null;
   /** Places in a state. */
   private readonly ghost: number;
   private readonly budget: number;
   private readonly flights: number;
 
   // The step that is being visited.
-  private state: State;
-  private before: Cluster<Ghost> | null = null;
+  private state: StateRow;
+  private before: ModelCluster<Ghost> | null = null;
   private visit: () => void = () => {};
-  private choice: Choice | Carrying = 'request';
-  private carried: FlightPart | null = null;
-  private fate: AnswerFate = 'arrives';
-  private readonly events: Transition[] = [];
+  private choice: ModelChoice | Carrying = 'request';
+  private carried: MessagePart | null = null;
+  private fate: ResponseFate = 'arrives';
+  private readonly events: NodeTransition[] = [];
   private count = 0;
 
-  constructor(model: Model<Ghost>) {
+  constructor(model: RaftModel<Ghost>) {
     const { nodes, observer, bounds, flights = [], earlier = [] } = model;
-    const parts = (this.parts = new Parts(model));
+    const parts = (this.parts = new StateParts(model));
     this.model = model;
-    this.isSpent = spentIn(model);
+    this.isSpent = obsoleteMessageTest(model);
     this.earlier = [...new Set(earlier.map((flight) => parts.flight(flight)))];
     this.takesPart = nodes.map(({ server }) => bounds.among?.includes(server.id) ?? true);
     this.ghost = nodes.length;
@@ -49,7 +56,7 @@ export class Space<Ghost> {
     const given = [
       ...nodes.map((node) => parts.node(node)),
       parts.ghost(observer.first),
-      parts.budget(budgetOf(model)),
+      parts.budget(initialBudget(model)),
       ...flights.map((flight) => parts.flight(flight)),
     ];
     this.state = this.first = new Int32Array(this.flights + (bounds.flights ?? 0));
@@ -58,7 +65,7 @@ export class Space<Ghost> {
   }
 
   /** Visits every step from `state` within the bounds, always in the same order. Some change nothing. */
-  each(state: State, visit: () => void): void {
+  each(state: StateRow, visit: () => void): void {
     const { parts } = this;
     this.state = state;
     this.before = null;
@@ -70,7 +77,7 @@ export class Space<Ghost> {
     }
     for (let place = this.flights; place < state.length; place++) {
       if (state[place] === 0) continue;
-      const flight = parts.numbered<FlightPart>(state[place]!);
+      const flight = parts.numbered<MessagePart>(state[place]!);
       this.deliver('arrive', flight, null, place);
       this.deliver('duplicate', flight, null, NOWHERE);
       this.begin('lose', flight);
@@ -87,32 +94,32 @@ export class Space<Ghost> {
   }
 
   /** Whether it is so of an event of the step that is being visited. */
-  someEvent(is: (event: Event) => boolean): boolean {
+  someEvent(is: (event: ModelEvent) => boolean): boolean {
     for (let i = 0; i < this.count; i++) if (is(this.events[i]!)) return true;
     return false;
   }
 
   /** The step that is being visited. */
-  taken(): Taken<Ghost> {
+  taken(): ModelStep<Ghost> {
     const before = (this.before ??= this.cluster(this.state));
     const after = this.changes() ? this.cluster(this.next) : before;
     return { before, choice: this.chosen(), events: this.events.slice(0, this.count), after };
   }
 
-  cluster(state: State): Cluster<Ghost> {
+  cluster(state: StateRow): ModelCluster<Ghost> {
     const { parts } = this;
     const { budget } = parts.numbered<BudgetPart>(state[this.budget]!);
     const nodes = [];
     for (let place = 0; place < budget.servers; place++) nodes.push(parts.numbered<NodePart>(state[place]!));
     const flights = [];
     for (let place = this.flights; place < state.length; place++) {
-      if (state[place] !== 0) flights.push(parts.numbered<FlightPart>(state[place]!).flight);
+      if (state[place] !== 0) flights.push(parts.numbered<MessagePart>(state[place]!).flight);
     }
     const { ghost } = parts.numbered<GhostPart<Ghost>>(state[this.ghost]!);
     return { nodes, servers: nodes.map(({ server }) => server), flights, ghost };
   }
 
-  private chosen(): Choice {
+  private chosen(): ModelChoice {
     const { choice, carried, fate } = this;
     if (typeof choice !== 'string') return choice;
     const { flight } = carried!;
@@ -143,12 +150,12 @@ export class Space<Ghost> {
   }
 
   /** Nobody chooses a successor that is down. */
-  private handsToNobody(choice: Choice): boolean {
+  private handsToNobody(choice: ModelChoice): boolean {
     return choice.do === 'transfer' && this.parts.numbered<NodePart>(this.state[choice.to - 1]!).down;
   }
 
   /** A message arrives, from `place` among those in flight. Its answer arrives at once, never, or later. */
-  private deliver(choice: Carrying, flight: FlightPart, heartbeat: Transition | null, place: number): void {
+  private deliver(choice: Carrying, flight: MessagePart, heartbeat: NodeTransition | null, place: number): void {
     const { next } = this;
     this.begin(choice, flight);
     if (place !== NOWHERE) next[place] = 0;
@@ -168,7 +175,7 @@ export class Space<Ghost> {
   }
 
   /** Visits the step with its answer, and takes the answer back. Says whether it made a difference. */
-  private hear(heard: Transition): boolean {
+  private hear(heard: NodeTransition): boolean {
     const { next } = this;
     const node = next[heard.place]!;
     const ghost = next[this.ghost]!;
@@ -182,7 +189,7 @@ export class Space<Ghost> {
   }
 
   /** Null where it cannot arrive now. */
-  private arrivalOf(flight: FlightPart): Transition | null {
+  private arrivalOf(flight: MessagePart): NodeTransition | null {
     const place = flight.to;
     const node = this.parts.numbered<NodePart>(this.next[place]!);
     if (node.down || !this.takesPart[place]) return null;
@@ -191,7 +198,7 @@ export class Space<Ghost> {
   }
 
   /** A message is in flight once at most, since it can be duplicated. */
-  private roomFor({ id }: FlightPart, state: State): number {
+  private roomFor({ id }: MessagePart, state: StateRow): number {
     let room = NOWHERE;
     for (let place = state.length - 1; place >= this.flights; place--) {
       if (state[place] === id) return NOWHERE;
@@ -200,7 +207,7 @@ export class Space<Ghost> {
     return room;
   }
 
-  private begin(choice: Choice | Carrying, carried: FlightPart | null): void {
+  private begin(choice: ModelChoice | Carrying, carried: MessagePart | null): void {
     const { state, next } = this;
     for (let place = 0; place < state.length; place++) next[place] = state[place]!;
     this.choice = choice;
@@ -208,14 +215,14 @@ export class Space<Ghost> {
     this.count = 0;
   }
 
-  private happen(transition: Transition): void {
+  private happen(transition: NodeTransition): void {
     const { next, ghost } = this;
     next[transition.place] = transition.after.id;
     if (transition.gist >= 0) next[ghost] = this.parts.ghostAfter(next[ghost]!, transition);
     this.events[this.count++] = transition;
   }
 
-  private end(fate: AnswerFate = 'arrives'): void {
+  private end(fate: ResponseFate = 'arrives'): void {
     this.fate = fate;
     this.visitWithoutSpent(this.isSpent === null ? this.next.length : this.flights);
   }
@@ -237,7 +244,7 @@ export class Space<Ghost> {
   /** What was not spent before the step is not spent after it, unless one of its ends has changed. */
   private becomesSpent(place: number): boolean {
     const { state, next, parts } = this;
-    const { flight, from, to } = parts.numbered<FlightPart>(next[place]!);
+    const { flight, from, to } = parts.numbered<MessagePart>(next[place]!);
     if (next[place] === state[place] && next[from] === state[from] && next[to] === state[to]) return false;
     return this.isSpent!(
       flight,

@@ -5,15 +5,15 @@
  */
 import { type Index, NOBODY, rules, type Server, type ServerId } from '../raft/index.ts';
 import { NO_EXTRAS } from '../raft/state.ts';
-import type { Flight } from './choice.ts';
-import type { Model } from './types.ts';
+import type { ModelMessage } from './choice.ts';
+import type { RaftModel } from './types.ts';
 
-export type IsSpent = (flight: Flight, sender: Server, receiver: Server) => boolean;
+export type ObsoleteMessageTest = (flight: ModelMessage, sender: Server, receiver: Server) => boolean;
 
 const RELIED_ON = ['recovered', 'adoptsTerm', 'staleVote', 'staleReply', 'mayVote', 'refusesOldLeader'] as const;
 
 /** Null where all messages are kept. */
-export function spentIn(model: Model<unknown>): IsSpent | null {
+export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageTest | null {
   const { options, bounds, nodes, seesMessages } = model;
   if (!bounds.flights || seesMessages || RELIED_ON.some((rule) => options.rules[rule] !== rules[rule])) return null;
   const terms = [
@@ -56,7 +56,7 @@ const awaitsVote = ({ volatile: { role } }: Server, voter: ServerId): boolean =>
   role.name === 'candidate' && role.votes[voter] !== 1;
 
 /** Beyond Figure 2 a leader makes more of an answer than its matchIndex. */
-function isFigure2({ options, bounds, nodes }: Model<unknown>): boolean {
+function isFigure2({ options, bounds, nodes }: RaftModel<unknown>): boolean {
   if (options.checkQuorum || bounds.snapshots || bounds.changes || bounds.transfers || bounds.reads) return false;
   return nodes.every(({ server: { persistent, volatile } }) => {
     const isBusy = volatile.role.name === 'leader' && volatile.role.extras !== NO_EXTRAS;

@@ -10,11 +10,11 @@ import {
   type Term,
   truncate,
 } from '../raft/index.ts';
-import { type Known, NO_GHOST } from './known.ts';
-import type { Bounds, Cluster, Model } from './types.ts';
+import { type CommitGhost, NO_GHOST } from './known.ts';
+import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';
 
 /** A cluster at the start of a run: what is not said is as on servers that have just been installed. */
-export interface Start {
+export interface InitialCluster {
   readonly servers: number;
   /** By server, the terms of its entries: '1 1 4'. */
   readonly logs?: readonly string[];
@@ -33,14 +33,14 @@ export interface Start {
   readonly snapshotParts?: number;
 }
 
-export function optionsOf({
+export function initialOptions({
   servers,
   unsafe = [],
   noop = false,
   fastBacktrack = true,
   maxEntries = 64,
   snapshotParts,
-}: Start): Options {
+}: InitialCluster): Options {
   return {
     ...defaultOptions(servers),
     noop,
@@ -51,10 +51,10 @@ export function optionsOf({
   };
 }
 
-export function clusterOf(start: Start): Cluster<Known> {
+export function createInitialCluster(start: InitialCluster): ModelCluster<CommitGhost> {
   const logs = Array.from({ length: start.servers }, (_, i) => termsIn(start.logs?.[i] ?? ''));
   const latest = Math.max(0, ...logs.flat());
-  const options = optionsOf(start);
+  const options = initialOptions(start);
   const servers = logs.map((log, i) => {
     const currentTerm = start.terms?.[i] ?? latest;
     const commitIndex = Math.min(start.committed ?? 0, log.length);
@@ -69,8 +69,8 @@ export function clusterOf(start: Start): Cluster<Known> {
 }
 
 /** All runs from a start, with nothing to remember of them. */
-export function newCluster(start: Start, bounds: Bounds): Model<null> {
-  return { options: optionsOf(start), bounds, nodes: clusterOf(start).nodes, observer: NO_GHOST };
+export function createPlainModel(start: InitialCluster, bounds: ModelBounds): RaftModel<null> {
+  return { options: initialOptions(start), bounds, nodes: createInitialCluster(start).nodes, observer: NO_GHOST };
 }
 
 const termsIn = (log: string): readonly Term[] => log.split(' ').filter(Boolean).map(Number);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { placeBesideLink } from './beside-link.ts';
+import { placeLinkLabel } from './beside-link.ts';
 import { boxesOverlap, distanceToBox, segmentMeetsBox } from './plane.ts';
-import { layOut, TOKEN_REACH } from './ring.ts';
+import { layOutRing, TOKEN_REACH } from './ring.ts';
 
 const frame = { left: 0, top: 0, right: 1020, bottom: 520 };
 const problemOf = (servers: number, from: number, to: number) => {
-  const { centre, positions, radius } = layOut(servers, frame);
+  const { centre, positions, radius } = layOutRing(servers, frame);
   const tokens = positions.slice(1);
   const links = tokens.flatMap((a, i) => tokens.slice(i + 1).map((b) => ({ a, b })));
   const [a, b] = [positions[from]!, positions[to]!];
@@ -15,7 +15,7 @@ const problemOf = (servers: number, from: number, to: number) => {
 test('words stand outside the ring, beside their own link, and on no token and no link', () => {
   for (const servers of [2, 3, 4, 5]) {
     const problem = problemOf(servers, 1, 2);
-    const box = placeBesideLink(problem)!;
+    const box = placeLinkLabel(problem)!;
     expect(box, `${servers} servers`).not.toBeNull();
     for (const token of problem.tokens) expect(distanceToBox(token, box)).toBeGreaterThanOrEqual(problem.reach);
     for (const { a, b } of problem.links) expect(segmentMeetsBox(a, b, box)).toBe(false);
@@ -27,8 +27,8 @@ test('words stand outside the ring, beside their own link, and on no token and n
 
 test('they give way to other words, and stay away where nothing is free', () => {
   const problem = problemOf(3, 1, 2);
-  const first = placeBesideLink(problem)!;
-  const second = placeBesideLink({ ...problem, texts: [first] })!;
+  const first = placeLinkLabel(problem)!;
+  const second = placeLinkLabel({ ...problem, texts: [first] })!;
   expect(boxesOverlap(first, second)).toBe(false);
-  expect(placeBesideLink({ ...problem, texts: [frame] })).toBeNull();
+  expect(placeLinkLabel({ ...problem, texts: [frame] })).toBeNull();
 });

@@ -1,5 +1,5 @@
 /** Words that belong to a link: beside it, off its messages, and on nothing that says something. */
-import { boxesOverlap, contains, distanceToBox, segmentMeetsBox, type Box, type Point } from './plane.ts';
+import { boxesOverlap, boxContains, distanceToBox, segmentMeetsBox, type Box, type Point } from './plane.ts';
 
 interface LinkProblem {
   readonly a: Point;
@@ -27,7 +27,7 @@ const EDGE = 10;
 const SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
 /** Null where nothing is free. */
-export function placeBesideLink(problem: LinkProblem): Box | null {
+export function placeLinkLabel(problem: LinkProblem): Box | null {
   const { a, b, width, height, centre, frame, tokens, reach, texts, links } = problem;
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [nx, ny] = [(b.y - a.y) / length, (a.x - b.x) / length];
@@ -41,7 +41,7 @@ export function placeBesideLink(problem: LinkProblem): Box | null {
     bottom: frame.bottom - EDGE,
   };
   const isFree = (box: Box) =>
-    contains(inner, box) &&
+    boxContains(inner, box) &&
     texts.every((text) => !boxesOverlap(text, box)) &&
     tokens.every((token) => distanceToBox(token, box) >= reach) &&
     links.every((link) => !segmentMeetsBox(link.a, link.b, box, GAP));

@@ -1,7 +1,7 @@
 /** A place for a few buttons beside what they belong to. */
 import { cumsum, max, range, sort } from 'd3';
-import { boxesOverlap, distanceBetween, distanceToBox, type Box } from './plane.ts';
-import type { Slot } from './labels.ts';
+import { boxesOverlap, distanceBetweenBoxes, distanceToBox, type Box } from './plane.ts';
+import type { LabelSlot } from './labels.ts';
 
 interface Size {
   readonly width: number;
@@ -11,7 +11,7 @@ interface Size {
 interface BesideProblem {
   readonly home: Box;
   /** Along which edge of it the buttons are lined up. */
-  readonly anchor: Slot['anchor'];
+  readonly anchor: LabelSlot['anchor'];
   readonly buttons: readonly Size[];
   /** Between buttons, and between them and their home. */
   readonly gap: number;
@@ -30,7 +30,7 @@ const ROW = 30;
 const ABOVE = 24;
 
 /** The box for all of them, which wrap in it; null where nothing is free. */
-export function placeBeside(problem: BesideProblem): Box | null {
+export function placeButtons(problem: BesideProblem): Box | null {
   const { isFree, burden } = problem;
   let best: Place | null = null;
   // Cheapest first: most places need no look at what stands there.
@@ -61,7 +61,7 @@ function places({ home, anchor, buttons, gap }: BesideProblem): Place[] {
       range(-most, most + 1).flatMap((step) => {
         const left = lefts[anchor] + step * STEP;
         const box = { left, top, right: left + width, bottom: top + height };
-        const away = distanceBetween(home, box);
+        const away = distanceBetweenBoxes(home, box);
         const middle = { x: left + width / 2, y: top + height / 2 };
         if (away > FARTHEST || distanceToBox(middle, home) > MIDDLE || boxesOverlap(box, home)) return [];
         return [{ box, cost: away + Math.abs(step * STEP) / 2 + (top < home.top ? ABOVE : 0) + row * ROW }];

@@ -3,7 +3,7 @@ import type { BranchId, BranchInfo } from '../sim/index.ts';
 import type { Micros } from '../sim/types.ts';
 import { newPath } from './paths.ts';
 
-export interface Lane {
+export interface BranchLane {
   readonly id: BranchId;
   /** Middle of its line. */
   readonly y: number;
@@ -22,11 +22,11 @@ const BEND = 22;
 const ACT = 30;
 
 /** Lines of branches, `height` pixels each; x = 0 lies at `base`, and nothing is drawn left of `least` or right of `most`. */
-export function lanesOf(
+export function layOutBranchLanes(
   branches: readonly BranchInfo[],
   height: number,
   { base, scale, least, most }: { base: Micros; scale: number; least: number; most: number },
-): readonly Lane[] {
+): readonly BranchLane[] {
   const middle = (i: number) => (i + 0.5) * height;
   const seen = (x: number) => (x >= least && x <= most ? x : null);
   return branches.map(({ id, parent, fork: { now: forkAt }, end, leader }, i) => {

@@ -1,7 +1,7 @@
 /** Where the captions of the sides of a partition stand: each in the nearest free corner of its own side, if there is one. */
 import { least } from 'd3';
-import { boxesOverlap, distanceToBox, segmentMeetsBox, side as sideOfLine, type Box, type Point } from './plane.ts';
-import type { Band } from './partition.ts';
+import { boxesOverlap, distanceToBox, segmentMeetsBox, sideOfLine, type Box, type Point } from './plane.ts';
+import type { PartitionBand } from './partition.ts';
 
 interface CaptionProblem {
   /** Positions of the servers of each side. */
@@ -13,7 +13,7 @@ interface CaptionProblem {
   readonly frame: Box;
   /** What stands in the corners already. */
   readonly obstacles: readonly Box[];
-  readonly band: Band | null;
+  readonly band: PartitionBand | null;
   readonly width: number;
   readonly height: number;
   /** A small stage: nothing else stands in its corners. */
@@ -71,7 +71,12 @@ export function placeCaptions(problem: CaptionProblem): (Box | null)[] {
 const nearest = (points: readonly Point[], box: Box): number => Math.min(...points.map((p) => distanceToBox(p, box)));
 
 /** A caption is read as that of the side of the band on which it stands; where that is not plain, of the nearest server. */
-export function isOnSide(box: Box, own: readonly Point[], others: readonly Point[], band: Band | null): boolean {
+export function isOnSide(
+  box: Box,
+  own: readonly Point[],
+  others: readonly Point[],
+  band: PartitionBand | null,
+): boolean {
   const isNearest = nearest(own, box) <= nearest(others, box);
   if (!band) return isNearest;
   const signOf = (p: Point) => Math.sign(sideOfLine(band.a, band.b, p));

@@ -1,10 +1,10 @@
 /** The operations of one client as bars in its row: their lanes where they overlap, and where their words fit. */
 import { range } from 'd3';
-import type { Bar } from '../sim/answers/types.ts';
+import type { OperationBar } from '../sim/answers/types.ts';
 import type { Micros } from '../sim/types.ts';
 import { firstThatFits, textWidth } from './text.ts';
 
-export interface BarRoom {
+export interface ClientBarArea {
   /** Time at x = 0, the left edge of what is seen. */
   readonly base: Micros;
   /** Pixels per microsecond. */
@@ -17,9 +17,9 @@ export interface BarRoom {
 }
 
 /** What it takes to place and draw a bar, for a simulated operation or a recorded one. */
-export type BarSpan = Pick<Bar, 'id' | 'from' | 'to' | 'point' | 'outcome' | 'stale'>;
+export type ClientBarSpan = Pick<OperationBar, 'id' | 'from' | 'to' | 'point' | 'outcome' | 'stale'>;
 
-export interface ToldBar<B extends BarSpan = BarSpan> {
+export interface LabeledClientBar<B extends ClientBarSpan = ClientBarSpan> {
   readonly bar: B;
   /** The longest first. */
   readonly texts: readonly string[];
@@ -27,7 +27,7 @@ export interface ToldBar<B extends BarSpan = BarSpan> {
   readonly number: number;
 }
 
-export interface PlacedBar<B extends BarSpan = BarSpan> extends ToldBar<B> {
+export interface PlacedClientBar<B extends ClientBarSpan = ClientBarSpan> extends LabeledClientBar<B> {
   readonly left: number;
   readonly right: number;
   /** Its middle, from the top of the row. */
@@ -47,10 +47,10 @@ interface Label {
   readonly across?: true;
 }
 
-export const BAR_TEXT = 13;
-export const BADGE = 16;
+export const BAR_FONT_SIZE = 13;
+export const BAR_BADGE_SIZE = 16;
 /** Behind a bar whose outcome is unknown. */
-export const ARROW = 10;
+export const BAR_ARROW_WIDTH = 10;
 const HIGHEST = 24;
 const NARROWEST = 3;
 const GAP = 5;
@@ -60,17 +60,21 @@ const APART = 12;
 const OUTSIDE = 2000;
 
 /** `bars`: in the order of their calls. No words stand on the first `covered` pixels. */
-export function placeBars<B extends BarSpan>(bars: readonly ToldBar<B>[], room: BarRoom, covered = 0): PlacedBar<B>[] {
+export function placeClientBars<B extends ClientBarSpan>(
+  bars: readonly LabeledClientBar<B>[],
+  room: ClientBarArea,
+  covered = 0,
+): PlacedClientBar<B>[] {
   const x = (at: Micros): number => Math.max(-OUTSIDE, Math.min(room.width + OUTSIDE, (at - room.base) * room.scale));
   const placed = overlapping(bars).flatMap((lanes) => {
     const pitch = (room.row - 2) / lanes.length;
     const height = lanes.length === 1 ? Math.min(HIGHEST, pitch - 4) : Math.min(HIGHEST, 0.88 * pitch);
     return lanes.flatMap((lane, i) =>
-      lane.map((told): PlacedBar<B> => {
+      lane.map((told): PlacedClientBar<B> => {
         const { from, point } = told.bar;
         const to = room.playing ? told.bar.to : Math.min(told.bar.to, room.now);
         const [left, right] = [Math.min(x(from), x(to) - NARROWEST), x(to)];
-        const badge = Math.min(Math.max(right - BADGE, (left + right) / 2), right - BADGE / 2);
+        const badge = Math.min(Math.max(right - BAR_BADGE_SIZE, (left + right) / 2), right - BAR_BADGE_SIZE / 2);
         const y = 1 + (i + 0.5) * pitch;
         return { ...told, left, right, y, height, badge, point: point === undefined ? null : x(point), label: null };
       }),
@@ -83,10 +87,10 @@ export function placeBars<B extends BarSpan>(bars: readonly ToldBar<B>[], room: 
 }
 
 /** Groups of bars that overlap in time, each in as few lanes as it takes. */
-function overlapping<B extends BarSpan>(bars: readonly ToldBar<B>[]): ToldBar<B>[][][] {
-  const groups: ToldBar<B>[][][] = [];
+function overlapping<B extends ClientBarSpan>(bars: readonly LabeledClientBar<B>[]): LabeledClientBar<B>[][][] {
+  const groups: LabeledClientBar<B>[][][] = [];
   for (const told of bars) {
-    const isFree = (lane: readonly ToldBar[]): boolean => lane.at(-1)!.bar.to <= told.bar.from;
+    const isFree = (lane: readonly LabeledClientBar[]): boolean => lane.at(-1)!.bar.to <= told.bar.from;
     const lanes = groups.at(-1) ?? [];
     const free = lanes.find(isFree);
     if (lanes.every(isFree)) groups.push([[told]]);
@@ -96,30 +100,30 @@ function overlapping<B extends BarSpan>(bars: readonly ToldBar<B>[]): ToldBar<B>
   return groups;
 }
 
-type Span = Pick<PlacedBar, 'left' | 'right' | 'y' | 'height'>;
+type Span = Pick<PlacedClientBar, 'left' | 'right' | 'y' | 'height'>;
 
 /** Those of the conflict choose first. */
-function labelled<B extends BarSpan>(
-  bars: readonly PlacedBar<B>[],
+function labelled<B extends ClientBarSpan>(
+  bars: readonly PlacedClientBar<B>[],
   others: readonly Span[],
   edge: number,
-): PlacedBar<B>[] {
+): PlacedClientBar<B>[] {
   const taken: Span[] = [...others, ...bars.map(reachOf)];
   return bars
     .toSorted((a, b) => b.number - a.number)
     .map((bar) => {
       const label = labelOf(bar, taken, edge);
       if (label === null) return bar;
-      const width = textWidth(label.text, BAR_TEXT, true);
+      const width = textWidth(label.text, BAR_FONT_SIZE, true);
       const left = label.anchor === 'end' ? label.x - width : label.x;
       taken.push({ left, right: left + width, y: bar.y, height: bar.height });
       return { ...bar, label };
     });
 }
 
-const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedBar): Span => ({
-  left: number > 0 ? Math.min(left, badge - BADGE / 2) : left,
-  right: bar.outcome === 'unknown' ? right + ARROW : right,
+const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedClientBar): Span => ({
+  left: number > 0 ? Math.min(left, badge - BAR_BADGE_SIZE / 2) : left,
+  right: bar.outcome === 'unknown' ? right + BAR_ARROW_WIDTH : right,
   y,
   height,
 });
@@ -128,14 +132,14 @@ const reachOf = ({ bar, number, badge, left, right, y, height }: PlacedBar): Spa
  * Inside and clear of its point, else before it, where there is room already when it is called, else behind it.
  * A bar of the conflict goes where its whole text fits.
  */
-function labelOf(bar: PlacedBar, taken: readonly Span[], edge: number): Label | null {
-  if (bar.height < BAR_TEXT - 3 || bar.right < 0 || bar.left > edge) return null;
+function labelOf(bar: PlacedClientBar, taken: readonly Span[], edge: number): Label | null {
+  if (bar.height < BAR_FONT_SIZE - 3 || bar.right < 0 || bar.left > edge) return null;
   const own = reachOf(bar);
   const beside = taken.filter(({ y, height }) => Math.abs(y - bar.y) < (height + bar.height) / 2);
   const before = Math.max(0, ...beside.filter(({ left }) => left < own.left).map(({ right }) => right + APART));
   const behind = Math.min(edge, ...beside.filter(({ right }) => right > own.right).map(({ left }) => left - APART));
   const [first, last] = [Math.max(0, bar.left) + GAP, Math.min(edge, bar.right) - 2];
-  const [mark, reach] = bar.number > 0 ? [bar.badge, BADGE / 2 + 3] : [bar.point ?? Infinity, 4];
+  const [mark, reach] = bar.number > 0 ? [bar.badge, BAR_BADGE_SIZE / 2 + 3] : [bar.point ?? Infinity, 4];
   const inside = [
     [first, Math.min(last, mark - reach), 'start'],
     [Math.max(first, mark + reach), last, 'start'],
@@ -145,18 +149,18 @@ function labelOf(bar: PlacedBar, taken: readonly Span[], edge: number): Label | 
     [own.right + GAP, behind, 'start'],
   ] as const;
   // Words are higher than a bar in a thin lane.
-  const places = bar.height > BAR_TEXT ? [...inside, ...outside] : [...outside, ...inside];
+  const places = bar.height > BAR_FONT_SIZE ? [...inside, ...outside] : [...outside, ...inside];
   const labels = places.flatMap(([from, to, anchor]): Label | [] => {
-    const text = firstThatFits(bar.texts, to - from, BAR_TEXT, true);
+    const text = firstThatFits(bar.texts, to - from, BAR_FONT_SIZE, true);
     return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };
   });
-  const across = bar.number > 0 ? '' : firstThatFits(bar.texts, last - first, BAR_TEXT, true);
+  const across = bar.number > 0 ? '' : firstThatFits(bar.texts, last - first, BAR_FONT_SIZE, true);
   if (across !== '') labels.push({ text: across, x: first, anchor: 'start', across: true });
   return (bar.number > 0 && labels.find(({ text }) => text === bar.texts[0])) || (labels[0] ?? null);
 }
 
 /** Of `count` clients those that get one of the `rows`: the chosen one (0 for none), its rivals, then its neighbours. */
-export function shownClients(count: number, rows: number, chosen: number, rivals: readonly number[]): number[] {
+export function chooseVisibleClients(count: number, rows: number, chosen: number, rivals: readonly number[]): number[] {
   if (rows === 0) return [];
   const first = Math.min(count - rows, Math.floor(Math.max(0, chosen - 1) / rows) * rows) + 1;
   const wanted = new Set([chosen, ...rivals, ...range(first, first + rows)].filter((id) => id >= 1 && id <= count));

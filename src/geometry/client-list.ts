@@ -1,10 +1,10 @@
 /** Numbered clients stand in a list: at the right, or at the foot of a narrow stage. */
 import { range } from 'd3';
-import type { ClientPlace } from './client.ts';
-import { type Box, middleOf } from './plane.ts';
+import type { ClientPlacement } from './client.ts';
+import { type Box, boxCenter } from './plane.ts';
 
-export interface ClientList {
-  readonly places: readonly ClientPlace[];
+export interface ClientListLayout {
+  readonly places: readonly ClientPlacement[];
   /** What is left of the frame for the servers. */
   readonly rest: Box;
 }
@@ -24,10 +24,10 @@ const MOST_WORDY_ROWS = 2;
 const CORNER = 80;
 
 /** Where their words have no room, they fold to their tokens. */
-export const listClients = (count: number, frame: Box, compact: boolean): ClientList =>
+export const layOutClientList = (count: number, frame: Box, compact: boolean): ClientListLayout =>
   compact ? atFoot(count, frame) : atRight(count, frame);
 
-function atFoot(count: number, frame: Box): ClientList {
+function atFoot(count: number, frame: Box): ClientListLayout {
   const room = frame.right - frame.left - 2 * MARGIN;
   const rowsOf = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(room / cell)));
   const rows = rowsOf(rowsOf(LEAST_WITH_WORDS) <= MOST_WORDY_ROWS ? LEAST_WITH_WORDS : CELL.width);
@@ -44,13 +44,13 @@ function atFoot(count: number, frame: Box): ClientList {
       width,
       NARROW_ROW,
     );
-    return { ...place, port: { x: middleOf(place.token).x, y: place.token.top } };
+    return { ...place, port: { x: boxCenter(place.token).x, y: place.token.top } };
   });
   return { places, rest: { ...frame, bottom: top } };
 }
 
 /** Spread from top to bottom, so that their lines stay apart. */
-function atRight(count: number, frame: Box): ClientList {
+function atRight(count: number, frame: Box): ClientListLayout {
   const room = frame.bottom - frame.top - 2 * MARGIN;
   const columns = Math.ceil(count / Math.max(1, Math.floor(room / CELL.height)));
   const rows = Math.ceil(count / columns);
@@ -69,12 +69,12 @@ function atRight(count: number, frame: Box): ClientList {
       width,
       height,
     );
-    return { ...place, port: { x: lower > 0 ? left : place.left, y: middleOf(place).y } };
+    return { ...place, port: { x: lower > 0 ? left : place.left, y: boxCenter(place).y } };
   });
   return { places, rest: { ...frame, right: left } };
 }
 
-function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlace {
+function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
   const lines = width < LEAST_WITH_WORDS ? 0 : height < TWO_LINES ? 1 : 2;
   const inset = Math.max(2, (height - 30) / 2);
   const token = { left, right: left + Math.min(TOKEN, width - 4), top: top + inset, bottom: top + height - inset };

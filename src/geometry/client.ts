@@ -1,10 +1,10 @@
 /** Where a lone writer stands: outside the ring, on nothing that is there already, so that no server moves for it. */
 import { range } from 'd3';
-import type { Band } from './partition.ts';
+import type { PartitionBand } from './partition.ts';
 import { boxesOverlap, distanceToBox, distanceToSegment, segmentMeetsBox, type Box, type Point } from './plane.ts';
-import { TOKEN_REACH, type Ring } from './ring.ts';
+import { TOKEN_REACH, type RingLayout } from './ring.ts';
 
-export interface ClientPlace extends Box {
+export interface ClientPlacement extends Box {
   readonly id: number;
   readonly token: Box;
   /** So many lines have room for what it knows: below the token, or in a list beside it. */
@@ -14,13 +14,13 @@ export interface ClientPlace extends Box {
 }
 
 interface ClientProblem {
-  readonly ring: Pick<Ring, 'centre' | 'rx' | 'ry' | 'radius'>;
+  readonly ring: Pick<RingLayout, 'centre' | 'rx' | 'ry' | 'radius'>;
   /** Of all servers. */
   readonly tokens: readonly Point[];
   readonly frame: Box;
   /** Words, captions and tools. */
   readonly texts: readonly Box[];
-  readonly band: Band | null;
+  readonly band: PartitionBand | null;
   /** Only the small token comes into question. */
   readonly compact: boolean;
 }
@@ -49,14 +49,14 @@ const SERVER = 200;
 const WORDS = 60;
 
 /** Null where nothing is free. */
-export function placeClient(problem: ClientProblem): ClientPlace | null {
+export function placeClient(problem: ClientProblem): ClientPlacement | null {
   let best: Found | null = null;
   for (const size of problem.compact ? SIZES.slice(-1) : SIZES) best = cheaper(problem, size, best);
   return best?.place ?? null;
 }
 
 interface Found {
-  readonly place: ClientPlace;
+  readonly place: ClientPlacement;
   readonly cost: number;
 }
 

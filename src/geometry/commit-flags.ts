@@ -10,7 +10,7 @@ interface Flagged {
  * Which flags have room for words of `room` pixels to their right, one behind the other on each row. Decided from the
  * left, so that nothing that is told falls silent when more happens.
  */
-export function toldFlags(flags: readonly Flagged[], room: number): ReadonlySet<number> {
+export function chooseLabeledFlags(flags: readonly Flagged[], room: number): ReadonlySet<number> {
   const free = new Map<ServerId, number>();
   const told = new Set<number>();
   flags.forEach(({ server, x }, i) => {

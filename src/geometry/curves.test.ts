@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { curvePlane, curveTicks, nearestTrial, sideBySide, stepCurve, straightCurve } from './curves.ts';
+import { curvePlane, curveTicks, nearestTrial, spreadLabels, stepCurve, straightCurve } from './curves.ts';
 
 const MS = 1000;
 const plane = curvePlane(700, 400, 100 * MS, 100_000 * MS);
@@ -41,17 +41,17 @@ test('ticks at 1, 2 and 5 of each decade, of which the first has its number', ()
 
 describe('labels side by side', () => {
   test('stand where they belong as long as they have room', () => {
-    expect(sideBySide([50, 150, 300], [60, 60, 60], 0, 400)).toEqual([50, 150, 300]);
+    expect(spreadLabels([50, 150, 300], [60, 60, 60], 0, 400)).toEqual([50, 150, 300]);
   });
   test('share the room where they have none', () => {
-    expect(sideBySide([200, 200, 200], [60, 60, 60], 0, 400)).toEqual([140, 200, 260]);
-    expect(sideBySide([100, 110, 300], [60, 60, 60], 0, 400)).toEqual([75, 135, 300]);
+    expect(spreadLabels([200, 200, 200], [60, 60, 60], 0, 400)).toEqual([140, 200, 260]);
+    expect(spreadLabels([100, 110, 300], [60, 60, 60], 0, 400)).toEqual([75, 135, 300]);
   });
   test('never overlap nor leave the box, wherever their lines end', () => {
     for (let seed = 1; seed < 400; seed++) {
       const places = Array.from({ length: 6 }, (_, i) => ((seed * (i * 37 + 11)) % 420) - 10).sort((a, b) => a - b);
       const widths = places.map((_, i) => 40 + ((seed + i) % 3) * 10);
-      const at = sideBySide(places, widths, 0, 400);
+      const at = spreadLabels(places, widths, 0, 400);
       expect(at[0]! - widths[0]! / 2).toBeGreaterThanOrEqual(-1e-6);
       expect(at.at(-1)! + widths.at(-1)! / 2).toBeLessThanOrEqual(400 + 1e-6);
       for (let i = 1; i < at.length; i++)

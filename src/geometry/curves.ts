@@ -53,7 +53,7 @@ export function curveTicks(from: Micros, to: Micros): { readonly at: Micros; rea
  * Labels side by side, each as near to its own place as the others let it, in their order and within [from, to]:
  * those that touch share their room (pool adjacent violators). Places ascend.
  */
-export function sideBySide(
+export function spreadLabels(
   places: readonly number[],
   widths: readonly number[],
   from: number,

@@ -13,14 +13,14 @@ const SHARE = 0.27;
 
 const cutOf = ({ height }: Box): number => Math.min(CUT, SHARE * height);
 
-export function cutCorners(box: Box): string {
+export function cutCornersPath(box: Box): string {
   const { x, y, width, height } = box;
   const cut = cutOf(box);
   return `M${x + cut},${y}H${x + width}V${y + height - cut}l${-cut},${cut}H${x}V${y + cut}Z`;
 }
 
 /** The lowest part of it, `share` of its height. */
-export function cutFoot(box: Box, share: number): string {
+export function cutCornersFootPath(box: Box, share: number): string {
   const { x, y, width, height } = box;
   const [cut, foot] = [cutOf(box), share * height];
   const bottom = y + height;

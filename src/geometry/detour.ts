@@ -2,7 +2,7 @@
 import { range, sum } from 'd3';
 import { type Box, distance, distanceToBox, distanceToSegment, type Point } from './plane.ts';
 import { TOKEN_REACH } from './ring.ts';
-import { piecesOf, pointOn, route, type Route } from './routes.ts';
+import { routeSegments, pointOnRoute, createRoute, type MessageRoute } from './routes.ts';
 
 export interface DetourProblem {
   readonly from: Point;
@@ -27,10 +27,10 @@ const CROSSED = 12;
 const OUTSIDE = 2000;
 
 /** Null where the straight way is free. */
-export function detour(problem: DetourProblem): Route | null {
+export function detour(problem: DetourProblem): MessageRoute | null {
   const { from, to, tokens, radius } = problem;
   if (tokens.every((p) => distanceToSegment(p, from, to) >= radius * TOUCHES)) return null;
-  let best = { way: null as Route | null, cost: Infinity };
+  let best = { way: null as MessageRoute | null, cost: Infinity };
   for (const share of BOWS) {
     const way = bowed(problem, share);
     // All that follow are higher still.
@@ -42,16 +42,16 @@ export function detour(problem: DetourProblem): Route | null {
 }
 
 /** It ends where it heads for the middle of the server. */
-function bowed({ from, to, edge }: DetourProblem, share: number): Route {
-  const arriving = route(from, to, 0).angle - Math.atan(4 * share);
+function bowed({ from, to, edge }: DetourProblem, share: number): MessageRoute {
+  const arriving = createRoute(from, to, 0).angle - Math.atan(4 * share);
   const end = { x: to.x - Math.cos(arriving) * edge, y: to.y - Math.sin(arriving) * edge };
   const span = Math.max(1, distance(from, end));
-  return { ...route(from, end, 0), bow: { height: share * span, span } };
+  return { ...createRoute(from, end, 0), bow: { height: share * span, span } };
 }
 
-function costOf(way: Route, { tokens, radius, boxes, frame }: DetourProblem): number {
+function costOf(way: MessageRoute, { tokens, radius, boxes, frame }: DetourProblem): number {
   const reach = radius * TOKEN_REACH;
-  const pieces = piecesOf(way);
+  const pieces = routeSegments(way);
   const tooNear = (p: Point) => reach - Math.min(reach, ...pieces.map(({ a, b }) => distanceToSegment(p, a, b)));
   const crossed = pieces.filter(({ b }) => boxes.some((box) => distanceToBox(b, box) === 0));
   const outside = pieces.some(({ b }) => distanceToBox(b, frame) > 0) ? OUTSIDE : 0;
@@ -59,10 +59,10 @@ function costOf(way: Route, { tokens, radius, boxes, frame }: DetourProblem): nu
 }
 
 /** The same bow from its other end: the answer comes the way that the request went. */
-export function wayBack(way: Route): Route {
+export function reverseDetour(way: MessageRoute): MessageRoute {
   const { length, angle, bow } = way;
   return {
-    from: pointOn(way, length),
+    from: pointOnRoute(way, length),
     length,
     angle: angle + Math.PI,
     ...(bow && { bow: { ...bow, height: -bow.height } }),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkHistory } from '../linearizability/index.ts';
-import { MIXES, record, seededDie } from '../linearizability/workloads.ts';
-import { BAR_TEXT } from './client-bars.ts';
+import { OPERATION_MIXES, generateHistory, seededRandomInt } from '../linearizability/workloads.ts';
+import { BAR_FONT_SIZE } from './client-bars.ts';
 import { type ChartOperation, layOutHistory } from './history-chart.ts';
 import { textWidth } from './text.ts';
 
@@ -16,7 +16,10 @@ const operation = (id: number, client: string, call: number, end: number | null)
 });
 
 test.each([1, 2, 3])('draws overlaps, labels and linearization points truthfully (seed %i)', (seed) => {
-  const history = record({ mix: MIXES.store, operations: 80, clients: 5, keys: 2, lost: 20 }, seededDie(seed));
+  const history = generateHistory(
+    { mix: OPERATION_MIXES.store, operations: 80, clients: 5, keys: 2, lost: 20 },
+    seededRandomInt(seed),
+  );
   const verdict = checkHistory(history);
   if (verdict.kind !== 'linearizable') throw new Error('A recorded history must be linearizable.');
   const operations = history.map(({ client, call, return: end = null }, id) => ({
@@ -29,7 +32,7 @@ test.each([1, 2, 3])('draws overlaps, labels and linearization points truthfully
     const bar = bars.get(a.id)!;
     expect(bar.label?.text).toBe(a.label);
     expect(bar.label!.x).toBeGreaterThan(bar.left);
-    expect(bar.label!.x + textWidth(a.label, BAR_TEXT, true)).toBeLessThan(bar.right);
+    expect(bar.label!.x + textWidth(a.label, BAR_FONT_SIZE, true)).toBeLessThan(bar.right);
     expect(bar.right).toBeLessThan(width);
     if (a.return === null) continue;
     expect(operations.map((b) => bar.right < bars.get(b.id)!.left)).toEqual(operations.map((b) => a.return! < b.call));

@@ -1,7 +1,14 @@
 /** Lays out recorded operations as bars, one row per client. The x axis keeps the order of events, but not their distances. */
 import { ascending, group, max } from 'd3';
-import { timesOf } from '../linearizability/points.ts';
-import { ARROW, BADGE, BAR_TEXT, type BarSpan, placeBars, type PlacedBar } from './client-bars.ts';
+import { linearizationPointsOf } from '../linearizability/points.ts';
+import {
+  BAR_ARROW_WIDTH,
+  BAR_BADGE_SIZE,
+  BAR_FONT_SIZE,
+  type ClientBarSpan,
+  placeClientBars,
+  type PlacedClientBar,
+} from './client-bars.ts';
 import { textWidth } from './text.ts';
 
 export interface ChartOperation {
@@ -16,12 +23,12 @@ export interface ChartOperation {
   readonly conflictNumber: number;
 }
 
-export interface ChartLayout {
+export interface HistoryChartLayout {
   readonly width: number;
   readonly height: number;
   readonly rows: readonly { readonly client: string; readonly top: number; readonly height: number }[];
   /** By operation id. `y` is measured from the top of the chart. */
-  readonly bars: ReadonlyMap<number, PlacedBar>;
+  readonly bars: ReadonlyMap<number, PlacedClientBar>;
 }
 
 const LANE = 34;
@@ -35,11 +42,11 @@ const LABEL_PADDING = 20;
 const MAX_STRETCH = 6;
 
 /** The chart is at least `minWidth` wide, and as much wider as its labels need. */
-export function layOutHistory(operations: readonly ChartOperation[], minWidth: number): ChartLayout {
+export function layOutHistory(operations: readonly ChartOperation[], minWidth: number): HistoryChartLayout {
   const { spans, width } = placeOnAxis(operations, minWidth);
   const room = { base: 0, scale: 1, width, now: width, playing: false, row: LANE };
   const byClient = group(operations, ({ client }) => client);
-  const bars = new Map<number, PlacedBar>();
+  const bars = new Map<number, PlacedClientBar>();
   const numberRoom = operations.some(({ orderNumber }) => orderNumber > 0) ? NUMBER_ROOM : 0;
   let height = 0;
   const rows = [...byClient.keys()].sort(compareClients).map((client) => {
@@ -51,7 +58,7 @@ export function layOutHistory(operations: readonly ChartOperation[], minWidth: n
     }));
     for (const lane of splitIntoLanes(own.sort((a, b) => a.bar.from - b.bar.from))) {
       height += numberRoom;
-      for (const placed of placeBars(lane, room)) {
+      for (const placed of placeClientBars(lane, room)) {
         bars.set(placed.bar.id, { ...placed, y: height + placed.y, label: labelInside(placed) });
       }
       height += LANE;
@@ -62,7 +69,7 @@ export function layOutHistory(operations: readonly ChartOperation[], minWidth: n
 }
 
 /** Every bar is wide enough for its label, so a label that would avoid the point by leaving the bar crosses it instead. */
-function labelInside({ label, texts, left, right }: PlacedBar): PlacedBar['label'] {
+function labelInside({ label, texts, left, right }: PlacedClientBar): PlacedClientBar['label'] {
   if (label !== null && label.x > left && label.x < right) return label;
   return { text: texts[0]!, x: left + LABEL_INSET, anchor: 'start', across: true };
 }
@@ -71,12 +78,12 @@ function labelInside({ label, texts, left, right }: PlacedBar): PlacedBar['label
 const compareClients = (a: string, b: string): number => a.length - b.length || ascending(a, b);
 
 const widthFor = ({ label, conflictNumber }: ChartOperation): number =>
-  textWidth(label, BAR_TEXT, true) + LABEL_PADDING + (conflictNumber > 0 ? BADGE + 4 : 0);
+  textWidth(label, BAR_FONT_SIZE, true) + LABEL_PADDING + (conflictNumber > 0 ? BAR_BADGE_SIZE + 4 : 0);
 
 function placeOnAxis(
   operations: readonly ChartOperation[],
   minWidth: number,
-): { spans: Map<number, BarSpan>; width: number } {
+): { spans: Map<number, ClientBarSpan>; width: number } {
   // Equal times count as concurrent, so the calls at one time come before the returns at that time.
   const calls = group(operations, ({ call }) => call);
   const returns = group(operations, (operation) => operation.return);
@@ -91,18 +98,18 @@ function placeOnAxis(
   }
 
   const needed = Math.max(x, max(operations, leastEnd) ?? 1);
-  const available = minWidth - 2 * MARGIN - ARROW;
+  const available = minWidth - 2 * MARGIN - BAR_ARROW_WIDTH;
   const stretch = Math.min(MAX_STRETCH, Math.max(1, available / needed));
   const toPixels = (position: number): number => MARGIN + position * stretch;
   const order = operations.filter(({ orderNumber }) => orderNumber > 0).sort((a, b) => a.orderNumber - b.orderNumber);
-  const points = timesOf(
+  const points = linearizationPointsOf(
     order.map((operation) => ({
       call: callX.get(operation.call)!,
       return: returnX.get(operation.return) ?? needed,
     })),
   );
   const pointOf = new Map(order.map(({ id }, i) => [id, points[i]!]));
-  const spans = operations.map((operation): BarSpan => {
+  const spans = operations.map((operation): ClientBarSpan => {
     const point = pointOf.get(operation.id);
     // A bar with an unknown outcome has no end. It is drawn far enough to hold its label and its point.
     const end = returnX.get(operation.return) ?? Math.max(leastEnd(operation), (point ?? 0) + STEP / 2);
@@ -119,9 +126,9 @@ function placeOnAxis(
 }
 
 /** A client may have several operations open. `items` are sorted by their start. */
-function splitIntoLanes<Item extends { readonly bar: BarSpan }>(items: readonly Item[]): Item[][] {
+function splitIntoLanes<Item extends { readonly bar: ClientBarSpan }>(items: readonly Item[]): Item[][] {
   const lanes: Item[][] = [];
-  const reachOf = ({ bar }: Item): number => bar.to + (bar.outcome === 'unknown' ? ARROW : 0);
+  const reachOf = ({ bar }: Item): number => bar.to + (bar.outcome === 'unknown' ? BAR_ARROW_WIDTH : 0);
   for (const item of items) {
     const free = lanes.find((lane) => reachOf(lane.at(-1)!) < item.bar.from);
     if (free === undefined) lanes.push([item]);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { nextInDirection, thingsAt, type Targets } from './hit.ts';
+import { nextInDirection, targetsAt, type StageHitAreas } from './hit.ts';
 
 const at = (x: number, y: number) => ({ x, y });
-const targets: Targets = {
+const targets: StageHitAreas = {
   servers: [
     { id: 1, at: at(100, 100) },
     { id: 2, at: at(400, 100) },
@@ -19,7 +19,7 @@ const targets: Targets = {
 };
 
 test('of overlapping messages the nearest to its arrival wins, and the next is next', () => {
-  expect(thingsAt(at(252, 100), targets)).toEqual([
+  expect(targetsAt(at(252, 100), targets)).toEqual([
     { kind: 'message', message: 8 },
     { kind: 'message', message: 7 },
     { kind: 'link', from: 1, to: 2 },
@@ -27,17 +27,17 @@ test('of overlapping messages the nearest to its arrival wins, and the next is n
 });
 
 test('a token under the pointer comes before a message near it', () => {
-  expect(thingsAt(at(118, 100), targets)[0]).toEqual({ kind: 'server', server: 1 });
+  expect(targetsAt(at(118, 100), targets)[0]).toEqual({ kind: 'server', server: 1 });
 });
 
 test('a token is hit 24 pixels beyond its drawing, and not farther', () => {
-  expect(thingsAt(at(100, 166), targets)).toContainEqual({ kind: 'server', server: 1 });
-  expect(thingsAt(at(100, 168), targets)).toEqual([]);
+  expect(targetsAt(at(100, 166), targets)).toContainEqual({ kind: 'server', server: 1 });
+  expect(targetsAt(at(100, 168), targets)).toEqual([]);
 });
 
 test('the client is hit where it is drawn', () => {
-  expect(thingsAt(at(80, 210), targets)).toEqual([{ kind: 'client', client: 2 }]);
-  expect(thingsAt(at(110, 230), targets)).toEqual([]);
+  expect(targetsAt(at(80, 210), targets)).toEqual([{ kind: 'client', client: 2 }]);
+  expect(targetsAt(at(110, 230), targets)).toEqual([]);
 });
 
 test('arrows go to the nearest thing ahead', () => {

@@ -2,13 +2,13 @@
 import { minIndex } from 'd3';
 import { distance, distanceToBox, distanceToSegment, type Box, type Point } from './plane.ts';
 
-export type Thing =
+export type StageTarget =
   | { readonly kind: 'server'; readonly server: number }
   | { readonly kind: 'client'; readonly client: number }
   | { readonly kind: 'message'; readonly message: number }
   | { readonly kind: 'link'; readonly from: number; readonly to: number };
 
-export interface Targets {
+export interface StageHitAreas {
   readonly servers: readonly { readonly id: number; readonly at: Point }[];
   readonly radius: number;
   readonly clients: readonly (Box & { readonly id: number })[];
@@ -24,7 +24,10 @@ const GLYPH_RADIUS = 14;
  * All things meant by a pointer at p, the most meant first: the glyph or token under it, then those near it, then a
  * link. Of overlapping messages the nearest to its arrival comes first.
  */
-export function thingsAt(p: Point, { servers, radius, clients, messages, links, slack }: Targets): Thing[] {
+export function targetsAt(
+  p: Point,
+  { servers, radius, clients, messages, links, slack }: StageHitAreas,
+): StageTarget[] {
   const glyphs = messages
     .map((message) => ({ message, away: distance(p, message.at) - GLYPH_RADIUS }))
     .filter(({ away }) => away <= slack)
@@ -42,9 +45,9 @@ export function thingsAt(p: Point, { servers, radius, clients, messages, links, 
     .filter(({ away }) => away <= slack / 2)
     .sort((a, b) => a.away - b.away);
 
-  const message = ({ message: { id } }: (typeof glyphs)[number]): Thing => ({ kind: 'message', message: id });
-  const server = ({ server: { id } }: (typeof tokens)[number]): Thing => ({ kind: 'server', server: id });
-  const client = ({ id }: (typeof boxes)[number]): Thing => ({ kind: 'client', client: id });
+  const message = ({ message: { id } }: (typeof glyphs)[number]): StageTarget => ({ kind: 'message', message: id });
+  const server = ({ server: { id } }: (typeof tokens)[number]): StageTarget => ({ kind: 'server', server: id });
+  const client = ({ id }: (typeof boxes)[number]): StageTarget => ({ kind: 'client', client: id });
   const under = <T extends { away: number }>(things: readonly T[]) => things.filter(({ away }) => away <= 0);
   const near = <T extends { away: number }>(things: readonly T[]) => things.filter(({ away }) => away > 0);
   return [
@@ -54,7 +57,7 @@ export function thingsAt(p: Point, { servers, radius, clients, messages, links, 
     ...near(glyphs).map(message),
     ...near(tokens).map(server),
     ...near(boxes).map(client),
-    ...lines.map(({ link: { from, to } }): Thing => ({ kind: 'link', from, to })),
+    ...lines.map(({ link: { from, to } }): StageTarget => ({ kind: 'link', from, to })),
   ];
 }
 

@@ -2,7 +2,7 @@ import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { hullPath } from './hulls.ts';
 import { distance, type Point } from './plane.ts';
-import { layOut } from './ring.ts';
+import { layOutRing } from './ring.ts';
 
 const [reach, clearance] = [10, 5];
 const hull = (members: readonly Point[], strangers: readonly Point[], centre = { x: 50, y: 50 }) =>
@@ -28,7 +28,7 @@ test('it encloses no stranger', () => {
 
 test('there is none around nobody, or around six', () => {
   expect(hull([], [])).toBe('');
-  expect(hull(layOut(6, { left: 0, top: 0, right: 900, bottom: 500 }).positions.slice(1), [])).toBe('');
+  expect(hull(layOutRing(6, { left: 0, top: 0, right: 900, bottom: 500 }).positions.slice(1), [])).toBe('');
 });
 
 /** Corners and ends of arcs. */
@@ -40,7 +40,7 @@ const pointsOf = (path: string): readonly Point[] =>
 
 // On a ring every outline keeps its distance from every member, whichever servers belong to the group.
 test.each(range(3, 10))('on a ring of %i it goes around every group of neighbours', (size) => {
-  const ring = layOut(size, { left: 0, top: 0, right: 1020, bottom: 520 });
+  const ring = layOutRing(size, { left: 0, top: 0, right: 1020, bottom: 520 });
   const radius = ring.radius * 1.6;
   const servers = ring.positions.slice(1);
   for (const first of range(size))

@@ -9,11 +9,11 @@ interface Told {
 }
 
 /** Most telling first. */
-export const byInterest = <M extends Told>(messages: readonly M[]): readonly M[] =>
-  sort(messages, interestOf, ({ deliverAt }) => deliverAt);
+export const byLabelPriority = <M extends Told>(messages: readonly M[]): readonly M[] =>
+  sort(messages, labelPriorityOf, ({ deliverAt }) => deliverAt);
 
 /** Lower is more telling. */
-export const interestOf = ({ kind }: { readonly kind: string }): number => rank[kind] ?? 9;
+export const labelPriorityOf = ({ kind }: { readonly kind: string }): number => rank[kind] ?? 9;
 
 const rank: Readonly<Record<string, number>> = {
   voteRequest: 0,
@@ -38,7 +38,7 @@ const rank: Readonly<Record<string, number>> = {
 };
 
 /** Ids of the messages to label. Of one sender's equal messages only the first is labelled: one word says it for all. */
-export function labelled(
+export function chooseLabeledMessages(
   messages: readonly {
     readonly id: number;
     readonly from: number;
@@ -54,7 +54,7 @@ export function labelled(
     return true;
   });
   return new Set(
-    byInterest(first)
+    byLabelPriority(first)
       .slice(0, MOST_LABELS)
       .map(({ id }) => id),
   );

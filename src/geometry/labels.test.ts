@@ -1,9 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { between, boxesOverlap, contains, distanceToBox, segmentMeetsBox, type Box, type Point } from './plane.ts';
+import {
+  pointBetween,
+  boxesOverlap,
+  boxContains,
+  distanceToBox,
+  segmentMeetsBox,
+  type Box,
+  type Point,
+} from './plane.ts';
 import { placeCaptions } from './captions.ts';
-import { placeLabels, type Slot } from './labels.ts';
+import { placeServerLabels, type LabelSlot } from './labels.ts';
 import { BAND_WIDTH, separatingBand } from './partition.ts';
-import { layOut } from './ring.ts';
+import { layOutRing } from './ring.ts';
 
 const scenario: Box = { left: 20, top: 14, right: 220, bottom: 58 };
 const stages = {
@@ -24,7 +32,11 @@ function partitions(servers: number): number[][] {
 }
 
 /** How far the next server is from a role's word, as a share of how far its own is. */
-function nearestShare(positions: readonly Point[], id: number, { left, right, top, bottom, anchor }: Slot): number {
+function nearestShare(
+  positions: readonly Point[],
+  id: number,
+  { left, right, top, bottom, anchor }: LabelSlot,
+): number {
   const middle = anchor === 'start' ? left + 30 : anchor === 'end' ? right - 30 : (left + right) / 2;
   const word: Box = { left: middle - 30, right: middle + 30, top, bottom };
   const others = positions.filter((_, other) => other > 0 && other !== id);
@@ -37,7 +49,7 @@ describe.each(Object.entries(stages))('on a %s stage', (name, { frame, scale }) 
     const desk = name !== 'phone';
     const tools: Box = { left: 20, top: frame.bottom - 52, right: 560, bottom: frame.bottom - 14 };
     const fixed = desk ? [scenario, tools] : [];
-    const ring = layOut(servers, { ...frame, bottom: frame.bottom - (desk ? 58 : 26) });
+    const ring = layOutRing(servers, { ...frame, bottom: frame.bottom - (desk ? 58 : 26) });
     const { positions, radius } = ring;
     for (const inside of partitions(servers)) {
       const one = ids.filter((id) => inside.includes(id)).map((id) => positions[id]!);
@@ -57,19 +69,19 @@ describe.each(Object.entries(stages))('on a %s stage', (name, { frame, scale }) 
             }).filter((box) => box !== null)
           : [];
       const obstacles = [...fixed, ...captions];
-      const slots = placeLabels({ ...ring, ids, frame, obstacles, band, scale, offLinks: !desk });
+      const slots = placeServerLabels({ ...ring, ids, frame, obstacles, band, scale, offLinks: !desk });
       for (const id of ids) {
         const slot = slots[id]!;
         // Everyone's role is a word, wherever there is room for one; a phone lets it go rather than have messages on it.
         if (desk || (servers <= 5 && inside.length === 0))
           expect([inside, id, slot.lines]).not.toEqual([inside, id, 0]);
         if (slot.lines === 0) continue;
-        expect(contains(frame, slot)).toBe(true);
+        expect(boxContains(frame, slot)).toBe(true);
         for (const p of positions.slice(1)) expect(distanceToBox(p, slot)).toBeGreaterThan(radius * 1.6);
         expect(nearestShare(positions, id, slot)).toBeGreaterThan(0.8);
         if (!desk)
           for (const p of positions.slice(1).filter((p) => p !== positions[id]))
-            expect(segmentMeetsBox(between(positions[id]!, p, 0.1), p, slot, 11)).toBe(false);
+            expect(segmentMeetsBox(pointBetween(positions[id]!, p, 0.1), p, slot, 11)).toBe(false);
         for (const box of obstacles) expect(boxesOverlap(slot, box)).toBe(false);
         if (band) expect(segmentMeetsBox(band.a, band.b, slot, BAND_WIDTH / 2)).toBe(false);
         for (const next of ids.filter((i) => i > id && slots[i]!.lines > 0))
@@ -81,17 +93,24 @@ describe.each(Object.entries(stages))('on a %s stage', (name, { frame, scale }) 
 
 test('on a desk five servers have room for two lines and ballots', () => {
   const { frame } = stages.desk;
-  const ring = layOut(5, { ...frame, bottom: 462 });
-  const slots = placeLabels({ ...ring, ids: [1, 2, 3, 4, 5], frame, obstacles: [scenario], band: null, scale: 1 });
+  const ring = layOutRing(5, { ...frame, bottom: 462 });
+  const slots = placeServerLabels({
+    ...ring,
+    ids: [1, 2, 3, 4, 5],
+    frame,
+    obstacles: [scenario],
+    band: null,
+    scale: 1,
+  });
   expect(slots.slice(1).map(({ lines }) => lines)).toEqual([3, 3, 3, 3, 3]);
 });
 
 test('among 25 servers no words stand at a neighbour', () => {
   const { frame } = stages.wide;
-  const ring = layOut(25, { ...frame, bottom: 582 });
+  const ring = layOutRing(25, { ...frame, bottom: 582 });
   for (let id = 1; id <= 23; id++) {
     const ids = [id, id + 1, id + 2];
-    const slots = placeLabels({ ...ring, ids, frame, obstacles: [scenario], band: null, scale: 1 });
+    const slots = placeServerLabels({ ...ring, ids, frame, obstacles: [scenario], band: null, scale: 1 });
     for (const one of ids.filter((i) => slots[i]!.lines > 0))
       expect(nearestShare(ring.positions, one, slots[one]!)).toBeGreaterThan(0.8);
   }

@@ -4,19 +4,19 @@
  * words are then chosen to fit.
  */
 import {
-  between,
+  pointBetween,
   boxesOverlap,
-  contains,
+  boxContains,
   distanceToBox,
   segmentMeetsBox,
-  segmentToBox,
+  segmentDistanceToBox,
   type Box,
   type Point,
 } from './plane.ts';
-import type { Band } from './partition.ts';
+import type { PartitionBand } from './partition.ts';
 import { TOKEN_REACH } from './ring.ts';
 
-export interface Slot extends Box {
+export interface LabelSlot extends Box {
   /** Where the text begins: at the left edge, at the right edge, or around the middle. */
   readonly anchor: 'start' | 'end' | 'middle';
   /** 3: role, line, ballots; 2: role and line (or ballots); 1: role alone; 0: no room for words. */
@@ -36,7 +36,7 @@ interface LabelProblem {
   readonly frame: Box;
   /** Captions and tools. */
   readonly obstacles: readonly Box[];
-  readonly band: Band | null;
+  readonly band: PartitionBand | null;
   /** 1 on a desk, less where type is smaller. */
   readonly scale: number;
   /** Outlines run along these segments, so many pixels beside them: words that lie on one go elsewhere, if they can. */
@@ -62,7 +62,7 @@ const sizes: readonly Size[] = [
   { width: 88, height: 22, lines: 1 },
   { width: 80, height: 20, lines: 1 },
 ];
-const NO_SLOT: Slot = { left: 0, top: 0, right: 0, bottom: 0, anchor: 'start', lines: 0 };
+const NO_SLOT: LabelSlot = { left: 0, top: 0, right: 0, bottom: 0, anchor: 'start', lines: 0 };
 const GAP = 6;
 /** From a link to words, so that a message passes. */
 const LINE_GAP = 5;
@@ -76,7 +76,7 @@ const OUTSIDE = 0.8;
 const MOST_TRIALS = 3000;
 
 /** Slots by server id; servers that want none, or for which there is no room, have one with no lines. */
-export function placeLabels(problem: LabelProblem): Slot[] {
+export function placeServerLabels(problem: LabelProblem): LabelSlot[] {
   const slots = problem.positions.map(() => NO_SLOT);
   const common = CLOSE.findIndex((attempt) => placeAll(problem, attempt, slots));
   const astray = common < 0 ? placeLeast(problem, slots) : [];
@@ -87,7 +87,7 @@ export function placeLabels(problem: LabelProblem): Slot[] {
     slots[id] = firstFree(problem, id, better, slots, (slot) => boxesOverlap(slot, now)) ?? now;
   }
   const { fences = [], fenceReach = 0 } = problem;
-  const isClear = (slot: Slot) => fences.every(({ a, b }) => segmentToBox(a, b, slot) >= fenceReach);
+  const isClear = (slot: LabelSlot) => fences.every(({ a, b }) => segmentDistanceToBox(a, b, slot) >= fenceReach);
   const outside = TRIES.filter(({ where }) => where !== 'anywhere');
   for (const id of problem.ids) {
     if (!isClear(slots[id]!)) slots[id] = firstFree(problem, id, outside, slots, isClear) ?? slots[id]!;
@@ -113,7 +113,7 @@ const TRIES: readonly Attempt[] = (['beside', 'outward', 'outside', 'far', 'anyw
 const CLOSE = TRIES.filter(({ where }) => isClose(where));
 
 /** Where not all have room close by, each begins with the least, so that none crowds out its neighbour. Returns who has none. */
-function placeLeast(problem: LabelProblem, slots: Slot[]): readonly number[] {
+function placeLeast(problem: LabelProblem, slots: LabelSlot[]): readonly number[] {
   const least = TRIES.filter(({ size }) => size === sizes.at(-1));
   const close = least.filter(({ where }) => isClose(where));
   if (!least.some((attempt) => !close.includes(attempt) && placeAll(problem, attempt, slots)))
@@ -128,7 +128,7 @@ function placeLeast(problem: LabelProblem, slots: Slot[]): readonly number[] {
 }
 
 /** Depth-first over the servers, preferred places first. */
-function placeAll(problem: LabelProblem, attempt: Attempt, slots: Slot[]): boolean {
+function placeAll(problem: LabelProblem, attempt: Attempt, slots: LabelSlot[]): boolean {
   let trials = 0;
   const place = (i: number): boolean => {
     const id = problem.ids[i];
@@ -149,19 +149,19 @@ function firstFree(
   problem: LabelProblem,
   id: number,
   among: readonly Attempt[],
-  slots: readonly Slot[],
-  wanted: (slot: Slot) => boolean = () => true,
-): Slot | null {
+  slots: readonly LabelSlot[],
+  wanted: (slot: LabelSlot) => boolean = () => true,
+): LabelSlot | null {
   for (const attempt of among)
     for (const slot of candidates(problem, id, attempt))
       if (wanted(slot) && isFree(problem, id, slot, slots)) return slot;
   return null;
 }
 
-function isFree(problem: LabelProblem, id: number, slot: Slot, slots: readonly Slot[]): boolean {
+function isFree(problem: LabelProblem, id: number, slot: LabelSlot, slots: readonly LabelSlot[]): boolean {
   const { positions, radius, frame, obstacles, band } = problem;
   return (
-    contains(frame, slot) &&
+    boxContains(frame, slot) &&
     !obstacles.some((box) => boxesOverlap(slot, box)) &&
     !(band && segmentMeetsBox(band.a, band.b, slot, 10)) &&
     positions.every((p, other) => other === 0 || distanceToBox(p, slot) >= radius * TOKEN_REACH) &&
@@ -171,20 +171,20 @@ function isFree(problem: LabelProblem, id: number, slot: Slot, slots: readonly S
 }
 
 /** Words are read as those of the token that is nearest to them; a near tie is told apart by their side. */
-function belongs(positions: readonly Point[], id: number, slot: Slot): boolean {
+function belongs(positions: readonly Point[], id: number, slot: LabelSlot): boolean {
   const words = surelyFilled(slot);
   const own = distanceToBox(positions[id]!, words);
   return positions.every((p, other) => other === 0 || other === id || distanceToBox(p, words) > own * 0.8);
 }
 
 /** The part of a slot in which even short words stand. */
-function surelyFilled({ left, right, top, bottom, anchor }: Slot): Box {
+function surelyFilled({ left, right, top, bottom, anchor }: LabelSlot): Box {
   const spare = Math.max(0, right - left - SHORT_WORDS);
   const before = anchor === 'start' ? 0 : anchor === 'end' ? spare : spare / 2;
   return { left: left + before, right: right - spare + before, top, bottom };
 }
 
-function candidates(problem: LabelProblem, id: number, { size, where }: Attempt): Slot[] {
+function candidates(problem: LabelProblem, id: number, { size, where }: Attempt): LabelSlot[] {
   const { radius, centre, rx, ry, scale, offLinks = false } = problem;
   const p = problem.positions[id]!;
   const [width, height] = [size.width * scale, size.height * scale];
@@ -196,7 +196,7 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   const steps = isClose(where) ? [0, 0.5, 1] : [0, 0.5, 1, 1.5, 2];
   const shifts = steps.flatMap((step) => (step === 0 ? [0] : uy < 0 ? [-step, step] : [step, -step]));
 
-  const beside = (right: boolean): Slot[] =>
+  const beside = (right: boolean): LabelSlot[] =>
     shifts.map((shift) => {
       const top = level + shift * radius;
       const left = right ? p.x + reach : p.x - reach - width;
@@ -205,11 +205,11 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   // Words fill a slot from its top: above the token, an empty third line would lie between them.
   const floats = (below: boolean, shift: number) =>
     Math.abs(shift * width) > reach * 0.7 || (!below && size.lines === 3);
-  const over = (below: boolean): Slot[] =>
+  const over = (below: boolean): LabelSlot[] =>
     [0, -0.2, 0.2, -0.35, 0.35, -0.7, 0.7]
       .filter((shift) => !isClose(where) || !floats(below, shift))
       .map((shift) => slot(p.x - width / 2 + shift * width, below ? p.y + reach : p.y - reach - height, 'middle'));
-  const slot = (left: number, top: number, anchor: Slot['anchor']): Slot => ({
+  const slot = (left: number, top: number, anchor: LabelSlot['anchor']): LabelSlot => ({
     left,
     top,
     right: left + width,
@@ -219,8 +219,8 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   });
 
   const links = problem.positions.slice(1).filter((other) => other !== p);
-  const isClear = (slot: Slot, gap = offLinks ? MESSAGE_GAP : LINE_GAP) =>
-    !links.some((to) => segmentMeetsBox(between(p, to, 0.1), to, slot, gap));
+  const isClear = (slot: LabelSlot, gap = offLinks ? MESSAGE_GAP : LINE_GAP) =>
+    !links.some((to) => segmentMeetsBox(pointBetween(p, to, 0.1), to, slot, gap));
 
   const right = ux > -0.3;
   if (where === 'beside')
@@ -230,7 +230,7 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   const outward = [...near, ...beside(right), ...(Math.abs(ux) <= 0.3 ? beside(!right) : []), ...over(uy > 0)];
   const around = where === 'outward' ? outward : [...outward, ...beside(!right), ...over(uy <= 0)];
   const all = offLinks ? around.filter((slot) => isClear(slot)) : around;
-  const beyondRing = ({ left, right, top, bottom }: Slot) =>
+  const beyondRing = ({ left, right, top, bottom }: LabelSlot) =>
     (((left + right) / 2 - centre.x) / rx) ** 2 + (((top + bottom) / 2 - centre.y) / ry) ** 2 > OUTSIDE;
   return where === 'anywhere' ? all : all.filter(beyondRing);
 }

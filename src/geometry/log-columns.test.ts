@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { firstDifference, logColumns } from './log-columns.ts';
-import { seenColumns, type WindowFacts } from './logs.ts';
+import { visibleIndexRange, type LogWindowData } from './logs.ts';
 
 /** Logs as strings of terms, one a server. */
-function logs(...rows: readonly string[]): WindowFacts {
-  const entries: WindowFacts['entries'][number][] = [];
+function logs(...rows: readonly string[]): LogWindowData {
+  const entries: LogWindowData['entries'][number][] = [];
   const positions = rows.map((row) =>
     row.split(' ').map((term, i) => {
       entries.push({
@@ -49,9 +49,9 @@ test('cells shrink to their terms where that brings an old conflict into sight',
   const beside = logColumns(372, figure7, false);
   expect(beside.termsOnly).toBe(true);
   expect(beside.cell).toBeGreaterThanOrEqual(32);
-  expect(seenColumns(figure7, beside.columns).first).toBeLessThanOrEqual(4);
+  expect(visibleIndexRange(figure7, beside.columns).first).toBeLessThanOrEqual(4);
   // On a wider page all of it fits.
-  expect(seenColumns(figure7, logColumns(432, figure7, false).columns)).toEqual({ first: 1, last: 12 });
+  expect(visibleIndexRange(figure7, logColumns(432, figure7, false).columns)).toEqual({ first: 1, last: 12 });
 });
 
 test('and where that shows all that a snapshot covers', () => {

@@ -3,9 +3,17 @@
  * a snapshot covers.
  */
 import type { Index } from '../raft/types.ts';
-import { CELL_GAP, cellWidth, columnLayout, type ColumnLayout, WIDEST, wholeText, type WindowFacts } from './logs.ts';
+import {
+  CELL_GAP,
+  cellWidth,
+  columnLayout,
+  type LogColumnLayout,
+  MAX_CELL_WIDTH,
+  fullEntryText,
+  type LogWindowData,
+} from './logs.ts';
 
-export interface LogColumns extends ColumnLayout {
+export interface LogColumns extends LogColumnLayout {
   /** Cells say the term and no command. */
   readonly termsOnly: boolean;
   /** There is room for commands as they are written. */
@@ -21,7 +29,7 @@ const NARROW = 32;
  */
 export function logColumns(
   room: number,
-  window: WindowFacts,
+  window: LogWindowData,
   termsOnly: boolean,
   { beside = 0, packed = false } = {},
 ): LogColumns {
@@ -34,21 +42,21 @@ export function logColumns(
     return { ...stretched(room, Math.min(narrow, longest)), termsOnly: true, whole: false };
   // Never fewer columns than cells of the widest kind would make: the first entries do not shift one another.
   const free = Math.max(room - beside, Math.min(room, longest * usual.pitch));
-  const columns = Math.min(usual.columns, Math.max(longest, fitting(free, WIDEST)));
+  const columns = Math.min(usual.columns, Math.max(longest, fitting(free, MAX_CELL_WIDTH)));
   const wide = stretched(free, columns);
-  const whole = entries.every((entry) => cellWidth(entry.term, wholeText(entry).length) <= wide.cell);
+  const whole = entries.every((entry) => cellWidth(entry.term, fullEntryText(entry).length) <= wide.cell);
   return { ...wide, termsOnly: false, whole };
 }
 
 const fitting = (room: number, cell: number): number => Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
 
-function stretched(room: number, columns: number): ColumnLayout {
-  const pitch = Math.min(WIDEST + CELL_GAP, Math.floor((room + CELL_GAP) / columns));
+function stretched(room: number, columns: number): LogColumnLayout {
+  const pitch = Math.min(MAX_CELL_WIDTH + CELL_GAP, Math.floor((room + CELL_GAP) / columns));
   return { columns, pitch, cell: pitch - CELL_GAP };
 }
 
 /** The lowest index of the window at which two logs hold entries of different terms; Infinity when there is none. */
-export function firstDifference({ first, last, entries, rows }: WindowFacts): Index {
+export function firstDifference({ first, last, entries, rows }: LogWindowData): Index {
   for (let index = first; index <= last; index++) {
     const terms = new Set(
       rows.map((row) => entries[row?.[index - first] ?? -1]?.term).filter((term) => term !== undefined),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { foldedColumns, placeUpTo } from './log-snapshots.ts';
+import { foldedColumns, placeLogPrefix } from './log-snapshots.ts';
 
 const logs = (last: number) => ({ first: Math.max(1, last - 39), last, longest: last, entries: [], rows: [] });
 const layout = { columns: 7, pitch: 53, cell: 49 };
@@ -8,8 +8,8 @@ describe('a snapshot in the logs', () => {
   test('is as wide as what it covers while all of that is in sight', () => {
     const seen = foldedColumns(logs(7), layout, [0, 1, 0], 88);
     expect(seen).toEqual({ first: 1, last: 7, folded: 0, pitch: 53 });
-    expect(placeUpTo(seen, 1, 1)).toEqual({ left: 0, width: 49 });
-    expect(placeUpTo(seen, 5, 1)).toEqual({ left: 0, width: 5 * 53 - 4 });
+    expect(placeLogPrefix(seen, 1, 1)).toEqual({ left: 0, width: 49 });
+    expect(placeLogPrefix(seen, 5, 1)).toEqual({ left: 0, width: 5 * 53 - 4 });
   });
 
   test('folds no columns while enough of it is in sight', () => {
@@ -20,8 +20,8 @@ describe('a snapshot in the logs', () => {
     for (const upTo of [6, 3]) {
       const seen = foldedColumns(logs(12), layout, [0, upTo, 9], 88);
       expect(seen).toEqual({ first: 8, last: 12, folded: 2, pitch: 53 });
-      expect(placeUpTo(seen, upTo, 1)).toEqual({ left: 5 * 53, width: 2 * 53 - 4 });
-      expect(placeUpTo(seen, 9, 1)).toEqual({ left: 5 * 53, width: 4 * 53 - 4 });
+      expect(placeLogPrefix(seen, upTo, 1)).toEqual({ left: 5 * 53, width: 2 * 53 - 4 });
+      expect(placeLogPrefix(seen, 9, 1)).toEqual({ left: 5 * 53, width: 4 * 53 - 4 });
     }
   });
 
@@ -36,6 +36,6 @@ describe('a snapshot in the logs', () => {
   });
 
   test('out of sight has no place', () => {
-    expect(placeUpTo({ first: 6, last: 12, folded: 0, pitch: 53 }, 5, 1)).toBeNull();
+    expect(placeLogPrefix({ first: 6, last: 12, folded: 0, pitch: 53 }, 5, 1)).toBeNull();
   });
 });

@@ -3,9 +3,9 @@
  * place at the left when these have scrolled out of sight.
  */
 import type { Index } from '../raft/types.ts';
-import { CELL_GAP, type ColumnLayout, seenColumns, type WindowFacts } from './logs.ts';
+import { CELL_GAP, type LogColumnLayout, visibleIndexRange, type LogWindowData } from './logs.ts';
 
-export interface SeenColumns {
+export interface VisibleColumns {
   readonly first: Index;
   readonly last: Index;
   /** So many columns before `first` are one place, which stands for all entries before it; mostly none. */
@@ -16,12 +16,12 @@ export interface SeenColumns {
 
 /** `snapshots`: up to where that of each log reaches, 0 for none; `readable`: pixels in which its range can be read. */
 export function foldedColumns(
-  window: WindowFacts,
-  { columns, pitch }: ColumnLayout,
+  window: LogWindowData,
+  { columns, pitch }: LogColumnLayout,
   snapshots: readonly Index[],
   readable: number,
-): SeenColumns {
-  const seen = seenColumns(window, columns);
+): VisibleColumns {
+  const seen = visibleIndexRange(window, columns);
   const widthOf = (upTo: Index) => (Math.min(upTo, seen.last) - seen.first + 1) * pitch - CELL_GAP;
   if (seen.first === 1 || snapshots.every((upTo) => upTo === 0 || widthOf(upTo) >= readable))
     return { ...seen, folded: 0, pitch };
@@ -31,8 +31,8 @@ export function foldedColumns(
 }
 
 /** Where the entries up to `upTo` stand, in pixels from the cell of index `base` on; null when they are out of sight. */
-export function placeUpTo(
-  { first, last, folded, pitch }: SeenColumns,
+export function placeLogPrefix(
+  { first, last, folded, pitch }: VisibleColumns,
   upTo: Index,
   base: Index,
 ): { readonly left: number; readonly width: number } | null {

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import {
-  cellState,
+  entryState,
   columnLayout,
   entryAt,
-  knowsTooMuch,
-  seenColumns,
+  hasUnsafeCommitIndex,
+  visibleIndexRange,
   shortCommand,
-  shortText,
-  wholeText,
-  type WindowFacts,
+  shortEntryText,
+  fullEntryText,
+  type LogWindowData,
 } from './logs.ts';
 
 /** Logs as strings of terms, one a server; an entry is committed up to `committed`. */
-function logs(rows: readonly string[], committed = 0, first = 1): WindowFacts {
-  const entries: WindowFacts['entries'][number][] = [];
+function logs(rows: readonly string[], committed = 0, first = 1): LogWindowData {
+  const entries: LogWindowData['entries'][number][] = [];
   const last = first - 1 + Math.max(...rows.map((row) => row.split(' ').filter(Boolean).length));
   const positions = rows.map((row) =>
     Array.from({ length: last - first + 1 }, (_, i) => {
@@ -57,12 +57,13 @@ describe('columns', () => {
   test('at least one column is left on the narrowest page', () => expect(columnLayout(10, [], false).columns).toBe(1));
 
   test('the end stays in view, and short logs begin at 1', () => {
-    expect(seenColumns(logs(['1 1 1 1 1 1 1 1 1 1 1 1']), 7)).toEqual({ first: 6, last: 12 });
-    expect(seenColumns(logs(['1 1 1']), 7)).toEqual({ first: 1, last: 3 });
-    expect(seenColumns(logs(['2 2 2'], 0, 998), 7)).toEqual({ first: 998, last: 1000 });
+    expect(visibleIndexRange(logs(['1 1 1 1 1 1 1 1 1 1 1 1']), 7)).toEqual({ first: 6, last: 12 });
+    expect(visibleIndexRange(logs(['1 1 1']), 7)).toEqual({ first: 1, last: 3 });
+    expect(visibleIndexRange(logs(['2 2 2'], 0, 998), 7)).toEqual({ first: 998, last: 1000 });
   });
 
-  test('wait while all logs are empty', () => expect(seenColumns(logs(['', '']), 7)).toEqual({ first: 1, last: 7 }));
+  test('wait while all logs are empty', () =>
+    expect(visibleIndexRange(logs(['', '']), 7)).toEqual({ first: 1, last: 7 }));
 });
 
 test.each([
@@ -82,17 +83,17 @@ test.each([
   ['S1–3 and S3–5, learners S6, S7', 'both'],
 ])('the members %s are %s in a cell, whatever room there is', (command, text) => {
   const entry = { command, kind: 'configuration' } as const;
-  expect(shortText(entry)).toBe(text);
-  expect(wholeText(entry)).toBe(text);
+  expect(shortEntryText(entry)).toBe(text);
+  expect(fullEntryText(entry)).toBe(text);
 });
 
 test('the state of an entry says how safe it is, and what is not yet told is left out', () => {
   const entry = { index: 1, term: 1, command: '', committed: false, majority: false, doomed: false };
-  expect(cellState(entry)).toBe('open');
-  expect(cellState({ ...entry, majority: true })).toBe('majority');
-  expect(cellState({ ...entry, majority: true, committed: true })).toBe('committed');
-  expect(cellState({ ...entry, doomed: true })).toBe('removed');
-  expect(cellState({ ...entry, doomed: true }, false)).toBe('open');
+  expect(entryState(entry)).toBe('open');
+  expect(entryState({ ...entry, majority: true })).toBe('majority');
+  expect(entryState({ ...entry, majority: true, committed: true })).toBe('committed');
+  expect(entryState({ ...entry, doomed: true })).toBe('removed');
+  expect(entryState({ ...entry, doomed: true }, false)).toBe('open');
 });
 
 test('an entry is found by server and index, and only within the window', () => {
@@ -105,6 +106,6 @@ test('an entry is found by server and index, and only within the window', () => 
 
 test('a server that takes an entry for committed which is not, knows too much', () => {
   const window = logs(['1 1 2', '1 1 3'], 2);
-  expect(knowsTooMuch(window, 1, 2)).toBe(false);
-  expect(knowsTooMuch(window, 1, 3)).toBe(true);
+  expect(hasUnsafeCommitIndex(window, 1, 2)).toBe(false);
+  expect(hasUnsafeCommitIndex(window, 1, 3)).toBe(true);
 });

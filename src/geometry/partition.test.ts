@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { between, distance, distanceToSegment, side, type Box } from './plane.ts';
-import { bandShare, BAND_WIDTH, placeStops, separatingBand, STOP_RADIUS } from './partition.ts';
-import { layOut, TOKEN_REACH } from './ring.ts';
+import { pointBetween, distance, distanceToSegment, sideOfLine, type Box } from './plane.ts';
+import { bandShare, BAND_WIDTH, placeStopSigns, separatingBand, STOP_RADIUS } from './partition.ts';
+import { layOutRing, TOKEN_REACH } from './ring.ts';
 
 const frame: Box = { left: 0, top: 0, right: 1020, bottom: 462 };
 const groups = (servers: number, inside: readonly number[]) => {
-  const { positions, radius } = layOut(servers, frame);
+  const { positions, radius } = layOutRing(servers, frame);
   const ids = Array.from({ length: servers }, (_, i) => i + 1);
   const pick = (wanted: boolean) => ids.filter((id) => inside.includes(id) === wanted).map((id) => positions[id]!);
   return { one: pick(true), other: pick(false), radius };
@@ -26,9 +26,9 @@ describe('the band', () => {
         const band = separatingBand(one, other, radius * 1.4 + BAND_WIDTH / 2, frame);
         if (!band) continue;
         drawn++;
-        const sign = Math.sign(side(band.a, band.b, one[0]!));
-        for (const p of one) expect(Math.sign(side(band.a, band.b, p))).toBe(sign);
-        for (const p of other) expect(Math.sign(side(band.a, band.b, p))).toBe(-sign);
+        const sign = Math.sign(sideOfLine(band.a, band.b, one[0]!));
+        for (const p of one) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(sign);
+        for (const p of other) expect(Math.sign(sideOfLine(band.a, band.b, p))).toBe(-sign);
         for (const p of [...one, ...other])
           expect(distanceToSegment(p, band.a, band.b)).toBeGreaterThanOrEqual(radius * 1.4 + BAND_WIDTH / 2 - 1);
       }
@@ -55,12 +55,12 @@ describe('the band', () => {
 
 describe('stop discs', () => {
   test('of a crosswise partition of nine keep clear of tokens and of each other', () => {
-    const { positions, radius } = layOut(9, frame);
+    const { positions, radius } = layOutRing(9, frame);
     const a = [1, 3, 5, 9];
     const tokens = positions.slice(1);
     const links = a.flatMap((from) => [2, 4, 6, 7, 8].map((to) => ({ from: positions[from]!, to: positions[to]! })));
-    const shares = placeStops(links, tokens, [], radius * TOKEN_REACH);
-    const discs = links.map(({ from, to }, i) => between(from, to, shares[i]!));
+    const shares = placeStopSigns(links, tokens, [], radius * TOKEN_REACH);
+    const discs = links.map(({ from, to }, i) => pointBetween(from, to, shares[i]!));
     for (const disc of discs)
       for (const token of tokens) expect(distance(disc, token)).toBeGreaterThan(radius + STOP_RADIUS);
     for (const [i, p] of discs.entries())
@@ -68,6 +68,6 @@ describe('stop discs', () => {
   });
 
   test('a lone disc stands in the middle', () => {
-    expect(placeStops([{ from: { x: 0, y: 0 }, to: { x: 300, y: 0 } }], [], [], 40)[0]).toBeCloseTo(0.5);
+    expect(placeStopSigns([{ from: { x: 0, y: 0 }, to: { x: 300, y: 0 } }], [], [], 40)[0]).toBeCloseTo(0.5);
   });
 });

@@ -17,7 +17,7 @@ export function segmentsPath(segments: Iterable<Segment>): string {
 }
 
 /** Level lines from x to x + width, one at each y: the edges of a bar. */
-export function levelsPath(x: number, width: number, ...ys: readonly number[]): string {
+export function horizontalLinesPath(x: number, width: number, ...ys: readonly number[]): string {
   const path = newPath();
   for (const y of ys) addSegment(path, x, y, x + width, y);
   return path.toString();

@@ -15,17 +15,17 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** The point a share of the way from a to b. */
-export function between(a: Point, b: Point, share: number): Point {
+export function pointBetween(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
 }
 
-export const middleOf = ({ left, right, top, bottom }: Box): Point => ({
+export const boxCenter = ({ left, right, top, bottom }: Box): Point => ({
   x: (left + right) / 2,
   y: (top + bottom) / 2,
 });
 
 /** The point of the segment ab nearest to p, as a share of the way from a to b. */
-export function nearestShare(p: Point, a: Point, b: Point): number {
+export function nearestFraction(p: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = dx * dx + dy * dy;
   if (length === 0) return 0;
@@ -33,16 +33,16 @@ export function nearestShare(p: Point, a: Point, b: Point): number {
 }
 
 export function distanceToSegment(p: Point, a: Point, b: Point): number {
-  return distance(p, between(a, b, nearestShare(p, a, b)));
+  return distance(p, pointBetween(a, b, nearestFraction(p, a, b)));
 }
 
 /** True when the segments ab and cd have a point in common. */
 export function segmentsCross(a: Point, b: Point, c: Point, d: Point): boolean {
-  return side(a, b, c) * side(a, b, d) <= 0 && side(c, d, a) * side(c, d, b) <= 0;
+  return sideOfLine(a, b, c) * sideOfLine(a, b, d) <= 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
 }
 
 /** Which side of the line ab the point p lies on: positive, negative or 0 on it (twice the area of the triangle). */
-export function side(a: Point, b: Point, p: Point): number {
+export function sideOfLine(a: Point, b: Point, p: Point): number {
   return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 }
 
@@ -50,7 +50,7 @@ export function boxesOverlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-export function contains(outer: Box, inner: Box): boolean {
+export function boxContains(outer: Box, inner: Box): boolean {
   return (
     inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom
   );
@@ -63,14 +63,14 @@ export function distanceToBox(p: Point, box: Box): number {
 }
 
 /** From the segment ab to the nearest point of a box; 0 where they meet. */
-export function segmentToBox(a: Point, b: Point, box: Box): number {
+export function segmentDistanceToBox(a: Point, b: Point, box: Box): number {
   if (segmentMeetsBox(a, b, box)) return 0;
   const { left, right, top, bottom } = box;
   const corners = [left, right].flatMap((x) => [top, bottom].map((y) => distanceToSegment({ x, y }, a, b)));
   return Math.min(distanceToBox(a, box), distanceToBox(b, box), ...corners);
 }
 
-export function distanceBetween(a: Box, b: Box): number {
+export function distanceBetweenBoxes(a: Box, b: Box): number {
   const dx = Math.max(a.left - b.right, 0, b.left - a.right);
   const dy = Math.max(a.top - b.bottom, 0, b.top - a.bottom);
   return Math.hypot(dx, dy);

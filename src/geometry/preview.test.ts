@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { piecesToTell, previewLayout } from './preview.ts';
+import { previewPieces, previewLayout } from './preview.ts';
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers lie within the box, none on another', (servers) => {
   const { first, row, height, width, left, room } = previewLayout(servers);
@@ -19,7 +19,7 @@ test('of bullets that would lie on each other where a row begins, the last stand
   const piece = (at: number, term: number) => ({ at, term, role: 'follower', status: 'up' }) as const;
   const stretch = { from: 0, to: 1000, scale: 1 };
   const terms = (...pieces: Parameters<typeof piece>[]) =>
-    piecesToTell(
+    previewPieces(
       pieces.map((one) => piece(...one)),
       stretch,
     ).map(({ at, term }) => `${term}@${at}`);

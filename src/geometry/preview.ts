@@ -1,6 +1,6 @@
 /** A scenario's end as a small picture: rows of servers in a box, over them the timeline or the logs (design §7a). */
 import type { Micros } from '../sim/types.ts';
-import type { Piece, Stretch } from './timeline-rows.ts';
+import type { RolePiece, ScaledTimeRange } from './timeline-rows.ts';
 
 export interface PreviewLayout {
   /** Of the picture, in its own units; it is scaled to its place. */
@@ -49,13 +49,13 @@ export function previewLayout(servers: number): PreviewLayout {
 const BULLET = 10;
 
 /** The pieces of a row as its bullets tell them. */
-export function piecesToTell(pieces: readonly Piece[], { from, scale }: Stretch): readonly Piece[] {
+export function previewPieces(pieces: readonly RolePiece[], { from, scale }: ScaledTimeRange): readonly RolePiece[] {
   const first = pieces.findLastIndex(({ at }) => (at - from) * scale < 2 * BULLET);
   return first < 1 ? pieces : [{ ...pieces[first]!, at: pieces[0]!.at }, ...pieces.slice(first + 1)];
 }
 
 /** The stretch of a timeline that fills the room: from where it begins to the scenario's end. */
-export function previewStretch(timeline: { readonly from: Micros }, end: Micros, room: number): Stretch {
+export function previewTimeRange(timeline: { readonly from: Micros }, end: Micros, room: number): ScaledTimeRange {
   const to = Math.max(end, timeline.from + 1);
   return { from: timeline.from, to, scale: room / (to - timeline.from) };
 }

@@ -1,14 +1,14 @@
 /** Messages that wait on their way: in a row without lying on each other; where there are too many, some are folded. */
 import { group } from 'd3';
 
-export interface Waiting {
+export interface WaitingMessage {
   readonly id: number;
   readonly from: number;
   readonly to: number;
   /** Of the way, in pixels. */
   readonly length: number;
 }
-export interface Queues {
+export interface MessageQueueLayout {
   /** Where each stands, as a share of its way. */
   readonly stands: ReadonlyMap<number, number>;
   /** How many stand behind the last glyph as a mere number, by the id of the first of them. */
@@ -24,7 +24,7 @@ const PITCH = 27;
  * In the order they were sent, the first foremost. Where both ways of a link wait each keeps to the half before its
  * goal. The latest keep their glyphs: those before them are mostly of terms that are over. So does the one to `keep`.
  */
-export function queues(waiting: readonly Waiting[], keep: number): Queues {
+export function layOutQueues(waiting: readonly WaitingMessage[], keep: number): MessageQueueLayout {
   const stands = new Map<number, number>();
   const counts = new Map<number, number>();
   const folded = new Set<number>();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { quorumRing } from './quorum-ring.ts';
+import { quorumRingPaths } from './quorum-ring.ts';
 
 const starts = (path: string) =>
   [...path.matchAll(/M(-?[\d.]+),(-?[\d.]+)/g)].map(([, x, y]) => [Number(x), Number(y)]);
@@ -7,7 +7,7 @@ const starts = (path: string) =>
 const turnOf = ([x, y]: number[]) => (Math.atan2(x!, -y!) / (2 * Math.PI) + 1) % 1;
 
 test('each server has an arc, those that answered first, from twelve o’clock on', () => {
-  const { heard, silent } = quorumRing(50, 3, 5, 3);
+  const { heard, silent } = quorumRingPaths(50, 3, 5, 3);
   expect([heard.arcs, silent.arcs]).toEqual([3, 2]);
   const turns = [...starts(heard.path), ...starts(silent.path)].map(turnOf);
   turns.forEach((turn, i) => expect(turn).toBeCloseTo(i / 5 + 3.5 / (50 * 2 * Math.PI), 2));
@@ -19,10 +19,10 @@ test('the bar stands between the arcs that are needed and the others', () => {
     [5, 3],
     [9, 5],
   ] as const)
-    expect(turnOf(starts(quorumRing(50, 1, of, needed).bar)[0]!)).toBeCloseTo((needed / of) % 1, 2);
+    expect(turnOf(starts(quorumRingPaths(50, 1, of, needed).bar)[0]!)).toBeCloseTo((needed / of) % 1, 2);
 });
 
 test('a single server has a whole ring, and many have one arc for all that are alike', () => {
-  expect(quorumRing(50, 1, 1, 1)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 0, path: '' } });
-  expect(quorumRing(20, 20, 51, 26)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 1 } });
+  expect(quorumRingPaths(50, 1, 1, 1)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 0, path: '' } });
+  expect(quorumRingPaths(20, 20, 51, 26)).toMatchObject({ heard: { arcs: 1 }, silent: { arcs: 1 } });
 });

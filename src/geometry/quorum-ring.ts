@@ -15,7 +15,7 @@ interface QuorumRing {
 }
 
 /** Around (0, 0). `of` servers, of which `heard` have answered and `needed` are enough. */
-export function quorumRing(radius: number, heard: number, of: number, needed: number): QuorumRing {
+export function quorumRingPaths(radius: number, heard: number, of: number, needed: number): QuorumRing {
   const share = (2 * Math.PI) / of;
   const gap = of === 1 ? 0 : GAP / radius;
   const arcs = (first: number, last: number) => {

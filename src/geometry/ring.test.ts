@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { distance, type Box } from './plane.ts';
-import { layOut, TOKEN_REACH, WIDEST_RING } from './ring.ts';
+import { layOutRing, TOKEN_REACH, MAX_RING_ASPECT } from './ring.ts';
 
 const frames: Readonly<Record<string, Box>> = {
   desk: { left: 0, top: 0, right: 1020, bottom: 462 },
@@ -11,7 +11,7 @@ const frames: Readonly<Record<string, Box>> = {
 
 describe.each(Object.entries(frames))('on a %s stage', (_, frame) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 17, 25, 26, 51])('%i servers stand inside it and apart', (servers) => {
-    const ring = layOut(servers, frame);
+    const ring = layOutRing(servers, frame);
     const points = ring.positions.slice(1);
     expect(points).toHaveLength(servers);
     for (const p of points) {
@@ -25,9 +25,9 @@ describe.each(Object.entries(frames))('on a %s stage', (_, frame) => {
   });
 
   test.each([2, 3, 4, 5, 6, 7, 8, 9])('%i servers form a ring that is not too flat', (servers) => {
-    const { rx, ry, mode, positions, centre } = layOut(servers, frame);
+    const { rx, ry, mode, positions, centre } = layOutRing(servers, frame);
     expect(mode).toBe('ring');
-    expect(rx / ry).toBeLessThanOrEqual(WIDEST_RING + 1e-9);
+    expect(rx / ry).toBeLessThanOrEqual(MAX_RING_ASPECT + 1e-9);
     for (const p of positions.slice(1))
       expect(((p.x - centre.x) / rx) ** 2 + ((p.y - centre.y) / ry) ** 2).toBeCloseTo(1);
     expect(positions[1]!.x).toBeCloseTo(centre.x);
@@ -36,7 +36,7 @@ describe.each(Object.entries(frames))('on a %s stage', (_, frame) => {
 
 test('the ring fills its stage from top to bottom, off the headline above it', () => {
   for (const servers of [3, 4, 5, 8, 9]) {
-    const { positions, radius } = layOut(servers, frames.desk!);
+    const { positions, radius } = layOutRing(servers, frames.desk!);
     const ys = positions.slice(1).map(({ y }) => y);
     expect(Math.min(...ys) - radius * TOKEN_REACH).toBeCloseTo(16, 0);
     expect(Math.max(...ys) + radius * TOKEN_REACH).toBeCloseTo(458, 0);
@@ -44,7 +44,7 @@ test('the ring fills its stage from top to bottom, off the headline above it', (
 });
 
 test('from 26 servers on they stand in rows by id', () => {
-  const { mode, positions } = layOut(30, frames.desk!);
+  const { mode, positions } = layOutRing(30, frames.desk!);
   expect(mode).toBe('grid');
   const rows = new Set(positions.slice(1).map(({ y }) => y));
   expect(rows.size).toBeGreaterThan(1);

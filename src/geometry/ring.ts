@@ -5,7 +5,7 @@
 import { bisectLeft, cumsum, range } from 'd3';
 import type { Box, Point } from './plane.ts';
 
-export const WIDEST_RING = 1.9;
+export const MAX_RING_ASPECT = 1.9;
 /** What a token needs around its middle, in radii: a candidate's timer ring. */
 export const TOKEN_REACH = 1.7;
 
@@ -20,7 +20,7 @@ export interface StageSize {
   readonly width: number;
   readonly height: number;
 }
-export interface Ring {
+export interface RingLayout {
   readonly mode: 'ring' | 'tokens' | 'grid';
   /** Of a token. */
   readonly radius: number;
@@ -32,7 +32,7 @@ export interface Ring {
 }
 
 /** `frame` is the part of the stage that the tools leave free. */
-export function layOut(servers: number, frame: Box): Ring {
+export function layOutRing(servers: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
   if (servers > 25) return grid(servers, { ...frame, top: frame.top + CAPTION_HEIGHT });
@@ -48,7 +48,7 @@ export function layOut(servers: number, frame: Box): Ring {
   const labels = mode === 'tokens' ? 12 : Math.min(162, Math.max(6, (width - 372) / 4));
   const across = Math.max(radius, width / 2 - reach - labels);
   const ry = Math.max(radius, usable / (1 + lowest));
-  const rx = Math.min(across, WIDEST_RING * ry);
+  const rx = Math.min(across, MAX_RING_ASPECT * ry);
   const flattened = Math.min(ry, 1.15 * rx);
   const slack = usable - flattened * (1 + lowest);
   const centre = {
@@ -83,7 +83,7 @@ function equalSteps(count: number, rx: number, ry: number): number[] {
   return range(count).map((i) => (2 * Math.PI * bisectLeft(lengths, (lengths[fine]! * i) / count)) / fine);
 }
 
-function grid(servers: number, frame: Box): Ring {
+function grid(servers: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
   const columns = Math.ceil(Math.sqrt((servers * width) / height));

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Stroke } from '../sim/index.ts';
+import type { TimelineMessage } from '../sim/index.ts';
 import { bracketPath, bracketText, foldRounds } from './rounds.ts';
 
 let id = 0;
-const heartbeat = (sentAt: number, changes: Partial<Stroke> = {}): Stroke => ({
+const heartbeat = (sentAt: number, changes: Partial<TimelineMessage> = {}): TimelineMessage => ({
   id: ++id,
   from: 1,
   to: 2,
@@ -20,14 +20,14 @@ const heartbeat = (sentAt: number, changes: Partial<Stroke> = {}): Stroke => ({
 /** A round to S2 and S3 at each time. */
 const rounds = (...times: number[]) => times.flatMap((at) => [heartbeat(at), heartbeat(at, { to: 3 })]);
 const times = (count: number, apart: number, from = 0) => Array.from({ length: count }, (_, i) => from + i * apart);
-const fold = (heartbeats: readonly Stroke[]) =>
+const fold = (heartbeats: readonly TimelineMessage[]) =>
   foldRounds(
     heartbeats,
     (at) => at,
     (server) => 40 * server,
     4,
   );
-const ticksOf = (heartbeats: readonly Stroke[]) =>
+const ticksOf = (heartbeats: readonly TimelineMessage[]) =>
   fold(heartbeats).ticks.flatMap(({ lines }) => lines.match(/M/g) ?? []).length;
 
 describe('a run of equal rounds', () => {

@@ -4,7 +4,7 @@
  */
 import { sort } from 'd3';
 import type { ServerId, Term } from '../raft/types.ts';
-import type { Micros, Stroke } from '../sim/index.ts';
+import type { Micros, TimelineMessage } from '../sim/index.ts';
 import { segmentsPath } from './paths.ts';
 import { textWidth } from './text.ts';
 
@@ -35,7 +35,7 @@ const WORDS_SIZE = 13;
 const WORDS_MARGIN = 6;
 
 /** True when half of the heartbeat rounds follow the one before at less than four pixels. */
-export function roundsAreClose(strokes: readonly Stroke[], scale: number): boolean {
+export function roundsAreClose(strokes: readonly TimelineMessage[], scale: number): boolean {
   const last = new Map<ServerId, Micros>();
   const gaps: number[] = [];
   for (const { kind, from, sentAt } of strokes) {
@@ -49,7 +49,7 @@ export function roundsAreClose(strokes: readonly Stroke[], scale: number): boole
 
 /** `x` maps times to pixels, `tick` is half the height of a tick. */
 export function foldRounds(
-  heartbeats: readonly Stroke[],
+  heartbeats: readonly TimelineMessage[],
   x: (at: Micros) => number,
   rowY: RowY,
   tick: number,
@@ -94,9 +94,9 @@ interface Round {
   reached: string;
 }
 
-const bySending = (a: Stroke, b: Stroke): number => a.sentAt - b.sentAt || a.to - b.to;
+const bySending = (a: TimelineMessage, b: TimelineMessage): number => a.sentAt - b.sentAt || a.to - b.to;
 
-function roundsBySender(heartbeats: readonly Stroke[], x: (at: Micros) => number): Map<ServerId, Round[]> {
+function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) => number): Map<ServerId, Round[]> {
   const senders = new Map<ServerId, Round[]>();
   for (const { from, to, sentAt, term, end } of sort(heartbeats, bySending)) {
     const rounds = senders.get(from) ?? [];

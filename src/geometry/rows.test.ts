@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { rowLayout, screenOf, shownRows, timelineRoom } from './rows.ts';
+import { rowLayout, screenClassOf, chooseVisibleRows, availableTimelineHeight } from './rows.ts';
 
 describe('screens', () => {
   test.each([
@@ -12,9 +12,9 @@ describe('screens', () => {
     [1280, 600, 'low'],
     [1366, 657, 'low'],
     [1536, 730, 'desktop'],
-  ] as const)('%i x %i is %s', (width, height, screen) => expect(screenOf(width, height)).toBe(screen));
+  ] as const)('%i x %i is %s', (width, height, screen) => expect(screenClassOf(width, height)).toBe(screen));
 
-  test('a low page has rows once they are unfolded', () => expect(screenOf(1366, 657, true)).toBe('desktop'));
+  test('a low page has rows once they are unfolded', () => expect(screenClassOf(1366, 657, true)).toBe('desktop'));
 });
 
 describe('rows', () => {
@@ -43,7 +43,7 @@ describe('rows', () => {
     [780, 27, 470],
     [900, 39, 470],
   ])('a page %i high has rows of %i px, and the cluster at least %i', (height, row, stage) => {
-    const layout = rowLayout(5, 'desktop', timelineRoom(height));
+    const layout = rowLayout(5, 'desktop', availableTimelineHeight(height));
     const sign = height < 800 ? 56 : 80;
     expect(layout.row).toBe(row);
     expect(layout.visible).toBe(5);
@@ -68,18 +68,18 @@ describe('shown rows', () => {
     Array.from({ length: 12 }, (_, i) => ({ id: i + 1, pinned: pinned.includes(i + 1) }));
 
   test('are in the order of ids while all fit', () =>
-    expect(shownRows(servers([7]).slice(0, 9), 9, 0)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]));
+    expect(chooseVisibleRows(servers([7]).slice(0, 9), 9, 0)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]));
 
   test('have leader and candidates on top when they scroll', () => {
-    expect(shownRows(servers([7]), 5, 0)).toEqual([7, 1, 2, 3, 4]);
-    expect(shownRows(servers([3, 7]), 5, 4)).toEqual([3, 7, 6, 8, 9]);
+    expect(chooseVisibleRows(servers([7]), 5, 0)).toEqual([7, 1, 2, 3, 4]);
+    expect(chooseVisibleRows(servers([3, 7]), 5, 4)).toEqual([3, 7, 6, 8, 9]);
   });
 
-  test('end with the last server', () => expect(shownRows(servers([7]), 5, 99)).toEqual([7, 9, 10, 11, 12]));
+  test('end with the last server', () => expect(chooseVisibleRows(servers([7]), 5, 99)).toEqual([7, 9, 10, 11, 12]));
 
   test('still scroll when everyone is a candidate', () => {
     const all = servers([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
-    expect(shownRows(all, 5, 0)).toEqual([1, 2, 3, 4, 5]);
-    expect(shownRows(all, 5, 7)).toEqual([1, 2, 3, 11, 12]);
+    expect(chooseVisibleRows(all, 5, 0)).toEqual([1, 2, 3, 4, 5]);
+    expect(chooseVisibleRows(all, 5, 7)).toEqual([1, 2, 3, 11, 12]);
   });
 });

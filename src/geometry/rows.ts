@@ -5,10 +5,10 @@ import type { ServerId } from '../raft/types.ts';
  * The breakpoints of design §2; `short` is any page less than 640 px high, `low` a laptop's, where the cluster needs the height
  * of the timeline, `presentation` the picture in front of a class.
  */
-export type Screen = 'wide' | 'desktop' | 'low' | 'tablet' | 'phone' | 'short' | 'presentation';
+export type ScreenClass = 'wide' | 'desktop' | 'low' | 'tablet' | 'phone' | 'short' | 'presentation';
 
 export interface RowLayout {
-  readonly screen: Screen;
+  readonly screen: ScreenClass;
   /** Pixels per row. */
   readonly row: number;
   /** Pixels above the first row and below the last. */
@@ -60,7 +60,7 @@ const WHOLE_SIGN_FROM = 800;
 const PLENTY = 320;
 
 /** `unfolded`: the reader wants the rows of the timeline on a low page. */
-export function screenOf(width: number, height: number, unfolded = false): Screen {
+export function screenClassOf(width: number, height: number, unfolded = false): ScreenClass {
   if (width >= 900 && height >= LOWEST_LAPTOP && height < LOW && !unfolded) return 'low';
   if (height < (width >= 900 ? LOWEST_LAPTOP : 640)) return 'short';
   if (width < 600) return 'phone';
@@ -69,13 +69,13 @@ export function screenOf(width: number, height: number, unfolded = false): Scree
 }
 
 /** Pixels that the cluster leaves to timeline and whole run on a page so high. */
-export function timelineRoom(height: number): number {
+export function availableTimelineHeight(height: number): number {
   const sign = height < WHOLE_SIGN_FROM ? SIGN : WHOLE_SIGN;
   return Math.min(PLENTY, height - sign - TRANSPORT - (height < LOW ? LEAST_STAGE : STAGE));
 }
 
 /** How high the rows of a cluster are on a screen; `room` is what the cluster leaves them. */
-export function rowLayout(servers: number, screen: Screen, room = PLENTY, clientCount = 0): RowLayout {
+export function rowLayout(servers: number, screen: ScreenClass, room = PLENTY, clientCount = 0): RowLayout {
   const alone = serverRows(servers, screen, room);
   if (clientCount === 0) return { ...alone, clients: 0, clientRow: 0 };
   const isRoomy = (screen === 'desktop' || screen === 'wide') && room >= TIGHT;
@@ -100,7 +100,7 @@ export const allRowsHeight = ({ height, header, axis }: RowLayout): number => he
 
 type ServerRows = Omit<RowLayout, 'clients' | 'clientRow'>;
 
-function serverRows(servers: number, screen: Screen, room: number): ServerRows {
+function serverRows(servers: number, screen: ScreenClass, room: number): ServerRows {
   const count = Math.max(1, servers);
   switch (screen) {
     case 'short':
@@ -142,7 +142,7 @@ function serverRows(servers: number, screen: Screen, room: number): ServerRows {
 }
 
 function fitted(
-  screen: Screen,
+  screen: ScreenClass,
   count: number,
   most: number,
   least: number,
@@ -160,7 +160,7 @@ export const BRANCH_HEIGHT = 28;
 const MOST_BRANCHES = 4;
 
 /** Pixels of the strip of branches: only where the frame is wide enough for it. */
-export function branchesHeight(branches: number, screen: Screen): number {
+export function branchesHeight(branches: number, screen: ScreenClass): number {
   const isShown = branches > 1 && (screen === 'desktop' || screen === 'wide');
   return isShown ? Math.min(MOST_BRANCHES, branches) * BRANCH_HEIGHT + 8 : 0;
 }
@@ -172,7 +172,7 @@ interface RowServer {
 }
 
 /** The servers whose rows are seen, from the top; `first` counts the rows scrolled away. */
-export function shownRows(servers: readonly RowServer[], visible: number, first: number): readonly ServerId[] {
+export function chooseVisibleRows(servers: readonly RowServer[], visible: number, first: number): readonly ServerId[] {
   const ids = (of: readonly RowServer[]) => of.map(({ id }) => id);
   if (servers.length <= visible) return ids(servers);
   // Even a cluster of candidates leaves rows to scroll through.

@@ -1,25 +1,31 @@
 import { describe, expect, test } from 'vitest';
-import type { Stroke } from '../sim/index.ts';
+import type { TimelineMessage } from '../sim/index.ts';
 import { type Box, boxesOverlap } from './plane.ts';
-import { around, clearFlags, placeGlyphs, placeWords, type Wordy } from './spacetime-labels.ts';
+import {
+  boxAround,
+  chooseUnobstructedFlags,
+  placeGlyphs,
+  placeDiagramLabels,
+  type LabelRequest,
+} from './spacetime-labels.ts';
 import type { PlacedStroke } from './spacetime-strokes.ts';
 
 const placed = (ax: number, ay: number, bx: number, by: number): PlacedStroke => ({
-  stroke: { id: ax } as Stroke,
+  stroke: { id: ax } as TimelineMessage,
   a: { x: ax, y: ay },
   b: { x: bx, y: by },
   look: 'heavy',
 });
 const frame: Box = { left: 0, right: 1000, top: 0, bottom: 500 };
-const wordy = (changes: Partial<Wordy> = {}): Wordy => ({
+const wordy = (changes: Partial<LabelRequest> = {}): LabelRequest => ({
   at: { x: 300, y: 200 },
   text: 'Vote for me?',
   reach: 16,
   slope: 0,
   ...changes,
 });
-const words = (things: readonly Wordy[], taken: Box[] = [], walls: Box[] = []) =>
-  placeWords(things, { size: 15, taken, walls, frame });
+const words = (things: readonly LabelRequest[], taken: Box[] = [], walls: Box[] = []) =>
+  placeDiagramLabels(things, { size: 15, taken, walls, frame });
 
 describe('glyphs', () => {
   test('stand in the middle of what has come so far', () => {
@@ -45,7 +51,7 @@ describe('glyphs', () => {
 
 describe('words', () => {
   test('never lie on each other, on what is there, or on a life', () => {
-    const taken = [around({ x: 250, y: 180 }, 30)];
+    const taken = [boxAround({ x: 250, y: 180 }, 30)];
     const there = [...taken];
     const walls = [{ left: 0, right: 1000, top: 196, bottom: 204 }];
     const things = Array.from({ length: 30 }, (_, i) => wordy({ at: { x: 200 + 12 * i, y: 200 } }));
@@ -81,6 +87,11 @@ describe('words', () => {
 
 test('a flag keeps silent where other words or the next flag of its row stand', () => {
   const flag = (x: number, y = 50) => ({ x, y, text: 'commit 198' });
-  expect(clearFlags([flag(0), flag(20), flag(30, 150), flag(200)], 13, [])).toEqual([false, true, true, true]);
-  expect(clearFlags([flag(0), flag(200)], 13, [around({ x: 40, y: 48 }, 10)])).toEqual([false, true]);
+  expect(chooseUnobstructedFlags([flag(0), flag(20), flag(30, 150), flag(200)], 13, [])).toEqual([
+    false,
+    true,
+    true,
+    true,
+  ]);
+  expect(chooseUnobstructedFlags([flag(0), flag(200)], 13, [boxAround({ x: 40, y: 48 }, 10)])).toEqual([false, true]);
 });

@@ -1,9 +1,9 @@
 /** Glyphs and words of the space-time diagram, none over another: the most telling come first and take the room. */
-import { boxesOverlap, between, contains, distance, type Box, type Point } from './plane.ts';
+import { boxesOverlap, pointBetween, boxContains, distance, type Box, type Point } from './plane.ts';
 import type { PlacedStroke } from './spacetime-strokes.ts';
 import { textWidth } from './text.ts';
 
-export interface Spot {
+export interface LabelPosition {
   /** The anchor of the text, on its baseline. */
   readonly x: number;
   readonly y: number;
@@ -18,7 +18,7 @@ export interface PlacedGlyph {
   readonly isNow: boolean;
 }
 /** Something that wants words beside it. */
-export interface Wordy {
+export interface LabelRequest {
   readonly at: Point;
   readonly text: string;
   /** What is drawn there reaches so far. */
@@ -52,8 +52,8 @@ export function placeGlyphs(
     if (length < SHORTEST * unit || a.x > now) continue;
     const share = b.x > a.x ? Math.min(0.5, (now - a.x) / (b.x - a.x)) : 0.5;
     if (share * length < 1.6 * unit) continue;
-    const at = between(a, b, share);
-    const box = around(at, 1.4 * unit);
+    const at = pointBetween(a, b, share);
+    const box = boxAround(at, 1.4 * unit);
     if (taken.some((other) => boxesOverlap(box, other))) continue;
     taken.push(box);
     glyphs.push({ placed, at, angle: Math.atan2(b.y - a.y, b.x - a.x), isNow: share < 0.5 });
@@ -61,7 +61,7 @@ export function placeGlyphs(
   return glyphs;
 }
 
-export interface Room {
+export interface LabelArea {
   /** Of the letters, in pixels. */
   readonly size: number;
   /** What stands there already; learns of the words that found a place. */
@@ -72,12 +72,15 @@ export interface Room {
 }
 
 /** A place for each text beside its thing, null where there is none. */
-export function placeWords(things: readonly Wordy[], { size, taken, walls, frame }: Room): readonly (Spot | null)[] {
+export function placeDiagramLabels(
+  things: readonly LabelRequest[],
+  { size, taken, walls, frame }: LabelArea,
+): readonly (LabelPosition | null)[] {
   return things.map((thing) => {
     const width = textWidth(thing.text, size, true);
     for (const spot of spots(thing, size)) {
       const box = boxOf(spot, width, size);
-      if (!contains(frame, box)) continue;
+      if (!boxContains(frame, box)) continue;
       if ([...taken, ...walls].some((other) => boxesOverlap(box, other))) continue;
       taken.push(box);
       return spot;
@@ -90,7 +93,7 @@ export function placeWords(things: readonly Wordy[], { size, taken, walls, frame
 export const FLAG_GAP = 5;
 
 /** Which flags, in the order of time, have room for their words on the baseline y: nothing else stands there, nor a later flag. */
-export function clearFlags(
+export function chooseUnobstructedFlags(
   flags: readonly (Point & { readonly text: string })[],
   size: number,
   taken: readonly Box[],
@@ -104,29 +107,32 @@ export function clearFlags(
 }
 
 /** Free corners first: beside a falling line that is above on the right and below on the left. */
-function spots({ at: { x, y }, reach, slope, rise = reach, ahead = false }: Wordy, size: number): readonly Spot[] {
+function spots(
+  { at: { x, y }, reach, slope, rise = reach, ahead = false }: LabelRequest,
+  size: number,
+): readonly LabelPosition[] {
   const [left, right] = [x - reach - GAP, x + reach + GAP];
   const up = y - (slope === 0 ? rise + 5 : 2);
   const down = y + (slope === 0 ? rise + size : 2 + size * 0.7);
-  const above: Spot = { x, y: y - Math.max(reach, rise) - GAP - 2, anchor: 'middle' };
-  const below: Spot = { x, y: y + Math.max(reach, rise) + size, anchor: 'middle' };
-  const upperLeft: Spot = { x: left, y: up, anchor: 'end' };
-  const upperRight: Spot = { x: right, y: up, anchor: 'start' };
-  const lowerLeft: Spot = { x: left, y: down, anchor: 'end' };
-  const lowerRight: Spot = { x: right, y: down, anchor: 'start' };
+  const above: LabelPosition = { x, y: y - Math.max(reach, rise) - GAP - 2, anchor: 'middle' };
+  const below: LabelPosition = { x, y: y + Math.max(reach, rise) + size, anchor: 'middle' };
+  const upperLeft: LabelPosition = { x: left, y: up, anchor: 'end' };
+  const upperRight: LabelPosition = { x: right, y: up, anchor: 'start' };
+  const lowerLeft: LabelPosition = { x: left, y: down, anchor: 'end' };
+  const lowerRight: LabelPosition = { x: right, y: down, anchor: 'start' };
   if (slope < 0) return ahead ? [lowerRight, upperLeft, below, above] : [upperLeft, lowerRight, above, below];
   if (slope > 0) return ahead ? [upperRight, lowerLeft, above, below] : [lowerLeft, upperRight, below, above];
   return [upperLeft, upperRight, lowerLeft, lowerRight, above, below];
 }
 
-export const around = ({ x, y }: Point, reach: number): Box => ({
+export const boxAround = ({ x, y }: Point, reach: number): Box => ({
   left: x - reach,
   right: x + reach,
   top: y - reach,
   bottom: y + reach,
 });
 
-function boxOf({ x, y, anchor }: Spot, width: number, size: number): Box {
+function boxOf({ x, y, anchor }: LabelPosition, width: number, size: number): Box {
   const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { left: left - 2, right: left + width + 2, top: y - size * 0.9, bottom: y + size * 0.3 };
 }

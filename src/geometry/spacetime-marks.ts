@@ -1,11 +1,11 @@
 /** What the diagram reads from the marks of an event. */
-import { KEY_MARKS, Mark } from '../sim/types.ts';
+import { KEY_EVENT_MARKS, EventMark } from '../sim/types.ts';
 
 interface Marked {
   readonly marks: number;
 }
 
 /** commitIndex grew in it. */
-export const isCommit = ({ marks }: Marked): boolean => (marks & Mark.commit) !== 0;
+export const isCommitEvent = ({ marks }: Marked): boolean => (marks & EventMark.commit) !== 0;
 /** Worth a stop: see `KEY_MARKS`. */
-export const isKey = ({ marks }: Marked): boolean => (marks & KEY_MARKS) !== 0;
+export const isKeyEvent = ({ marks }: Marked): boolean => (marks & KEY_EVENT_MARKS) !== 0;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clientMiddle, diagramLayout } from './spacetime-rows.ts';
+import { clientLineY, diagramLayout } from './spacetime-rows.ts';
 
 test('five servers on a desk have the rows of the design', () => {
   const { row, token, bullet } = diagramLayout(5, 640, false);
@@ -16,7 +16,7 @@ test('all rows fit as long as they can be read, then they are scrolled to', () =
 test('the client has its row below the servers, inside', () => {
   for (const compact of [false, true]) {
     const layout = diagramLayout(5, 640, compact);
-    const y = clientMiddle(layout, 5);
+    const y = clientLineY(layout, 5);
     expect(y).toBeGreaterThan(5 * layout.row);
     expect(layout.header + y).toBeLessThan(layout.height);
   }

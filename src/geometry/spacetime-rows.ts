@@ -23,7 +23,7 @@ export interface DiagramLayout {
 }
 
 /** Stands for the client where a server's id stands. */
-export const CLIENT = 0;
+export const CLIENT_ROW_ID = 0;
 
 const MOST_ROW = 108;
 /** On a tall screen rows need not stay at the top. */
@@ -66,19 +66,19 @@ export function diagramLayout(
 }
 
 /** y of the client's line, below the rows of so many servers; below it is room for words. */
-export const clientMiddle = ({ row, clientRow }: Pick<DiagramLayout, 'row' | 'clientRow'>, servers: number): number =>
+export const clientLineY = ({ row, clientRow }: Pick<DiagramLayout, 'row' | 'clientRow'>, servers: number): number =>
   servers * row + clientRow / 3;
 
 /** How many clients get a row: they take up to a third of the height. */
-export const clientRowsIn = (height: number, clients: number): number =>
+export const clientRowCount = (height: number, clients: number): number =>
   Math.min(clients, Math.max(2, Math.floor(height / 3 / CLIENT_ROW)));
 
 /** y at which the messages of a client begin and end: the top of its bars. Undefined while it is folded. */
-export function clientLevel(layout: DiagramLayout, servers: number, client: number): number | undefined {
+export function clientMessageY(layout: DiagramLayout, servers: number, client: number): number | undefined {
   const { clients, clientRow, row } = layout;
-  if (clients.length === 0) return clientMiddle(layout, servers);
+  if (clients.length === 0) return clientLineY(layout, servers);
   return clients.includes(client) ? servers * row + (clients.indexOf(client) + 1 / 6) * clientRow : undefined;
 }
 
 /** y of the middle of a row that is the i-th from the top, below the header. */
-export const middleOf = (place: number, row: number): number => (place + 0.5) * row;
+export const diagramRowY = (place: number, row: number): number => (place + 0.5) * row;

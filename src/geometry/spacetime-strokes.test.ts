@@ -1,9 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import type { Stroke } from '../sim/index.ts';
-import { type PlaceInput, placeStrokes, strokeAt, strokeCrosses, strokePaths } from './spacetime-strokes.ts';
+import type { TimelineMessage } from '../sim/index.ts';
+import {
+  type StrokePlacementInput,
+  placeStrokes,
+  placedStrokeAt,
+  strokeCrosses,
+  strokePaths,
+} from './spacetime-strokes.ts';
 
 // A pixel is 100 microseconds, a row 100 pixels.
-const stroke = (changes: Partial<Stroke>): Stroke => ({
+const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   id: 1,
   from: 1,
   to: 2,
@@ -17,7 +23,7 @@ const stroke = (changes: Partial<Stroke>): Stroke => ({
   endedBy: 9,
   ...changes,
 });
-const place = (strokes: readonly Stroke[], changes: Partial<PlaceInput> = {}) =>
+const place = (strokes: readonly TimelineMessage[], changes: Partial<StrokePlacementInput> = {}) =>
   placeStrokes({
     strokes,
     base: 0,
@@ -97,7 +103,7 @@ describe('paths', () => {
 
 test('a pointer means the message that is nearest, and none that is far', () => {
   const { strokes } = place([stroke({ id: 1 }), stroke({ id: 2, sentAt: 4000, endAt: 14_000 })]);
-  expect(strokeAt(strokes, { x: 62, y: 100 }, 14)?.stroke.id).toBe(1);
-  expect(strokeAt(strokes, { x: 88, y: 100 }, 14)?.stroke.id).toBe(2);
-  expect(strokeAt(strokes, { x: 300, y: 100 }, 14)).toBeNull();
+  expect(placedStrokeAt(strokes, { x: 62, y: 100 }, 14)?.stroke.id).toBe(1);
+  expect(placedStrokeAt(strokes, { x: 88, y: 100 }, 14)?.stroke.id).toBe(2);
+  expect(placedStrokeAt(strokes, { x: 300, y: 100 }, 14)).toBeNull();
 });

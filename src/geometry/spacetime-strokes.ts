@@ -1,32 +1,32 @@
 /** Messages of the space-time diagram: where each runs, which routine is folded, what the pointer means. */
 import { least } from 'd3';
-import type { Micros, Stroke } from '../sim/index.ts';
+import type { Micros, TimelineMessage } from '../sim/index.ts';
 import { crossesPath } from './paths.ts';
 import { distanceToSegment, type Point } from './plane.ts';
 import { type FoldedRounds, foldRounds, roundsAreClose } from './rounds.ts';
 import {
   endOfLost,
-  isRoutine,
-  lookOf,
+  isHeartbeatTraffic,
+  strokeStyleOf,
   type StopY,
   StrokeGroups,
-  type StrokeLook,
+  type StrokeStyle,
   type StrokePath,
 } from './timeline-strokes.ts';
 
 export interface PlacedStroke {
-  readonly stroke: Stroke;
+  readonly stroke: TimelineMessage;
   readonly a: Point;
   readonly b: Point;
-  readonly look: StrokeLook;
+  readonly look: StrokeStyle;
 }
 export interface PlacedStrokes {
   readonly strokes: readonly PlacedStroke[];
   /** Heartbeat rounds that are folded. */
   readonly rounds: FoldedRounds;
 }
-export interface PlaceInput {
-  readonly strokes: readonly Stroke[];
+export interface StrokePlacementInput {
+  readonly strokes: readonly TimelineMessage[];
   /** Time at x = 0. */
   readonly base: Micros;
   readonly scale: number;
@@ -44,16 +44,25 @@ const CROSS = 4;
 /** A held message has no end yet: it leaves its row and waits so many pixels on. */
 const HELD = 24;
 
-export function placeStrokes({ strokes, base, scale, rowY, stopY, fold, tick, next }: PlaceInput): PlacedStrokes {
+export function placeStrokes({
+  strokes,
+  base,
+  scale,
+  rowY,
+  stopY,
+  fold,
+  tick,
+  next,
+}: StrokePlacementInput): PlacedStrokes {
   const close = roundsAreClose(strokes, scale);
   const placed: PlacedStroke[] = [];
-  const beats: Stroke[] = [];
+  const beats: TimelineMessage[] = [];
   for (const stroke of strokes) {
     const y0 = rowY(stroke.from, stroke.client);
     const y1 = rowY(stroke.to, stroke.client);
     if (y0 === undefined || y1 === undefined) continue;
     const x0 = (stroke.sentAt - base) * scale;
-    if ((fold || close) && isRoutine(stroke.kind)) {
+    if ((fold || close) && isHeartbeatTraffic(stroke.kind)) {
       if (stroke.kind === 'heartbeat') beats.push(stroke);
       continue;
     }
@@ -62,7 +71,7 @@ export function placeStrokes({ strokes, base, scale, rowY, stopY, fold, tick, ne
       ? (stroke.endAt - base) * scale
       : Math.max(x0 + HELD, next === null ? 0 : (next - base) * scale);
     const y = lost ? endOfLost(lost, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
-    placed.push({ stroke, a: { x: x0, y: y0 }, b: { x: x1, y }, look: lost ? 'lost' : lookOf(stroke.kind) });
+    placed.push({ stroke, a: { x: x0, y: y0 }, b: { x: x1, y }, look: lost ? 'lost' : strokeStyleOf(stroke.kind) });
   }
   const x = (at: Micros) => (at - base) * scale;
   return { strokes: placed, rounds: foldRounds(beats, x, rowY, tick) };
@@ -83,7 +92,7 @@ export const strokeCrosses = (strokes: readonly PlacedStroke[]): string =>
   );
 
 /** The message that a pointer at `p` means, within so many pixels; of equals the one that ends last. */
-export function strokeAt(strokes: readonly PlacedStroke[], p: Point, reach: number): PlacedStroke | null {
+export function placedStrokeAt(strokes: readonly PlacedStroke[], p: Point, reach: number): PlacedStroke | null {
   const near = strokes.filter(({ a, b }) => distanceToSegment(p, a, b) <= reach);
   return least(near, ({ a, b }) => distanceToSegment(p, a, b)) ?? null;
 }

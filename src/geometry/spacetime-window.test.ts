@@ -1,35 +1,35 @@
 import { describe, expect, test } from 'vitest';
-import { fitted, following, NOW_SHARE, panned, tilingOf, zoomed } from './spacetime-window.ts';
+import { fitWindow, windowFollowing, NOW_SHARE, panWindow, tilingOf, zoomWindow } from './spacetime-window.ts';
 
 const MS = 1000;
 const window = { from: 1000 * MS, span: 100 * MS };
 
 test('the window that follows has the present at its place', () => {
-  const { from, span } = following(2000 * MS, 50 * MS);
+  const { from, span } = windowFollowing(2000 * MS, 50 * MS);
   expect((2000 * MS - from) / span).toBeCloseTo(NOW_SHARE);
 });
 
 describe('zooming', () => {
   test.each([0.5, 2, 3.7])('by %f keeps the time under the pointer where it is', (factor) => {
     const at = 1030 * MS;
-    const next = zoomed(window, at, factor);
+    const next = zoomWindow(window, at, factor);
     expect(next.span).toBeCloseTo(window.span * factor);
     expect((at - next.from) / next.span).toBeCloseTo((at - window.from) / window.span);
   });
 
   test('ends where a window would hold nothing, or more than any run', () => {
-    expect(zoomed(window, 0, 1e-9).span).toBe(4000);
-    expect(zoomed(window, 0, 1e9).span).toBe(700_000_000);
+    expect(zoomWindow(window, 0, 1e-9).span).toBe(4000);
+    expect(zoomWindow(window, 0, 1e9).span).toBe(700_000_000);
   });
 });
 
 test('panning ends where the run begins', () => {
-  expect(panned(window, 20 * MS)).toEqual({ from: 1020 * MS, span: window.span });
-  expect(panned(window, -5000 * MS).from).toBe(-NOW_SHARE * window.span);
+  expect(panWindow(window, 20 * MS)).toEqual({ from: 1020 * MS, span: window.span });
+  expect(panWindow(window, -5000 * MS).from).toBe(-NOW_SHARE * window.span);
 });
 
 test('what is fitted lies inside, with room at both sides', () => {
-  const { from, span } = fitted(1100 * MS, 1300 * MS);
+  const { from, span } = fitWindow(1100 * MS, 1300 * MS);
   expect(from).toBeLessThan(1100 * MS);
   expect(from + span).toBeGreaterThan(1300 * MS);
   expect(1100 * MS - from).toBeCloseTo(from + span - 1300 * MS);

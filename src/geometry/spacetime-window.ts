@@ -21,25 +21,25 @@ const SHORTEST_TILE = 1000;
 const clampSpan = (span: Micros): Micros => Math.max(LEAST_SPAN, Math.min(MOST_SPAN, span));
 
 /** The window that has `now` at its usual place. */
-export const following = (now: Micros, span: Micros): TimeWindow => {
+export const windowFollowing = (now: Micros, span: Micros): TimeWindow => {
   const clamped = clampSpan(span);
   return { from: now - NOW_SHARE * clamped, span: clamped };
 };
 
 /** Slid by so much time; nothing lies before the start of a run. */
-export const panned = ({ from, span }: TimeWindow, by: Micros): TimeWindow => ({
+export const panWindow = ({ from, span }: TimeWindow, by: Micros): TimeWindow => ({
   from: Math.max(-NOW_SHARE * span, from + by),
   span,
 });
 
 /** Wider by a factor, or narrower below 1; the time `at` keeps its place. */
-export function zoomed({ from, span }: TimeWindow, at: Micros, factor: number): TimeWindow {
+export function zoomWindow({ from, span }: TimeWindow, at: Micros, factor: number): TimeWindow {
   const wider = clampSpan(span * factor);
-  return panned({ from: at - ((at - from) * wider) / span, span: wider }, 0);
+  return panWindow({ from: at - ((at - from) * wider) / span, span: wider }, 0);
 }
 
 /** The window in which `from` and `to` are both seen. */
-export function fitted(from: Micros, to: Micros): TimeWindow {
+export function fitWindow(from: Micros, to: Micros): TimeWindow {
   const span = clampSpan((to - from) / (1 - 2 * PADDING));
   return { from: (from + to - span) / 2, span };
 }

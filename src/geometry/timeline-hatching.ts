@@ -2,16 +2,16 @@
 import { pairs } from 'd3';
 import type { ServerId } from '../raft/types.ts';
 import type { Micros } from '../sim/types.ts';
-import type { Stretch } from './timeline-rows.ts';
+import type { ScaledTimeRange } from './timeline-rows.ts';
 import type { StopY } from './timeline-strokes.ts';
 
-export interface CutFacts {
+export interface LinkCutInterval {
   readonly at: Micros;
   /** Infinity while it lasts. */
   readonly until: Micros;
   readonly sides: readonly (readonly ServerId[])[];
 }
-export interface Band {
+export interface TimelineBand {
   readonly at: Micros;
   readonly until: Micros;
   /** Middle of the band: the line between two rows. */
@@ -24,7 +24,11 @@ const BEYOND = 0.64;
 export const bandHeight = (row: number): number => (row >= 33 ? 8 : 6);
 
 /** The bands between the shown rows; row i begins at i * row pixels. */
-export function bandsOf(cuts: readonly CutFacts[], rows: readonly ServerId[], row: number): readonly Band[] {
+export function partitionBandsOf(
+  cuts: readonly LinkCutInterval[],
+  rows: readonly ServerId[],
+  row: number,
+): readonly TimelineBand[] {
   return cuts.flatMap(({ at, until, sides }) => {
     const sideOf = rows.map((server) => sides.findIndex((side) => side.includes(server)));
     if (sideOf.includes(-1)) return [];
@@ -37,8 +41,8 @@ export function bandsOf(cuts: readonly CutFacts[], rows: readonly ServerId[], ro
 
 /** The part of a band within a stretch, in pixels from its start; null when there is none. */
 export function bandSpan(
-  band: Band,
-  { from, to, scale }: Stretch,
+  band: TimelineBand,
+  { from, to, scale }: ScaledTimeRange,
 ): { readonly x: number; readonly width: number } | null {
   const start = Math.max(band.at, from);
   const end = Math.min(band.until, to);
@@ -46,7 +50,7 @@ export function bandSpan(
 }
 
 /** What is cut ends at the edge of the first band that it meets; where none is drawn, just beyond its sender's row. */
-export function stopAtBands(bands: readonly Band[], row: number): StopY {
+export function stopAtBands(bands: readonly TimelineBand[], row: number): StopY {
   const edge = bandHeight(row) / 2 + 3;
   return (fromY, toY, at) => {
     const down = toY > fromY;

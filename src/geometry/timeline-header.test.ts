@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { crowded, type HeaderMark, headerSides, shownMarks, textWidth, wordsSpan } from './timeline-header.ts';
+import {
+  findCrowdedMarks,
+  type HeaderMark,
+  headerSides,
+  chooseVisibleMarks,
+  headerTextWidth,
+  headerLabelSpan,
+} from './timeline-header.ts';
 
 const mark = (key: number, x: number, interest = 1, width = 60): HeaderMark => ({ key, x, width, interest });
 
@@ -27,7 +34,7 @@ describe('words above the timeline', () => {
         const sides = headerSides(all);
         const texts = all.flatMap((one) => {
           const side = sides.get(one.key)!;
-          return side === 'none' ? [] : [wordsSpan(one, side)];
+          return side === 'none' ? [] : [headerLabelSpan(one, side)];
         });
         for (const [i, a] of texts.entries())
           for (const b of texts.slice(i + 1)) expect(a.to <= b.from || b.to <= a.from).toBe(true);
@@ -45,23 +52,25 @@ test('no words run into the flag of the present', () => {
 });
 
 test('of marks that lie on each other the most telling is drawn', () =>
-  expect(shownMarks([mark(1, 100, 1), mark(2, 104, 5), mark(3, 120, 1)]).map(({ key }) => key)).toEqual([2, 3]));
+  expect(chooseVisibleMarks([mark(1, 100, 1), mark(2, 104, 5), mark(3, 120, 1)]).map(({ key }) => key)).toEqual([
+    2, 3,
+  ]));
 
 test('longer words are wider', () => {
-  expect(textWidth('S4 times out')).toBeGreaterThan(textWidth('S4 leads'));
-  expect(textWidth('Partition')).toBeGreaterThan(45);
-  expect(textWidth('Partition')).toBeLessThan(75);
+  expect(headerTextWidth('S4 times out')).toBeGreaterThan(headerTextWidth('S4 leads'));
+  expect(headerTextWidth('Partition')).toBeGreaterThan(45);
+  expect(headerTextWidth('Partition')).toBeLessThan(75);
 });
 
 test('more than ten side by side are a crowd, whatever stands alone is none', () => {
   const eleven = Array.from({ length: 11 }, (_, i) => 100 + 65 * i);
-  expect([...crowded([...eleven, 5000])]).toEqual(eleven);
-  expect(crowded(eleven.slice(1)).size).toBe(0);
+  expect([...findCrowdedMarks([...eleven, 5000])]).toEqual(eleven);
+  expect(findCrowdedMarks(eleven.slice(1)).size).toBe(0);
 });
 
 test('words stand over marks of a crowd', () => {
   const [crash, ...crowd] = [mark(1, 100, 6), mark(2, 80, 0, 0), mark(3, 120, 0, 0)];
   expect(headerSides([crash!, ...crowd]).get(1)).toBe('left');
-  expect(wordsSpan(crash!, 'left').to).toBeLessThan(100);
-  expect(wordsSpan(crash!, 'right').from).toBeGreaterThan(100);
+  expect(headerLabelSpan(crash!, 'left').to).toBeLessThan(100);
+  expect(headerLabelSpan(crash!, 'right').from).toBeGreaterThan(100);
 });

@@ -8,14 +8,14 @@ export interface HeaderMark {
   /** Higher is more telling; marks of 0 give way to words. */
   readonly interest: number;
 }
-export type Side = 'left' | 'right' | 'none';
+export type HeaderLabelSide = 'left' | 'right' | 'none';
 
 /** Half a mark, and the gap between a mark and its text or the next thing. */
 const MARK = 8;
 const GAP = 4;
 
 /** A stretch in which no words may stand: that of the flag of the present. */
-export interface Obstacle {
+export interface HeaderObstacle {
   readonly from: number;
   readonly to: number;
 }
@@ -24,28 +24,31 @@ export interface Obstacle {
  * A side for every mark's text; marks themselves are obstacles for texts. The left comes first: that is the past, where
  * a new mark at the now-line has room at once, and nothing hops while time goes on.
  */
-export function headerSides(marks: readonly HeaderMark[], obstacle: Obstacle | null = null): ReadonlyMap<number, Side> {
-  const taken: (Obstacle & { readonly key: number })[] = obstacle ? [{ ...obstacle, key: -1 }] : [];
+export function headerSides(
+  marks: readonly HeaderMark[],
+  obstacle: HeaderObstacle | null = null,
+): ReadonlyMap<number, HeaderLabelSide> {
+  const taken: (HeaderObstacle & { readonly key: number })[] = obstacle ? [{ ...obstacle, key: -1 }] : [];
   for (const { key, x, interest } of marks) if (interest > 0) taken.push({ from: x - MARK, to: x + MARK, key });
   const isFree = (from: number, to: number, key: number) =>
     taken.every((other) => other.key === key || other.to + GAP <= from || other.from >= to + GAP);
 
-  const sides = new Map<number, Side>();
+  const sides = new Map<number, HeaderLabelSide>();
   for (const mark of byInterest(marks)) {
     const order: readonly ('left' | 'right')[] = mark.width > 0 ? ['left', 'right'] : [];
     const side =
       order.find((side) => {
-        const { from, to } = wordsSpan(mark, side);
+        const { from, to } = headerLabelSpan(mark, side);
         return isFree(from, to, mark.key);
       }) ?? 'none';
     sides.set(mark.key, side);
-    if (side !== 'none') taken.push({ ...wordsSpan(mark, side), key: -1 });
+    if (side !== 'none') taken.push({ ...headerLabelSpan(mark, side), key: -1 });
   }
   return sides;
 }
 
 /** Where the words of a mark stand; the mark itself where it has none. */
-export function wordsSpan({ x, width }: HeaderMark, side: Side): Obstacle {
+export function headerLabelSpan({ x, width }: HeaderMark, side: HeaderLabelSide): HeaderObstacle {
   if (side === 'none') return { from: x, to: x };
   return side === 'left'
     ? { from: x - MARK - GAP - width, to: x - MARK - GAP }
@@ -53,7 +56,7 @@ export function wordsSpan({ x, width }: HeaderMark, side: Side): Obstacle {
 }
 
 /** The marks that are drawn: of those that would lie on each other the most telling one. */
-export function shownMarks<M extends HeaderMark>(marks: readonly M[]): readonly M[] {
+export function chooseVisibleMarks<M extends HeaderMark>(marks: readonly M[]): readonly M[] {
   const shown: M[] = [];
   for (const mark of byInterest(marks)) if (shown.every(({ x }) => Math.abs(x - mark.x) >= MARK)) shown.push(mark);
   return shown;
@@ -67,7 +70,7 @@ const MOST = 10;
 const SIDE_BY_SIDE = 80;
 
 /** Places of marks that stand in a crowd: drawn small, so that what stands among them is seen. `xs` ascend. */
-export function crowded(xs: readonly number[]): ReadonlySet<number> {
+export function findCrowdedMarks(xs: readonly number[]): ReadonlySet<number> {
   const found = new Set<number>();
   let run: number[] = [];
   for (const x of [...xs, Infinity]) {
@@ -81,7 +84,7 @@ export function crowded(xs: readonly number[]): ReadonlySet<number> {
 }
 
 /** Width of a text of 13 px in the page's typeface, near enough to keep words apart. */
-export function textWidth(text: string, size = 13): number {
+export function headerTextWidth(text: string, size = 13): number {
   let em = 0;
   for (const letter of text) em += /[ijltfr.,' ]/.test(letter) ? 0.33 : /[mwMW×]/.test(letter) ? 0.88 : 0.58;
   return em * size;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Stroke } from '../sim/index.ts';
-import { strokeAt } from './timeline-hit.ts';
+import type { TimelineMessage } from '../sim/index.ts';
+import { timelineStrokeAt } from './timeline-hit.ts';
 
-const stroke = (id: number, changes: Partial<Stroke> = {}): Stroke => ({
+const stroke = (id: number, changes: Partial<TimelineMessage> = {}): TimelineMessage => ({
   id,
   from: 1,
   to: 2,
@@ -17,8 +17,8 @@ const stroke = (id: number, changes: Partial<Stroke> = {}): Stroke => ({
   ...changes,
 });
 const rowY = (server: number) => (server <= 3 ? server * 40 : undefined);
-const at = (strokes: readonly Stroke[], x: number, y: number, scale = 1) =>
-  strokeAt(strokes, { x, y }, (time) => time * scale, rowY, scale);
+const at = (strokes: readonly TimelineMessage[], x: number, y: number, scale = 1) =>
+  timelineStrokeAt(strokes, { x, y }, (time) => time * scale, rowY, scale);
 
 test('the nearest line within reach is meant, and where on its way', () => {
   const strokes = [stroke(1), stroke(2, { sentAt: 30, endAt: 130 })];

@@ -1,22 +1,22 @@
 /** Which message of the timeline a pointer means. */
 import type { ServerId } from '../raft/types.ts';
-import type { Micros, Stroke } from '../sim/index.ts';
-import { distanceToSegment, nearestShare, type Point } from './plane.ts';
+import type { Micros, TimelineMessage } from '../sim/index.ts';
+import { distanceToSegment, nearestFraction, type Point } from './plane.ts';
 import { roundsAreClose, type RowY } from './rounds.ts';
-import { isRoutine } from './timeline-strokes.ts';
+import { isHeartbeatTraffic } from './timeline-strokes.ts';
 
 /** A line is meant within so many pixels. */
 const REACH = 6;
 
 interface StrokeHit {
-  readonly stroke: Stroke;
+  readonly stroke: TimelineMessage;
   /** How far along its way, 0 where it was sent to 1 where it ended. */
   readonly share: number;
 }
 
 /** The message whose line lies nearest to a point of the rows, null when none is within reach. `x` maps times to pixels. */
-export function strokeAt(
-  strokes: readonly Stroke[],
+export function timelineStrokeAt(
+  strokes: readonly TimelineMessage[],
   point: Point,
   x: (at: Micros) => number,
   rowY: RowY,
@@ -27,13 +27,13 @@ export function strokeAt(
   let least = REACH;
   for (const stroke of strokes) {
     // What is drawn as a tick has no line.
-    if (folded && isRoutine(stroke.kind)) continue;
+    if (folded && isHeartbeatTraffic(stroke.kind)) continue;
     const ends = endsOf(stroke, x, rowY);
     if (!ends) continue;
     const away = distanceToSegment(point, ...ends);
     if (away >= least) continue;
     least = away;
-    best = { stroke, share: nearestShare(point, ...ends) };
+    best = { stroke, share: nearestFraction(point, ...ends) };
   }
   return best;
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { overviewBands, overviewMarks, overviewSpan } from './timeline-overview.ts';
-import type { Piece } from './timeline-rows.ts';
+import type { RolePiece } from './timeline-rows.ts';
 
-const piece = (at: number, role: Piece['role'], term: number): Piece => ({ at, role, term, status: 'up' });
+const piece = (at: number, role: RolePiece['role'], term: number): RolePiece => ({ at, role, term, status: 'up' });
 
 describe('the span of the line', () => {
   test('holds the run and leaves less than a fifth of the line empty', () =>

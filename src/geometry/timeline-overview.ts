@@ -1,7 +1,7 @@
 /** The whole run on one line: who led, and what happened, as much of it as the pixels can tell. */
 import type { Term } from '../raft/types.ts';
 import type { Micros } from '../sim/types.ts';
-import type { Piece } from './timeline-rows.ts';
+import type { RolePiece } from './timeline-rows.ts';
 
 /** Steps in which the line grows longer, so that it is not drawn anew with every event: four to the doubling. */
 const STEPS = 4;
@@ -21,7 +21,7 @@ interface OverviewBand {
 }
 
 /** Stretches of one term, with a leader or without; what is narrower than a pixel goes with what comes before it. */
-export function overviewBands(pieces: readonly Piece[], end: Micros, scale: number): readonly OverviewBand[] {
+export function overviewBands(pieces: readonly RolePiece[], end: Micros, scale: number): readonly OverviewBand[] {
   const bands: OverviewBand[] = [];
   pieces.forEach(({ at, role, term }, i) => {
     const x = at * scale;
@@ -37,11 +37,11 @@ export function overviewBands(pieces: readonly Piece[], end: Micros, scale: numb
 }
 
 /** Kinds of marks on the line: each has its own height, so that few hide others. */
-export type OverviewKind = 'election' | 'fault' | 'act' | 'write' | 'commit' | 'violation';
+export type OverviewMarkKind = 'election' | 'fault' | 'act' | 'write' | 'commit' | 'violation';
 
 interface OverviewMark {
   readonly x: number;
-  readonly kind: OverviewKind;
+  readonly kind: OverviewMarkKind;
 }
 
 /** Marks of one kind stand at least so many pixels apart; acts that break nothing leave room for what does. */
@@ -49,10 +49,10 @@ const APART = 3;
 const ACTS_APART = 7;
 
 export function overviewMarks(
-  marks: readonly { readonly at: Micros; readonly kind: OverviewKind }[],
+  marks: readonly { readonly at: Micros; readonly kind: OverviewMarkKind }[],
   scale: number,
 ): readonly OverviewMark[] {
-  const last = new Map<OverviewKind, number>();
+  const last = new Map<OverviewMarkKind, number>();
   const shown: OverviewMark[] = [];
   for (const { at, kind } of marks) {
     const x = at * scale;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { joinPieces, leaderPieces, type Piece, pieceAt, rowPicture } from './timeline-rows.ts';
+import { joinPieces, leaderPieces, type RolePiece, pieceAt, layOutRow } from './timeline-rows.ts';
 
-const piece = (at: number, changes: Partial<Piece> = {}): Piece => ({
+const piece = (at: number, changes: Partial<RolePiece> = {}): RolePiece => ({
   at,
   role: 'follower',
   term: 1,
@@ -12,7 +12,7 @@ const stretch = { from: 100, to: 200, scale: 2 };
 
 describe('a row', () => {
   test('is clipped to its stretch', () => {
-    const { bars } = rowPicture([piece(0), piece(150, { role: 'leader' }), piece(500)], stretch);
+    const { bars } = layOutRow([piece(0), piece(150, { role: 'leader' }), piece(500)], stretch);
     expect(bars.map(({ x, width, look }) => [x, width, look])).toEqual([
       [0, 100, 'follower'],
       [100, 100, 'leader'],
@@ -20,15 +20,15 @@ describe('a row', () => {
   });
 
   test('ends at its stretch when nothing follows', () =>
-    expect(rowPicture([piece(180)], stretch).bars).toMatchObject([{ x: 160, width: 40 }]));
+    expect(layOutRow([piece(180)], stretch).bars).toMatchObject([{ x: 160, width: 40 }]));
 
   test('shows nothing of pieces before and after', () =>
-    expect(rowPicture([piece(0), piece(50), piece(300)], { from: 200, to: 250, scale: 1 }).bars).toMatchObject([
+    expect(layOutRow([piece(0), piece(50), piece(300)], { from: 200, to: 250, scale: 1 }).bars).toMatchObject([
       { x: 0, width: 50 },
     ]));
 
   test('has a bullet where the term changes, not where only the role does', () => {
-    const { bullets } = rowPicture(
+    const { bullets } = layOutRow(
       [piece(0), piece(120, { term: 2, role: 'candidate' }), piece(140, { term: 2, role: 'leader' })],
       stretch,
     );
@@ -36,13 +36,13 @@ describe('a row', () => {
   });
 
   test('has no bullet for what held before the stretch', () =>
-    expect(rowPicture([piece(0), piece(50, { term: 2 })], stretch).bullets).toEqual([]));
+    expect(layOutRow([piece(0), piece(50, { term: 2 })], stretch).bullets).toEqual([]));
 
   test('begins the run with a bullet', () =>
-    expect(rowPicture([piece(0, { term: 0 })], { from: 0, to: 10, scale: 1 }).bullets).toHaveLength(1));
+    expect(layOutRow([piece(0, { term: 0 })], { from: 0, to: 10, scale: 1 }).bullets).toHaveLength(1));
 
   test('signs crash, restart, pause and resume; the bar is a gap or hatched', () => {
-    const { bars, signs } = rowPicture(
+    const { bars, signs } = layOutRow(
       [
         piece(0),
         piece(110, { status: 'down' }),
@@ -58,7 +58,7 @@ describe('a row', () => {
   });
 
   test('keeps two changes at one instant apart from bars without width', () => {
-    const { bars, bullets } = rowPicture([piece(0), piece(150, { term: 2 }), piece(150, { term: 3 })], stretch);
+    const { bars, bullets } = layOutRow([piece(0), piece(150, { term: 2 }), piece(150, { term: 3 })], stretch);
     expect(bars).toHaveLength(2);
     expect(bullets.map(({ term }) => term)).toEqual([2, 3]);
   });

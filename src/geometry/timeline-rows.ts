@@ -4,36 +4,36 @@ import type { RoleName, ServerId, Term } from '../raft/types.ts';
 import type { Micros } from '../sim/types.ts';
 
 /** Holds from `at` to the next piece of the same row. */
-export interface Piece {
+export interface RolePiece {
   readonly at: Micros;
   readonly role: RoleName;
   readonly term: Term;
   readonly status: 'up' | 'down' | 'paused';
 }
-export interface Stretch {
+export interface ScaledTimeRange {
   readonly from: Micros;
   readonly to: Micros;
   /** Pixels per microsecond; x is measured from `from`. */
   readonly scale: number;
 }
-export interface Bar {
+export interface RoleBar {
   readonly x: number;
   readonly width: number;
   readonly look: RoleName | 'down' | 'paused';
   readonly term: Term;
   /** The role that a paused server keeps. */
-  readonly role: Piece['role'];
+  readonly role: RolePiece['role'];
 }
 interface RowPicture {
-  readonly bars: readonly Bar[];
-  readonly bullets: readonly { readonly x: number; readonly term: Term; readonly role: Piece['role'] }[];
+  readonly bars: readonly RoleBar[];
+  readonly bullets: readonly { readonly x: number; readonly term: Term; readonly role: RolePiece['role'] }[];
   readonly signs: readonly { readonly x: number; readonly kind: 'crash' | 'restart' | 'pause' | 'resume' }[];
 }
 
 /** The picture of one row within a stretch; pieces may begin before it and end after it. */
-export function rowPicture(pieces: readonly Piece[], { from, to, scale }: Stretch): RowPicture {
-  const bars: Bar[] = [];
-  const bullets: { x: number; term: Term; role: Piece['role'] }[] = [];
+export function layOutRow(pieces: readonly RolePiece[], { from, to, scale }: ScaledTimeRange): RowPicture {
+  const bars: RoleBar[] = [];
+  const bullets: { x: number; term: Term; role: RolePiece['role'] }[] = [];
   const signs: { x: number; kind: 'crash' | 'restart' | 'pause' | 'resume' }[] = [];
   pieces.forEach((piece, i) => {
     const start = Math.max(piece.at, from);
@@ -54,7 +54,10 @@ export function rowPicture(pieces: readonly Piece[], { from, to, scale }: Stretc
   return { bars, bullets, signs };
 }
 
-function signBetween(before: Piece['status'], after: Piece['status']): RowPicture['signs'][number]['kind'] | null {
+function signBetween(
+  before: RolePiece['status'],
+  after: RolePiece['status'],
+): RowPicture['signs'][number]['kind'] | null {
   if (before === after) return null;
   if (after === 'down') return 'crash';
   if (after === 'paused') return 'pause';
@@ -62,18 +65,18 @@ function signBetween(before: Piece['status'], after: Piece['status']): RowPictur
 }
 
 /** The piece that holds at a time, undefined before the first. */
-export const pieceAt = <P extends Piece>(pieces: readonly P[], at: Micros): P | undefined =>
+export const pieceAt = <P extends RolePiece>(pieces: readonly P[], at: Micros): P | undefined =>
   pieces[byTime.right(pieces, at) - 1];
 
 /** The first piece that begins after a time, undefined after the last. */
-export const pieceAfter = <P extends Piece>(pieces: readonly P[], at: Micros): P | undefined =>
+export const pieceAfter = <P extends RolePiece>(pieces: readonly P[], at: Micros): P | undefined =>
   pieces[byTime.right(pieces, at)];
 
-const byTime = bisector((piece: Piece) => piece.at);
+const byTime = bisector((piece: RolePiece) => piece.at);
 
 /** Pieces of stretches that follow each other become one row's pieces again: a piece that only repeats is left out. */
-export function joinPieces(parts: readonly (readonly Piece[])[]): readonly Piece[] {
-  const joined: Piece[] = [];
+export function joinPieces(parts: readonly (readonly RolePiece[])[]): readonly RolePiece[] {
+  const joined: RolePiece[] = [];
   for (const piece of parts.flat()) {
     const last = joined.at(-1);
     if (last && piece.at < last.at) continue;
@@ -85,12 +88,12 @@ export function joinPieces(parts: readonly (readonly Piece[])[]): readonly Piece
 
 /** Who led when, as one row: the leader of the highest term that is up, or a follower's piece of the highest term. */
 export function leaderPieces(
-  tracks: readonly { readonly server: ServerId; readonly pieces: readonly Piece[] }[],
-): readonly (Piece & { readonly server: ServerId })[] {
+  tracks: readonly { readonly server: ServerId; readonly pieces: readonly RolePiece[] }[],
+): readonly (RolePiece & { readonly server: ServerId })[] {
   const times = sort(new Set(tracks.flatMap(({ pieces }) => pieces.map(({ at }) => at))));
-  const pieces: (Piece & { server: ServerId })[] = [];
+  const pieces: (RolePiece & { server: ServerId })[] = [];
   for (const at of times) {
-    let best: { server: ServerId; term: Term; role: Piece['role'] } = { server: 0, term: 0, role: 'follower' };
+    let best: { server: ServerId; term: Term; role: RolePiece['role'] } = { server: 0, term: 0, role: 'follower' };
     for (const { server, pieces: own } of tracks) {
       const piece = pieceAt(own, at);
       if (!piece || piece.status !== 'up') continue;

@@ -9,9 +9,9 @@ import {
   timeAt,
   zoomedOrigin,
 } from './timeline-standing.ts';
-import { CLOSEST, timeScale } from './timeline-window.ts';
+import { DEFAULT_WINDOW_STEP, timeScale } from './timeline-window.ts';
 
-const time = timeScale(CLOSEST, 904);
+const time = timeScale(DEFAULT_WINDOW_STEP, 904);
 const second = 1_000_000;
 
 describe('the window', () => {

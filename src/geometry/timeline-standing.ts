@@ -11,7 +11,7 @@ const LANDING = 0.3;
 const INSET = 16;
 
 /** How far the run reaches. */
-export interface Reach {
+export interface RunExtent {
   readonly now: Micros;
   /** The end of what is known; never before now. */
   readonly end: Micros;
@@ -26,7 +26,7 @@ export const timeAt = (x: number, origin: Micros, { nowX, scale }: Scale): Micro
 export const placeOf = (at: Micros, origin: Micros, { nowX, scale }: Scale): number => nowX + (at - origin) * scale;
 
 /** The present pushes the window ahead, moves freely within it, and is fetched back when it has gone out to the left. */
-export function followedOrigin(before: Micros, { now, end }: Reach, time: Scale): Micros {
+export function followedOrigin(before: Micros, { now, end }: RunExtent, time: Scale): Micros {
   const origin = Math.min(before, end);
   if (now >= origin) return now;
   if (now >= leftEdge(origin, time)) return origin;

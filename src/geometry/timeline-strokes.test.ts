@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { bandsOf, bandSpan, stopAtBands } from './timeline-hatching.ts';
-import type { Stroke } from '../sim/index.ts';
-import { strokePicture } from './timeline-strokes.ts';
+import { partitionBandsOf, bandSpan, stopAtBands } from './timeline-hatching.ts';
+import type { TimelineMessage } from '../sim/index.ts';
+import { layOutTileStrokes } from './timeline-strokes.ts';
 
 const stretch = { from: 0, to: 1000, scale: 1 };
 const rowY = (server: number) => (server >= 1 && server <= 5 ? server * 40 - 20 : undefined);
 let id = 0;
-const stroke = (changes: Partial<Stroke>): Stroke => ({
+const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   id: ++id,
   from: 1,
   to: 2,
@@ -20,7 +20,7 @@ const stroke = (changes: Partial<Stroke>): Stroke => ({
   endedBy: 1,
   ...changes,
 });
-const draw = (...strokes: Stroke[]) => strokePicture(strokes, stretch, rowY);
+const draw = (...strokes: TimelineMessage[]) => layOutTileStrokes(strokes, stretch, rowY);
 
 describe('strokes', () => {
   test('run from row to row and end in a dot', () =>
@@ -121,11 +121,11 @@ describe('hatching', () => {
   };
 
   test('stands between neighbouring sides', () =>
-    expect(bandsOf([cut], [1, 2, 3, 4, 5], 40)).toEqual([{ at: 200, until: Infinity, y: 80 }]));
+    expect(partitionBandsOf([cut], [1, 2, 3, 4, 5], 40)).toEqual([{ at: 200, until: Infinity, y: 80 }]));
 
   test('is left out when a side is not a run of rows', () =>
     expect(
-      bandsOf(
+      partitionBandsOf(
         [
           {
             ...cut,
@@ -141,9 +141,9 @@ describe('hatching', () => {
     ).toEqual([]));
 
   test('stands twice between three sides', () =>
-    expect(bandsOf([{ ...cut, sides: [[1, 2], [3], [4, 5]] }], [1, 2, 3, 4, 5], 40).map(({ y }) => y)).toEqual([
-      80, 120,
-    ]));
+    expect(partitionBandsOf([{ ...cut, sides: [[1, 2], [3], [4, 5]] }], [1, 2, 3, 4, 5], 40).map(({ y }) => y)).toEqual(
+      [80, 120],
+    ));
 
   test('is clipped to its stretch', () => {
     const band = { at: 200, until: 400, y: 80 };
@@ -157,7 +157,7 @@ describe('hatching', () => {
     expect(stop(180, 20, 100)).toBe(87);
     expect(stop(20, 60, 100)).toBeCloseTo(45.6);
     expect(stop(180, 60, 160)).toBeCloseTo(154.4);
-    const { paths } = strokePicture([stroke({ to: 5, end: 'cut' })], stretch, rowY, stop);
+    const { paths } = layOutTileStrokes([stroke({ to: 5, end: 'cut' })], stretch, rowY, stop);
     expect(paths[0]?.lines).toBe('M100,20L130,73');
   });
 });

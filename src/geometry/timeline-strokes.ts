@@ -1,22 +1,22 @@
 /** Messages as strokes between rows, gathered into as few paths as their looks allow. */
 import { type Path, sort } from 'd3';
-import { termOfMessage } from '../design/terms.ts';
+import { colorTermOfMessage } from '../design/terms.ts';
 import type { Term } from '../raft/types.ts';
-import type { LostWhy, MessageKind, Micros, Stroke } from '../sim/index.ts';
+import type { LossReason, MessageKind, Micros, TimelineMessage } from '../sim/index.ts';
 import { addSegment, crossesPath, newPath } from './paths.ts';
 import type { Point } from './plane.ts';
 import { type FoldedRounds, foldRounds, roundsAreClose, type RowY } from './rounds.ts';
-import type { Stretch } from './timeline-rows.ts';
+import type { ScaledTimeRange } from './timeline-rows.ts';
 
 /**
  * heavy: votes and entries; thick: snapshots; asked: how somebody would vote; light: heartbeats; answer: what answers them;
  * lost: whatever did not get through.
  */
-export type StrokeLook = 'heavy' | 'thick' | 'asked' | 'light' | 'answer' | 'lost';
+export type StrokeStyle = 'heavy' | 'thick' | 'asked' | 'light' | 'answer' | 'lost';
 
 export interface StrokePath {
   readonly key: string;
-  readonly look: StrokeLook;
+  readonly look: StrokeStyle;
   readonly term: Term;
   readonly lines: string;
   /** A dot where each arrived, as zero-length lines for round caps. */
@@ -27,7 +27,7 @@ interface StrokePicture {
   /** Where requests arrived that get no answer (CQ-3). */
   readonly ignored: readonly Point[];
   /** Where somebody asked who would vote for it, on its row. */
-  readonly asks: readonly SignPlace[];
+  readonly asks: readonly RowSign[];
   /** A cross where messages ended, one for each round and direction. */
   readonly crosses: string;
   /** Heartbeat rounds that are too close to be told apart. */
@@ -45,16 +45,16 @@ const LOST_AT = 0.6;
 const CROSS = 4;
 const TICK = 4;
 
-export function strokePicture(
-  strokes: readonly Stroke[],
-  { from, scale, to }: Stretch,
+export function layOutTileStrokes(
+  strokes: readonly TimelineMessage[],
+  { from, scale, to }: ScaledTimeRange,
   rowY: RowY,
   stopY: StopY = (fromY, toY) => (fromY + toY) / 2,
 ): StrokePicture {
   const folded = roundsAreClose(strokes, scale);
   const paths = new StrokeGroups();
   const ignored: Point[] = [];
-  const heartbeats: Stroke[] = [];
+  const heartbeats: TimelineMessage[] = [];
   const crosses = new Map<string, Point>();
 
   for (const stroke of strokes) {
@@ -63,17 +63,17 @@ export function strokePicture(
     const y1 = rowY(stroke.to);
     if (y0 === undefined) continue;
     const x0 = (stroke.sentAt - from) * scale;
-    if (folded && isRoutine(stroke.kind)) {
+    if (folded && isHeartbeatTraffic(stroke.kind)) {
       if (stroke.kind === 'heartbeat') heartbeats.push(stroke);
       continue;
     }
     if (y1 === undefined) continue;
     const lost = stroke.end !== 'arrived' && stroke.end !== 'flying';
-    const stop = lost ? endOfLost(stroke.end as LostWhy, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
+    const stop = lost ? endOfLost(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
     // A held message has no end yet: it leaves its row and waits.
     const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + 12;
     if (stroke.kind === 'stored' && !lost && x1 - x0 < STEEP) continue;
-    const look = lost ? 'lost' : lookOf(stroke.kind);
+    const look = lost ? 'lost' : strokeStyleOf(stroke.kind);
     paths.add(stroke, look, { x: x0, y: y0 }, { x: x1, y: stop }, !lost && Number.isFinite(stroke.endAt));
     if (stroke.ignored) ignored.push({ x: x1, y: y1 });
     if (lost) {
@@ -86,7 +86,7 @@ export function strokePicture(
   return {
     paths: paths.paths(),
     ignored,
-    asks: asksOf(
+    asks: preVoteSigns(
       strokes.filter(({ sentAt }) => sentAt >= from && sentAt < to),
       (at) => (at - from) * scale,
       rowY,
@@ -98,11 +98,11 @@ export function strokePicture(
 
 /** Gathers strokes by look and term. */
 export class StrokeGroups {
-  private readonly groups = new Map<string, { look: StrokeLook; term: Term; lines: Path; dots: Path }>();
+  private readonly groups = new Map<string, { look: StrokeStyle; term: Term; lines: Path; dots: Path }>();
 
   /** `arrived`: a dot tells where, unless it is ignored. */
-  add({ kind, term, ignored }: Stroke, look: StrokeLook, a: Point, b: Point, arrived: boolean): void {
-    const drawn = termOfMessage(kind, term);
+  add({ kind, term, ignored }: TimelineMessage, look: StrokeStyle, a: Point, b: Point, arrived: boolean): void {
+    const drawn = colorTermOfMessage(kind, term);
     const key = `${look} ${drawn}`;
     let group = this.groups.get(key);
     if (!group) this.groups.set(key, (group = { look, term: drawn, lines: newPath(), dots: newPath() }));
@@ -120,12 +120,12 @@ export class StrokeGroups {
 }
 
 /** Something on a server's row that belongs to a term. */
-export interface SignPlace extends Point {
+export interface RowSign extends Point {
   readonly term: Term;
 }
 
 /** In the order of time: on one row closer ones would lie on each other. */
-export function apartOnRows(signs: readonly SignPlace[], apart: number): readonly SignPlace[] {
+export function dropOverlappingSigns(signs: readonly RowSign[], apart: number): readonly RowSign[] {
   const last = new Map<number, number>();
   return signs.filter(({ x, y }) => {
     if (x - (last.get(y) ?? -Infinity) < apart) return false;
@@ -138,27 +138,31 @@ export function apartOnRows(signs: readonly SignPlace[], apart: number): readonl
 const ASKS_APART = 26;
 
 /** Where somebody asks who would vote for it, once for all that it asks; `x` maps times to pixels. */
-export function asksOf(strokes: readonly Stroke[], x: (at: Micros) => number, rowY: RowY): readonly SignPlace[] {
+export function preVoteSigns(
+  strokes: readonly TimelineMessage[],
+  x: (at: Micros) => number,
+  rowY: RowY,
+): readonly RowSign[] {
   const asked = strokes.filter(({ kind }) => kind === 'preVoteRequest');
   const signs = sort(asked, ({ sentAt }) => sentAt).flatMap(({ from, kind, term, sentAt }) => {
     const y = rowY(from);
-    return y === undefined ? [] : [{ x: x(sentAt), y, term: termOfMessage(kind, term) }];
+    return y === undefined ? [] : [{ x: x(sentAt), y, term: colorTermOfMessage(kind, term) }];
   });
-  return apartOnRows(signs, ASKS_APART);
+  return dropOverlappingSigns(signs, ASKS_APART);
 }
 
-export function endOfLost(why: LostWhy, y0: number, y1: number, stop: number): number {
+export function endOfLost(why: LossReason, y0: number, y1: number, stop: number): number {
   if (why === 'down') return y1;
   if (why === 'cut') return stop;
   return y0 + (y1 - y0) * LOST_AT;
 }
 
-export const isRoutine = (kind: MessageKind) => kind === 'heartbeat' || kind === 'stored';
+export const isHeartbeatTraffic = (kind: MessageKind) => kind === 'heartbeat' || kind === 'stored';
 
-export function lookOf(kind: MessageKind): StrokeLook {
+export function strokeStyleOf(kind: MessageKind): StrokeStyle {
   return LOOKS[kind] ?? 'heavy';
 }
-const LOOKS: Partial<Record<MessageKind, StrokeLook>> = {
+const LOOKS: Partial<Record<MessageKind, StrokeStyle>> = {
   heartbeat: 'light',
   stored: 'answer',
   mismatch: 'answer',

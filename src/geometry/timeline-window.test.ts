@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import {
-  BY_HAND,
-  CLOSEST,
+  MANUAL_WINDOW_STEP,
+  DEFAULT_WINDOW_STEP,
   niceStep,
-  roundStep,
+  heartbeatWindowStep,
   tilesAround,
   timeScale,
   timeTicks,
@@ -29,7 +29,7 @@ describe('the window', () => {
     expect(windowStep(0.5, one)).toBe(one);
     expect(windowStep(2, one)).toBe(one);
     expect(windowStep(5, one)).toBeGreaterThan(one);
-    expect(windowStep(0.05, one)).toBe(CLOSEST);
+    expect(windowStep(0.05, one)).toBe(DEFAULT_WINDOW_STEP);
   });
 
   test('coming back to a speed comes back to its width', () => {
@@ -39,8 +39,8 @@ describe('the window', () => {
 });
 
 test('a round fills at least a third of its window', () => {
-  expect(span(roundStep(50_000))).toBe(0.14);
-  expect(span(roundStep(1000))).toBe(0.007);
+  expect(span(heartbeatWindowStep(50_000))).toBe(0.14);
+  expect(span(heartbeatWindowStep(1000))).toBe(0.007);
 });
 
 describe('tiles', () => {
@@ -65,7 +65,7 @@ describe('tiles', () => {
   });
 
   test('of a manual clock leave room for each choice', () =>
-    expect(timeScale(BY_HAND, 904).scale * 1000).toBeGreaterThan(50));
+    expect(timeScale(MANUAL_WINDOW_STEP, 904).scale * 1000).toBeGreaterThan(50));
 
   test('begin with the run', () => expect(tilesAround(0, time)[0]).toBe(0));
 });

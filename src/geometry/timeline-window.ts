@@ -8,9 +8,9 @@ export const WINDOW_STEPS: readonly Micros[] = [
   70_000_000, 140_000_000, 350_000_000, 700_000_000,
 ];
 /** The step of Follow and of everything up to 0.1x; wider steps belong to faster speeds. */
-export const CLOSEST = 5;
+export const DEFAULT_WINDOW_STEP = 5;
 /** The step of a manual clock, on which one choice follows the other after a millisecond. */
-export const BY_HAND = 1;
+export const MANUAL_WINDOW_STEP = 1;
 /** A window is crossed in about so much wall time, in microseconds of simulated time at speed 1. */
 const CROSSING = 3_500_000;
 /** Where the now-line stands, as a share of the width. */
@@ -24,9 +24,14 @@ const TILES_ACROSS = 4;
 export function windowStep(speed: number, present: number | null): number {
   const wanted = CROSSING * speed;
   const now = present === null ? undefined : WINDOW_STEPS[present];
-  if (now !== undefined && present! >= CLOSEST && wanted <= now * 2.1 && (wanted >= now / 3 || present === CLOSEST))
+  if (
+    now !== undefined &&
+    present! >= DEFAULT_WINDOW_STEP &&
+    wanted <= now * 2.1 &&
+    (wanted >= now / 3 || present === DEFAULT_WINDOW_STEP)
+  )
     return present!;
-  return nearestStep(WINDOW_STEPS, Math.log(wanted), CLOSEST);
+  return nearestStep(WINDOW_STEPS, Math.log(wanted), DEFAULT_WINDOW_STEP);
 }
 
 /** By ratio: twice as wide is as far as half as wide. */
@@ -35,7 +40,7 @@ const nearestStep = bisector((width: Micros) => Math.log(width)).center;
 export const clampStep = (step: number): number => Math.max(0, Math.min(WINDOW_STEPS.length - 1, step));
 
 /** The widest step in which one round of heartbeats fills at least a third of the window. */
-export const roundStep = (interval: Micros): number =>
+export const heartbeatWindowStep = (interval: Micros): number =>
   Math.max(
     0,
     WINDOW_STEPS.findLastIndex((width) => width <= 3 * interval),
@@ -73,13 +78,13 @@ export function tilesAround(
 
 const SECOND = 1_000_000;
 
-export interface Tick {
+export interface TimeTick {
   readonly at: Micros;
   readonly text: string;
 }
 
 /** Round times in [from, to), about `spacing` pixels apart, in seconds with as many decimals as the step needs. */
-export function timeTicks(from: Micros, to: Micros, scale: number, spacing = 110): readonly Tick[] {
+export function timeTicks(from: Micros, to: Micros, scale: number, spacing = 110): readonly TimeTick[] {
   const step = niceStep(spacing / scale);
   return range(Math.ceil(from / step) * step, to, step).map((at) => ({ at, text: seconds(at, step) }));
 }

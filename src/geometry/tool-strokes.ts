@@ -1,13 +1,13 @@
 /** What a stroke of a tool means: the servers that it cuts off, the links that it crosses. */
 import { pairs, polygonContains, range } from 'd3';
-import { clip } from './partition.ts';
+import { clipSegment } from './partition.ts';
 import {
-  between,
+  pointBetween,
   distance,
   distanceToBox,
   distanceToSegment,
   segmentsCross,
-  side,
+  sideOfLine,
   type Box,
   type Point,
 } from './plane.ts';
@@ -20,7 +20,7 @@ interface Servers {
   readonly frame: Box;
 }
 
-export interface DrawnSide {
+export interface DrawnPartition {
   /** What the stroke is taken for: a loop, the corners of a box, or the ends of a line. */
   readonly outline: readonly Point[];
   /** Those that are cut off from all others; none where no side comes out of it. */
@@ -31,9 +31,9 @@ export interface DrawnSide {
 const BEND = 0.15;
 
 /** Around one side people draw a loop, or drag a box from corner to corner; between two they draw a line. */
-export function sideDrawn(stroke: readonly Point[], { positions, radius, frame }: Servers): DrawnSide {
+export function partitionFromGesture(stroke: readonly Point[], { positions, radius, frame }: Servers): DrawnPartition {
   const ids = range(1, positions.length);
-  const drawn = (outline: readonly Point[], inside: (p: Point) => boolean): DrawnSide => {
+  const drawn = (outline: readonly Point[], inside: (p: Point) => boolean): DrawnPartition => {
     const servers = ids.filter((id) => inside(positions[id]!));
     return { outline, servers: servers.length < ids.length ? servers : [] };
   };
@@ -74,13 +74,13 @@ const cornersOf = ({ left, right, top, bottom }: Box): Point[] => [
 
 function carriedOn(a: Point, b: Point, frame: Box): Point[] {
   const far = (frame.right - frame.left + frame.bottom - frame.top) / distance(a, b);
-  const line = clip(between(a, b, -far), between(a, b, 1 + far), frame);
+  const line = clipSegment(pointBetween(a, b, -far), pointBetween(a, b, 1 + far), frame);
   return [line.a, line.b];
 }
 
 /** Nobody where the line itself runs between none of them. */
 function isOnSmallerSide(a: Point, b: Point, tokens: readonly Point[]): (p: Point) => boolean {
-  const one = tokens.filter((p) => side(a, b, p) > 0);
+  const one = tokens.filter((p) => sideOfLine(a, b, p) > 0);
   const other = tokens.filter((p) => !one.includes(p));
   const parts = one.some((p) => other.some((q) => segmentsCross(a, b, p, q)));
   const smaller = one.length <= other.length ? one : other;

@@ -1,9 +1,9 @@
 /** The logs in front of a class: as large as their room lets them be, in a box 540 px high that is then enlarged. */
 import { range } from 'd3';
 import type { LogColumns } from './log-columns.ts';
-import { CELL_GAP, shortText, wholeText, type WindowFacts } from './logs.ts';
+import { CELL_GAP, shortEntryText, fullEntryText, type LogWindowData } from './logs.ts';
 
-export interface WallLogs {
+export interface ProjectorLogLayout {
   /** Only so many entries are seen, with their commands: where clients' answers matter, terms alone tell nothing. */
   readonly newest?: number;
   /** Pixels per row, and of a cell in it. */
@@ -20,7 +20,7 @@ const TERM = { most: 25, least: 15 };
 const COMMAND = { share: 0.76, least: 13 };
 
 /** The rows of a cluster in so much height, and the type that fits into them. */
-export function wallRows(height: number, servers: number): WallLogs {
+export function projectorRows(height: number, servers: number): ProjectorLogLayout {
   const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor(height / Math.max(1, servers))));
   const cell = Math.round(row * 0.76);
   const term = Math.max(TERM.least, Math.min(TERM.most, Math.round(cell * 0.7)));
@@ -28,12 +28,17 @@ export function wallRows(height: number, servers: number): WallLogs {
 }
 
 /** With commands as small as it takes to tell them, so long as the last row can read them. */
-export function withCommands(room: number, window: WindowFacts, rows: WallLogs, mayHideOld = false): WallLogs {
+export function fitCommandFont(
+  room: number,
+  window: LogWindowData,
+  rows: ProjectorLogLayout,
+  mayHideOld = false,
+): ProjectorLogLayout {
   const sizes = range(rows.command, COMMAND.least - 1, -1).map((command) => ({ ...rows, command }));
   const fewer = mayHideOld
     ? [WITH_COMMANDS, WITH_COMMANDS - 1].flatMap((newest) => sizes.map((size) => ({ ...size, newest })))
     : [];
-  return [...sizes, ...fewer].find((smaller) => !wallColumns(room, window, smaller).termsOnly) ?? rows;
+  return [...sizes, ...fewer].find((smaller) => !projectorColumns(room, window, smaller).termsOnly) ?? rows;
 }
 
 /** So many entries have room for their commands. */
@@ -45,7 +50,11 @@ const PADDING = 12;
 const WIDEST_TERM = 64;
 
 /** Up to four entries tell their commands; from five on cells tell terms alone, as many as fit. */
-export function wallColumns(room: number, window: WindowFacts, { term, command, newest }: WallLogs): LogColumns {
+export function projectorColumns(
+  room: number,
+  window: LogWindowData,
+  { term, command, newest }: ProjectorLogLayout,
+): LogColumns {
   const { entries, longest } = window;
   const digits = Math.max(1, ...entries.map((entry) => String(entry.term).length)) * term * LETTER + PADDING;
   const termsOnly = newest === undefined && longest > WITH_COMMANDS;
@@ -60,7 +69,7 @@ export function wallColumns(room: number, window: WindowFacts, { term, command, 
     pitch,
     cell,
     // A command that is cut off tells nothing.
-    termsOnly: termsOnly || !entries.every((entry) => fits(shortText(entry))),
-    whole: entries.every((entry) => fits(wholeText(entry))),
+    termsOnly: termsOnly || !entries.every((entry) => fits(shortEntryText(entry))),
+    whole: entries.every((entry) => fits(fullEntryText(entry))),
   };
 }

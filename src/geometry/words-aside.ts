@@ -1,7 +1,7 @@
 /** Where the words of a message stand beside its glyph, so that on its whole way they meet as little as possible. */
 import { least, range } from 'd3';
 import { boxesOverlap, distanceToBox, type Box, type Point } from './plane.ts';
-import { pointOn, type Route } from './routes.ts';
+import { pointOnRoute, type MessageRoute } from './routes.ts';
 
 interface Spot {
   /** From the middle of the glyph to the anchor of the text on its baseline. */
@@ -9,12 +9,12 @@ interface Spot {
   readonly y: number;
   readonly anchor: 'start' | 'middle' | 'end';
 }
-export interface WordsAside extends Spot {
+export interface MessageLabelPlacement extends Spot {
   /** The words go with the glyph along this part of its way; at its ends they would cover the tokens. */
   readonly first: number;
   readonly last: number;
 }
-interface Moving extends WordsAside {
+interface Moving extends MessageLabelPlacement {
   /** On all of that part they meet neither tokens nor other words. */
   readonly isFree: boolean;
 }
@@ -23,7 +23,7 @@ const HEIGHT = 14;
 const STEEP = 0.34;
 /** Pixels between two looks along the way. */
 const STEP = 4;
-export const spots = {
+export const messageLabelCandidates = {
   above: { x: 0, y: -23, anchor: 'middle' },
   below: { x: 0, y: 33, anchor: 'middle' },
   right: { x: 20, y: -12, anchor: 'start' },
@@ -33,8 +33,8 @@ export const spots = {
 } as const satisfies Record<string, Spot>;
 
 /** The line itself decides which spots are free of it; of those the one that meets the fewest tokens and labels. */
-export function wordsAside(
-  way: Route,
+export function placeMessageLabel(
+  way: MessageRoute,
   width: number,
   tokens: readonly Point[],
   reach: number,
@@ -43,14 +43,14 @@ export function wordsAside(
   const slope = Math.tan(way.angle);
   const free: readonly Spot[] =
     Math.abs(slope) < STEEP
-      ? [spots.above, spots.below]
+      ? [messageLabelCandidates.above, messageLabelCandidates.below]
       : slope > 0
-        ? [spots.right, spots.lowerLeft]
-        : [spots.left, spots.lowerRight];
+        ? [messageLabelCandidates.right, messageLabelCandidates.lowerLeft]
+        : [messageLabelCandidates.left, messageLabelCandidates.lowerRight];
   const met = (spot: Spot) => {
     let count = 0;
     for (const share of [0.15, 0.35, 0.5, 0.65, 0.85]) {
-      const box = boxOf(pointOn(way, way.length * share), spot, width);
+      const box = messageLabelBox(pointOnRoute(way, way.length * share), spot, width);
       count += boxes.filter((other) => boxesOverlap(box, other)).length;
       count += tokens.filter((token) => distanceToBox(token, box) < reach).length;
     }
@@ -58,7 +58,7 @@ export function wordsAside(
   };
   const spot = least(free, met)!;
   const clear = (along: number, of: readonly Box[] = []) => {
-    const box = boxOf(pointOn(way, along), spot, width);
+    const box = messageLabelBox(pointOnRoute(way, along), spot, width);
     return tokens.every((token) => distanceToBox(token, box) >= reach) && !of.some((other) => boxesOverlap(box, other));
   };
   const half = way.length / 2;
@@ -72,7 +72,7 @@ export function wordsAside(
 }
 
 /** What words of this width cover beside a glyph at p. */
-export function boxOf(p: Point, { x, y, anchor }: Spot, width: number): Box {
+export function messageLabelBox(p: Point, { x, y, anchor }: Spot, width: number): Box {
   const left = p.x + x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { left, right: left + width, top: p.y + y - HEIGHT, bottom: p.y + y + 3 };
 }

@@ -1,9 +1,9 @@
 /** Parses one EDN map. Its brackets must already be known to match: the library doesn't check them. */
 import { parseEDNString } from 'edn-data';
 import type { EDNVal } from 'edn-data/dist/types.js';
-import { type Datum, Fields, NESTED } from './fields.ts';
+import { type FieldValue, RecordFields, NESTED } from './fields.ts';
 import { exactNumber } from './numbers.ts';
-import { BadRecord, type Span } from './types.ts';
+import { BadRecordError, type SourceSpan } from './types.ts';
 
 /** A string, a comment, a character literal such as `\(`, or a number that a double may round. */
 const TOKENS = /"[^"\\]*(?:\\[^][^"\\]*)*"|;.*|\\\W|(?<=[\s,[({])-?\d[\d.]{15,}[NM]?(?=[\s,\])}])/g;
@@ -16,10 +16,10 @@ function rewriteToken(token: string): string {
   return JSON.stringify(token.startsWith('\\') ? token.slice(1) : exactNumber(token.replace(/[NM]$/, '')));
 }
 
-export function parseEdnRecord(source: string, span: Span): Fields {
+export function parseEdnRecord(source: string, span: SourceSpan): RecordFields {
   const exact = NEEDS_REWRITING.test(source) ? source.replace(TOKENS, rewriteToken) : source;
   const items = parseItems(exact.slice(1, -1), span);
-  const fields = new Fields(span);
+  const fields = new RecordFields(span);
   for (let i = 0; i < items.length; i += 2) {
     const [key, value] = [items[i], items[i + 1]];
     if (value === undefined || typeof key !== 'object' || key === null || !('key' in key)) {
@@ -31,15 +31,15 @@ export function parseEdnRecord(source: string, span: Span): Fields {
 }
 
 /** The content of a map is parsed as a vector, because the library silently drops a key that has no value. */
-function parseItems(content: string, span: Span): EDNVal[] {
+function parseItems(content: string, span: SourceSpan): EDNVal[] {
   try {
     return parseEDNString(`[${content}]`, { symbolAs: 'string', charAs: 'string', listAs: 'array' }) as EDNVal[];
   } catch (error) {
-    throw new BadRecord(span, `This is not valid EDN. ${(error as Error).message}`);
+    throw new BadRecordError(span, `This is not valid EDN. ${(error as Error).message}`);
   }
 }
 
-function toDatum(value: EDNVal): Datum {
+function toDatum(value: EDNVal): FieldValue {
   if (typeof value === 'bigint') return exactNumber(String(value));
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(toDatum);

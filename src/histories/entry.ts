@@ -1,7 +1,7 @@
 /** The Web Worker that checks a history file. The page cancels a check by terminating it. */
-import { createHistoryHandler, type HistoryRequest } from './handler.ts';
+import { createHistoryCheckHandler, type HistoryCheckRequest } from './handler.ts';
 
 const scope = self as DedicatedWorkerGlobalScope;
-const handle = createHistoryHandler();
+const handle = createHistoryCheckHandler();
 
-scope.addEventListener('message', ({ data }) => scope.postMessage(handle(data as HistoryRequest)));
+scope.addEventListener('message', ({ data }) => scope.postMessage(handle(data as HistoryCheckRequest)));

@@ -1,5 +1,5 @@
 /** A bounded part of a checked history, as plain data that a page can draw. */
-import type { Operation, Value, Verdict } from '../linearizability/types.ts';
+import type { HistoryOperation, RegisterValue, LinearizabilityVerdict } from '../linearizability/types.ts';
 import { REGISTER_KEY } from './jepsen.ts';
 import { positionOf, quoteSource } from './report.ts';
 import type { HistoryFile } from './types.ts';
@@ -31,7 +31,7 @@ export interface ExcerptQuery {
   readonly start: number | null;
 }
 
-export interface Excerpt {
+export interface HistoryExcerpt {
   readonly scope: ExcerptQuery['scope'];
   readonly key: string | null;
   /** The excerpt covers operations `start` to `end` (exclusive) of the `total` that match the scope and the key. */
@@ -50,7 +50,10 @@ const PART_SIZE = 100;
 const TRAILING = 10;
 const MAX_VALUE_LENGTH = 16;
 
-export function createExcerpts(file: HistoryFile, verdict: Verdict): (query: ExcerptQuery) => Excerpt {
+export function createExcerpts(
+  file: HistoryFile,
+  verdict: LinearizabilityVerdict,
+): (query: ExcerptQuery) => HistoryExcerpt {
   const { operations } = file;
   const conflict = verdict.kind === 'notLinearizable' ? verdict.conflict : null;
   const orderNumbers = numberItems(verdict.kind === 'linearizable' ? verdict.order : [], operations.length);
@@ -102,13 +105,13 @@ function numberItems(items: readonly number[], size: number): Uint32Array {
 }
 
 /** Values that grow by appends differ at their ends, so a long value keeps its end. */
-function showValue(value: Value): string {
+function showValue(value: RegisterValue): string {
   if (value === null) return 'no value';
   const text = value.length > MAX_VALUE_LENGTH ? `…${value.slice(1 - MAX_VALUE_LENGTH)}` : value;
   return /^[\p{L}\p{N}_.…/-]+$/u.test(text) ? text : JSON.stringify(text);
 }
 
-function labelOf(operation: Operation): string {
+function labelOf(operation: HistoryOperation): string {
   const subject = operation.key === REGISTER_KEY ? operation.op : `${operation.op} ${showValue(operation.key)}`;
   const argument = operation.key === REGISTER_KEY ? ' ' : ' = ';
   switch (operation.op) {

@@ -2,18 +2,18 @@
  * Decides whether the fields that an operation doesn't use can be ignored. An annotation such as "node" can. A field
  * that may hold the result, the return time, an argument or the outcome cannot, because the verdict could depend on it.
  */
-import { FIELDS } from '../linearizability/write.ts';
-import type { Action } from '../linearizability/types.ts';
-import { nearest } from '../scenarios/format/nearest.ts';
-import { type Datum, type Fields, isScalar, quoteName, showDatum } from './fields.ts';
+import { HISTORY_FIELDS } from '../linearizability/write.ts';
+import type { RegisterAction } from '../linearizability/types.ts';
+import { closestMatch } from '../scenarios/format/nearest.ts';
+import { type FieldValue, type RecordFields, isScalar, quoteName, formatFieldValue } from './fields.ts';
 import { isNumeral } from './numbers.ts';
 import { isPlaceholder, outcomeOfField } from './outcomes.ts';
-import type { BadRecord, Warn } from './types.ts';
+import type { BadRecordError, WarningHandler } from './types.ts';
 
 export const OUTCOME_ADVICE =
   'If the outcome is unknown, leave out “return”. If the operation certainly had no effect, leave out the whole operation.';
 
-const ARGUMENTS: Readonly<Record<Action['op'], readonly string[]>> = {
+const ARGUMENTS: Readonly<Record<RegisterAction['op'], readonly string[]>> = {
   get: [],
   put: ['value'],
   append: ['value'],
@@ -32,18 +32,18 @@ const AMOUNT_NAME = /^(value|by|delta|amount)$/;
 type Gap = 'result' | 'return';
 
 export class ExtraFields {
-  readonly #warn: Warn;
+  readonly #warn: WarningHandler;
   /** A field that appears next to "result" or "return" somewhere in the file is not another name for it. */
   readonly #seenBeside: Record<Gap, Set<string>> = { result: new Set(), return: new Set() };
   /** The first record in which each field could fill each gap. */
-  readonly #suspects: Record<Gap, Map<string, Fields>> = { result: new Map(), return: new Map() };
+  readonly #suspects: Record<Gap, Map<string, RecordFields>> = { result: new Map(), return: new Map() };
 
-  constructor(warn: Warn) {
+  constructor(warn: WarningHandler) {
     this.#warn = warn;
   }
 
   /** `completed`: the operation is taken to have been executed and answered. */
-  check(fields: Fields, action: Action, completed: boolean): void {
+  check(fields: RecordFields, action: RegisterAction, completed: boolean): void {
     const { op } = action;
     for (const [name, datum] of fields.values) {
       if (COMMON.includes(name) || ARGUMENTS[op].includes(name)) continue;
@@ -51,7 +51,7 @@ export class ExtraFields {
       const reportsFailure = checkOutcome(fields, action, completed, name, datum);
       this.#checkReturn(fields, name, datum, reportsFailure);
       if (!reportsFailure) this.#checkResult(fields, op, completed, name, datum);
-      if (!FIELDS.includes(name)) this.#warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
+      if (!HISTORY_FIELDS.includes(name)) this.#warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
     }
   }
 
@@ -64,15 +64,21 @@ export class ExtraFields {
     }
   }
 
-  #checkReturn(fields: Fields, name: string, datum: Datum, reportsFailure: boolean): void {
+  #checkReturn(fields: RecordFields, name: string, datum: FieldValue, reportsFailure: boolean): void {
     if (fields.raw('return') != null) this.#seenBeside.return.add(name);
     else if (isPlaceholder(datum) || datum === 0 || reportsFailure || name === 'timeout') return;
-    else if (RETURN_NAME.test(name) || nearest(name, ['return'])) throw misnamed(fields, name, 'return');
-    else if (!FIELDS.includes(name) && isScalar(datum) && isNumeral(String(datum)))
+    else if (RETURN_NAME.test(name) || closestMatch(name, ['return'])) throw misnamed(fields, name, 'return');
+    else if (!HISTORY_FIELDS.includes(name) && isScalar(datum) && isNumeral(String(datum)))
       this.#suspect('return', name, fields);
   }
 
-  #checkResult(fields: Fields, op: Action['op'], completed: boolean, name: string, datum: Datum): void {
+  #checkResult(
+    fields: RecordFields,
+    op: RegisterAction['op'],
+    completed: boolean,
+    name: string,
+    datum: FieldValue,
+  ): void {
     if (op === 'put' || op === 'append' || (op === 'increment' && isOne(name, datum))) return;
     const result = fields.raw('result');
     if (result !== undefined) this.#seenBeside.result.add(name);
@@ -80,29 +86,30 @@ export class ExtraFields {
     // A program that writes every field leaves a placeholder in "result" if it puts the value somewhere else, and a
     // placeholder in "value" for operations that take none.
     const mayHoldResult = isPlaceholder(datum) ? isMissing && op === 'get' : result == null || result === '';
-    if (mayHoldResult && (RESULT_NAME.test(name) || nearest(name, ['result']))) throw misnamed(fields, name, 'result');
-    if (isMissing && !FIELDS.includes(name)) this.#suspect('result', name, fields);
+    if (mayHoldResult && (RESULT_NAME.test(name) || closestMatch(name, ['result'])))
+      throw misnamed(fields, name, 'result');
+    if (isMissing && !HISTORY_FIELDS.includes(name)) this.#suspect('result', name, fields);
   }
 
-  #suspect(gap: Gap, name: string, fields: Fields): void {
+  #suspect(gap: Gap, name: string, fields: RecordFields): void {
     if (!this.#suspects[gap].has(name)) this.#suspects[gap].set(name, fields);
   }
 }
 
-function misnamed(fields: Fields, name: string, gap: Gap): BadRecord {
+function misnamed(fields: RecordFields, name: string, gap: Gap): BadRecordError {
   const content = gap === 'result' ? 'what the operation returned' : 'the time of the response';
   return fields.error(
     `This operation has ${quoteName(name)} but no “${gap}”. If ${quoteName(name)} is ${content}, rename it to “${gap}”. Otherwise remove it.`,
   );
 }
 
-const isOne = (name: string, datum: Datum): boolean => AMOUNT_NAME.test(name) && (datum === 1 || datum === '1');
+const isOne = (name: string, datum: FieldValue): boolean => AMOUNT_NAME.test(name) && (datum === 1 || datum === '1');
 
-function checkArgument(fields: Fields, op: Action['op'], name: string, datum: Datum): void {
+function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: string, datum: FieldValue): void {
   if (isPlaceholder(datum)) return;
   if (op === 'increment' && AMOUNT_NAME.test(name) && !isOne(name, datum) && datum !== fields.raw('result')) {
     throw fields.error(
-      `An increment always adds 1, but ${quoteName(name)} is ${showDatum(datum)}. The new value belongs in “result”.`,
+      `An increment always adds 1, but ${quoteName(name)} is ${formatFieldValue(datum)}. The new value belongs in “result”.`,
     );
   }
   if ((op === 'put' || op === 'delete') && CONDITION_NAME.test(name)) {
@@ -113,10 +120,16 @@ function checkArgument(fields: Fields, op: Action['op'], name: string, datum: Da
 }
 
 /** Returns whether the field says that the request did not succeed. Throws if the field contradicts the rest of the record. */
-function checkOutcome(fields: Fields, action: Action, completed: boolean, name: string, datum: Datum): boolean {
+function checkOutcome(
+  fields: RecordFields,
+  action: RegisterAction,
+  completed: boolean,
+  name: string,
+  datum: FieldValue,
+): boolean {
   const outcome = outcomeOfField(name, datum);
   if (outcome === undefined) return false;
-  const said = `${quoteName(name)} is ${showDatum(datum)}`;
+  const said = `${quoteName(name)} is ${formatFieldValue(datum)}`;
   if (outcome === 'success' && fields.raw('return') == null && !RETURN_NAME.test(name)) {
     throw fields.error(`${said}, but “return” is missing. A completed operation needs the time of its response.`);
   }

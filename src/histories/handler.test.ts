@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import type { Operation } from '../linearizability/types.ts';
-import { writeHistory } from '../linearizability/write.ts';
-import type { Excerpt } from './excerpt.ts';
-import { createHistoryHandler, type HistoryResponse } from './handler.ts';
+import type { HistoryOperation } from '../linearizability/types.ts';
+import { serializeHistory } from '../linearizability/write.ts';
+import type { HistoryExcerpt } from './excerpt.ts';
+import { createHistoryCheckHandler, type HistoryCheckResponse } from './handler.ts';
 
-function check(operations: readonly Operation[]) {
-  const handle = createHistoryHandler();
-  const response = handle({ type: 'check', bytes: Buffer.from(writeHistory(operations)), initial: null });
+function check(operations: readonly HistoryOperation[]) {
+  const handle = createHistoryCheckHandler();
+  const response = handle({ type: 'check', bytes: Buffer.from(serializeHistory(operations)), initial: null });
   if (response.type !== 'checked') throw new Error('The history was rejected.');
   return { ...response, handle };
 }
 
-function excerptOf(response: HistoryResponse): Excerpt {
+function excerptOf(response: HistoryCheckResponse): HistoryExcerpt {
   if (response.type !== 'excerpt') throw new Error('The response is not an excerpt.');
   return response.excerpt;
 }
 
-const put = (key: string, value: string, call: number): Operation => ({
+const put = (key: string, value: string, call: number): HistoryOperation => ({
   client: 0,
   op: 'put',
   key,
@@ -43,8 +43,13 @@ test('pages through a linearizable history in linearization order', () => {
 });
 
 test('opens with only the conflict, and finds it among all operations', () => {
-  const waiting = Array.from({ length: 300 }, (_, i): Operation => ({ client: 1, op: 'get', key: 'x', call: 10 + i }));
-  const stale: Operation = { client: 2, op: 'get', key: 'x', result: 'old', call: 250.5, return: 251 };
+  const waiting = Array.from({ length: 300 }, (_, i): HistoryOperation => ({
+    client: 1,
+    op: 'get',
+    key: 'x',
+    call: 10 + i,
+  }));
+  const stale: HistoryOperation = { client: 2, op: 'get', key: 'x', result: 'old', call: 250.5, return: 251 };
   const { summary, excerpt, handle } = check([
     put('x', 'old', 0),
     put('x', 'new', 2),
@@ -64,7 +69,7 @@ test('opens with only the conflict, and finds it among all operations', () => {
 });
 
 test('reports the line of bytes that are not text', () =>
-  expect(createHistoryHandler()({ type: 'check', bytes: Uint8Array.of(10, 0xc3), initial: null })).toMatchObject({
+  expect(createHistoryCheckHandler()({ type: 'check', bytes: Uint8Array.of(10, 0xc3), initial: null })).toMatchObject({
     type: 'rejected',
     problem: { line: 2, problem: expect.stringContaining('UTF-8') },
   }));

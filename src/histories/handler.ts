@@ -1,18 +1,18 @@
 /** The worker's side of checking a history file. The history stays in the worker; the page gets bounded excerpts. */
 import { checkHistory } from '../linearizability/check.ts';
-import type { Value, Verdict } from '../linearizability/types.ts';
-import { decode } from '../scenarios/format/decode.ts';
-import { createExcerpts, type Excerpt, type ExcerptQuery } from './excerpt.ts';
+import type { RegisterValue, LinearizabilityVerdict } from '../linearizability/types.ts';
+import { decodeText } from '../scenarios/format/decode.ts';
+import { createExcerpts, type HistoryExcerpt, type ExcerptQuery } from './excerpt.ts';
 import { readHistory } from './read.ts';
 import { describeSize, explainConflict, positionOf, suggestInitial } from './report.ts';
 import type { HistoryFile, HistoryProblem } from './types.ts';
 
-export type HistoryRequest =
-  | { readonly type: 'check'; readonly bytes: Uint8Array; readonly initial: Value }
+export type HistoryCheckRequest =
+  | { readonly type: 'check'; readonly bytes: Uint8Array; readonly initial: RegisterValue }
   | { readonly type: 'excerpt'; readonly query: ExcerptQuery };
 
-export interface HistorySummary {
-  readonly verdict: Verdict['kind'];
+export interface HistoryCheckSummary {
+  readonly verdict: LinearizabilityVerdict['kind'];
   /** "4 operations on 1 key" */
   readonly size: string;
   /** Sentences about the conflict, or about where the search stopped. */
@@ -20,28 +20,28 @@ export interface HistorySummary {
   readonly conflictSize: number;
   /** The key on which the check failed or stopped; null if there is none, or if the history has only one key. */
   readonly failedKey: string | null;
-  readonly suggestedInitial: Value;
+  readonly suggestedInitial: RegisterValue;
   readonly warnings: readonly (readonly [warning: string, line: number])[];
   /** The keys to choose from: the first ones in the file, and the one with the conflict. */
   readonly keys: readonly string[];
 }
 
-export type HistoryResponse =
+export type HistoryCheckResponse =
   | { readonly type: 'rejected'; readonly problem: HistoryProblem }
-  | { readonly type: 'checked'; readonly summary: HistorySummary; readonly excerpt: Excerpt }
-  | { readonly type: 'excerpt'; readonly excerpt: Excerpt };
+  | { readonly type: 'checked'; readonly summary: HistoryCheckSummary; readonly excerpt: HistoryExcerpt }
+  | { readonly type: 'excerpt'; readonly excerpt: HistoryExcerpt };
 
 const MAX_KEYS = 200;
 
-export function createHistoryHandler(): (request: HistoryRequest) => HistoryResponse {
-  let getExcerpt: ((query: ExcerptQuery) => Excerpt) | null = null;
+export function createHistoryCheckHandler(): (request: HistoryCheckRequest) => HistoryCheckResponse {
+  let getExcerpt: ((query: ExcerptQuery) => HistoryExcerpt) | null = null;
   return (request) => {
     if (request.type === 'excerpt') {
       if (getExcerpt === null) throw new Error('No history has been checked.');
       return { type: 'excerpt', excerpt: getExcerpt(request.query) };
     }
     const { bytes, initial } = request;
-    const decoded = decode(bytes);
+    const decoded = decodeText(bytes);
     if (!decoded.ok) return { type: 'rejected', problem: { ...decoded.problem, source: '' } };
     const file = readHistory(decoded.text, initial);
     if (!file.ok) return { type: 'rejected', problem: file };
@@ -53,12 +53,12 @@ export function createHistoryHandler(): (request: HistoryRequest) => HistoryResp
   };
 }
 
-function failedKeyOf(verdict: Verdict): string | null {
+function failedKeyOf(verdict: LinearizabilityVerdict): string | null {
   if (verdict.kind === 'linearizable') return null;
   return verdict.kind === 'undecided' ? verdict.key : verdict.conflict.key;
 }
 
-function summarize(file: HistoryFile, verdict: Verdict, initial: Value): HistorySummary {
+function summarize(file: HistoryFile, verdict: LinearizabilityVerdict, initial: RegisterValue): HistoryCheckSummary {
   const conflict = verdict.kind === 'notLinearizable' ? verdict.conflict : null;
   const keys = new Set<string>();
   for (const { key } of file.operations) if (keys.size < MAX_KEYS) keys.add(key);

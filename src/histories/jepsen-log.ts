@@ -1,24 +1,24 @@
 /** Finds the events in a Jepsen text log (jepsen.log or history.txt), which also contains unrelated lines. */
 import { parseEdnRecord } from './edn.ts';
-import { Fields, isList } from './fields.ts';
+import { RecordFields, isList } from './fields.ts';
 import { findRecordEnd } from './records.ts';
 import { LOG_EVENT } from './syntax.ts';
-import { BadRecord, type Span, type Warn } from './types.ts';
+import { BadRecordError, type SourceSpan, type WarningHandler } from './types.ts';
 
 /** Skipping a line that looks like a damaged event could hide an operation. */
 const PART_OF_EVENT = /(?:^|jepsen\.(?:util|print)[\s:-]+)\d+\s+:|:(?:invoke|ok|fail|info)\W+:(?:read|write|cas)\b/;
 
-export function* readLogEvents(text: string, warn: Warn): Generator<Fields> {
+export function* readLogEvents(text: string, warn: WarningHandler): Generator<RecordFields> {
   let start = 0;
   for (const [i, line] of text.split('\n').entries()) {
-    const span: Span = { line: i + 1, column: 1, start, end: start + line.length };
+    const span: SourceSpan = { line: i + 1, column: 1, start, end: start + line.length };
     start = span.end + 1;
     const content = line.trim();
     if (content === '' || /^(;|#|\/\/)/.test(content)) continue;
     const event = LOG_EVENT.exec(content);
     if (event !== null) yield readEvent(event, span);
     else if (PART_OF_EVENT.test(content)) {
-      throw new BadRecord(
+      throw new BadRecordError(
         span,
         'Expected a process number, then :invoke, :ok, :fail or :info, then a function and a value.',
       );
@@ -26,8 +26,8 @@ export function* readLogEvents(text: string, warn: Warn): Generator<Fields> {
   }
 }
 
-function readEvent([, process = '', type = '', f = '', rest]: RegExpExecArray, span: Span): Fields {
-  const fields = new Fields(span);
+function readEvent([, process = '', type = '', f = '', rest]: RegExpExecArray, span: SourceSpan): RecordFields {
+  const fields = new RecordFields(span);
   fields.add('process', /^\d/.test(process) ? Number(process) : 'nemesis');
   fields.add('type', type);
   fields.add('f', f);

@@ -1,10 +1,10 @@
 /** Pairs the invocations and completions of a Jepsen history. The order of the events is their order in time. */
-import type { Action, Operation, Value } from '../linearizability/types.ts';
-import { nearest } from '../scenarios/format/nearest.ts';
-import { type Datum, type Fields, isList, quoteName, showDatum } from './fields.ts';
+import type { RegisterAction, HistoryOperation, RegisterValue } from '../linearizability/types.ts';
+import { closestMatch } from '../scenarios/format/nearest.ts';
+import { type FieldValue, type RecordFields, isList, quoteName, formatFieldValue } from './fields.ts';
 import { OPERATION_NAMES } from './operations.ts';
 import { isStatusWord, outcomeOfField } from './outcomes.ts';
-import { BadRecord, type SourcedOperation, type Warn } from './types.ts';
+import { BadRecordError, type SourcedOperation, type WarningHandler } from './types.ts';
 import { createMayBeStored, type MayBeStored } from './written-values.ts';
 
 /** The key of a history that has only one register. */
@@ -19,20 +19,24 @@ const KNOWN_FIELDS: readonly string[] = ['process', 'type', 'f', 'value', 'key',
 type KeyStyle = 'none' | 'field' | 'tuple';
 
 interface Invocation {
-  readonly fields: Fields;
+  readonly fields: RecordFields;
   readonly client: number | string;
   readonly key: string;
-  readonly request: Action;
+  readonly request: RegisterAction;
   readonly call: number;
 }
 
-export const isJepsenEvent = (fields: Fields): boolean =>
+export const isJepsenEvent = (fields: RecordFields): boolean =>
   fields.raw('op') === undefined && (fields.raw('f') !== undefined || fields.raw('process') !== undefined);
 
-export function readJepsenEvents(events: Iterable<Fields>, initial: Value, warn: Warn): SourcedOperation[] {
+export function readJepsenEvents(
+  events: Iterable<RecordFields>,
+  initial: RegisterValue,
+  warn: WarningHandler,
+): SourcedOperation[] {
   const open = new Map<string, Invocation>();
   const found: SourcedOperation[] = [];
-  const requests: Action[] = [];
+  const requests: RegisterAction[] = [];
   const addUnknown = ({ client, key, request, call, fields }: Invocation): number =>
     found.push({ operation: { client, key, call, ...request }, span: fields.span });
   let style: KeyStyle | undefined;
@@ -72,7 +76,7 @@ export function readJepsenEvents(events: Iterable<Fields>, initial: Value, warn:
     warn('This operation never completes, so it may or may not have taken effect.', invocation.fields.span.line);
     addUnknown(invocation);
   }
-  if (requests.length === 0) throw new BadRecord(null, 'This Jepsen history contains no client operations.');
+  if (requests.length === 0) throw new BadRecordError(null, 'This Jepsen history contains no client operations.');
   checkReads(
     found,
     createMayBeStored(() => requests, initial),
@@ -81,40 +85,41 @@ export function readJepsenEvents(events: Iterable<Fields>, initial: Value, warn:
 }
 
 /** Returns the latest `:index`. A file that was sorted, or joined from several runs, has events out of order. */
-function checkIndex(fields: Fields, last: number): number {
+function checkIndex(fields: RecordFields, last: number): number {
   const index = fields.raw('index');
   if (typeof index !== 'number' || index < 0) return last;
   if (index > last) return index;
   throw fields.error(`:index ${index} comes after :index ${last}. The events must be in their original order.`);
 }
 
-function checkExtraFields(fields: Fields, type: string, warn: Warn): void {
+function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandler): void {
   for (const [name, datum] of fields.values) {
     if (KNOWN_FIELDS.includes(name)) continue;
-    if (fields.raw('key') === undefined && (/^(k|reg|register)$/.test(name) || nearest(name, ['key']))) {
+    if (fields.raw('key') === undefined && (/^(k|reg|register)$/.test(name) || closestMatch(name, ['key']))) {
       throw fields.error(`If ${quoteName(name)} is the key, rename it to “key”. Otherwise remove it.`);
     }
     const isResult = name === 'result' && datum !== null && datum !== fields.raw('value');
     const outcome = isResult && datum !== true ? 'failure' : outcomeOfField(name, datum);
     if (type === 'ok' && outcome !== undefined && outcome !== 'success') {
       throw fields.error(
-        `${quoteName(name)} is ${showDatum(datum)}, but only “type” and “value” say how an operation ended. Move it there, or remove it.`,
+        `${quoteName(name)} is ${formatFieldValue(datum)}, but only “type” and “value” say how an operation ended. Move it there, or remove it.`,
       );
     }
     warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
   }
 }
 
-const isPair = (datum: Datum | undefined): datum is readonly [Datum, Datum] => isList(datum) && datum.length === 2;
+const isPair = (datum: FieldValue | undefined): datum is readonly [FieldValue, FieldValue] =>
+  isList(datum) && datum.length === 2;
 
 /** The first invocation decides. Every other event must match it. */
-function keyStyleOf(fields: Fields, op: Action['op']): KeyStyle {
+function keyStyleOf(fields: RecordFields, op: RegisterAction['op']): KeyStyle {
   if (fields.raw('key') !== undefined) return 'field';
   const value = fields.raw('value');
   return isPair(value) && (op !== 'cas' || isList(value[1])) ? 'tuple' : 'none';
 }
 
-function splitKey(fields: Fields, style: KeyStyle): { key: string; argument: Datum | undefined } {
+function splitKey(fields: RecordFields, style: KeyStyle): { key: string; argument: FieldValue | undefined } {
   const value = fields.raw('value');
   if (style === 'field') return { key: fields.text('key'), argument: value };
   if (fields.raw('key') !== undefined)
@@ -124,7 +129,7 @@ function splitKey(fields: Fields, style: KeyStyle): { key: string; argument: Dat
   return { key: fields.text('value', 'a pair whose key is a string or a number', value[0]), argument: value[1] };
 }
 
-function readRequest(fields: Fields, op: Action['op'], argument: Datum | undefined): Action {
+function readRequest(fields: RecordFields, op: RegisterAction['op'], argument: FieldValue | undefined): RegisterAction {
   if (op === 'put') return { op, value: fields.value('value', argument) };
   if (op === 'append') return { op, value: fields.text('value', undefined, argument) };
   if (op !== 'cas') return { op };
@@ -132,7 +137,7 @@ function readRequest(fields: Fields, op: Action['op'], argument: Datum | undefin
   return { op, from: fields.value('value', argument[0]), to: fields.value('value', argument[1]) };
 }
 
-function complete(invocation: Invocation, fields: Fields, style: KeyStyle, time: number): Operation {
+function complete(invocation: Invocation, fields: RecordFields, style: KeyStyle, time: number): HistoryOperation {
   const { client, key, request, call } = invocation;
   const timed = { client, key, call, return: time };
   // The completion of a write only repeats its invocation.
@@ -146,16 +151,16 @@ function complete(invocation: Invocation, fields: Fields, style: KeyStyle, time:
   return request.op === 'cas' ? { ...timed, ...request, result: true } : { ...timed, ...request };
 }
 
-const mismatch = (fields: Fields, invocation: Invocation, part: string): BadRecord =>
+const mismatch = (fields: RecordFields, invocation: Invocation, part: string): BadRecordError =>
   fields.error(`This completion has a different ${part} than its invocation on line ${invocation.fields.span.line}.`);
 
 function checkReads(found: readonly SourcedOperation[], mayBeStored: MayBeStored): void {
   for (const { operation, span } of found) {
     if (operation.op !== 'get' || operation.result == null) continue;
     if (isStatusWord(operation.result) && !mayBeStored(operation.result)) {
-      throw new BadRecord(
+      throw new BadRecordError(
         span,
-        `This read returned ${showDatum(operation.result)}, which no operation writes. Use nil for a key without a value, and :fail for a read that failed.`,
+        `This read returned ${formatFieldValue(operation.result)}, which no operation writes. Use nil for a key without a value, and :fail for a read that failed.`,
       );
     }
   }

@@ -1,16 +1,16 @@
 /** Parses one JSON object, with comments and trailing commas. */
 import { visit } from 'jsonc-parser';
-import { type Datum, Fields, NESTED } from './fields.ts';
+import { type FieldValue, RecordFields, NESTED } from './fields.ts';
 import { exactNumber } from './numbers.ts';
-import type { Span } from './types.ts';
+import type { SourceSpan } from './types.ts';
 
 /** Unlike `JSON.parse`, this sees repeated names and keeps every digit of a number. */
-export function parseJsonRecord(source: string, span: Span): Fields {
-  const fields = new Fields(span);
+export function parseJsonRecord(source: string, span: SourceSpan): RecordFields {
+  const fields = new RecordFields(span);
   /** The items of each open list; null for an open object. */
-  const open: (Datum[] | null)[] = [];
+  const open: (FieldValue[] | null)[] = [];
   let name = '';
-  const add = (datum: Datum): void => {
+  const add = (datum: FieldValue): void => {
     if (open.length === 1) fields.add(name, datum);
     else open.at(-1)?.push(datum);
   };
@@ -24,7 +24,7 @@ export function parseJsonRecord(source: string, span: Span): Fields {
       onObjectProperty(property) {
         if (open.length === 1) name = property;
       },
-      onLiteralValue: (value: Datum, offset, length) =>
+      onLiteralValue: (value: FieldValue, offset, length) =>
         add(typeof value === 'number' ? exactNumber(source.slice(offset, offset + length)) : value),
       onError(_code, offset, _length, line, column) {
         const near = source.slice(offset, offset + 20).split('\n', 1)[0];

@@ -1,14 +1,14 @@
 /** Reads Raftarium's own format: one record per operation, with its call and return times. */
 import { NOT_A_NUMBER } from '../linearizability/model.ts';
-import type { Action, Operation, Value } from '../linearizability/types.ts';
+import type { RegisterAction, HistoryOperation, RegisterValue } from '../linearizability/types.ts';
 import { ExtraFields, OUTCOME_ADVICE } from './extra-fields.ts';
-import { type Fields, isScalar, showDatum } from './fields.ts';
+import { type RecordFields, isScalar, formatFieldValue } from './fields.ts';
 import { clockFor, compareNumerals } from './numbers.ts';
 import { isPlaceholder, isStatusWord, outcomeOfWord } from './outcomes.ts';
-import type { SourcedOperation, Warn } from './types.ts';
+import type { SourcedOperation, WarningHandler } from './types.ts';
 import { createMayBeStored, type MayBeStored } from './written-values.ts';
 
-export const OPERATION_NAMES: ReadonlyMap<string, Action['op']> = new Map([
+export const OPERATION_NAMES: ReadonlyMap<string, RegisterAction['op']> = new Map([
   ['get', 'get'],
   ['read', 'get'],
   ['put', 'put'],
@@ -26,7 +26,11 @@ const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
 ]);
 
 /** `records` may be iterated twice. */
-export function readOperations(records: Iterable<Fields>, initial: Value, warn: Warn): SourcedOperation[] {
+export function readOperations(
+  records: Iterable<RecordFields>,
+  initial: RegisterValue,
+  warn: WarningHandler,
+): SourcedOperation[] {
   const mayBeStored = createMayBeStored(() => Array.from(records, readRequest), initial);
   const extras = new ExtraFields(warn);
   const times: string[] = [];
@@ -44,7 +48,7 @@ export function readOperations(records: Iterable<Fields>, initial: Value, warn: 
   extras.finish();
   const timeOf = clockFor(times);
   return rows.map(({ client, key, action, call, end, span }) => {
-    const operation: Operation =
+    const operation: HistoryOperation =
       end === null
         ? { client, key, call: timeOf(call), ...action }
         : { client, key, call: timeOf(call), return: timeOf(end), ...action };
@@ -52,7 +56,7 @@ export function readOperations(records: Iterable<Fields>, initial: Value, warn: 
   });
 }
 
-function readRequest(fields: Fields): Action {
+function readRequest(fields: RecordFields): RegisterAction {
   const op = fields.choice('op', OPERATION_NAMES);
   if (op === 'put') return { op, value: fields.value('value') };
   if (op === 'append') return { op, value: fields.text('value') };
@@ -60,19 +64,24 @@ function readRequest(fields: Fields): Action {
 }
 
 interface Response {
-  readonly action: Action;
+  readonly action: RegisterAction;
   /** The return time as it was written; null if the outcome is unknown. */
   readonly end: string | null;
 }
 
-function readResponse(fields: Fields, request: Action, mayBeStored: MayBeStored, warn: Warn): Response {
+function readResponse(
+  fields: RecordFields,
+  request: RegisterAction,
+  mayBeStored: MayBeStored,
+  warn: WarningHandler,
+): Response {
   const end = fields.raw('return') == null ? null : fields.numeral('return');
   const result = fields.raw('result');
   const { line } = fields.span;
   const outcome = outcomeOfWord(result);
   const returnsValue = request.op === 'get' || request.op === 'delete';
   if (outcome === 'unknown' && !(returnsValue && mayBeStored(String(result)))) {
-    const word = showDatum(result!);
+    const word = formatFieldValue(result!);
     warn(
       `A “result” of ${word} means that the outcome is unknown: the operation may or may not have taken effect.`,
       line,
@@ -94,7 +103,12 @@ function readResponse(fields: Fields, request: Action, mayBeStored: MayBeStored,
 }
 
 /** Adds the result of a completed operation to its request. */
-function withResult(fields: Fields, request: Action, mayBeStored: MayBeStored, warn: Warn): Action {
+function withResult(
+  fields: RecordFields,
+  request: RegisterAction,
+  mayBeStored: MayBeStored,
+  warn: WarningHandler,
+): RegisterAction {
   const result = fields.raw('result');
   if (result === undefined) return request;
   switch (request.op) {
@@ -104,7 +118,7 @@ function withResult(fields: Fields, request: Action, mayBeStored: MayBeStored, w
       const isCount = request.op === 'delete' && (result === 0 || result === 1);
       if (value !== null && (isCount || isStatusWord(value)) && !mayBeStored(value)) {
         throw fields.error(
-          `“result” is ${showDatum(result)}, which no operation writes. The result of a ${request.op} is the key's value, or null if it had none. ${OUTCOME_ADVICE}`,
+          `“result” is ${formatFieldValue(result)}, which no operation writes. The result of a ${request.op} is the key's value, or null if it had none. ${OUTCOME_ADVICE}`,
         );
       }
       return { op: request.op, result: value };
@@ -124,7 +138,7 @@ function withResult(fields: Fields, request: Action, mayBeStored: MayBeStored, w
         return request;
       }
       throw fields.error(
-        `“result” is ${showDatum(result)}, so it is unclear whether this write took effect. If it did, leave out “result”. ${OUTCOME_ADVICE}`,
+        `“result” is ${formatFieldValue(result)}, so it is unclear whether this write took effect. If it did, leave out “result”. ${OUTCOME_ADVICE}`,
       );
     }
     case 'cas':

@@ -1,12 +1,12 @@
 /** The words and field names that programs use to say how a request ended. */
-import { type Datum, isScalar } from './fields.ts';
+import { type FieldValue, isScalar } from './fields.ts';
 
-export type Outcome = 'success' | 'failure' | 'unknown';
+export type RecordedOutcome = 'success' | 'failure' | 'unknown';
 
-const wordsFor = (outcome: Outcome, words: string): [string, Outcome][] =>
+const wordsFor = (outcome: RecordedOutcome, words: string): [string, RecordedOutcome][] =>
   words.split(' ').map((word) => [word, outcome]);
 
-const OUTCOMES: ReadonlyMap<string, Outcome> = new Map([
+const OUTCOMES: ReadonlyMap<string, RecordedOutcome> = new Map([
   ...wordsFor('success', 'true ok okay success successful succeeded done ack acked stored written committed applied'),
   ...wordsFor('success', 'complete completed'),
   ...wordsFor('failure', 'false fail failed failure error err exception rejected refused aborted unavailable'),
@@ -20,23 +20,25 @@ const ERROR_MESSAGE = /^err|error|exception|timed? ?out|deadline|refused|not fou
 const LONGEST_WORD = 30;
 
 /** "Timed out", ":timed-out" and "TIMED_OUT" are the same word. */
-const normalize = (datum: Datum | undefined): string =>
+const normalize = (datum: FieldValue | undefined): string =>
   isScalar(datum) && typeof datum !== 'number' && String(datum).length <= LONGEST_WORD
     ? String(datum)
         .toLowerCase()
         .replace(/[\s_:<>()+-]/g, '')
     : '';
 
-export const outcomeOfWord = (datum: Datum | undefined): Outcome | undefined => OUTCOMES.get(normalize(datum));
+export const outcomeOfWord = (datum: FieldValue | undefined): RecordedOutcome | undefined =>
+  OUTCOMES.get(normalize(datum));
 
-const meansNoValue = (datum: Datum): boolean => NO_VALUE.test(normalize(datum));
+const meansNoValue = (datum: FieldValue): boolean => NO_VALUE.test(normalize(datum));
 
 /** Whether the text looks like a client's report on a request, such as "error" or "not found", instead of a value. */
 export const isStatusWord = (text: string): boolean =>
   outcomeOfWord(text) !== undefined || meansNoValue(text) || ERROR_MESSAGE.test(text);
 
 /** What programs write into a field that they have nothing to put in. */
-export const isPlaceholder = (datum: Datum | undefined): boolean => datum == null || datum === '' || datum === false;
+export const isPlaceholder = (datum: FieldValue | undefined): boolean =>
+  datum == null || datum === '' || datum === false;
 
 const SUCCESS_FLAG = /^(is_?)?(ok|success|successful|succeeded|done|acked|completed|committed|applied|swapped)\??$/;
 const FAILURE_FLAG =
@@ -44,7 +46,7 @@ const FAILURE_FLAG =
 const STATUS = /^(status|outcome|(status_?)?code)$/;
 
 /** What a field that the checker doesn't read says about the request; undefined if it says nothing. */
-export function outcomeOfField(name: string, datum: Datum): Outcome | undefined {
+export function outcomeOfField(name: string, datum: FieldValue): RecordedOutcome | undefined {
   if (datum === null || datum === '') return undefined;
   const word = outcomeOfWord(datum);
   if (SUCCESS_FLAG.test(name)) return word ?? (datum === 0 ? 'failure' : 'success');

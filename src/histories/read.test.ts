@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { MIXES, record, seededDie } from '../linearizability/workloads.ts';
-import { writeHistory } from '../linearizability/write.ts';
+import { OPERATION_MIXES, generateHistory, seededRandomInt } from '../linearizability/workloads.ts';
+import { serializeHistory } from '../linearizability/write.ts';
 import { readHistory } from './read.ts';
 import { looksLikeHistory } from './syntax.ts';
 import { readValid } from './testing/read-valid.ts';
@@ -15,9 +15,9 @@ function line(fields: string): string {
 const put = (fields: string): string => line(`"op":"put","value":"v",${fields}`);
 const cas = (fields: string): string => line(`"op":"cas","from":1,"to":2,${fields}`);
 
-test.each(Object.entries(MIXES))('reads back what writeHistory writes: %s', (_, mix) => {
-  const operations = record({ mix, operations: 100, clients: 5, keys: 2, lost: 20 }, seededDie(1));
-  const file = readValid(writeHistory(operations));
+test.each(Object.entries(OPERATION_MIXES))('reads back what writeHistory writes: %s', (_, mix) => {
+  const operations = generateHistory({ mix, operations: 100, clients: 5, keys: 2, lost: 20 }, seededRandomInt(1));
+  const file = readValid(serializeHistory(operations));
   expect(file.operations).toEqual(operations);
   expect(file.warnings.size).toBe(0);
 });

@@ -1,8 +1,8 @@
 /** Reads a history file in any supported format, or says where and why it can't be read. */
-import type { Value } from '../linearizability/types.ts';
-import { plain } from '../scenarios/format/plain.ts';
+import type { RegisterValue } from '../linearizability/types.ts';
+import { toPlainText } from '../scenarios/format/plain.ts';
 import { parseEdnRecord } from './edn.ts';
-import type { Fields } from './fields.ts';
+import type { RecordFields } from './fields.ts';
 import { isJepsenEvent, readJepsenEvents } from './jepsen.ts';
 import { readLogEvents } from './jepsen-log.ts';
 import { parseJsonRecord } from './json.ts';
@@ -10,15 +10,15 @@ import { readOperations } from './operations.ts';
 import { findRecords } from './records.ts';
 import { quoteSource } from './report.ts';
 import { syntaxOf } from './syntax.ts';
-import { BadRecord, type ReadHistory, type Span, type Warn } from './types.ts';
+import { BadRecordError, type ReadHistoryResult, type SourceSpan, type WarningHandler } from './types.ts';
 
 const MAX_LINES = 500_000;
 const MAX_WARNINGS = 20;
 
 /** `initial` is the value of keys that were never written. */
-export function readHistory(text: string, initial: Value = null): ReadHistory {
+export function readHistory(text: string, initial: RegisterValue = null): ReadHistoryResult {
   const warnings = new Map<string, number>();
-  const warn: Warn = (warning, line) => {
+  const warn: WarningHandler = (warning, line) => {
     if (warnings.size < MAX_WARNINGS && !warnings.has(warning)) warnings.set(warning, line);
   };
   try {
@@ -36,21 +36,21 @@ export function readHistory(text: string, initial: Value = null): ReadHistory {
       warnings,
     };
   } catch (error) {
-    if (!(error instanceof BadRecord)) throw error;
+    if (!(error instanceof BadRecordError)) throw error;
     const { span, message } = error;
     return { ok: false, line: span?.line ?? 0, problem: message, source: span === null ? '' : quoteSource(text, span) };
   }
 }
 
 /** Each iteration parses the records again, one at a time. Keeping them all would take more time and memory. */
-function readRecords(raw: string, warn: Warn): Iterable<Fields> {
+function readRecords(raw: string, warn: WarningHandler): Iterable<RecordFields> {
   if (raw.trimEnd().split('\n', MAX_LINES + 1).length > MAX_LINES) throw tooLong('lines');
   // `plain` keeps every offset. It is slow on large files, and changes nothing in ASCII text without code fences.
-  const text = /[^\t\n\r -_a-~]/.test(raw) ? plain(raw) : raw;
+  const text = /[^\t\n\r -_a-~]/.test(raw) ? toPlainText(raw) : raw;
   const syntax = syntaxOf(text);
   if (syntax === 'log') return { [Symbol.iterator]: () => readLogEvents(text, warn) };
   const parse = syntax === 'json' ? parseJsonRecord : parseEdnRecord;
-  const spans: Span[] = [];
+  const spans: SourceSpan[] = [];
   for (const span of findRecords(text, syntax)) if (spans.push(span) > MAX_LINES) throw tooLong('records');
   return {
     *[Symbol.iterator]() {
@@ -59,5 +59,5 @@ function readRecords(raw: string, warn: Warn): Iterable<Fields> {
   };
 }
 
-const tooLong = (unit: string): BadRecord =>
-  new BadRecord(null, `The file has more than ${MAX_LINES} ${unit}. Split it by key.`);
+const tooLong = (unit: string): BadRecordError =>
+  new BadRecordError(null, `The file has more than ${MAX_LINES} ${unit}. Split it by key.`);

@@ -1,6 +1,6 @@
 /** Finds the top-level objects of a JSON or EDN text, whether they follow each other or are items of one list. */
 import { COMMENT } from './syntax.ts';
-import { BadRecord, type Span } from './types.ts';
+import { BadRecordError, type SourceSpan } from './types.ts';
 
 /** A bracket, or a character that can start a string or a comment. */
 const NEXT_DELIMITER = { json: /["/{}[\]]/g, edn: /[";\\{}[\]()]/g } as const;
@@ -23,10 +23,10 @@ const EXAMPLES = {
   edn: '{:process 0, :type :invoke, :f :write, :value 1}',
 } as const;
 
-export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<Span> {
+export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<SourceSpan> {
   const spanAt = createLocator(text);
   const between = BETWEEN_RECORDS[syntax];
-  let list: Span | null = null;
+  let list: SourceSpan | null = null;
   let discardNext = false;
   for (let offset = 0; offset < text.length;) {
     const character = text[offset]!;
@@ -49,14 +49,18 @@ export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<Sp
       offset++;
     } else {
       const expected = syntax === 'json' ? 'a JSON object' : 'an EDN map';
-      throw new BadRecord(spanAt(offset), `This is not ${expected}. Expected a record such as ${EXAMPLES[syntax]}.`);
+      throw new BadRecordError(
+        spanAt(offset),
+        `This is not ${expected}. Expected a record such as ${EXAMPLES[syntax]}.`,
+      );
     }
   }
-  if (list !== null) throw new BadRecord(list, 'The list that starts here is never closed. The file may be truncated.');
+  if (list !== null)
+    throw new BadRecordError(list, 'The list that starts here is never closed. The file may be truncated.');
 }
 
 /** The offset after the bracket that closes the one at `start`. Problems are reported at `span`. */
-export function findRecordEnd(text: string, start: number, syntax: 'json' | 'edn', span: Span): number {
+export function findRecordEnd(text: string, start: number, syntax: 'json' | 'edn', span: SourceSpan): number {
   const next = NEXT_DELIMITER[syntax];
   const skipped = STRING_OR_COMMENT[syntax];
   const expected: string[] = [];
@@ -67,21 +71,22 @@ export function findRecordEnd(text: string, start: number, syntax: 'json' | 'edn
       if (expected.push(CLOSERS[delimiter]!) > MAX_DEPTH) break;
     } else if (')]}'.includes(delimiter)) {
       const closer = expected.pop();
-      if (delimiter !== closer) throw new BadRecord(span, `This record has a “${delimiter}” before its “${closer}”.`);
+      if (delimiter !== closer)
+        throw new BadRecordError(span, `This record has a “${delimiter}” before its “${closer}”.`);
       if (expected.length === 0) return next.lastIndex;
     } else {
       skipped.lastIndex = offset;
       if (skipped.test(text)) next.lastIndex = skipped.lastIndex;
-      else if (delimiter === '"') throw new BadRecord(span, 'A string in this record has no closing quote.');
+      else if (delimiter === '"') throw new BadRecordError(span, 'A string in this record has no closing quote.');
     }
   }
   if (expected.length > MAX_DEPTH)
-    throw new BadRecord(span, `This record is nested more than ${MAX_DEPTH} levels deep.`);
-  throw new BadRecord(span, 'This record has no closing “}”. The file may be truncated.');
+    throw new BadRecordError(span, `This record is nested more than ${MAX_DEPTH} levels deep.`);
+  throw new BadRecordError(span, 'This record has no closing “}”. The file may be truncated.');
 }
 
 /** Returns a function from an offset to the span up to the end of its line. Offsets must not decrease. */
-function createLocator(text: string): (offset: number) => Span {
+function createLocator(text: string): (offset: number) => SourceSpan {
   const endOfLine = (from: number): number => {
     const end = text.indexOf('\n', from);
     return end === -1 ? text.length : end;

@@ -1,12 +1,12 @@
 /** The sentences about a checked history that the command line and the page share. */
-import type { Conflict, Value } from '../linearizability/types.ts';
-import { counted } from '../sim/english.ts';
-import type { HistoryFile, Span } from './types.ts';
+import type { HistoryConflict, RegisterValue } from '../linearizability/types.ts';
+import { pluralize } from '../sim/english.ts';
+import type { HistoryFile, SourceSpan } from './types.ts';
 
 const MAX_QUOTED = 240;
 
 /** A record on one line. Values that grow by appends differ at their ends, so a long record loses its middle. */
-export function quoteSource(text: string, { start, end }: Span): string {
+export function quoteSource(text: string, { start, end }: SourceSpan): string {
   const source =
     end - start <= MAX_QUOTED
       ? text.slice(start, end)
@@ -23,11 +23,11 @@ export function positionOf({ spans, sharesLines }: HistoryFile, index: number): 
 /** "4 operations on 1 key" */
 export function describeSize({ operations }: HistoryFile): string {
   const keys = new Set(operations.map(({ key }) => key));
-  return `${counted(operations.length, 'operation', 'operations')} on ${counted(keys.size, 'key', 'keys')}`;
+  return `${pluralize(operations.length, 'operation', 'operations')} on ${pluralize(keys.size, 'key', 'keys')}`;
 }
 
 /** Sentences that say what went wrong. There may be none. */
-export function explainConflict(file: HistoryFile, conflict: Conflict): string[] {
+export function explainConflict(file: HistoryFile, conflict: HistoryConflict): string[] {
   const sentences = conflict.kind === 'other' ? [] : [describeAnomaly(file, conflict)];
   if (!conflict.minimal)
     sentences.push('Fewer operations may be enough: the search ran out of steps while checking that.');
@@ -41,7 +41,7 @@ export function explainConflict(file: HistoryFile, conflict: Conflict): string[]
   return sentences;
 }
 
-function describeAnomaly(file: HistoryFile, conflict: Exclude<Conflict, { kind: 'other' }>): string {
+function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, { kind: 'other' }>): string {
   const line = (index: number): string => `line ${positionOf(file, index)}`;
   const read = `the ${file.operations[conflict.read]!.op === 'get' ? 'read' : 'operation'} on ${line(conflict.read)}`;
   switch (conflict.kind) {
@@ -57,7 +57,7 @@ function describeAnomaly(file: HistoryFile, conflict: Exclude<Conflict, { kind: 
 }
 
 /** The usual default value, "" or "0", that a read returned although nothing wrote it; null if there is none. */
-export function suggestInitial({ operations }: HistoryFile, conflict: Conflict): Value {
+export function suggestInitial({ operations }: HistoryFile, conflict: HistoryConflict): RegisterValue {
   if (conflict.kind !== 'neverWritten') return null;
   const read = operations[conflict.read]!;
   if (read.op === 'cas') return read.from === '' || read.from === '0' ? read.from : null;

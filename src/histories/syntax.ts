@@ -1,6 +1,6 @@
 /** Recognizes a history file and its syntax. This file has no imports, so the page can load it without the parsers. */
 
-export type Syntax = 'json' | 'edn' | 'log';
+export type HistorySyntax = 'json' | 'edn' | 'log';
 
 /** One event of a Jepsen text log, after any logger prefix: process, type, function, and the rest of the line. */
 export const LOG_EVENT = /(?:^|[ \t])(\d+|:?nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:?([^\s,]+)(?:[ \t]+(.*))?$/m;
@@ -18,7 +18,7 @@ function skipPreamble(text: string, from: number): number {
 }
 
 /** Text that is none of the three counts as JSON, so that the JSON reader reports what is wrong with it. */
-export function syntaxOf(text: string): Syntax {
+export function syntaxOf(text: string): HistorySyntax {
   const first = skipPreamble(text, 0);
   if (text[first] === '{') return text[skipPreamble(text, first + 1)] === ':' ? 'edn' : 'json';
   return LOG_EVENT.test(text) ? 'log' : 'json';

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { choicesOf } from './choices.ts';
-import type { Wrong } from './types.ts';
+import { pollChoicesFor } from './choices.ts';
+import type { WrongAnswerFeedback } from './types.ts';
 
-const otherwise: Wrong = { misconception: 'Something else.', because: 'It is not so.' };
-const believed: Wrong = { misconception: 'One is enough.', because: 'It is not.' };
+const otherwise: WrongAnswerFeedback = { misconception: 'Something else.', because: 'It is not so.' };
+const believed: WrongAnswerFeedback = { misconception: 'One is enough.', because: 'It is not.' };
 
 test('a number is among as many as there are servers, and those that are told apart', () => {
-  const choices = choicesOf(
+  const choices = pollChoicesFor(
     { kind: 'number', right: 3, unit: 'servers', wrong: [{ answer: 0, ...believed }], otherwise },
     5,
   );
@@ -17,7 +17,7 @@ test('a number is among as many as there are servers, and those that are told ap
 });
 
 test('a server that is told apart says what lies behind its hands', () => {
-  const choices = choicesOf({ kind: 'server', right: [2], wrong: [{ answer: 1, ...believed }], otherwise }, 3);
+  const choices = pollChoicesFor({ kind: 'server', right: [2], wrong: [{ answer: 1, ...believed }], otherwise }, 3);
   expect(choices.map(({ wrong }) => wrong?.misconception)).toEqual([
     believed.misconception,
     undefined,
@@ -26,7 +26,7 @@ test('a server that is told apart says what lies behind its hands', () => {
 });
 
 test('of a log nothing tells the right one: it stands where it is sorted', () => {
-  const choices = choicesOf(
+  const choices = pollChoicesFor(
     { kind: 'log', server: 3, right: '1 3', wrong: [{ answer: '1 2', ...believed }], otherwise },
     5,
   );
@@ -38,15 +38,15 @@ test('of a log nothing tells the right one: it stands where it is sorted', () =>
 
 test('a message is told by its sender, whoever may have sent one', () => {
   const to4 = { type: 'RequestVoteResponse', from: 2, to: 4 } as const;
-  expect(choicesOf({ kind: 'message', right: [to4], otherwise }, 5).map(({ text }) => text)).toEqual([
+  expect(pollChoicesFor({ kind: 'message', right: [to4], otherwise }, 5).map(({ text }) => text)).toEqual([
     'S1',
     'S2',
     'S3',
     'S5',
   ]);
-  expect(choicesOf({ kind: 'message', right: [to4, { ...to4, to: 3 }], otherwise }, 5)).toEqual([]);
+  expect(pollChoicesFor({ kind: 'message', right: [to4, { ...to4, to: 3 }], otherwise }, 5)).toEqual([]);
 });
 
 test('an entry is not listed: whoever lists all entries draws the logs', () => {
-  expect(choicesOf({ kind: 'entry', right: [{ server: 1, index: 1 }], otherwise }, 5)).toEqual([]);
+  expect(pollChoicesFor({ kind: 'entry', right: [{ server: 1, index: 1 }], otherwise }, 5)).toEqual([]);
 });

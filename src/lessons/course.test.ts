@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { begin, happen, type Happening, type Standing, standOf } from './course.ts';
-import type { Answer, Lesson, LessonStep, Question } from './types.ts';
+import { startLesson, reduceLesson, type LessonEvent, type LessonPosition, playbackTargetFor } from './course.ts';
+import type { LessonAnswer, Lesson, LessonStep, LessonQuestion } from './types.ts';
 
-const question: Question = {
+const question: LessonQuestion = {
   ask: 'Who leads?',
   prompt: { kind: 'server', right: [2], otherwise: { misconception: 'All lead.', because: 'One leads.' } },
   until: 'decided',
@@ -24,17 +24,17 @@ const lessonOf = (...steps: readonly Omit<LessonStep, 'id' | 'text'>[]): Lesson 
   quiz: [],
 });
 
-const CONTINUE: Happening = { kind: 'continue' };
-const ARRIVED: Happening = { kind: 'arrived' };
-const lock: Happening = { kind: 'lock', answer: { kind: 'server', servers: [1] } };
-const look = (option: number): Happening => ({ kind: 'observe', option });
+const CONTINUE: LessonEvent = { kind: 'continue' };
+const ARRIVED: LessonEvent = { kind: 'arrived' };
+const lock: LessonEvent = { kind: 'lock', answer: { kind: 'server', servers: [1] } };
+const look = (option: number): LessonEvent => ({ kind: 'observe', option });
 
-const after = (lesson: Lesson, ...happenings: readonly Happening[]): Standing =>
-  happenings.reduce((standing, happening) => happen(lesson, standing, happening), begin(lesson));
+const after = (lesson: Lesson, ...happenings: readonly LessonEvent[]): LessonPosition =>
+  happenings.reduce((standing, happening) => reduceLesson(lesson, standing, happening), startLesson(lesson));
 
 test('a step is reached, then read, then left for the next', () => {
   const lesson = lessonOf({ at: 'a' }, { at: 'b' });
-  expect(begin(lesson)).toMatchObject({ step: 0, phase: 'going', jumped: true });
+  expect(startLesson(lesson)).toMatchObject({ step: 0, phase: 'going', jumped: true });
   expect(after(lesson, ARRIVED)).toMatchObject({ step: 0, phase: 'reading' });
   expect(after(lesson, ARRIVED, CONTINUE)).toMatchObject({ step: 1, phase: 'going', jumped: false });
   expect(after(lesson, ARRIVED, CONTINUE, ARRIVED, CONTINUE)).toMatchObject({ step: 1, phase: 'ended' });
@@ -67,7 +67,7 @@ test('a wrong look is replayed; a second one leads on to the explanation', () =>
 
 test('whoever was right is told why at once; a class says what it saw', () => {
   const lesson = lessonOf({ at: 'a', question });
-  const answered = (answer: Answer) => after(lesson, ARRIVED, { kind: 'lock', answer }, ARRIVED).phase;
+  const answered = (answer: LessonAnswer) => after(lesson, ARRIVED, { kind: 'lock', answer }, ARRIVED).phase;
   expect(answered({ kind: 'server', servers: [2] })).toBe('explaining');
   expect(answered({ kind: 'hands', hands: [1, 9] })).toBe('observing');
 });
@@ -87,25 +87,38 @@ test('a task is done before one goes on', () => {
 
 test('one goes to any step, and to none that is not there', () => {
   const lesson = lessonOf({ at: 'a' }, { at: 'b', question }, { at: 'c' });
-  expect(after(lesson, { kind: 'goTo', step: 2 })).toEqual(begin(lesson, 2));
-  expect(begin(lesson, 99).step).toBe(2);
-  expect(begin(lesson, -1).step).toBe(0);
+  expect(after(lesson, { kind: 'goTo', step: 2 })).toEqual(startLesson(lesson, 2));
+  expect(startLesson(lesson, 99).step).toBe(2);
+  expect(startLesson(lesson, -1).step).toBe(0);
 });
 
 test('the run plays to a place, jumps where one came by a link, and stays where no place is named', () => {
   const lesson = lessonOf({ at: 'a' }, { at: 'b' }, { at: 'c', jump: true }, {}, { run: 'two' });
-  const on = (step: number): Standing => ({ ...begin(lesson, step), jumped: false });
-  expect(standOf(lesson, begin(lesson, 1))).toMatchObject({ run: 'one', to: 'b', how: 'jump', hold: null });
-  expect(standOf(lesson, on(1))).toMatchObject({ to: 'b', how: 'play', from: null });
-  expect(standOf(lesson, on(2))).toMatchObject({ to: 'c', how: 'jump' });
-  expect(standOf(lesson, on(3))).toMatchObject({ run: 'one', to: null });
-  expect(standOf(lesson, begin(lesson, 3)), 'where the step before ended').toMatchObject({ to: 'c', how: 'jump' });
-  expect(standOf(lesson, on(4)), 'another run begins').toMatchObject({ run: 'two', to: 'start', how: 'jump' });
+  const on = (step: number): LessonPosition => ({ ...startLesson(lesson, step), jumped: false });
+  expect(playbackTargetFor(lesson, startLesson(lesson, 1))).toMatchObject({
+    run: 'one',
+    to: 'b',
+    how: 'jump',
+    hold: null,
+  });
+  expect(playbackTargetFor(lesson, on(1))).toMatchObject({ to: 'b', how: 'play', from: null });
+  expect(playbackTargetFor(lesson, on(2))).toMatchObject({ to: 'c', how: 'jump' });
+  expect(playbackTargetFor(lesson, on(3))).toMatchObject({ run: 'one', to: null });
+  expect(playbackTargetFor(lesson, startLesson(lesson, 3)), 'where the step before ended').toMatchObject({
+    to: 'c',
+    how: 'jump',
+  });
+  expect(playbackTargetFor(lesson, on(4)), 'another run begins').toMatchObject({
+    run: 'two',
+    to: 'start',
+    how: 'jump',
+  });
 });
 
 test('nobody looks beyond the next question of a run; the answer frees it up to the decisive event', () => {
   const lesson = lessonOf({ at: 'a' }, { at: 'b', question }, {}, { run: 'two', at: 'x' });
-  const stand = (step: number, phase: Standing['phase']) => standOf(lesson, { ...begin(lesson, step), phase });
+  const stand = (step: number, phase: LessonPosition['phase']) =>
+    playbackTargetFor(lesson, { ...startLesson(lesson, step), phase });
   expect(stand(0, 'going').hold).toBe('b');
   expect(stand(0, 'reading').hold).toBe('b');
   expect(stand(1, 'asking').hold).toBe('b');
@@ -113,6 +126,9 @@ test('nobody looks beyond the next question of a run; the answer frees it up to 
   expect(stand(1, 'replaying')).toMatchObject({ from: 'b', to: 'decided', how: 'slow', hold: 'decided' });
   expect(stand(1, 'observing')).toMatchObject({ to: null, hold: 'decided' });
   expect(stand(1, 'explaining')).toMatchObject({ to: null, hold: null });
-  expect(standOf(lesson, begin(lesson, 2)), 'where the question led').toMatchObject({ to: 'decided', hold: null });
+  expect(playbackTargetFor(lesson, startLesson(lesson, 2)), 'where the question led').toMatchObject({
+    to: 'decided',
+    hold: null,
+  });
   expect(stand(3, 'reading').hold).toBeNull();
 });

@@ -2,12 +2,12 @@
  * Where a reader stands in a lesson, as a pure function of what happened: the page, the tests and a second window go
  * through lessons by these alone. Where the run has to stand follows from it (`standOf`).
  */
-import type { Answer, Lesson, LessonStep, Place } from './types.ts';
-import { verdictOf } from './verdicts.ts';
+import type { LessonAnswer, Lesson, LessonStep, RunMarker } from './types.ts';
+import { gradeAnswer } from './verdicts.ts';
 
-export { type Verdict, verdictOf } from './verdicts.ts';
+export { type AnswerGrade, gradeAnswer } from './verdicts.ts';
 
-export type Phase =
+export type LessonPhase =
   /** The run is on its way to the place of the step. */
   | 'going'
   | 'reading'
@@ -22,47 +22,47 @@ export type Phase =
   | 'explaining'
   | 'ended';
 
-export interface Standing {
+export interface LessonPosition {
   /** Position in `steps`, from 0. */
   readonly step: number;
-  readonly phase: Phase;
+  readonly phase: LessonPhase;
   /** Came here by a link, by Back or by the contents, not by what lies before: the run is put there at once. */
   readonly jumped: boolean;
   /** What was locked in at this step. */
-  readonly answer: Answer | null;
+  readonly answer: LessonAnswer | null;
   /** Positions in the observation's options, in the order in which they were chosen. */
   readonly observed: readonly number[];
 }
 
-export type Happening =
+export type LessonEvent =
   /** The run stands where `standOf` wants it. */
   | { readonly kind: 'arrived' }
   | { readonly kind: 'continue' }
-  | { readonly kind: 'lock'; readonly answer: Answer }
+  | { readonly kind: 'lock'; readonly answer: LessonAnswer }
   | { readonly kind: 'observe'; readonly option: number }
   /** The task's condition has come true, or the reader passes over it. */
   | { readonly kind: 'done' }
   | { readonly kind: 'goTo'; readonly step: number };
 
 /** Where the run has to stand, how it comes there, and beyond which place nobody may look. */
-export interface Stand {
+export interface PlaybackTarget {
   readonly run: string;
   /** Null: wherever it is. */
-  readonly to: Place | null;
+  readonly to: RunMarker | null;
   /** `closely`: what comes there is what was asked, and is looked at whatever it is. */
   readonly how: 'play' | 'closely' | 'slow' | 'jump';
   /** From where, when it is not from the present. */
-  readonly from: Place | null;
+  readonly from: RunMarker | null;
   /** Null: everything may be looked at. */
-  readonly hold: Place | null;
+  readonly hold: RunMarker | null;
 }
 
 /** Somewhere that is no step is the nearest that is one. */
-export function begin(lesson: Lesson, step = 0): Standing {
+export function startLesson(lesson: Lesson, step = 0): LessonPosition {
   return enter(Math.max(0, Math.min(Math.floor(step), lesson.steps.length - 1)), true);
 }
 
-const enter = (step: number, jumped: boolean): Standing => ({
+const enter = (step: number, jumped: boolean): LessonPosition => ({
   step,
   phase: 'going',
   jumped,
@@ -71,7 +71,7 @@ const enter = (step: number, jumped: boolean): Standing => ({
 });
 
 /** What has no meaning where the reader stands changes nothing. */
-export function happen(lesson: Lesson, standing: Standing, happening: Happening): Standing {
+export function reduceLesson(lesson: Lesson, standing: LessonPosition, happening: LessonEvent): LessonPosition {
   const step = lesson.steps[standing.step]!;
   switch (happening.kind) {
     case 'arrived':
@@ -86,18 +86,18 @@ export function happen(lesson: Lesson, standing: Standing, happening: Happening)
     case 'done':
       return standing.phase === 'doing' ? { ...standing, phase: 'reading' } : standing;
     case 'goTo':
-      return begin(lesson, happening.step);
+      return startLesson(lesson, happening.step);
   }
 }
 
-function afterArriving(step: LessonStep, { phase, answer }: Standing): Phase {
+function afterArriving(step: LessonStep, { phase, answer }: LessonPosition): LessonPhase {
   const { question, task } = step;
   switch (phase) {
     case 'going':
       return question !== undefined ? 'asking' : task !== undefined ? 'doing' : 'reading';
     case 'watching':
       // Whoever was right has seen what he expected. In a class somebody else was not.
-      return question!.observe === null || verdictOf(step, answer)?.right ? 'explaining' : 'observing';
+      return question!.observe === null || gradeAnswer(step, answer)?.right ? 'explaining' : 'observing';
     case 'replaying':
       return 'observing';
     default:
@@ -105,14 +105,14 @@ function afterArriving(step: LessonStep, { phase, answer }: Standing): Phase {
   }
 }
 
-function goesOn({ steps }: Lesson, standing: Standing): Standing {
+function goesOn({ steps }: Lesson, standing: LessonPosition): LessonPosition {
   if (standing.phase !== 'reading' && standing.phase !== 'explaining') return standing;
   if (standing.step === steps.length - 1) return { ...standing, phase: 'ended' };
   return enter(standing.step + 1, false);
 }
 
 /** A wrong look brings a replay, and a second one the explanation: nobody is kept from it for ever. */
-function observe({ question }: LessonStep, standing: Standing, option: number): Standing {
+function observe({ question }: LessonStep, standing: LessonPosition, option: number): LessonPosition {
   const chosen = question?.observe?.options[option];
   if (standing.phase !== 'observing' || chosen === undefined) return standing;
   const observed = [...standing.observed, option];
@@ -120,26 +120,26 @@ function observe({ question }: LessonStep, standing: Standing, option: number): 
 }
 
 /** The name of the run in which a step takes place. */
-export function runOf({ steps, runs }: Lesson, step: number): string {
+export function runNameOfStep({ steps, runs }: Lesson, step: number): string {
   return steps.slice(0, step + 1).findLast(({ run }) => run !== undefined)?.run ?? Object.keys(runs)[0]!;
 }
 
 /** Where the run stands when a step begins: its own place, or where the step before it ended. */
-export function placeOf(lesson: Lesson, step: number): Place {
+export function markerOfStep(lesson: Lesson, step: number): RunMarker {
   const { at } = lesson.steps[step]!;
   if (at !== undefined) return at;
-  if (step === 0 || runOf(lesson, step - 1) !== runOf(lesson, step)) return 'start';
-  return lesson.steps[step - 1]!.question?.until ?? placeOf(lesson, step - 1);
+  if (step === 0 || runNameOfStep(lesson, step - 1) !== runNameOfStep(lesson, step)) return 'start';
+  return lesson.steps[step - 1]!.question?.until ?? markerOfStep(lesson, step - 1);
 }
 
-export function standOf(lesson: Lesson, standing: Standing): Stand {
+export function playbackTargetFor(lesson: Lesson, standing: LessonPosition): PlaybackTarget {
   const { step, phase, jumped } = standing;
   const { at, jump = false, question } = lesson.steps[step]!;
-  const run = runOf(lesson, step);
-  const here = placeOf(lesson, step);
+  const run = runNameOfStep(lesson, step);
+  const here = markerOfStep(lesson, step);
   switch (phase) {
     case 'going': {
-      const enters = step === 0 || runOf(lesson, step - 1) !== run;
+      const enters = step === 0 || runNameOfStep(lesson, step - 1) !== run;
       const stays = at === undefined && !jumped && !enters;
       const how = jumped || jump || at === undefined ? 'jump' : 'play';
       return { run, to: stays ? null : here, how, from: null, hold: holdFrom(lesson, step) };
@@ -166,9 +166,9 @@ export function standOf(lesson: Lesson, standing: Standing): Stand {
 }
 
 /** Where the next question of this run is asked, from a step on: what lies beyond would give its answer away. */
-function holdFrom(lesson: Lesson, from: number, run = runOf(lesson, from)): Place | null {
+function holdFrom(lesson: Lesson, from: number, run = runNameOfStep(lesson, from)): RunMarker | null {
   const asking = lesson.steps.findIndex(
-    ({ question }, i) => i >= from && question !== undefined && runOf(lesson, i) === run,
+    ({ question }, i) => i >= from && question !== undefined && runNameOfStep(lesson, i) === run,
   );
-  return asking < 0 ? null : placeOf(lesson, asking);
+  return asking < 0 ? null : markerOfStep(lesson, asking);
 }

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
-import { aboutOf, type FileAbout } from '../scenarios/about.ts';
-import { readScenario, rehearse } from '../scenarios/index.ts';
-import { entryNamed, LIBRARY } from '../scenarios/library/index.ts';
+import { readMetadata, type FileMetadata } from '../scenarios/about.ts';
+import { readScenario, runScenarioWithHistory } from '../scenarios/index.ts';
+import { findLibraryScenario, SCENARIO_LIBRARY } from '../scenarios/library/index.ts';
 import type { Moment } from '../sim/index.ts';
 import { isBefore } from '../sim/history/moment.ts';
-import { stepPlace, lessonOfScenario } from './from-scenario.ts';
+import { stepMarker, lessonFromScenario } from './from-scenario.ts';
 
 // Scenarios of the library as a class goes through them: their questions are blocked until they are decided.
 
 function told(name: string) {
-  const { text } = entryNamed(name)!;
+  const { text } = findLibraryScenario(name)!;
   const read = readScenario(text);
   if (!read.ok) throw new Error(name);
-  const { performance } = rehearse(read.scenario);
+  const { performance } = runScenarioWithHistory(read.scenario);
   const { story, places, end } = performance;
   const moments = new Map<string, Moment>([...Object.entries(places), ['end', end]]);
-  story.forEach(({ moment }, i) => moments.set(stepPlace(i), moment));
-  const about = aboutOf(JSON.parse(text) as FileAbout);
-  return { lesson: lessonOfScenario(about, text, performance)!, momentAt: (place: string) => moments.get(place)! };
+  story.forEach(({ moment }, i) => moments.set(stepMarker(i), moment));
+  const about = readMetadata(JSON.parse(text) as FileMetadata);
+  return { lesson: lessonFromScenario(about, text, performance)!, momentAt: (place: string) => moments.get(place)! };
 }
 
-test.each(LIBRARY.map(({ name }) => name))('%s never leads back in time', (name) => {
+test.each(SCENARIO_LIBRARY.map(({ name }) => name))('%s never leads back in time', (name) => {
   const { lesson, momentAt } = told(name);
   const places = lesson.steps.flatMap(({ at, question }) => [at!, ...(question ? [question.until] : [])]);
   const moments = places.map(momentAt);

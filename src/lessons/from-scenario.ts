@@ -1,25 +1,25 @@
 /** Lessons made of what a scenario says and asks by itself: for a class, or for whoever opens the link of a question. */
-import type { About } from '../scenarios/about.ts';
-import type { StoryStep, Performance } from '../scenarios/index.ts';
-import { bestSeen } from '../scenarios/format/record.ts';
+import type { ScenarioMetadata } from '../scenarios/about.ts';
+import type { StoryStep, ScenarioResult } from '../scenarios/index.ts';
+import { defaultViewFor } from '../scenarios/format/record.ts';
 import { isBefore } from '../sim/history/moment.ts';
 import type { Run } from '../sim/index.ts';
-import type { Lesson, LessonStep, Option, Place, Question } from './types.ts';
+import type { Lesson, LessonStep, AnswerOption, RunMarker, LessonQuestion } from './types.ts';
 
 /** What a step's moment is called in such a lesson; `step` counts from 0. No label of a scenario has a space. */
-export const stepPlace = (step: number): Place => `step ${step + 1}`;
+export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
 
-type Played = Pick<Performance, 'story' | 'places'>;
+type Played = Pick<ScenarioResult, 'story' | 'places'>;
 
 /** What is asked by a link: nothing of the run lies beyond the question, which comes last. */
-export interface Asked {
+export interface LinkedQuestion {
   readonly title: string;
   readonly run: Run;
   readonly story: readonly Pick<StoryStep, 'moment' | 'note' | 'question'>[];
 }
 
-export function lessonOfQuestion({ title, run, story }: Asked): Lesson {
-  const places = Object.fromEntries(story.map(({ moment }, i) => [stepPlace(i), moment]));
+export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesson {
+  const places = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
   return {
     id: 'question',
     part: 'first-steps',
@@ -30,7 +30,7 @@ export function lessonOfQuestion({ title, run, story }: Asked): Lesson {
     sections: [],
     teacher: '',
     runs: { asked: { title, run, places } },
-    steps: story.map((step, i) => openOf(stepOf(step, i, stepPlace(i), bestSeen(run)))),
+    steps: story.map((step, i) => openOf(stepOf(step, i, stepMarker(i), defaultViewFor(run)))),
     quiz: [],
   };
 }
@@ -39,7 +39,7 @@ const openOf = (step: LessonStep): LessonStep =>
   step.question === undefined ? step : { ...step, question: { ...step.question, open: true } };
 
 /** Null where it neither says nor asks anything. */
-export function lessonOfScenario(about: About, text: string, played: Played): Lesson | null {
+export function lessonFromScenario(about: ScenarioMetadata, text: string, played: Played): Lesson | null {
   const { story } = played;
   if (story.length === 0) return null;
   const { title, goal, misconception, minutes, sections, teacher, shows } = about;
@@ -59,10 +59,10 @@ export function lessonOfScenario(about: About, text: string, played: Played): Le
 }
 
 /** Where the question of a step is decided. */
-function decisive(i: number, { story, places }: Played): Place {
+function decisive(i: number, { story, places }: Played): RunMarker {
   const until = story[i]?.question?.until ?? '';
   if (until === 'end' || until in places) return until;
-  return i === story.length - 1 ? 'end' : stepPlace(i + 1);
+  return i === story.length - 1 ? 'end' : stepMarker(i + 1);
 }
 
 /** The class watches past it, from a question to what decides it. */
@@ -76,16 +76,16 @@ function isPassed(i: number, { story, places }: Played): boolean {
 function stepOf(
   { note, question }: Pick<StoryStep, 'note' | 'question'>,
   i: number,
-  until: Place,
-  shows: About['shows'],
+  until: RunMarker,
+  shows: ScenarioMetadata['shows'],
 ): LessonStep {
-  const step: LessonStep = { id: stepPlace(i), text: note, at: stepPlace(i), shows };
+  const step: LessonStep = { id: stepMarker(i), text: note, at: stepMarker(i), shows };
   return question === null ? step : { ...step, question: asked(question, until) };
 }
 
 /** What was seen is not asked: nobody has written what there is to see. */
-function asked({ text, answers }: NonNullable<StoryStep['question']>, until: Place): Question {
-  const options = answers.map(({ text, right, because }): Option => ({
+function asked({ text, answers }: NonNullable<StoryStep['question']>, until: RunMarker): LessonQuestion {
+  const options = answers.map(({ text, right, because }): AnswerOption => ({
     text,
     wrong: right ? null : { misconception: '', because },
   }));

@@ -1,13 +1,13 @@
 /** The form of a question must not reveal its answer. Covers lessons, the quiz and the scenario library. */
 import { expect, test } from 'vitest';
-import { LIBRARY } from '../scenarios/library/index.ts';
+import { SCENARIO_LIBRARY } from '../scenarios/library/index.ts';
 import { scenarioOf } from '../scenarios/testing/scenarios.ts';
-import { type Choice, choicesOf, optionText } from './choices.ts';
+import { type PollChoice, pollChoicesFor, optionText } from './choices.ts';
 import { LESSONS, QUIZ } from './index.ts';
 
 interface MultipleChoice {
   readonly name: string;
-  readonly options: readonly Pick<Choice, 'text' | 'detail' | 'right'>[];
+  readonly options: readonly Pick<PollChoice, 'text' | 'detail' | 'right'>[];
 }
 
 const LESSON_QUESTIONS = LESSONS.flatMap((lesson) =>
@@ -18,12 +18,15 @@ const LESSON_QUESTIONS = LESSONS.flatMap((lesson) =>
 
 const MULTIPLE_CHOICE: readonly MultipleChoice[] = [
   ...LESSON_QUESTIONS.flatMap(({ name, prompt }) =>
-    prompt.kind === 'choice' ? [{ name, options: choicesOf(prompt, 0) }] : [],
+    prompt.kind === 'choice' ? [{ name, options: pollChoicesFor(prompt, 0) }] : [],
   ),
   ...QUIZ.flatMap(({ id, forms }) =>
-    forms.map(({ ask, options }) => ({ name: `${id}: ${ask}`, options: choicesOf({ kind: 'choice', options }, 0) })),
+    forms.map(({ ask, options }) => ({
+      name: `${id}: ${ask}`,
+      options: pollChoicesFor({ kind: 'choice', options }, 0),
+    })),
   ),
-  ...LIBRARY.flatMap(({ name, text }) =>
+  ...SCENARIO_LIBRARY.flatMap(({ name, text }) =>
     scenarioOf(text)
       .steps.flatMap(({ question }) => question ?? [])
       .map((question) => ({

@@ -1,11 +1,20 @@
 /** What holds for every lesson: a newcomer's file is tested before its author writes a test. */
 import { describe, expect, test } from 'vitest';
 import { parseCondition } from '../sim/conditions/parse.ts';
-import { placeOf, runOf, standOf, verdictOf } from './course.ts';
-import { LESSONS, type LessonStep, PARTS, PLAYLISTS, type Question, QUIZ, tour, type Wrong } from './index.ts';
-import { rightAnswer, rightLook, wrongAnswers, wrongLook } from './testing/answers.ts';
+import { markerOfStep, runNameOfStep, playbackTargetFor, gradeAnswer } from './course.ts';
+import {
+  LESSONS,
+  type LessonStep,
+  SYLLABUS_PARTS,
+  PLAYLISTS,
+  type LessonQuestion,
+  QUIZ,
+  tour,
+  type WrongAnswerFeedback,
+} from './index.ts';
+import { rightAnswer, rightObservation, wrongAnswers, wrongObservation } from './testing/answers.ts';
 import { playThrough } from './testing/play-through.ts';
-import { copiesKnown, entriesAt, isInFlight, logAt, type Stage, stagesOf } from './testing/stage.ts';
+import { copiesKnown, entriesAt, isInFlight, logAt, type LessonRun, playLessonRuns } from './testing/stage.ts';
 
 const ALL = [...LESSONS, tour];
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
@@ -31,7 +40,7 @@ function textsOf({ text, question, task }: LessonStep): readonly string[] {
   ].filter((one) => one !== '');
 }
 
-function wrongsOf({ prompt }: Question): readonly Wrong[] {
+function wrongsOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
   if (prompt.kind === 'choice') return prompt.options.flatMap(({ wrong }) => (wrong === null ? [] : [wrong]));
   return [...('wrong' in prompt ? (prompt.wrong ?? []) : []), prompt.otherwise];
 }
@@ -39,7 +48,7 @@ function wrongsOf({ prompt }: Question): readonly Wrong[] {
 test('there are lessons, with ids of their own, in the order of their parts', () => {
   expect(LESSONS.length).toBeGreaterThanOrEqual(6);
   expect(new Set(ALL.map(({ id }) => id)).size).toBe(ALL.length);
-  const parts = PARTS.map(({ id }) => id);
+  const parts = SYLLABUS_PARTS.map(({ id }) => id);
   const order = LESSONS.map(({ part }) => parts.indexOf(part));
   expect(order).toEqual([...order].sort((a, b) => a - b));
 });
@@ -55,8 +64,8 @@ test('playlists name lessons that there are, and have time for them', () => {
 });
 
 describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, lesson) => {
-  const stages = stagesOf(lesson);
-  const stageAt = (step: number): Stage => stages.get(runOf(lesson, step))!;
+  const stages = playLessonRuns(lesson);
+  const stageAt = (step: number): LessonRun => stages.get(runNameOfStep(lesson, step))!;
   const steps = lesson.steps.map((step, i) => ({ step, i, name: `${id}/${step.id}` }));
 
   test('says what it is', () => {
@@ -86,18 +95,24 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
 
   test('its runs are played without failure and are used', () => {
     for (const [run, { problems }] of stages) expect(problems, `${id}, ${run}`).toEqual([]);
-    expect(new Set(lesson.steps.map((_, i) => runOf(lesson, i)))).toEqual(new Set(stages.keys()));
+    expect(new Set(lesson.steps.map((_, i) => runNameOfStep(lesson, i)))).toEqual(new Set(stages.keys()));
   });
 
   test('its places are there, and each question stands before its decisive event', () => {
     for (const { step, i, name } of steps) {
       const stage = stageAt(i);
-      const here = stage.worldAt(placeOf(lesson, i)).events;
+      const here = stage.worldAt(markerOfStep(lesson, i)).events;
       const { question } = step;
       if (question === undefined) continue;
       expect(step.task, `${name} asks and has something done`).toBeUndefined();
       expect(stage.worldAt(question.until).events, `${name}: ${question.until}`).toBeGreaterThan(here);
-      const { hold } = standOf(lesson, { step: i, phase: 'explaining', jumped: false, answer: null, observed: [] });
+      const { hold } = playbackTargetFor(lesson, {
+        step: i,
+        phase: 'explaining',
+        jumped: false,
+        answer: null,
+        observed: [],
+      });
       const seen = hold === null ? Infinity : stage.worldAt(hold).events;
       for (const proof of [question.proof, ...wrongsOf(question).map((wrong) => wrong.proof)]) {
         if (proof === undefined) continue;
@@ -111,7 +126,7 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
   test('what is looked at is there', () => {
     for (const { step, i, name } of steps) {
       const stage = stageAt(i);
-      const world = stage.worldAt(placeOf(lesson, i));
+      const world = stage.worldAt(markerOfStep(lesson, i));
       for (const one of step.highlight ?? []) {
         const what = `${name}: ${JSON.stringify(one)}`;
         if (one.kind === 'message') expect(isInFlight(world, one.message), what).toBe(true);
@@ -128,7 +143,7 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
       if (step.question === undefined) continue;
       const stage = stageAt(i);
       const { prompt, observe, until } = step.question;
-      const [before, after] = [stage.worldAt(placeOf(lesson, i)), stage.worldAt(until)];
+      const [before, after] = [stage.worldAt(markerOfStep(lesson, i)), stage.worldAt(until)];
       expect(
         observe?.options.filter(({ right }) => right),
         `${name} is observed`,
@@ -184,10 +199,11 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
   });
 
   test('can be gone through with right answers', () => {
-    const path = playThrough(lesson, { answer: ({ prompt }) => rightAnswer(prompt), look: rightLook });
+    const path = playThrough(lesson, { answer: ({ prompt }) => rightAnswer(prompt), look: rightObservation });
     expect(path.some(({ phase }) => phase === 'replaying')).toBe(false);
     for (const { step, phase, answer } of path) {
-      if (phase === 'explaining') expect(verdictOf(lesson.steps[step]!, answer)).toEqual({ right: true, wrong: null });
+      if (phase === 'explaining')
+        expect(gradeAnswer(lesson.steps[step]!, answer)).toEqual({ right: true, wrong: null });
     }
     expect(path.at(-1)!.step).toBe(lesson.steps.length - 1);
   });
@@ -205,7 +221,7 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
           const wrongs = wrongAnswers(prompt, servers);
           return wrongs[nth % wrongs.length] ?? rightAnswer(prompt);
         },
-        look: wrongLook,
+        look: wrongObservation,
       });
       const questions = lesson.steps.filter(({ question }) => question !== undefined).length;
       expect(path.filter(({ phase }) => phase === 'replaying')).toHaveLength(questions);
@@ -213,7 +229,7 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
         if (phase !== 'explaining') continue;
         const { prompt } = lesson.steps[step]!.question!;
         if (wrongAnswers(prompt, stageAt(step).servers).length === 0) continue;
-        const verdict = verdictOf(lesson.steps[step]!, answer)!;
+        const verdict = gradeAnswer(lesson.steps[step]!, answer)!;
         expect(verdict.right, `${id}/${lesson.steps[step]!.id}: ${JSON.stringify(answer)}`).toBe(false);
         expect(verdict.wrong!.because).not.toBe('');
       }
@@ -227,7 +243,7 @@ test.each([
   { lesson: 'slow-follower', run: 'main', at: 'first-commit', leader: 1, index: 1, copies: 3 },
   { lesson: 'leader-crashes', run: 'survives', at: 'on-majority', leader: 2, index: 1, copies: 3 },
 ])('$lesson: S$leader knows of $copies copies', ({ lesson, run, at, leader, index, copies }) => {
-  const world = stagesOf(LESSONS.find(({ id }) => id === lesson)!)
+  const world = playLessonRuns(LESSONS.find(({ id }) => id === lesson)!)
     .get(run)!
     .worldAt(at);
   expect(copiesKnown(world, leader, index)).toBe(copies);

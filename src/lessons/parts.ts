@@ -1,7 +1,7 @@
 /** The parts of the syllabus, in teaching order. */
-import type { Part } from './types.ts';
+import type { SyllabusPart } from './types.ts';
 
-export const PARTS: readonly Part[] = [
+export const SYLLABUS_PARTS: readonly SyllabusPart[] = [
   {
     id: 'first-steps',
     title: 'First steps',

@@ -52,7 +52,7 @@ const CLASSES: readonly Playlist[] = [
   },
 ];
 
-export const playlistsOf = (lessons: readonly Lesson[]): readonly Playlist[] => [
+export const createPlaylists = (lessons: readonly Lesson[]): readonly Playlist[] => [
   ...CLASSES,
   {
     id: 'self-study',

@@ -1,21 +1,21 @@
 /** What an answer is worth, and what it says of whoever gives it. */
-import type { Answer, LessonStep, Prompt, Wrong } from './types.ts';
+import type { LessonAnswer, LessonStep, AnswerPrompt, WrongAnswerFeedback } from './types.ts';
 
-export interface Verdict {
+export interface AnswerGrade {
   readonly right: boolean;
   /** What is believed by whoever answers so; null where it is right. */
-  readonly wrong: Wrong | null;
+  readonly wrong: WrongAnswerFeedback | null;
 }
 
 /** Null while nothing is locked in, for a count of hands, and where nobody here knows what is right. */
-export function verdictOf({ question }: LessonStep, answer: Answer | null): Verdict | null {
+export function gradeAnswer({ question }: LessonStep, answer: LessonAnswer | null): AnswerGrade | null {
   if (question === undefined || question.open || answer === null || answer.kind === 'hands') return null;
   const wrong = wrongOf(question.prompt, answer);
   return wrong === undefined ? null : { right: wrong === null, wrong };
 }
 
 /** Whether it is an answer that can be locked in: of the right kind, and not empty. */
-export function isComplete(prompt: Prompt, answer: Answer | null): answer is Answer {
+export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | null): answer is LessonAnswer {
   if (answer === null) return false;
   switch (answer.kind) {
     case 'choice':
@@ -34,7 +34,7 @@ export function isComplete(prompt: Prompt, answer: Answer | null): answer is Ans
 }
 
 /** Null where it is right, undefined where it answers something else. */
-function wrongOf(prompt: Prompt, answer: Answer): Wrong | null | undefined {
+function wrongOf(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
   switch (prompt.kind) {
     case 'choice':
       return answer.kind === 'choice' ? prompt.options[answer.option]?.wrong : undefined;
@@ -55,9 +55,9 @@ function wrongOf(prompt: Prompt, answer: Answer): Wrong | null | undefined {
     }
     case 'log': {
       if (answer.kind !== 'log') return undefined;
-      const given = tidyLog(answer.log);
-      if (given === tidyLog(prompt.right)) return null;
-      return prompt.wrong?.find((one) => tidyLog(one.answer) === given) ?? prompt.otherwise;
+      const given = normalizeLogAnswer(answer.log);
+      if (given === normalizeLogAnswer(prompt.right)) return null;
+      return prompt.wrong?.find((one) => normalizeLogAnswer(one.answer) === given) ?? prompt.otherwise;
     }
     case 'number':
       if (answer.kind !== 'number') return undefined;
@@ -67,7 +67,7 @@ function wrongOf(prompt: Prompt, answer: Answer): Wrong | null | undefined {
 }
 
 /** "1 1 4", however many spaces were typed. */
-export const tidyLog = (log: string): string => log.trim().split(/\s+/).join(' ');
+export const normalizeLogAnswer = (log: string): string => log.trim().split(/\s+/).join(' ');
 
 const isSameSet = (a: readonly number[], b: readonly number[]): boolean =>
   new Set(a).size === new Set(b).size && a.every((one) => b.includes(one));

@@ -1,13 +1,13 @@
 /** Checks on the teaching text of the lessons, the quiz, the glossary and the scenario library. */
 import { expect, test } from 'vitest';
-import { LIBRARY } from '../scenarios/library/index.ts';
+import { SCENARIO_LIBRARY } from '../scenarios/library/index.ts';
 import { scenarioOf } from '../scenarios/testing/scenarios.ts';
 import { sentencesIn } from '../testing/general.ts';
-import { LESSONS, PARTS, QUIZ, tour } from './index.ts';
-import { LOOK } from './quiz/look.ts';
-import { CONCEPTS } from './topics/index.ts';
+import { LESSONS, SYLLABUS_PARTS, QUIZ, tour } from './index.ts';
+import { PROOF_CAPTIONS } from './quiz/look.ts';
+import { GLOSSARY } from './topics/index.ts';
 
-const SCENARIOS = LIBRARY.map(({ text }) => scenarioOf(text));
+const SCENARIOS = SCENARIO_LIBRARY.map(({ text }) => scenarioOf(text));
 
 test('every "Needs:" and "Next:" in a scenario names scenarios of the library', () => {
   // "Figure 11" is short for "Figure 11: ...". Longer titles go first, because a title can contain another one.
@@ -26,7 +26,7 @@ test('every "Next:" in a lesson names the lesson or the part that follows it', (
     return named === undefined ? [] : [{ id, named, next: LESSONS[i + 1]! }];
   });
   const wrong = references.filter(({ named, next }) => {
-    const part = PARTS.find(({ id }) => id === next.part)!;
+    const part = SYLLABUS_PARTS.find(({ id }) => id === next.part)!;
     return named.startsWith('the part ')
       ? !named.toLowerCase().includes(part.title.toLowerCase())
       : !named.startsWith(next.title);
@@ -43,7 +43,7 @@ test('every lesson that a step names in quotes exists', () => {
 
 // An entry is committed once it is replicated (§5.3). A server learns that later, and advances its commitIndex.
 test('no text says that a server commits an entry', () => {
-  const scenarios = LIBRARY.map(({ text }): unknown => JSON.parse(text));
-  const sentences = sentencesIn([LESSONS, tour, QUIZ, LOOK, CONCEPTS, scenarios]);
+  const scenarios = SCENARIO_LIBRARY.map(({ text }): unknown => JSON.parse(text));
+  const sentences = sentencesIn([LESSONS, tour, QUIZ, PROOF_CAPTIONS, GLOSSARY, scenarios]);
   expect(sentences.filter((sentence) => /\bS\d+ (?:ha[sd] |have )?commit(?:s|ted)\b/.test(sentence))).toEqual([]);
 });

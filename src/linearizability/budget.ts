@@ -1,9 +1,9 @@
 /** Work is counted in steps, not in time, so that a history has the same verdict on every machine. */
-export class Budget {
+export class StepBudget {
   left: number;
-  readonly #whole: Budget | undefined;
+  readonly #whole: StepBudget | undefined;
 
-  constructor(steps: number, whole?: Budget) {
+  constructor(steps: number, whole?: StepBudget) {
     this.left = steps;
     this.#whole = whole;
   }
@@ -14,12 +14,12 @@ export class Budget {
   }
 
   /** At most so many of the steps that are left. What the part does not spend stays here. */
-  part(steps: number): Budget {
-    return new Budget(Math.min(steps, this.left), this);
+  part(steps: number): StepBudget {
+    return new StepBudget(Math.min(steps, this.left), this);
   }
 }
 
 /** The search keeps the states that it has seen, so a longer one could run out of memory. */
-export const MOST_STEPS = 200_000_000;
+export const MAX_STEPS = 200_000_000;
 
-export const defaultBudget = (operations: number): number => Math.min(50_000_000 + 500 * operations, MOST_STEPS);
+export const defaultBudget = (operations: number): number => Math.min(50_000_000 + 500 * operations, MAX_STEPS);

@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from './check.ts';
 import { faultOf } from './testing/naive.ts';
-import type { Action, Conflict, Operation, Value } from './types.ts';
-import { MIXES, record, seededDie, withOldRead } from './workloads.ts';
+import type { RegisterAction, HistoryConflict, HistoryOperation, RegisterValue } from './types.ts';
+import { OPERATION_MIXES, generateHistory, seededRandomInt, withStaleRead } from './workloads.ts';
 
-const put = (value: string): Action => ({ op: 'put', value });
-const get = (result: Value): Action => ({ op: 'get', result });
-const append = (value: string): Action => ({ op: 'append', value });
-const increment = (result: string): Action => ({ op: 'increment', result });
-const at = (action: Action, call: number, end?: number): Operation => ({
+const put = (value: string): RegisterAction => ({ op: 'put', value });
+const get = (result: RegisterValue): RegisterAction => ({ op: 'get', result });
+const append = (value: string): RegisterAction => ({ op: 'append', value });
+const increment = (result: string): RegisterAction => ({ op: 'increment', result });
+const at = (action: RegisterAction, call: number, end?: number): HistoryOperation => ({
   ...action,
   client: 0,
   key: 'x',
   call,
   ...(end !== undefined && { return: end }),
 });
-const inTurn = (...actions: readonly Action[]): Operation[] =>
+const inTurn = (...actions: readonly RegisterAction[]): HistoryOperation[] =>
   actions.map((action, i) => at(action, 10 * i, 10 * i + 8));
 
-function conflictOf(history: readonly Operation[]): Conflict {
+function conflictOf(history: readonly HistoryOperation[]): HistoryConflict {
   const verdict = checkHistory(history);
   if (verdict.kind !== 'notLinearizable') throw new Error(`The history is ${verdict.kind}.`);
   return verdict.conflict;
@@ -26,7 +26,7 @@ function conflictOf(history: readonly Operation[]): Conflict {
 
 describe('the meaning of a history', () => {
   const cas = { op: 'cas', from: null, to: '1' } as const;
-  test.each<[string, Operation[], boolean]>([
+  test.each<[string, HistoryOperation[], boolean]>([
     ['no operations', [], true],
     ['equal times are concurrent', [at(put('1'), 0, 5), at(get(null), 5, 6)], true],
     ['an unanswered write may come late', [at(put('1'), -1), ...inTurn(put('2'), get('2'), get('1'))], true],
@@ -49,7 +49,7 @@ describe('the meaning of a history', () => {
 });
 
 describe('the conflict', () => {
-  test.each<[string, Operation[], Partial<Conflict>]>([
+  test.each<[string, HistoryOperation[], Partial<HistoryConflict>]>([
     [
       'a stale read',
       inTurn(put('1'), put('2'), get('2'), get('1')),
@@ -100,20 +100,29 @@ describe('long histories', { timeout: 60_000 }, () => {
   ] as const)(
     '%s, %i clients on one key, %i in 100 unanswered: 1,000 steps an operation suffice',
     (name, clients, lost) => {
-      const history = record({ mix: MIXES[name], operations: 3000, clients, keys: 1, lost }, seededDie(1)).reverse();
+      const history = generateHistory(
+        { mix: OPERATION_MIXES[name], operations: 3000, clients, keys: 1, lost },
+        seededRandomInt(1),
+      ).reverse();
       expect(faultOf(history, null, checkHistory(history, { budget: 1000 * history.length }))).toBeNull();
     },
   );
 
   test.each(['appends', 'puts', 'counter'] as const)('%s: the first of two stale reads is found', (name) => {
-    const good = record({ mix: MIXES[name], operations: 3000, clients: 20, keys: 3, lost: 2 }, seededDie(1));
-    const bad = withOldRead(withOldRead(good, 2000, 200), 1000, 200);
+    const good = generateHistory(
+      { mix: OPERATION_MIXES[name], operations: 3000, clients: 20, keys: 3, lost: 2 },
+      seededRandomInt(1),
+    );
+    const bad = withStaleRead(withStaleRead(good, 2000, 200), 1000, 200);
     const read = bad.findIndex((operation, i) => operation !== good[i]);
     expect(conflictOf(bad)).toMatchObject({ kind: 'staleRead', read, operations: [expect.any(Number), read] });
   });
 
   test('an unanswered delete that is convenient late in the history is kept for its beginning', () => {
-    const history = record({ mix: MIXES.store, operations: 5000, clients: 10, keys: 1, lost: 2 }, seededDie(3));
+    const history = generateHistory(
+      { mix: OPERATION_MIXES.store, operations: 5000, clients: 10, keys: 1, lost: 2 },
+      seededRandomInt(3),
+    );
     expect(faultOf(history, null, checkHistory(history))).toBeNull();
   });
 
@@ -124,7 +133,10 @@ describe('long histories', { timeout: 60_000 }, () => {
 });
 
 describe('a budget that is too small', () => {
-  const history = record({ mix: MIXES.store, operations: 200, clients: 50, keys: 1, lost: 5 }, seededDie(1));
+  const history = generateHistory(
+    { mix: OPERATION_MIXES.store, operations: 200, clients: 50, keys: 1, lost: 5 },
+    seededRandomInt(1),
+  );
 
   test.each([0, 100, 10_000])('of %i steps leaves the history undecided', (budget) =>
     expect(checkHistory(history, { budget })).toMatchObject({ kind: 'undecided', key: 'k0' }),

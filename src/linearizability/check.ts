@@ -1,19 +1,28 @@
 /** A history is linearizable exactly if the history of each key is (Herlihy and Wing call this locality). */
 import { anomalyOf, backgroundOf } from './anomaly.ts';
-import { type Bar, Bars } from './bars.ts';
-import { Budget, defaultBudget } from './budget.ts';
-import { addTo } from './collections.ts';
-import { type Failure, firstFailure, orderDespite, shrink } from './conflict.ts';
-import { decide, type Decision } from './decide.ts';
-import { timesOf } from './points.ts';
+import { type OperationInterval, IntervalIndex } from './bars.ts';
+import { StepBudget, defaultBudget } from './budget.ts';
+import { addToGroup } from './collections.ts';
+import { type RegisterFailure, firstFailure, orderDespite, shrinkConflict } from './conflict.ts';
+import { decideRegister, type RegisterDecision } from './decide.ts';
+import { linearizationPointsOf } from './points.ts';
 import { createRegister, type Register } from './register.ts';
-import type { CheckOptions, Conflict, Operation, Value, Verdict } from './types.ts';
+import type {
+  LinearizabilityOptions,
+  HistoryConflict,
+  HistoryOperation,
+  RegisterValue,
+  LinearizabilityVerdict,
+} from './types.ts';
 
-export function checkHistory(history: readonly Operation[], options: CheckOptions = {}): Verdict {
+export function checkHistory(
+  history: readonly HistoryOperation[],
+  options: LinearizabilityOptions = {},
+): LinearizabilityVerdict {
   const { initial = null, budget = defaultBudget(history.length) } = options;
-  const decisions = decideAll(registersOf(history, initial), new Budget(budget));
-  const orders: (readonly Bar[])[] = [];
-  const refuted: [Register, readonly Bar[]][] = [];
+  const decisions = decideAll(registersOf(history, initial), new StepBudget(budget));
+  const orders: (readonly OperationInterval[])[] = [];
+  const refuted: [Register, readonly OperationInterval[]][] = [];
   for (const [register, decision] of decisions) {
     if (decision.outcome === 'possible') orders.push(decision.order);
     if (decision.outcome === 'impossible') refuted.push([register, decision.suspects]);
@@ -21,10 +30,10 @@ export function checkHistory(history: readonly Operation[], options: CheckOption
 
   if (refuted.length > 0) {
     const share = budget / refuted.length;
-    const failures = refuted.map(([register, suspects]) => firstFailure(register, suspects, new Budget(share / 3)));
+    const failures = refuted.map(([register, suspects]) => firstFailure(register, suspects, new StepBudget(share / 3)));
     const first = failures.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a));
-    const conflict = conflictOf(first, new Budget(budget / 2));
-    for (const failure of failures) orders.push(orderDespite(failure, new Budget(share / 6)));
+    const conflict = conflictOf(first, new StepBudget(budget / 2));
+    for (const failure of failures) orders.push(orderDespite(failure, new StepBudget(share / 6)));
     const points = pointsOf(history, orders);
     for (const index of conflict.operations) points[index] = null;
     return { kind: 'notLinearizable', conflict, points };
@@ -34,47 +43,47 @@ export function checkHistory(history: readonly Operation[], options: CheckOption
   for (const [{ bars }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
     const { operation, index, closes } = decision.at;
-    const open = new Bars(bars).openBetween(closes, closes, () => true).length;
+    const open = new IntervalIndex(bars).openBetween(closes, closes, () => true).length;
     return { kind: 'undecided', key: operation.key, at: index, open, points };
   }
   const order = orders.flat().map(({ index }) => index);
   return { kind: 'linearizable', order: order.sort((a, b) => points[a]! - points[b]!), points };
 }
 
-function registersOf(history: readonly Operation[], initial: Value): Register[] {
+function registersOf(history: readonly HistoryOperation[], initial: RegisterValue): Register[] {
   const byKey = new Map<string, number[]>();
   for (const [index, operation] of history.entries()) {
     // A get without an answer changes nothing and shows nothing.
     if (operation.op === 'get' && (operation.result === undefined || operation.return === undefined)) continue;
-    addTo(byKey, operation.key, index);
+    addToGroup(byKey, operation.key, index);
   }
   return [...byKey.values()].map((indexes) => createRegister(history, indexes, initial));
 }
 
 /** Each key gets its share first, so that a hard one cannot hide a plain failure. Hard ones then get what is left. */
-function decideAll(registers: readonly Register[], budget: Budget): Map<Register, Decision> {
-  const decisions = new Map<Register, Decision>();
+function decideAll(registers: readonly Register[], budget: StepBudget): Map<Register, RegisterDecision> {
+  const decisions = new Map<Register, RegisterDecision>();
   const bySize = registers.toSorted((a, b) => a.bars.length - b.bars.length);
   let bars = registers.reduce((sum, register) => sum + register.bars.length, 0);
   const given = bySize.map((register, i) => {
     // By size, but a short history can be hard, too.
     const share = (budget.left * (register.bars.length / bars + 1 / (bySize.length - i))) / 2;
-    decisions.set(register, decide(register, register.answered, budget.part(share)));
+    decisions.set(register, decideRegister(register, register.answered, budget.part(share)));
     bars -= register.bars.length;
     return share;
   });
   if ([...decisions.values()].some(({ outcome }) => outcome === 'impossible')) return decisions;
   for (const [i, register] of bySize.entries()) {
     if (decisions.get(register)!.outcome !== 'unknown' || budget.left <= given[i]!) continue;
-    decisions.set(register, decide(register, register.answered, budget));
+    decisions.set(register, decideRegister(register, register.answered, budget));
   }
   return decisions;
 }
 
-const timeOf = ({ suspects }: Failure): number => suspects.at(-1)!.operation.return!;
+const timeOf = ({ suspects }: RegisterFailure): number => suspects.at(-1)!.operation.return!;
 
-function conflictOf(failure: Failure, budget: Budget): Conflict {
-  const { bars, minimal } = shrink(failure, budget.part(budget.left / 2));
+function conflictOf(failure: RegisterFailure, budget: StepBudget): HistoryConflict {
+  const { bars, minimal } = shrinkConflict(failure, budget.part(budget.left / 2));
   return {
     key: bars[0]!.operation.key,
     operations: bars.map(({ index }) => index),
@@ -84,10 +93,13 @@ function conflictOf(failure: Failure, budget: Budget): Conflict {
   };
 }
 
-function pointsOf(history: readonly Operation[], orders: readonly (readonly Bar[])[]): (number | null)[] {
+function pointsOf(
+  history: readonly HistoryOperation[],
+  orders: readonly (readonly OperationInterval[])[],
+): (number | null)[] {
   const points = history.map((): number | null => null);
   for (const order of orders) {
-    const times = timesOf(order.map(({ operation }) => operation));
+    const times = linearizationPointsOf(order.map(({ operation }) => operation));
     for (const [i, { index }] of order.entries()) points[index] = times[i]!;
   }
   return points;

@@ -1,13 +1,13 @@
 /** What the language's maps and arrays lack. */
 
 /** The map's entry, made on first use. */
-export function remembered<K, V>(map: Map<K, V>, key: K, create: () => V): V {
+export function getOrCreate<K, V>(map: Map<K, V>, key: K, create: () => V): V {
   let value = map.get(key);
   if (value === undefined) map.set(key, (value = create()));
   return value;
 }
 
-export function addTo<K, V>(map: Map<K, V[]>, key: K, value: V): void {
+export function addToGroup<K, V>(map: Map<K, V[]>, key: K, value: V): void {
   const list = map.get(key);
   if (list === undefined) map.set(key, [value]);
   else list.push(value);

@@ -2,17 +2,17 @@
  * Decides one key. Where the search is stuck, the operations around that place are tried alone: if no order explains
  * those few, none explains all, and the many orders of the rest need not be tried.
  */
-import { type Bar, type Bars, precedes } from './bars.ts';
-import type { Budget } from './budget.ts';
+import { type OperationInterval, type IntervalIndex, precedes } from './bars.ts';
+import type { StepBudget } from './budget.ts';
 import type { Register } from './register.ts';
-import { Search } from './search.ts';
-import type { State } from './states.ts';
+import { OrderSearch } from './search.ts';
+import type { OrderSearchState } from './states.ts';
 
-export type Decision =
-  | { readonly outcome: 'possible'; readonly order: readonly Bar[] }
+export type RegisterDecision =
+  | { readonly outcome: 'possible'; readonly order: readonly OperationInterval[] }
   /** No order explains the `suspects`, even if they alone are trusted. */
-  | { readonly outcome: 'impossible'; readonly suspects: readonly Bar[] }
-  | { readonly outcome: 'unknown'; readonly at: Bar };
+  | { readonly outcome: 'impossible'; readonly suspects: readonly OperationInterval[] }
+  | { readonly outcome: 'unknown'; readonly at: OperationInterval };
 
 const FIRST_PATIENCE = 20_000;
 /** What a search costs if nothing is in its way. */
@@ -20,14 +20,18 @@ const STEPS_PER_BAR = 100;
 const MORE_CAUTION = 8;
 const SHORTEST_BEGINNING = 16;
 
-export function decide(register: Register, trusted: readonly Bar[], budget: Budget): Decision {
-  const search = new Search(register, trusted, budget);
+export function decideRegister(
+  register: Register,
+  trusted: readonly OperationInterval[],
+  budget: StepBudget,
+): RegisterDecision {
+  const search = new OrderSearch(register, trusted, budget);
   const { orphan } = search.space.readers;
-  if (orphan !== null && new Search(register, orphan, budget.part(FIRST_PATIENCE)).run() === 'impossible') {
+  if (orphan !== null && new OrderSearch(register, orphan, budget.part(FIRST_PATIENCE)).run() === 'impossible') {
     return { outcome: 'impossible', suspects: orphan };
   }
   const bars = search.space.trusted;
-  let cautious: Search | undefined;
+  let cautious: OrderSearch | undefined;
   for (let patience = FIRST_PATIENCE; budget.left > 0; patience *= 2) {
     const outcome = search.run(patience);
     if (outcome === 'possible') return { outcome, order: search.order() };
@@ -39,18 +43,23 @@ export function decide(register: Register, trusted: readonly Bar[], budget: Budg
     if (suspects !== null) return { outcome: 'impossible', suspects };
     if (search.furthest.doubt === 0 || patience < STEPS_PER_BAR * trusted.length) continue;
     // An unanswered write that is missing here may have been used up too far away to go back for it.
-    cautious ??= new Search(register, trusted, budget, MORE_CAUTION);
+    cautious ??= new OrderSearch(register, trusted, budget, MORE_CAUTION);
     if (cautious.run(patience / 2) === 'possible') return { outcome: 'possible', order: cautious.order() };
   }
   return { outcome: 'unknown', at: register.bars[search.furthest.position] ?? register.bars.at(-1)! };
 }
 
 /** A hard place must not hide a plain failure before it. Early ones are plainest: few outcomes are unknown by then. */
-function refuteEarlier(register: Register, trusted: Bars, stuck: State, budget: Budget): readonly Bar[] | null {
+function refuteEarlier(
+  register: Register,
+  trusted: IntervalIndex,
+  stuck: OrderSearchState,
+  budget: StepBudget,
+): readonly OperationInterval[] | null {
   const unreached = trusted.all.length - trusted.closedAt(stuck.position);
   for (let count = SHORTEST_BEGINNING; count < unreached && budget.left > 0; count *= 2) {
     const beginning = trusted.all.slice(-count);
-    const search = new Search(register, beginning, budget.part(budget.left / 2));
+    const search = new OrderSearch(register, beginning, budget.part(budget.left / 2));
     const outcome = search.run();
     if (outcome === 'possible') continue;
     const suspects = refuteNear(register, trusted, search.furthest, budget.part(budget.left / 2));
@@ -59,22 +68,27 @@ function refuteEarlier(register: Register, trusted: Bars, stuck: State, budget: 
   return null;
 }
 
-function refuteNear(register: Register, trusted: Bars, stuck: State, budget: Budget): readonly Bar[] | null {
+function refuteNear(
+  register: Register,
+  trusted: IntervalIndex,
+  stuck: OrderSearchState,
+  budget: StepBudget,
+): readonly OperationInterval[] | null {
   for (let reach = 1; reach < trusted.all.length && budget.left > 0; reach *= 2) {
     const suspects = around(trusted, stuck, reach);
     const horizon = suspects.reduce((last, { closes }) => Math.max(last, closes), 0);
-    const search = new Search(register, suspects, budget.part(budget.left / 2));
+    const search = new OrderSearch(register, suspects, budget.part(budget.left / 2));
     if (search.run(Infinity, horizon) === 'impossible') return suspects;
   }
   return null;
 }
 
 /** About `reach` each of the bars that were placed last, that close nearby, and that open next. */
-function around(trusted: Bars, stuck: State, reach: number): Bar[] {
+function around(trusted: IntervalIndex, stuck: OrderSearchState, reach: number): OperationInterval[] {
   const { all } = trusted;
   const next = trusted.closedAt(stuck.position);
-  const near = new Set<Bar>();
-  for (let state: State | null = stuck; state !== null && near.size < reach; state = state.parent) {
+  const near = new Set<OperationInterval>();
+  for (let state: OrderSearchState | null = stuck; state !== null && near.size < reach; state = state.parent) {
     const { placed } = state;
     if (placed !== null && all[trusted.closedAt(placed.closes)] === placed) near.add(placed);
   }

@@ -1,3 +1,12 @@
 export { checkHistory } from './check.ts';
-export type { Action, Anomaly, CheckOptions, Conflict, Operation, Points, Value, Verdict } from './types.ts';
-export { writeHistory } from './write.ts';
+export type {
+  RegisterAction,
+  Anomaly,
+  LinearizabilityOptions,
+  HistoryConflict,
+  HistoryOperation,
+  LinearizationPoints,
+  RegisterValue,
+  LinearizabilityVerdict,
+} from './types.ts';
+export { serializeHistory } from './write.ts';

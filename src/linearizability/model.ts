@@ -1,18 +1,18 @@
 /** The sequential specification: what one key does when operations come one at a time. */
-import type { Action, Value } from './types.ts';
+import type { RegisterAction, RegisterValue } from './types.ts';
 
 export const NOT_A_NUMBER = 'not a number';
-export const MOST_DIGITS = 16;
-const WHOLE_NUMBER = new RegExp(`^-?[0-9]{1,${MOST_DIGITS}}$`);
+export const MAX_DIGITS = 16;
+const WHOLE_NUMBER = new RegExp(`^-?[0-9]{1,${MAX_DIGITS}}$`);
 
 /** The next whole number, counting from 0 for no value; null where there is none that a double holds exactly. */
-export function incremented(value: Value): string | null {
+export function incremented(value: RegisterValue): string | null {
   if (value !== null && !WHOLE_NUMBER.test(value)) return null;
   const next = Number(value) + 1;
   return Number.isSafeInteger(next) ? String(next) : null;
 }
 
-export function valueAfter(action: Action, value: Value): Value {
+export function valueAfter(action: RegisterAction, value: RegisterValue): RegisterValue {
   switch (action.op) {
     case 'get':
       return value;
@@ -29,11 +29,11 @@ export function valueAfter(action: Action, value: Value): Value {
   }
 }
 
-export const resultOf = (action: Action): Value | boolean | undefined =>
+export const resultOf = (action: RegisterAction): RegisterValue | boolean | undefined =>
   action.op === 'put' || action.op === 'append' ? undefined : action.result;
 
 /** Whether the action gives its recorded result when it finds `value`. An unknown result always fits. */
-export function resultFits(action: Action, value: Value): boolean {
+export function resultFits(action: RegisterAction, value: RegisterValue): boolean {
   const result = resultOf(action);
   if (result === undefined) return true;
   if (action.op === 'cas') return result === (value === action.from);
@@ -42,24 +42,24 @@ export function resultFits(action: Action, value: Value): boolean {
 }
 
 /** Whether it is known to have left the value alone. */
-export const onlyReads = (action: Action): boolean =>
+export const isReadOnly = (action: RegisterAction): boolean =>
   action.op === 'get' || resultOf(action) === (action.op === 'increment' ? NOT_A_NUMBER : false);
 
 /** The value that the action names as the one it writes; undefined if it names none. */
-export function valueWritten(action: Action): Value | undefined {
-  if (onlyReads(action) || action.op === 'append') return undefined;
+export function valueWritten(action: RegisterAction): RegisterValue | undefined {
+  if (isReadOnly(action) || action.op === 'append') return undefined;
   if (action.op === 'increment') return action.result;
   return action.op === 'cas' ? action.to : valueAfter(action, null);
 }
 
 /** The value that the key is known to hold after the action; undefined if its answer does not tell. */
-export function valueLeft(action: Action): Value | undefined {
+export function valueLeft(action: RegisterAction): RegisterValue | undefined {
   if (action.op === 'get') return action.result;
   return action.op === 'cas' && action.result === undefined ? undefined : valueWritten(action);
 }
 
 /** What was asked, without the answer. */
-export function requestOf(action: Action): Action {
+export function requestOf(action: RegisterAction): RegisterAction {
   if (action.op === 'put') return { op: 'put', value: action.value };
   if (action.op === 'append') return { op: 'append', value: action.value };
   return action.op === 'cas' ? { op: 'cas', from: action.from, to: action.to } : { op: action.op };

@@ -3,20 +3,24 @@ import { cases } from '../testing/cases.ts';
 import { checkHistory } from './check.ts';
 import { requestOf } from './model.ts';
 import { faultOf } from './testing/naive.ts';
-import type { Action, Operation, Value } from './types.ts';
-import { type Die, MIXES, record, seededDie, withResult } from './workloads.ts';
-import { writeHistory } from './write.ts';
+import type { RegisterAction, HistoryOperation, RegisterValue } from './types.ts';
+import { type RandomInt, OPERATION_MIXES, generateHistory, seededRandomInt, withResult } from './workloads.ts';
+import { serializeHistory } from './write.ts';
 
 /** Holds verdict, order, points and conflict to the definition. True if the history is linearizable. */
-function verified(history: readonly Operation[], initial: Value): boolean {
+function verified(history: readonly HistoryOperation[], initial: RegisterValue): boolean {
   const verdict = checkHistory(history, { initial });
   const fault = faultOf(history, initial, verdict);
-  if (fault !== null) expect.fail(`${fault}, from ${initial}:\n${writeHistory(history)}${JSON.stringify(verdict)}`);
+  if (fault !== null) expect.fail(`${fault}, from ${initial}:\n${serializeHistory(history)}${JSON.stringify(verdict)}`);
   return verdict.kind === 'linearizable';
 }
 
 /** Calls come at 0, 1, 2 and so on. Each operation returns in any gap after its call, or never: all ways to overlap. */
-function* allHistories(actions: readonly Action[], size: number, begun: Operation[] = []): Generator<Operation[]> {
+function* allHistories(
+  actions: readonly RegisterAction[],
+  size: number,
+  begun: HistoryOperation[] = [],
+): Generator<HistoryOperation[]> {
   const call = begun.length;
   if (call === size) return yield begun;
   for (const action of actions) {
@@ -27,13 +31,13 @@ function* allHistories(actions: readonly Action[], size: number, begun: Operatio
   }
 }
 
-const REGISTER: readonly Action[] = [
+const REGISTER: readonly RegisterAction[] = [
   { op: 'put', value: '1' },
   { op: 'put', value: '2' },
   { op: 'get', result: '1' },
   { op: 'get', result: '2' },
 ];
-const STORE: readonly Action[] = [
+const STORE: readonly RegisterAction[] = [
   ...REGISTER,
   { op: 'get', result: null },
   { op: 'get', result: '11' },
@@ -65,11 +69,11 @@ test.each([
 );
 
 const VALUES = [null, '', '0', '1', '2', '01', '-', '-1', 'a', '1a', String(Number.MAX_SAFE_INTEGER - 1)];
-const anyValue = (die: Die): Value => VALUES[die(VALUES.length)]!;
+const anyValue = (die: RandomInt): RegisterValue => VALUES[die(VALUES.length)]!;
 
-function awkward(die: Die): Action {
+function awkward(die: RandomInt): RegisterAction {
   const [from, to] = [anyValue(die), anyValue(die)];
-  const actions: Action[] = [
+  const actions: RegisterAction[] = [
     { op: 'get' },
     { op: 'put', value: to },
     { op: 'append', value: to ?? '1' },
@@ -82,7 +86,7 @@ function awkward(die: Die): Action {
 }
 
 /** Coarse times, so that many are equal; now and then a time is moved, or a result is wrong or missing. */
-function disturbed(operation: Operation, die: Die): Operation {
+function disturbed(operation: HistoryOperation, die: RandomInt): HistoryOperation {
   const shift = die(6) === 0 ? die(13) - 6 : 0;
   const coarse = (time: number): number => Math.floor(time / 40) + shift;
   const times = { call: coarse(operation.call), ...(operation.return && { return: coarse(operation.return) }) };
@@ -90,15 +94,15 @@ function disturbed(operation: Operation, die: Die): Operation {
   return { ...(die(12) === 0 ? withResult(operation, anyValue(die)) : operation), ...times };
 }
 
-test.each(Object.entries({ ...MIXES, awkward }))(
+test.each(Object.entries({ ...OPERATION_MIXES, awkward }))(
   'random histories of 5 to 11 operations: %s',
   (_, mix) => {
     const count = cases(500);
     let good = 0;
     for (let seed = 0; seed < count; seed++) {
-      const die = seededDie(seed);
+      const die = seededRandomInt(seed);
       const initial = die(2) === 0 ? null : anyValue(die);
-      const history = record(
+      const history = generateHistory(
         { mix, operations: 5 + die(7), clients: 1 + die(4), keys: 1, lost: die(30), initial },
         die,
       );

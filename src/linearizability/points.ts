@@ -1,7 +1,7 @@
 /** Turns an order into times: each within its operation, clear of the ends and of its neighbours where there is room. */
-import type { Operation } from './types.ts';
+import type { HistoryOperation } from './types.ts';
 
-export function timesOf(order: readonly Pick<Operation, 'call' | 'return'>[]): number[] {
+export function linearizationPointsOf(order: readonly Pick<HistoryOperation, 'call' | 'return'>[]): number[] {
   // An operation comes after the calls of all before it, and before the returns of all after it.
   let call = -Infinity;
   const earliest = order.map((operation) => (call = Math.max(call, operation.call)));

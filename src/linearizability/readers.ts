@@ -1,16 +1,16 @@
 /** Who can have read from whom. The search uses it to see at once that a move leaves a result without a source. */
-import { type Bar, Bars, precedes } from './bars.ts';
-import type { Budget } from './budget.ts';
-import { addTo, firstWhere } from './collections.ts';
-import { ANYTHING, type Condition, holds, stepsFor } from './conditions.ts';
+import { type OperationInterval, IntervalIndex, precedes } from './bars.ts';
+import type { StepBudget } from './budget.ts';
+import { addToGroup, firstWhere } from './collections.ts';
+import { ANYTHING, type ValueCondition, holdsForValue, stepsFor } from './conditions.ts';
 import { valueLeft } from './model.ts';
 import type { Register } from './register.ts';
-import type { Value } from './types.ts';
+import type { RegisterValue } from './types.ts';
 
-export interface Reader {
-  readonly bar: Bar;
+export interface ValueReader {
+  readonly bar: OperationInterval;
   /** One of these wrote the value that `bar` found. */
-  readonly sources: readonly Bar[];
+  readonly sources: readonly OperationInterval[];
   /** False if an increment of unknown result could have written it, too. */
   readonly certain: boolean;
 }
@@ -20,45 +20,45 @@ const MOST_SOURCES = 8;
 /** A row of unanswered increments that another reader has led to is followed only so far. */
 const MOST_RETRACED = 4;
 
-export class Readers {
-  readonly byWrite = new Map<Bar, Reader[]>();
+export class ReaderIndex {
+  readonly byWrite = new Map<OperationInterval, ValueReader[]>();
   /** Values that were seen although only an increment of unknown result can have written them. */
-  readonly gaps = new Set<Condition>();
+  readonly gaps = new Set<ValueCondition>();
   /** The earliest result that has no source, with the operation that rules out older ones. Most failures are such. */
-  orphan: readonly Bar[] | null = null;
+  orphan: readonly OperationInterval[] | null = null;
   readonly #register: Register;
-  readonly #budget: Budget;
+  readonly #budget: StepBudget;
   /** Increments by their results. */
-  readonly #counted = new Map<Value, Bars>();
+  readonly #counted = new Map<RegisterValue, IntervalIndex>();
   /** The earliest increment whose result is unknown. */
-  readonly #firstUncounted: Bar | undefined;
+  readonly #firstUncounted: OperationInterval | undefined;
   /** The bars after which the value is known, each with the index of the next one that leaves another value. */
-  readonly #known: { readonly bar: Bar; readonly value: Value; nextOther: number }[] = [];
-  readonly #followed = new Set<Bar>();
+  readonly #known: { readonly bar: OperationInterval; readonly value: RegisterValue; nextOther: number }[] = [];
+  readonly #followed = new Set<OperationInterval>();
 
   /** `trusted`: in the order of closing. */
-  constructor(register: Register, trusted: ReadonlySet<Bar>, budget: Budget) {
+  constructor(register: Register, trusted: ReadonlySet<OperationInterval>, budget: StepBudget) {
     this.#register = register;
     this.#budget = budget;
-    const counted = new Map<Value, Bar[]>();
+    const counted = new Map<RegisterValue, OperationInterval[]>();
     for (const bar of trusted) {
       const value = valueLeft(bar.answer);
       if (value === undefined) continue;
       this.#known.push({ bar, value, nextOther: this.#known.length + 1 });
-      if (bar.request.op === 'increment') addTo(counted, value, bar);
+      if (bar.request.op === 'increment') addToGroup(counted, value, bar);
     }
     for (const known of this.#known.toReversed()) {
       const next = this.#known[known.nextOther];
       if (next?.value === known.value) known.nextOther = next.nextOther;
     }
-    for (const [value, bars] of counted) this.#counted.set(value, new Bars(bars));
+    for (const [value, bars] of counted) this.#counted.set(value, new IntervalIndex(bars));
     const increments = register.writes.increments.all;
     this.#firstUncounted = increments.findLast((bar) => !trusted.has(bar) || bar.answer === bar.request);
     for (const bar of trusted) if (bar.answer !== bar.request) this.#trace(bar);
   }
 
   /** Follows what `observer` saw back to the writes that can have made it. */
-  #trace(observer: Bar): void {
+  #trace(observer: OperationInterval): void {
     let bar = observer;
     const { writes, precondition } = this.#register;
     let seen = precondition(bar.answer, ANYTHING);
@@ -72,7 +72,7 @@ export class Readers {
         uncounted !== undefined && !precedes(bar, uncounted) && writes.sourcesOf(seen).includes(writes.increments);
       certain &&= !mayBeCounted;
       const reader = { bar, sources, certain };
-      for (const source of sources) addTo(this.byWrite, source, reader);
+      for (const source of sources) addToGroup(this.byWrite, source, reader);
 
       const [source] = sources;
       if (source === undefined) {
@@ -91,10 +91,10 @@ export class Readers {
   }
 
   /** The writes of `seen` that are neither too late for `bar` nor overwritten before it. Null if many, or none needed. */
-  #sourcesFor(bar: Bar, seen: Condition, horizon: number): Bar[] | null {
+  #sourcesFor(bar: OperationInterval, seen: ValueCondition, horizon: number): OperationInterval[] | null {
     const { writes, initial } = this.#register;
-    if (horizon === Infinity && holds(seen, initial)) return null;
-    const sources: Bar[] = [];
+    if (horizon === Infinity && holdsForValue(seen, initial)) return null;
+    const sources: OperationInterval[] = [];
     for (const group of writes.sourcesOf(seen)) {
       this.#budget.spend(MOST_SOURCES);
       for (const alike of group === writes.increments ? seen.listed.map((v) => this.#counted.get(v)) : [group]) {
@@ -106,12 +106,12 @@ export class Readers {
   }
 
   /** The last called operation that precedes `bar` and left another value than `seen`. */
-  #lastOtherValue(bar: Bar, seen: Condition): Bar | null {
+  #lastOtherValue(bar: OperationInterval, seen: ValueCondition): OperationInterval | null {
     const known = this.#known;
     for (let i = firstWhere(known.length, (k) => known[k]!.bar.closes > bar.closes); i < known.length;) {
       const other = known[i]!;
       this.#budget.spend(1);
-      if (holds(seen, other.value)) i = other.nextOther;
+      if (holdsForValue(seen, other.value)) i = other.nextOther;
       else if (precedes(other.bar, bar)) return other.bar;
       else i++;
     }

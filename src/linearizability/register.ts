@@ -1,36 +1,40 @@
 /** The history of one key, prepared once for all searches in it. */
-import { type Bar, isAnswered } from './bars.ts';
-import { firstWhere, remembered } from './collections.ts';
+import { type OperationInterval, isAnswered } from './bars.ts';
+import { firstWhere, getOrCreate } from './collections.ts';
 import { createPrecondition, type Precondition } from './conditions.ts';
 import { requestOf, resultOf, valueWritten } from './model.ts';
-import type { Action, Operation, Value } from './types.ts';
-import { Writes } from './writes.ts';
+import type { RegisterAction, HistoryOperation, RegisterValue } from './types.ts';
+import { WriteIndex } from './writes.ts';
 
 export interface Register {
-  readonly initial: Value;
+  readonly initial: RegisterValue;
   /** By position. */
-  readonly bars: readonly Bar[];
-  readonly answered: readonly Bar[];
-  readonly writes: Writes;
+  readonly bars: readonly OperationInterval[];
+  readonly answered: readonly OperationInterval[];
+  readonly writes: WriteIndex;
   readonly precondition: Precondition;
 }
 
 /** `indexes`: the operations of `history` that belong to the key. */
-export function createRegister(history: readonly Operation[], indexes: readonly number[], initial: Value): Register {
+export function createRegister(
+  history: readonly HistoryOperation[],
+  indexes: readonly number[],
+  initial: RegisterValue,
+): Register {
   const sorted = indexes.toSorted((a, b) => history[b]!.call - history[a]!.call || b - a);
   const calls = sorted.map((index) => history[index]!.call);
-  const requests = new Map<string, Action>();
-  const answers = new Map<Action, Map<Value | boolean, Action>>();
-  const bars = sorted.map((index, closes): Bar => {
+  const requests = new Map<string, RegisterAction>();
+  const answers = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
+  const bars = sorted.map((index, closes): OperationInterval => {
     const operation = history[index]!;
     const end = operation.return ?? Infinity;
     const asked = requestOf(operation);
-    const request = remembered(requests, nameOf(asked), () => asked);
+    const request = getOrCreate(requests, nameOf(asked), () => asked);
     const result = operation.return === undefined ? undefined : resultOf(operation);
     let answer = request;
     if (result !== undefined) {
-      const byResult = remembered(answers, request, () => new Map<Value | boolean, Action>());
-      answer = remembered(byResult, result, () => operation);
+      const byResult = getOrCreate(answers, request, () => new Map<RegisterValue | boolean, RegisterAction>());
+      answer = getOrCreate(byResult, result, () => operation);
     }
     return { operation, index, opens: firstWhere(closes, (i) => calls[i]! <= end), closes, request, answer };
   });
@@ -40,15 +44,15 @@ export function createRegister(history: readonly Operation[], indexes: readonly 
     initial,
     bars,
     answered: bars.filter(isAnswered),
-    writes: new Writes(bars, initial),
+    writes: new WriteIndex(bars, initial),
     precondition: createPrecondition(padded),
   };
 }
 
-const isPadded = (value: Value | undefined): boolean => /^(-0|0\d)/.test(value ?? '');
+const isPadded = (value: RegisterValue | undefined): boolean => /^(-0|0\d)/.test(value ?? '');
 
 /** Equal for equal requests. */
-function nameOf(request: Action): string {
+function nameOf(request: RegisterAction): string {
   if (request.op === 'cas') return JSON.stringify([request.from, request.to]);
   return 'value' in request && request.value !== null ? `${request.op} ${request.value}` : request.op;
 }

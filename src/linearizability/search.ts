@@ -1,44 +1,44 @@
 /** Best-first search for an order of one key's operations. It can be interrupted and taken up again. */
-import type { Bar } from './bars.ts';
-import type { Budget } from './budget.ts';
-import { addTo } from './collections.ts';
+import type { OperationInterval } from './bars.ts';
+import type { StepBudget } from './budget.ts';
+import { addToGroup } from './collections.ts';
 import { ANYTHING } from './conditions.ts';
 import type { Register } from './register.ts';
-import { isTaken, type State, StateSpace } from './states.ts';
+import { isTaken, type OrderSearchState, OrderSearchSpace } from './states.ts';
 
-export type Outcome = 'possible' | 'impossible' | 'unknown';
+export type OrderSearchOutcome = 'possible' | 'impossible' | 'unknown';
 
 /** A state is compared with at most so many like it. */
 const MOST_COMPARED = 64;
 
 interface Task {
-  readonly state: State;
+  readonly state: OrderSearchState;
   readonly moves: 'plain' | 'other';
 }
 
-export class Search {
+export class OrderSearch {
   /** The first state that got as far back in time as any; the goal, once that is found. */
-  furthest: State;
-  readonly space: StateSpace;
-  readonly #budget: Budget;
+  furthest: OrderSearchState;
+  readonly space: OrderSearchSpace;
+  readonly #budget: StepBudget;
   readonly #caution: number;
   /** A stack of tasks for each rank. */
   readonly #tasks = new Map<number, Task[]>();
   #waiting = 0;
   #bestRank = 0;
-  readonly #visited = new Map<number, State[]>();
+  readonly #visited = new Map<number, OrderSearchState[]>();
 
   /** `caution`: the weight of a state's doubt against its progress. */
-  constructor(register: Register, trusted: readonly Bar[], budget: Budget, caution = 1) {
+  constructor(register: Register, trusted: readonly OperationInterval[], budget: StepBudget, caution = 1) {
     this.#caution = caution;
-    this.space = new StateSpace(register, trusted, budget);
+    this.space = new OrderSearchSpace(register, trusted, budget);
     this.#budget = budget;
     this.furthest = this.space.start;
     this.#push({ state: this.furthest, moves: 'plain' });
   }
 
   /** Stops with 'unknown' if the budget ends, `patience` steps bring it no further, or it gets beyond `horizon`. */
-  run(patience = Infinity, horizon = Infinity): Outcome {
+  run(patience = Infinity, horizon = Infinity): OrderSearchOutcome {
     let leftAtProgress = this.#budget.left;
     while (this.#waiting > 0) {
       const { left } = this.#budget;
@@ -56,12 +56,12 @@ export class Search {
   }
 
   /** The order that was found, with the writes that nobody saw put where they do not matter. */
-  order(): Bar[] {
-    const path: State[] = [];
-    for (let state: State | null = this.furthest; state !== null; state = state.parent) path.push(state);
+  order(): OperationInterval[] {
+    const path: OrderSearchState[] = [];
+    for (let state: OrderSearchState | null = this.furthest; state !== null; state = state.parent) path.push(state);
     const taken = new Set(path.map(({ placed }) => placed));
     const unseen = this.space.trusted.all.filter((bar) => !taken.has(bar));
-    const order: Bar[] = [];
+    const order: OperationInterval[] = [];
     // Each goes to the first such place after its call.
     for (const { position, condition, placed } of path) {
       while (condition === ANYTHING && (unseen.at(-1)?.closes ?? -1) >= position) order.push(unseen.pop()!);
@@ -70,7 +70,7 @@ export class Search {
     return order;
   }
 
-  #expand({ state, moves }: Task): (State | null)[] {
+  #expand({ state, moves }: Task): (OrderSearchState | null)[] {
     if (moves === 'other') return this.space.otherMoves(state);
     const free = this.space.freeMove(state);
     if (free !== null) return [free];
@@ -80,7 +80,7 @@ export class Search {
   }
 
   /** False if a state that is at least as good has been visited. */
-  #visit(state: State): boolean {
+  #visit(state: OrderSearchState): boolean {
     let hash = mixed(mixed(1, state.position), state.condition.id);
     for (const bar of state.taken) if (this.space.observes(bar)) hash = mixed(hash, bar.closes);
     let exact = mixed(hash, state.unseenAt);
@@ -90,14 +90,14 @@ export class Search {
       this.#budget.spend(alike.length);
       if (alike.some((other) => this.#dominates(other, state))) return false;
       if (alike.length >= MOST_COMPARED) continue;
-      addTo(this.#visited, key, state);
+      addToGroup(this.#visited, key, state);
       break;
     }
     return true;
   }
 
   /** Whether `a` owes no more than `b` and has every write to spare that `b` has. */
-  #dominates(a: State, b: State): boolean {
+  #dominates(a: OrderSearchState, b: OrderSearchState): boolean {
     return (
       a.position === b.position &&
       a.condition === b.condition &&
@@ -109,7 +109,7 @@ export class Search {
 
   #push(task: Task): void {
     const rank = task.state.position - this.#caution * task.state.doubt;
-    addTo(this.#tasks, rank, task);
+    addToGroup(this.#tasks, rank, task);
     this.#bestRank = Math.max(this.#bestRank, rank);
     this.#waiting++;
   }

@@ -1,27 +1,27 @@
 /** The states of the search and the moves between them. An order is built from its last operation to its first. */
-import { type Bar, Bars, byClosing } from './bars.ts';
-import type { Budget } from './budget.ts';
+import { type OperationInterval, IntervalIndex, byClosing } from './bars.ts';
+import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
-import { ANYTHING, type Condition, holds, implies, stepsFor, IMPOSSIBLE } from './conditions.ts';
-import { onlyReads, resultFits } from './model.ts';
-import { Readers } from './readers.ts';
+import { ANYTHING, type ValueCondition, holdsForValue, implies, stepsFor, IMPOSSIBLE } from './conditions.ts';
+import { isReadOnly, resultFits } from './model.ts';
+import { ReaderIndex } from './readers.ts';
 import type { Register } from './register.ts';
-import type { Action } from './types.ts';
+import type { RegisterAction } from './types.ts';
 
-export interface State {
+export interface OrderSearchState {
   /** Every bar that closes before this position is dealt with. */
   readonly position: number;
   /** The open bars that have their place in the order, sorted by closing. */
-  readonly taken: readonly Bar[];
+  readonly taken: readonly OperationInterval[];
   /** What the key must hold for the order so far to give its results. */
-  readonly condition: Condition;
+  readonly condition: ValueCondition;
   /** The latest position at which the value did not matter. A write that was open then can go there unseen. */
   readonly unseenAt: number;
   /** How much the order so far relies on what is unlikely, such as operations that were never answered. */
   readonly doubt: number;
-  readonly parent: State | null;
+  readonly parent: OrderSearchState | null;
   /** What the move from `parent` put in front of the order. */
-  readonly placed: Bar | null;
+  readonly placed: OperationInterval | null;
 }
 
 /** A step is a look at one bar. Making a state costs about as much as this many. */
@@ -34,25 +34,26 @@ const DOUBT = {
   readerLeftBehind: 48,
 };
 
-export const isTaken = ({ taken }: State, bar: Bar): boolean => taken[placeAmong(taken, bar)] === bar;
-const placeAmong = (bars: readonly Bar[], { closes }: Bar): number =>
+export const isTaken = ({ taken }: OrderSearchState, bar: OperationInterval): boolean =>
+  taken[placeAmong(taken, bar)] === bar;
+const placeAmong = (bars: readonly OperationInterval[], { closes }: OperationInterval): number =>
   firstWhere(bars.length, (i) => bars[i]!.closes >= closes);
 
 /** The trusted operations must take effect and give their results. The others may take effect, with any result. */
-export class StateSpace {
-  readonly start: State;
-  readonly trusted: Bars;
-  readonly #isTrusted: ReadonlySet<Bar>;
-  readonly #reads: Bars;
-  readonly readers: Readers;
+export class OrderSearchSpace {
+  readonly start: OrderSearchState;
+  readonly trusted: IntervalIndex;
+  readonly #isTrusted: ReadonlySet<OperationInterval>;
+  readonly #reads: IntervalIndex;
+  readonly readers: ReaderIndex;
   readonly #register: Register;
-  readonly #budget: Budget;
+  readonly #budget: StepBudget;
 
-  constructor(register: Register, trusted: readonly Bar[], budget: Budget) {
-    this.trusted = new Bars(trusted.toSorted(byClosing));
+  constructor(register: Register, trusted: readonly OperationInterval[], budget: StepBudget) {
+    this.trusted = new IntervalIndex(trusted.toSorted(byClosing));
     this.#isTrusted = new Set(this.trusted.all);
-    this.#reads = new Bars(this.trusted.all.filter(({ answer }) => onlyReads(answer)));
-    this.readers = new Readers(register, this.#isTrusted, budget);
+    this.#reads = new IntervalIndex(this.trusted.all.filter(({ answer }) => isReadOnly(answer)));
+    this.readers = new ReaderIndex(register, this.#isTrusted, budget);
     this.#register = register;
     this.#budget = budget;
     budget.spend(STEPS_PER_STATE * (1 + trusted.length));
@@ -68,25 +69,25 @@ export class StateSpace {
     };
   }
 
-  isGoal({ position, condition }: State): boolean {
-    return position > (this.trusted.all.at(-1)?.closes ?? -1) && holds(condition, this.#register.initial);
+  isGoal({ position, condition }: OrderSearchState): boolean {
+    return position > (this.trusted.all.at(-1)?.closes ?? -1) && holdsForValue(condition, this.#register.initial);
   }
 
   /** Whether the bar has a result that counts. */
-  observes(bar: Bar): boolean {
+  observes(bar: OperationInterval): boolean {
     return bar.answer !== bar.request && this.#isTrusted.has(bar);
   }
 
   /** Whether the bar must be taken before it closes. */
-  isOwed(state: State, bar: Bar): boolean {
+  isOwed(state: OrderSearchState, bar: OperationInterval): boolean {
     return (bar.answer !== bar.request || bar.opens > state.unseenAt) && this.#isTrusted.has(bar);
   }
 
   /** A read that asks no more than the condition does can be placed at once: no other move is better. */
-  freeMove(state: State): State | null {
+  freeMove(state: OrderSearchState): OrderSearchState | null {
     const { condition } = state;
     if (condition === ANYTHING) return null;
-    const isImplied = ({ answer }: Bar): boolean =>
+    const isImplied = ({ answer }: OperationInterval): boolean =>
       condition.rule === null
         ? condition.listed.every((value) => resultFits(answer, value))
         : answer.op !== 'get' && this.#register.precondition(answer, condition) === condition;
@@ -95,7 +96,7 @@ export class StateSpace {
   }
 
   /** Deals with the bar that closes next. This is usually all it takes. The more promising move comes first. */
-  plainMoves(state: State): (State | null)[] {
+  plainMoves(state: OrderSearchState): (OrderSearchState | null)[] {
     const bar = this.#register.bars[state.position];
     if (bar === undefined) return [];
     const taking = this.#take(state, bar);
@@ -104,14 +105,14 @@ export class StateSpace {
   }
 
   /** Takes a bar before it has to be taken. Of bars that do the same, only the one that closes first is tried. */
-  otherMoves(state: State): (State | null)[] {
+  otherMoves(state: OrderSearchState): (OrderSearchState | null)[] {
     const closing = this.#register.bars[state.position];
     // Everything can wait until a get that does not count has closed.
     if (closing === undefined || (closing.request.op === 'get' && !this.observes(closing))) return [];
     const owed = this.#available(state, this.trusted, (bar) => this.isOwed(state, bar));
-    const tried = new Set<Action>();
-    const settled = new Set<Action>();
-    const moves: (State | null)[] = [];
+    const tried = new Set<RegisterAction>();
+    const settled = new Set<RegisterAction>();
+    const moves: (OrderSearchState | null)[] = [];
     for (const bar of [...owed, ...this.#spareWrites(state)].sort(byClosing)) {
       const action = this.#actionOf(bar);
       const isOwed = this.isOwed(state, bar);
@@ -125,17 +126,22 @@ export class StateSpace {
   }
 
   /** Writes that need not be taken, but might make the condition true. */
-  #spareWrites(state: State): Bar[] {
+  #spareWrites(state: OrderSearchState): OperationInterval[] {
     const { writes } = this.#register;
-    const isSpare = (bar: Bar): boolean => !this.isOwed(state, bar);
+    const isSpare = (bar: OperationInterval): boolean => !this.isOwed(state, bar);
     if (state.condition === ANYTHING) return [];
     if (state.condition.rule !== null) return this.#available(state, writes.all, isSpare);
     return writes.sourcesOf(state.condition).flatMap((alike) => this.#available(state, alike, isSpare, 1));
   }
 
-  #available(state: State, bars: Bars, test: (bar: Bar) => boolean, most?: number): Bar[] {
+  #available(
+    state: OrderSearchState,
+    bars: IntervalIndex,
+    test: (bar: OperationInterval) => boolean,
+    most?: number,
+  ): OperationInterval[] {
     let steps = 1;
-    const passes = (bar: Bar): boolean => {
+    const passes = (bar: OperationInterval): boolean => {
       steps++;
       return !isTaken(state, bar) && test(bar);
     };
@@ -144,11 +150,11 @@ export class StateSpace {
     return found;
   }
 
-  #actionOf(bar: Bar): Action {
+  #actionOf(bar: OperationInterval): RegisterAction {
     return this.observes(bar) ? bar.answer : bar.request;
   }
 
-  #take(state: State, bar: Bar): State | null {
+  #take(state: OrderSearchState, bar: OperationInterval): OrderSearchState | null {
     const isSpare = !this.isOwed(state, bar);
     const action = this.#actionOf(bar);
     // A spare write is taken only for its effect.
@@ -163,15 +169,16 @@ export class StateSpace {
   }
 
   /** Whether this uses up a write that is open to the end, although no result shows that it took effect. */
-  #isGuess({ position, condition }: State, write: Bar): boolean {
+  #isGuess({ position, condition }: OrderSearchState, write: OperationInterval): boolean {
     if (write.opens > 0 || write.closes === position) return false;
     if (write.request.op === 'increment') return !this.readers.gaps.has(condition);
     return !this.readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
   }
 
   /** A write that is taken or closes is lost to those of its readers that have no place yet. */
-  #doubtWithout(state: State, write: Bar): number {
-    const isLeft = (bar: Bar): boolean => bar !== write && bar.closes >= state.position && !isTaken(state, bar);
+  #doubtWithout(state: OrderSearchState, write: OperationInterval): number {
+    const isLeft = (bar: OperationInterval): boolean =>
+      bar !== write && bar.closes >= state.position && !isTaken(state, bar);
     let doubt = 0;
     for (const { bar, sources, certain } of this.readers.byWrite.get(write) ?? []) {
       this.#budget.spend(1);
@@ -183,7 +190,7 @@ export class StateSpace {
   }
 
   /** While there are only increments, a number cannot be lower than one that was seen before it. */
-  #isTooLow(state: State, { rule, listed }: Condition): boolean {
+  #isTooLow(state: OrderSearchState, { rule, listed }: ValueCondition): boolean {
     const [next] = this.trusted.openBetween(state.position, Infinity, (bar) => !isTaken(state, bar), 1);
     if (rule !== null || next === undefined) return false;
     if (next.answer.op !== 'get' && next.answer.op !== 'increment') return false;
@@ -194,7 +201,12 @@ export class StateSpace {
   }
 
   /** Places a bar, or with null lets the next one close. Null if that leads nowhere. */
-  #next(parent: State, placed: Bar | null, condition: Condition, doubt: number): State | null {
+  #next(
+    parent: OrderSearchState,
+    placed: OperationInterval | null,
+    condition: ValueCondition,
+    doubt: number,
+  ): OrderSearchState | null {
     if (doubt === Infinity) return null;
     this.#budget.spend(STEPS_PER_STATE + parent.taken.length);
     let { position, taken } = parent;

@@ -1,21 +1,21 @@
 /** What clients saw, and what the checker says about it. */
 
 /** Null: the key has no value. */
-export type Value = string | null;
+export type RegisterValue = string | null;
 
 /** What was asked of one key, and the answer if it is known. */
-export type Action =
-  | { readonly op: 'get'; readonly result?: Value }
-  | { readonly op: 'put'; readonly value: Value }
+export type RegisterAction =
+  | { readonly op: 'get'; readonly result?: RegisterValue }
+  | { readonly op: 'put'; readonly value: RegisterValue }
   | { readonly op: 'append'; readonly value: string }
-  | { readonly op: 'cas'; readonly from: Value; readonly to: Value; readonly result?: boolean }
+  | { readonly op: 'cas'; readonly from: RegisterValue; readonly to: RegisterValue; readonly result?: boolean }
   /** Answers the old value; '' or null if there was none. */
-  | { readonly op: 'delete'; readonly result?: Value }
+  | { readonly op: 'delete'; readonly result?: RegisterValue }
   /** Answers the new value, or 'not a number'. */
   | { readonly op: 'increment'; readonly result?: string };
 
 /** One line of a history file. */
-export type Operation = Action & {
+export type HistoryOperation = RegisterAction & {
   readonly client: number | string;
   readonly key: string;
   readonly call: number;
@@ -23,9 +23,9 @@ export type Operation = Action & {
   readonly return?: number;
 };
 
-export interface CheckOptions {
+export interface LinearizabilityOptions {
   /** The value of keys that nobody has written; none by default. */
-  readonly initial?: Value;
+  readonly initial?: RegisterValue;
   /** The most steps to spend on the verdict. Explaining a conflict may take as many again. */
   readonly budget?: number;
 }
@@ -42,7 +42,7 @@ export type Anomaly =
   | { readonly kind: 'neverWritten'; readonly read: number }
   | { readonly kind: 'other' };
 
-export type Conflict = Anomaly & {
+export type HistoryConflict = Anomaly & {
   readonly key: string;
   /**
    * In the order of their returns. These answers cannot all be right, whichever of the other operations took effect
@@ -56,11 +56,11 @@ export type Conflict = Anomaly & {
 };
 
 /** For each operation the time at which it can have taken effect; null if it is left out or has no known place. */
-export type Points = readonly (number | null)[];
+export type LinearizationPoints = readonly (number | null)[];
 
-export type Verdict = { readonly points: Points } & (
+export type LinearizabilityVerdict = { readonly points: LinearizationPoints } & (
   | { readonly kind: 'linearizable'; readonly order: readonly number[] }
-  | { readonly kind: 'notLinearizable'; readonly conflict: Conflict }
+  | { readonly kind: 'notLinearizable'; readonly conflict: HistoryConflict }
   /** The budget ran out on `key` at the operation `at`, at whose call `open` operations could still take effect. */
   | { readonly kind: 'undecided'; readonly key: string; readonly at: number; readonly open: number }
 );

@@ -1,11 +1,11 @@
 /** Histories like those that tests of real systems record, for the checker's tests and its benchmark. */
 import { incremented, NOT_A_NUMBER, valueAfter } from './model.ts';
-import type { Action, Operation, Value } from './types.ts';
+import type { RegisterAction, HistoryOperation, RegisterValue } from './types.ts';
 
 /** A whole number from 0 to below `sides`. */
-export type Die = (sides: number) => number;
+export type RandomInt = (sides: number) => number;
 
-export function seededDie(seed: number): Die {
+export function seededRandomInt(seed: number): RandomInt {
   let state = Math.imul(seed, 0x9e3779b1);
   return (sides) => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -14,10 +14,10 @@ export function seededDie(seed: number): Die {
 }
 
 /** What a client asks in the `n`th operation. */
-type Mix = (die: Die, n: number) => Action;
-const GET: Action = { op: 'get' };
+type Mix = (die: RandomInt, n: number) => RegisterAction;
+const GET: RegisterAction = { op: 'get' };
 
-export const MIXES = {
+export const OPERATION_MIXES = {
   /** Five values, as in Jepsen's test of etcd. */
   register: (die) => {
     if (die(3) === 0) return GET;
@@ -34,18 +34,21 @@ export const MIXES = {
   },
 } satisfies Record<string, Mix>;
 
-export interface Workload {
+export interface HistoryWorkload {
   readonly mix: Mix;
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
   /** The percentage that gets no answer. Half of these take effect, some after their clients have given up. */
   readonly lost: number;
-  readonly initial?: Value;
+  readonly initial?: RegisterValue;
 }
 
 /** What the clients of a correct store see. */
-export function record({ mix, operations, clients, keys, lost, initial = null }: Workload, die: Die): Operation[] {
+export function generateHistory(
+  { mix, operations, clients, keys, lost, initial = null }: HistoryWorkload,
+  die: RandomInt,
+): HistoryOperation[] {
   const freeAt = Array.from({ length: clients }, () => 0);
   const delay = (): number => 1 + die(die(20) === 0 ? 1000 : 100);
   const plans = Array.from({ length: operations }, (_, n) => {
@@ -54,10 +57,10 @@ export function record({ mix, operations, clients, keys, lost, initial = null }:
     const isLost = die(100) < lost;
     const at = call + delay();
     const end = (freeAt[client] = at + delay());
-    const operation: Operation = { client, ...mix(die, n), key: `k${die(keys)}`, call };
+    const operation: HistoryOperation = { client, ...mix(die, n), key: `k${die(keys)}`, call };
     return { operation, at: isLost ? at + delay() : at, end, isLost };
   });
-  const store = new Map<string, Value>();
+  const store = new Map<string, RegisterValue>();
   for (const plan of plans.toSorted((a, b) => a.at - b.at)) {
     const { operation, isLost, end } = plan;
     const value = store.has(operation.key) ? store.get(operation.key)! : initial;
@@ -68,7 +71,7 @@ export function record({ mix, operations, clients, keys, lost, initial = null }:
 }
 
 /** The operation, answered as if it had found `value`. */
-export function withResult(operation: Operation, value: Value): Operation {
+export function withResult(operation: HistoryOperation, value: RegisterValue): HistoryOperation {
   if (operation.op === 'get') return { ...operation, result: value };
   if (operation.op === 'delete') return { ...operation, result: value ?? '' };
   if (operation.op === 'cas') return { ...operation, result: value === operation.from };
@@ -76,8 +79,9 @@ export function withResult(operation: Operation, value: Value): Operation {
 }
 
 /** The first get from `index` on repeats what a get saw at least `age` operations before. An order may still exist. */
-export function withOldRead(history: readonly Operation[], index: number, age: number): Operation[] {
-  const seen = (operation: Operation): Value | undefined => (operation.op === 'get' ? operation.result : undefined);
+export function withStaleRead(history: readonly HistoryOperation[], index: number, age: number): HistoryOperation[] {
+  const seen = (operation: HistoryOperation): RegisterValue | undefined =>
+    operation.op === 'get' ? operation.result : undefined;
   const at = history.findIndex((operation, i) => i >= index && seen(operation) !== undefined);
   const read = history[at]!;
   const values = history.filter(({ key }, i) => i <= at - age && key === read.key).map(seen);

@@ -1,36 +1,36 @@
 /** The writes to one key, found by the values that they can lead to. */
-import { type Bar, Bars, isAnswered } from './bars.ts';
-import { addTo, firstWhere, remembered } from './collections.ts';
-import { type Condition, holds } from './conditions.ts';
+import { type OperationInterval, IntervalIndex, isAnswered } from './bars.ts';
+import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
+import { type ValueCondition, holdsForValue } from './conditions.ts';
 import { valueWritten } from './model.ts';
-import type { Action, Value } from './types.ts';
+import type { RegisterAction, RegisterValue } from './types.ts';
 
-export class Writes {
-  readonly all: Bars;
-  readonly increments: Bars = new Bars([]);
+export class WriteIndex {
+  readonly all: IntervalIndex;
+  readonly increments: IntervalIndex = new IntervalIndex([]);
   readonly unansweredIncrements: number;
-  readonly #others: Bars;
-  readonly #initial: Value;
-  readonly #byValue = new Map<Value, Bars[]>();
-  readonly #bySuffix = new Map<string, Bars>();
+  readonly #others: IntervalIndex;
+  readonly #initial: RegisterValue;
+  readonly #byValue = new Map<RegisterValue, IntervalIndex[]>();
+  readonly #bySuffix = new Map<string, IntervalIndex>();
   readonly #suffixLengths = new Set<number>();
   /** The numbers from which increments can start, ascending. */
   readonly #bases: readonly number[];
-  readonly #sources = new Map<Condition, readonly Bars[]>();
+  readonly #sources = new Map<ValueCondition, readonly IntervalIndex[]>();
 
-  constructor(bars: readonly Bar[], initial: Value) {
-    this.all = new Bars(bars.filter(({ request }) => request.op !== 'get'));
-    this.#others = new Bars(this.all.all.filter(({ request }) => request.op !== 'increment'));
+  constructor(bars: readonly OperationInterval[], initial: RegisterValue) {
+    this.all = new IntervalIndex(bars.filter(({ request }) => request.op !== 'get'));
+    this.#others = new IntervalIndex(this.all.all.filter(({ request }) => request.op !== 'increment'));
     this.#initial = initial;
-    const byRequest = new Map<Action, Bar[]>();
-    for (const bar of this.all.all) addTo(byRequest, bar.request, bar);
+    const byRequest = new Map<RegisterAction, OperationInterval[]>();
+    for (const bar of this.all.all) addToGroup(byRequest, bar.request, bar);
     for (const [request, alike] of byRequest) {
-      const group = new Bars(alike);
+      const group = new IntervalIndex(alike);
       if (request.op === 'increment') this.increments = group;
       else if (request.op === 'append') {
         this.#bySuffix.set(request.value, group);
         this.#suffixLengths.add(request.value.length);
-      } else addTo(this.#byValue, valueWritten(request), group);
+      } else addToGroup(this.#byValue, valueWritten(request), group);
     }
     this.unansweredIncrements = this.increments.all.filter((bar) => !isAnswered(bar)).length;
     this.#bases = [initial, ...this.#byValue.keys()]
@@ -40,9 +40,9 @@ export class Writes {
   }
 
   /** The writes that can make a condition without a rule come true, in groups of equal requests. */
-  sourcesOf(condition: Condition): readonly Bars[] {
-    return remembered(this.#sources, condition, () => {
-      const groups = new Set<Bars>();
+  sourcesOf(condition: ValueCondition): readonly IntervalIndex[] {
+    return getOrCreate(this.#sources, condition, () => {
+      const groups = new Set<IntervalIndex>();
       for (const value of condition.listed) {
         for (const group of this.#byValue.get(value) ?? []) groups.add(group);
         if (value === null) continue;
@@ -57,8 +57,8 @@ export class Writes {
   }
 
   /** False only if the writes from `position` on, without those `taken`, cannot make the condition true. */
-  canReach(condition: Condition, position: number, taken: readonly Bar[]): boolean {
-    if (condition.rule !== null || holds(condition, this.#initial)) return true;
+  canReach(condition: ValueCondition, position: number, taken: readonly OperationInterval[]): boolean {
+    if (condition.rule !== null || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
       let left = group.all.length - group.closedAt(position);
       for (const { request } of taken) if (request === group.all[0]!.request) left--;

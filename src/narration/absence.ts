@@ -1,24 +1,28 @@
 /** Why something has not happened, in words: what is missing, what stands in the way, and whom one waits for. */
 import type { ServerId } from '../raft/types.ts';
-import type { Absence, Candidacy, ChangeWait } from '../sim/index.ts';
+import type { Diagnosis, Candidacy, MembershipChangeWait } from '../sim/index.ts';
 import { configurationText } from '../sim/members.ts';
 import type { Micros } from '../sim/types.ts';
-import { type Parts, plain } from './parts.ts';
-import { englishWhy, type WhyWords } from './whyWords.ts';
+import { type RichText, plainText } from './parts.ts';
+import { EXPLANATION_TEXT, type ExplanationMessages } from './whyWords.ts';
 
 export interface AbsenceText {
   /** Without a full stop: "Entry 6 is not committed". */
-  readonly headline: Parts;
+  readonly headline: RichText;
   /** What is missing, and what stands in the way, in whole sentences. */
-  readonly sentences: readonly Parts[];
+  readonly sentences: readonly RichText[];
   /** Servers that are waited for, and one line to stand beside their names: "cut off from S1". No line comes twice. */
-  readonly lines: readonly { readonly servers: readonly ServerId[]; readonly text: Parts }[];
+  readonly lines: readonly { readonly servers: readonly ServerId[]; readonly text: RichText }[];
 }
 
-type Of<Kind extends Absence['kind']> = Extract<Absence, { kind: Kind }>;
+type Of<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
 /** What is missing, as of `now`. */
-export function absenceText(absence: Absence, now: Micros, words: WhyWords = englishWhy): AbsenceText {
+export function absenceText(
+  absence: Diagnosis,
+  now: Micros,
+  words: ExplanationMessages = EXPLANATION_TEXT,
+): AbsenceText {
   switch (absence.kind) {
     case 'noAnswer': {
       const lines = 'missing' in absence.wait ? missingText(absence.wait, now, words) : [];
@@ -49,7 +53,7 @@ export function absenceText(absence: Absence, now: Micros, words: WhyWords = eng
   }
 }
 
-function notCommitted(absence: Of<'notCommitted'>, now: Micros, words: WhyWords): AbsenceText {
+function notCommitted(absence: Of<'notCommitted'>, now: Micros, words: ExplanationMessages): AbsenceText {
   const { index, term, copies, needed, group, everywhere, safety, leader, leaderTerm, blocked, own } = absence;
   return {
     headline: safety === undefined ? words.notCommitted(index) : words.safety[safety](index),
@@ -63,7 +67,7 @@ function notCommitted(absence: Of<'notCommitted'>, now: Micros, words: WhyWords)
   };
 }
 
-function notKnown(absence: Of<'notKnown'>, now: Micros, words: WhyWords): AbsenceText {
+function notKnown(absence: Of<'notKnown'>, now: Micros, words: ExplanationMessages): AbsenceText {
   const { server, index, term, leader, leaderTerm, blocked, own } = absence;
   const waits = {
     '': () => [words.tells(leader, server)],
@@ -72,7 +76,7 @@ function notKnown(absence: Of<'notKnown'>, now: Micros, words: WhyWords): Absenc
     noLeader: () => [words.nobodyTells],
     leaderLacksIt: () => [words.lacksIt(leader, leaderTerm)],
     olderTerm: () => words.blocked.olderTerm(term, leader, leaderTerm, own),
-  } satisfies Record<typeof blocked, () => readonly Parts[]>;
+  } satisfies Record<typeof blocked, () => readonly RichText[]>;
   return {
     headline: words.notKnown(server, index),
     sentences: [words.isCommitted(index), ...waits[blocked]()],
@@ -80,7 +84,11 @@ function notKnown(absence: Of<'notKnown'>, now: Micros, words: WhyWords): Absenc
   };
 }
 
-function packed({ server, index, last, leads, missing }: Of<'packed'>, now: Micros, words: WhyWords): AbsenceText {
+function packed(
+  { server, index, last, leads, missing }: Of<'packed'>,
+  now: Micros,
+  words: ExplanationMessages,
+): AbsenceText {
   return {
     headline: leads ? words.cannotSend(server, index) : words.inSnapshot(server, index),
     sentences: [words.beginsAfter(server, last), ...(leads ? [words.sentInstead(index)] : [])],
@@ -88,7 +96,7 @@ function packed({ server, index, last, leads, missing }: Of<'packed'>, now: Micr
   };
 }
 
-function handsOver({ leader, to, at, missing }: Of<'handsOver'>, now: Micros, words: WhyWords): AbsenceText {
+function handsOver({ leader, to, at, missing }: Of<'handsOver'>, now: Micros, words: ExplanationMessages): AbsenceText {
   return {
     headline: words.takesNoCommands(leader),
     sentences: [
@@ -100,17 +108,19 @@ function handsOver({ leader, to, at, missing }: Of<'handsOver'>, now: Micros, wo
   };
 }
 
-const waitText = ({ rule, leader, index, round, servers }: ChangeWait, words: WhyWords): readonly Parts[] =>
-  words.changeWaits[rule](leader, index, round, servers);
+const waitText = (
+  { rule, leader, index, round, servers }: MembershipChangeWait,
+  words: ExplanationMessages,
+): readonly RichText[] => words.changeWaits[rule](leader, index, round, servers);
 
 const missingText = (
-  { leader, missing }: Pick<ChangeWait, 'leader' | 'missing'>,
+  { leader, missing }: Pick<MembershipChangeWait, 'leader' | 'missing'>,
   now: Micros,
-  words: WhyWords,
+  words: ExplanationMessages,
 ): AbsenceText['lines'] =>
   toldOnce(missing.map(({ server, because, at }) => [server, () => words.missing(because, leader, at - now)]));
 
-function notChanged({ wait }: Of<'notChanged'>, now: Micros, words: WhyWords): AbsenceText {
+function notChanged({ wait }: Of<'notChanged'>, now: Micros, words: ExplanationMessages): AbsenceText {
   const isBegun = ['JC-1', 'MC-3', 'noLeader'].includes(wait.rule);
   return {
     headline: isBegun ? words.notOver : words.notChanged,
@@ -119,7 +129,7 @@ function notChanged({ wait }: Of<'notChanged'>, now: Micros, words: WhyWords): A
   };
 }
 
-function noVoter({ server, as, wait, disturbs }: Of<'noVoter'>, now: Micros, words: WhyWords): AbsenceText {
+function noVoter({ server, as, wait, disturbs }: Of<'noVoter'>, now: Micros, words: ExplanationMessages): AbsenceText {
   return {
     headline: words.noVoter[as](server),
     sentences: [
@@ -131,7 +141,7 @@ function noVoter({ server, as, wait, disturbs }: Of<'noVoter'>, now: Micros, wor
   };
 }
 
-function otherMembers(absence: Of<'otherMembers'>, now: Micros, words: WhyWords): AbsenceText {
+function otherMembers(absence: Of<'otherMembers'>, now: Micros, words: ExplanationMessages): AbsenceText {
   const { server, own, since, leader, now: members, leaderSince, because, missing } = absence;
   return {
     headline: words.otherMembers(server, leader),
@@ -145,7 +155,11 @@ function otherMembers(absence: Of<'otherMembers'>, now: Micros, words: WhyWords)
   };
 }
 
-function linesOf(absence: Of<'notCommitted' | 'notKnown'>, now: Micros, words: WhyWords): AbsenceText['lines'] {
+function linesOf(
+  absence: Of<'notCommitted' | 'notKnown'>,
+  now: Micros,
+  words: ExplanationMessages,
+): AbsenceText['lines'] {
   const { leader, blocked, missing } = absence;
   // Whoever leads without the entry sends it to nobody.
   const sender = blocked === 'leaderLacksIt' ? 0 : leader;
@@ -153,10 +167,10 @@ function linesOf(absence: Of<'notCommitted' | 'notKnown'>, now: Micros, words: W
 }
 
 /** What is the same of several servers is said of all of them at once. */
-function toldOnce(lines: readonly (readonly [ServerId, (many: boolean) => Parts])[]): AbsenceText['lines'] {
-  const same = new Map<string, { readonly servers: Set<ServerId>; readonly text: (many: boolean) => Parts }>();
+function toldOnce(lines: readonly (readonly [ServerId, (many: boolean) => RichText])[]): AbsenceText['lines'] {
+  const same = new Map<string, { readonly servers: Set<ServerId>; readonly text: (many: boolean) => RichText }>();
   for (const [server, text] of lines) {
-    const key = plain(text(false));
+    const key = plainText(text(false));
     const line = same.get(key) ?? { servers: new Set(), text };
     line.servers.add(server);
     same.set(key, line);
@@ -171,7 +185,7 @@ function toldOnce(lines: readonly (readonly [ServerId, (many: boolean) => Parts]
 const nobodyCanWin = ({ most, candidates, needed }: Of<'noLeader'>): boolean =>
   most < needed && candidates.every(({ mayWin }) => !mayWin);
 
-function noLeader(absence: Of<'noLeader'>, now: Micros, words: WhyWords): AbsenceText {
+function noLeader(absence: Of<'noLeader'>, now: Micros, words: ExplanationMessages): AbsenceText {
   if (absence.deadlock) return { headline: words.deadlock, sentences: words.whyDeadlock(absence.deadlock), lines: [] };
   const { needed, group, leader, leaderTerm, up, most, candidates, loyal, checksQuorum, slow, next, at, manual } =
     absence;

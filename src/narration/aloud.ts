@@ -1,30 +1,30 @@
 /** The state of the cluster, read aloud on request; loaded with the first one. */
 import { plural } from '../sim/english.ts';
 import type { ServerId, Term } from '../raft/types.ts';
-import type { Agreement } from '../sim/agreeing.ts';
+import type { QuorumStatus } from '../sim/agreeing.ts';
 import { checkOf } from '../sim/checks/index.ts';
 import { NOT_LINEARIZABLE } from './conflictWords.ts';
 import { formatClock } from './numbers.ts';
-import { type Parts, plain, say } from './parts.ts';
-import { englishState } from './stateWords.ts';
-import { whyAlone } from './standing.ts';
+import { type RichText, plainText, say } from './parts.ts';
+import { STATE_TEXT } from './stateWords.ts';
+import { whyLeaderIsIsolated } from './standing.ts';
 import { agreementAt, type ClusterView, type ServerView, serversOf, votersFor } from './view.ts';
 
 /** JC-1: whose votes or answers are meant. */
-const ofGroup = (group: Agreement['group']): string => (group === undefined ? '' : ` of the ${group} members`);
+const ofGroup = (group: QuorumStatus['group']): string => (group === undefined ? '' : ` of the ${group} members`);
 
-export const englishAloud = {
-  servers: englishState.servers,
+export const SPOKEN_TEXT = {
+  servers: STATE_TEXT.servers,
   time: (seconds: string, playing: boolean): string => `Time ${seconds} seconds, ${playing ? 'playing' : 'paused'}.`,
   branch: (number: number, name: string): string => `Branch ${number}, ${name}.`,
   knownUpTo: (seconds: string): string => `The run is known up to ${seconds} seconds.`,
   byHand: 'Nothing happens unless you choose it.',
   highestTerm: (term: Term): string => `Term ${term} is the highest.`,
-  candidate: (id: ServerId, { agreed, needed, group }: Agreement): string =>
+  candidate: (id: ServerId, { agreed, needed, group }: QuorumStatus): string =>
     `S${id} is a candidate with ${agreed} of ${needed} votes${ofGroup(group)}.`,
-  asksFirst: (id: ServerId, { agreed, needed, group }: Agreement): string =>
+  asksFirst: (id: ServerId, { agreed, needed, group }: QuorumStatus): string =>
     `S${id} asks first: ${agreed} of ${needed}${ofGroup(group)} would vote for it.`,
-  heard: (id: ServerId, { agreed, of, needed, group }: Agreement): string =>
+  heard: (id: ServerId, { agreed, of, needed, group }: QuorumStatus): string =>
     `S${id} has heard from ${agreed} of ${of}${ofGroup(group)} lately, and needs ${needed}.`,
   handsOver: (id: ServerId, to: ServerId): string => `S${id} hands over to S${to}.`,
   sends: (id: ServerId, to: ServerId, part: number, of: number): string =>
@@ -32,9 +32,9 @@ export const englishAloud = {
   leader: (id: ServerId, term: Term, stale: boolean, but: '' | 'is paused' | 'can commit nothing new'): string =>
     `S${id} ${stale ? 'still leads' : 'leads'} term ${term}${but && `, but ${but}`}.`,
   noLeader: 'Nobody leads.',
-  down: (ids: Parts, one: boolean): Parts => say`${ids} ${one ? 'is' : 'are'} down.`,
-  paused: (ids: Parts, one: boolean): Parts => say`${ids} ${one ? 'is' : 'are'} paused.`,
-  partition: (sides: readonly Parts[]): Parts =>
+  down: (ids: RichText, one: boolean): RichText => say`${ids} ${one ? 'is' : 'are'} down.`,
+  paused: (ids: RichText, one: boolean): RichText => say`${ids} ${one ? 'is' : 'are'} paused.`,
+  partition: (sides: readonly RichText[]): RichText =>
     say`Partition: ${sides.flatMap((side, i) => (i === 0 ? side : [', from ', ...side]))}.`,
   cuts: (count: number): string => `${count} ${plural(count, 'link direction is', 'link directions are')} cut.`,
   inFlight: (count: number): string =>
@@ -42,10 +42,10 @@ export const englishAloud = {
   safe: 'All safety properties hold.',
   unsafe: (properties: string): string => `Broken: ${properties}.`,
 };
-export type AloudWords = typeof englishAloud;
+export type SpokenMessages = typeof SPOKEN_TEXT;
 
 /** The state of the cluster in a few sentences (design 5.4). */
-export function speakState(view: ClusterView, words: AloudWords = englishAloud): string {
+export function speakState(view: ClusterView, words: SpokenMessages = SPOKEN_TEXT): string {
   const all = serversOf(view);
   const highest = Math.max(0, ...all.map(({ currentTerm }) => currentTerm));
   const leaders = all.filter(({ status, role }) => status !== 'down' && role === 'leader');
@@ -68,7 +68,8 @@ export function speakState(view: ClusterView, words: AloudWords = englishAloud):
     ...asking.map((server) => words.asksFirst(server.id, votesFor(server))),
     ...leaders.flatMap((server) => {
       const { id, status, currentTerm, heard, transferee = 0, sending = [] } = server;
-      const but = status === 'paused' ? 'is paused' : whyAlone(view, server) === '' ? '' : 'can commit nothing new';
+      const but =
+        status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can commit nothing new';
       return [
         words.leader(id, currentTerm, currentTerm < highest, but),
         ...(heard ? [words.heard(id, agreementAt(view, id, heard))] : []),
@@ -77,9 +78,9 @@ export function speakState(view: ClusterView, words: AloudWords = englishAloud):
       ];
     }),
     ...(leaders.length === 0 && candidates.length === 0 ? [words.noLeader] : []),
-    ...(down.length > 0 ? [plain(words.down(words.servers(down), down.length === 1))] : []),
-    ...(paused.length > 0 ? [plain(words.paused(words.servers(paused), paused.length === 1))] : []),
-    ...(sides.length > 1 ? [plain(words.partition(sides.map(words.servers)))] : []),
+    ...(down.length > 0 ? [plainText(words.down(words.servers(down), down.length === 1))] : []),
+    ...(paused.length > 0 ? [plainText(words.paused(words.servers(paused), paused.length === 1))] : []),
+    ...(sides.length > 1 ? [plainText(words.partition(sides.map(words.servers)))] : []),
     ...(sides.length < 2 && cuts.length > 0 ? [words.cuts(cuts.length)] : []),
     words.inFlight(inFlight),
     view.violations.length === 0

@@ -1,26 +1,26 @@
 /** Why a client has no answer yet, and why the one that it got is stale. */
 import type { ServerId } from '../raft/types.ts';
-import type { AnswerWait, NoAnswer, Stale } from '../sim/explain/types.ts';
+import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } from '../sim/explain/types.ts';
 import type { Micros } from '../sim/types.ts';
 import { valueText } from './clientWords.ts';
 import { noLeaseText } from './no-lease.ts';
 import { formatSpan } from './numbers.ts';
-import { type Parts, S, say } from './parts.ts';
+import { type RichText, S, say } from './parts.ts';
 
 /** When something ends that is under way: Infinity where nothing comes by itself. */
-export const arrives = (what: string | Parts, left: Micros): Parts =>
+export const arrivalText = (what: string | RichText, left: Micros): RichText =>
   left === Infinity ? say`${what} is held` : say`${what} arrives in ${formatSpan(left)}`;
 
-function waitText(wait: AnswerWait, now: Micros): Parts {
+function waitText(wait: OperationWait, now: Micros): RichText {
   const server = S(wait.server);
   switch (wait.for) {
     case 'request':
-      return say`${arrives(say`The request to ${server}`, wait.at - now)}.`;
+      return say`${arrivalText(say`The request to ${server}`, wait.at - now)}.`;
     case 'answer':
     case 'readIndex':
-      return say`${arrives(say`The answer of ${server}`, wait.at - now)}.`;
+      return say`${arrivalText(say`The answer of ${server}`, wait.at - now)}.`;
     case 'question':
-      return say`${arrives('The question', wait.at - now)}.`;
+      return say`${arrivalText('The question', wait.at - now)}.`;
     case 'session':
       return say`It has asked for one with another write, and keeps this one back.`;
     case 'pause':
@@ -48,17 +48,21 @@ function waitText(wait: AnswerWait, now: Micros): Parts {
   }
 }
 
-function whyBehind(server: ServerId, successor: ServerId, { by }: Stale['answer']): readonly Parts[] {
+function whyBehind(server: ServerId, successor: ServerId, { by }: StaleReadDiagnosis['answer']): readonly RichText[] {
   if (successor === 0) return [];
   return by === 'lease'
     ? [say`${S(successor)} was elected while ${S(server)} still trusted its lease.`]
     : [say`${S(server)} had not heard that ${S(successor)} won a newer term.`];
 }
 
-export const answerWords = {
-  nothingAsked: (client: number): Parts => say`C${client} has asked for nothing yet`,
-  noAnswer: ({ client, command }: NoAnswer): Parts => say`C${client} has no answer to ${command} yet`,
-  whyNoAnswer: ({ client, asked, registers, wait, noLease, until }: NoAnswer, now: Micros): readonly Parts[] => [
+export const CLIENT_EXPLANATION_TEXT = {
+  nothingAsked: (client: number): RichText => say`C${client} has asked for nothing yet`,
+  noAnswer: ({ client, command }: PendingOperationDiagnosis): RichText =>
+    say`C${client} has no answer to ${command} yet`,
+  whyNoAnswer: (
+    { client, asked, registers, wait, noLease, until }: PendingOperationDiagnosis,
+    now: Micros,
+  ): readonly RichText[] => [
     ...(registers ? [say`C${client} must first get a session.`] : []),
     ...(wait.server === asked ? [] : [say`${S(asked)} has asked ${S(wait.server)} for a readIndex.`]),
     ...(noLease === undefined ? [] : [noLeaseText(asked, noLease)]),
@@ -67,8 +71,8 @@ export const answerWords = {
       ? []
       : [say`The client's timeout ends in ${formatSpan(until - now)}.`]),
   ],
-  stale: ({ answer: { client, key } }: Stale): Parts => say`C${client}'s read of ${key} is stale`,
-  whyStale: ({ server, answer, newer, successor }: Stale): readonly Parts[] => [
+  stale: ({ answer: { client, key } }: StaleReadDiagnosis): RichText => say`C${client}'s read of ${key} is stale`,
+  whyStale: ({ server, answer, newer, successor }: StaleReadDiagnosis): readonly RichText[] => [
     say`Before this read began, C${newer.client} knew from its own ${newer.isRead ? 'read' : 'write'} that ${valueText(answer.key, newer.value)}.`,
     say`That is so as of entry ${newer.index}, but ${S(server)} had applied ${answer.index === 0 ? 'nothing' : `only up to ${answer.index}`}.`,
     ...whyBehind(server, successor, answer),

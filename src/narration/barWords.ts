@@ -1,21 +1,21 @@
 /** What a client asked and was told: on its bar, on a card, and aloud. */
-import type { Bar } from '../sim/answers/types.ts';
-import { askedText } from './conflictWords.ts';
+import type { OperationBar } from '../sim/answers/types.ts';
+import { requestText } from './conflictWords.ts';
 import { formatClock } from './numbers.ts';
 
 /** The longest first: the one that fits is shown. */
-export function barLabels(bar: Bar): readonly string[] {
+export function barLabels(bar: OperationBar): readonly string[] {
   const labels = outcomeLabels(bar);
   if (bar.stale) return [...labels.map((label) => `${label}: stale`), 'stale'];
   return bar.retries === undefined ? labels : [`${labels[0]}${timesSent(bar)}`, ...labels];
 }
 
-const timesSent = ({ retries = 0 }: Bar): string =>
+const timesSent = ({ retries = 0 }: OperationBar): string =>
   retries === 0 ? '' : ` (sent ${retries === 1 ? 'twice' : `${retries + 1} times`})`;
 
-function outcomeLabels(bar: Bar): readonly string[] {
+function outcomeLabels(bar: OperationBar): readonly string[] {
   const { client, op, key, value, outcome } = bar;
-  const asked = askedText(bar);
+  const asked = requestText(bar);
   switch (outcome) {
     case 'pending':
       return [`${asked}, no answer yet`, asked];
@@ -38,7 +38,7 @@ function outcomeLabels(bar: Bar): readonly string[] {
 const UNANSWERED = { pending: 'waits', unknown: 'gets no answer', gaveUp: 'gives up; it was not executed' } as const;
 
 /** "C1 asks for x and gets 1". */
-export function barSentence({ client, op, key, value, outcome, expired }: Bar): string {
+export function barSentence({ client, op, key, value, outcome, expired }: OperationBar): string {
   const shown = value === '' ? 'an empty text' : (value ?? 'nothing');
   const [does, hears] = {
     set: [`sets ${key} to ${shown}`, 'has its answer'],
@@ -53,11 +53,11 @@ export function barSentence({ client, op, key, value, outcome, expired }: Bar): 
 /** Of an operation in a conflict of `size`. Alone it needs no number, which could be taken for a value. */
 export const conflictSign = (number: number, size: number): string => (size === 1 ? '!' : String(number));
 
-export const barTimes = ({ from, to }: Bar): string =>
+export const barTimes = ({ from, to }: OperationBar): string =>
   to === Infinity ? `since ${formatClock(from)} s` : `from ${formatClock(from)} to ${formatClock(to)} s`;
 
 /** `conflict`: the operations that no order explains, if there are any. */
-export function barName(bar: Bar, conflict: readonly Bar[]): string {
+export function barName(bar: OperationBar, conflict: readonly OperationBar[]): string {
   const told = `${barSentence(bar)}${timesSent(bar)}, ${barTimes(bar)}.`;
   if (bar.stale) return `${told} That is stale.`;
   const others = conflict.filter(({ id }) => id !== bar.id);

@@ -1,21 +1,21 @@
 /** The words for futures beside each other. Another language is another value. */
 import type { ServerId, Term } from '../raft/types.ts';
-import { commandNamed, shortMessageName } from '../sim/index.ts';
-import type { CommandArgs, MessageSort, Micros } from '../sim/types.ts';
+import { findCommand, shortMessageName } from '../sim/index.ts';
+import type { CommandArgs, MessageSummary, Micros } from '../sim/types.ts';
 import { formatClock } from './numbers.ts';
 
 /** At the beginning of the name: "S3’s vote". */
-function called(args: CommandArgs, message?: MessageSort): string {
+function called(args: CommandArgs, message?: MessageSummary): string {
   return message === undefined ? `m${String(args['message'])}` : shortMessageName(message).replace(/^the/, 'The');
 }
 
 /** "2", "2 and 3", "2, 3 and 4". */
 const listOf = (ids: readonly number[]) => ids.join(', ').replace(/, (\d+)$/, ' and $1');
 
-export const englishBranches = {
+export const BRANCH_TEXT = {
   asItWas: 'As it was',
-  act: (name: string, args: CommandArgs, message?: MessageSort): string =>
-    commandNamed(name)?.name(args, called(args, message)) ?? name,
+  act: (name: string, args: CommandArgs, message?: MessageSummary): string =>
+    findCommand(name)?.name(args, called(args, message)) ?? name,
   leads: (server: ServerId, term: Term, at: Micros): string => `S${server} leads term ${term} at ${formatClock(at)} s`,
   stays: (count: number): string =>
     count === 1 ? 'This is the only branch, so it stays.' : 'The other branches grow from it, so it stays.',
@@ -24,4 +24,4 @@ export const englishBranches = {
   ends: (at: Micros): string => `ends at ${formatClock(at)} s`,
 };
 
-export type BranchWords = typeof englishBranches;
+export type BranchMessages = typeof BRANCH_TEXT;

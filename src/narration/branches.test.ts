@@ -1,9 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { type BranchInfo, type Comparison, COMMANDS, type Difference, createWorld, defaultRun } from '../sim/index.ts';
-import { createDice, randomArgs } from '../sim/swarm.ts';
-import { branchesRemoved, branchLine, branchName, whyBranchStays } from './branches.ts';
-import { differenceText, noDifferenceText, otherwiseText, sameText } from './differences.ts';
-import { plain } from './parts.ts';
+import {
+  type BranchInfo,
+  type BranchComparison,
+  COMMANDS,
+  type BranchDifference,
+  createWorld,
+  defaultRun,
+} from '../sim/index.ts';
+import { createRandomSource, randomArgs } from '../sim/swarm.ts';
+import { branchesRemovedText, branchSummary, branchName, branchRemovalBlocker } from './branches.ts';
+import { differenceText, noDifferenceText, otherBranchText, sameInBothText } from './differences.ts';
+import { plainText } from './parts.ts';
 
 const branch: BranchInfo = {
   id: 2,
@@ -26,26 +33,26 @@ describe('a branch', () => {
     );
   });
   test('from which the others grow stays', () => {
-    expect(whyBranchStays(branch, 2)).toBe('');
-    expect(whyBranchStays({ ...branch, parent: 0 }, 1)).toBe('This is the only branch, so it stays.');
-    expect(whyBranchStays({ ...branch, parent: 0 }, 3)).toBe('The other branches grow from it, so it stays.');
+    expect(branchRemovalBlocker(branch, 2)).toBe('');
+    expect(branchRemovalBlocker({ ...branch, parent: 0 }, 1)).toBe('This is the only branch, so it stays.');
+    expect(branchRemovalBlocker({ ...branch, parent: 0 }, 3)).toBe('The other branches grow from it, so it stays.');
   });
   test('takes those along that grow from it', () =>
-    expect([[2], [2, 3], [2, 3, 4]].map((ids) => branchesRemoved(ids))).toEqual([
+    expect([[2], [2, 3], [2, 3, 4]].map((ids) => branchesRemovedText(ids))).toEqual([
       'Branch 2 removed.',
       'Branches 2 and 3 removed.',
       'Branches 2, 3 and 4 removed.',
     ]));
   test('is told by where it parts, and by who leads or where it ends', () => {
-    expect(branchLine(branch)).toBe('forks at 1.288 s, ends at 1.318 s');
+    expect(branchSummary(branch)).toBe('forks at 1.288 s, ends at 1.318 s');
     const leader = { server: 4, term: 4, at: 1_307_000 };
-    expect(branchLine({ ...branch, leader })).toBe('forks at 1.288 s, S4 leads term 4 at 1.307 s');
-    expect(branchLine({ ...branch, parent: 0, leader })).toBe('S4 leads term 4 at 1.307 s');
+    expect(branchSummary({ ...branch, leader })).toBe('forks at 1.288 s, S4 leads term 4 at 1.307 s');
+    expect(branchSummary({ ...branch, parent: 0, leader })).toBe('S4 leads term 4 at 1.307 s');
   });
   test('has a short name whatever was done', () => {
     const world = createWorld(defaultRun(1));
     for (const command of COMMANDS) {
-      const args = randomArgs(world, command, createDice(7));
+      const args = randomArgs(world, command, createRandomSource(7));
       const name = branchName({ ...branch, act: { at: 0, after: 0, name: command.id, args } });
       expect(name, command.id).toMatch(/^[A-Zm]/);
       expect(name, command.id).not.toMatch(/undefined|\.$/);
@@ -54,13 +61,13 @@ describe('a branch', () => {
   });
 });
 
-const row = (difference: Difference) => {
+const row = (difference: BranchDifference) => {
   const { what, a, b } = differenceText(difference);
-  return [what, a, b].map(plain).join(' | ');
+  return [what, a, b].map(plainText).join(' | ');
 };
 
 describe('what differs', () => {
-  test.each<[Difference['what'], number[], string | number, string | number, string]>([
+  test.each<[BranchDifference['what'], number[], string | number, string | number, string]>([
     ['role', [4], 'leader', 'candidate', 'S4 role | leader | candidate'],
     ['currentTerm', [4], 4, 5, 'S4 term | 4 | 5'],
     ['votes', [4], 3, 1, 'S4 votes | 3 votes | 1 vote'],
@@ -87,16 +94,16 @@ describe('what differs', () => {
   ])('%s of %j', (what, servers, a, b, text) => expect(row({ what, servers, a, b })).toBe(text));
 
   test('is said at a server on the stage', () => {
-    expect(otherwiseText(1, 'role', 'leader')).toBe('In 1: leads');
-    expect(otherwiseText(1, 'role', 'preCandidate')).toBe('In 1: pre-candidate');
-    expect(otherwiseText(1, 'leaderId', 4)).toBe('In 1: hears S4');
-    expect(otherwiseText(2, 'votedFor', 0)).toBe('In 2: voted for nobody');
-    expect(otherwiseText(2, 'status', 'down')).toBe('In 2: down');
+    expect(otherBranchText(1, 'role', 'leader')).toBe('In 1: leads');
+    expect(otherBranchText(1, 'role', 'preCandidate')).toBe('In 1: pre-candidate');
+    expect(otherBranchText(1, 'leaderId', 4)).toBe('In 1: hears S4');
+    expect(otherBranchText(2, 'votedFor', 0)).toBe('In 2: voted for nobody');
+    expect(otherBranchText(2, 'status', 'down')).toBe('In 2: down');
   });
 });
 
 test('what does not differ', () => {
-  const comparison: Comparison = {
+  const comparison: BranchComparison = {
     a: 1,
     b: 3,
     at: 1_285_000,
@@ -107,8 +114,8 @@ test('what does not differ', () => {
     bEndsAt: null,
     atEnds: [],
   };
-  expect(sameText(comparison)).toBe('Same in both: terms, votes cast and all logs.');
-  expect(sameText({ ...comparison, same: [] })).toBe('');
+  expect(sameInBothText(comparison)).toBe('Same in both: terms, votes cast and all logs.');
+  expect(sameInBothText({ ...comparison, same: [] })).toBe('');
   expect(noDifferenceText(comparison)).toBe('No difference at 1.285 s. They part at 1.288 s.');
   expect(noDifferenceText({ ...comparison, at: 1_400_000 })).toBe('No difference at 1.400 s.');
 });

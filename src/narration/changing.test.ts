@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Configuration, ServerId } from '../raft/types.ts';
 import { headlineOf } from './headline.ts';
 import { candidate, cluster, server } from './testing/clusters.ts';
-import type { ClusterView, MembersView } from './view.ts';
+import type { ClusterView, MembershipView } from './view.ts';
 
 const members = (voters: readonly ServerId[], changes: Partial<Configuration> = {}): Configuration => ({
   voters,
@@ -13,7 +13,12 @@ const members = (voters: readonly ServerId[], changes: Partial<Configuration> = 
 });
 
 /** All servers go by the same members, which entry `index` names. */
-const goBy = (now: Configuration, size: number, index = 0, change: MembersView['change'] = null): MembersView => ({
+const goBy = (
+  now: Configuration,
+  size: number,
+  index = 0,
+  change: MembershipView['change'] = null,
+): MembershipView => ({
   now,
   goesBy: [-1, ...Array<number>(size).fill(0)],
   known: [{ index, configuration: now }],
@@ -67,7 +72,7 @@ test('a leader that has been removed leads on, and says until when', () => {
 test('whom a leader brings up to date, and what a change waits for', () => {
   const now = members([1, 2, 3]);
   const wanted = [members([1, 2, 3, 4])];
-  const told = (change: Partial<NonNullable<MembersView['change']>>) => {
+  const told = (change: Partial<NonNullable<MembershipView['change']>>) => {
     const asked = { leader: 1, wanted, catchUp: null, waitsFor: null, ...change };
     return say(cluster([leader(1), ...followers(2, 3, 4)], { members: goBy(now, 4, 5, asked), logs: ['2', '2', '2'] }));
   };

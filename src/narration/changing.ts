@@ -1,25 +1,29 @@
 /** What a leader is about while the members change, for the headline (§6, diss. §4). */
-import { isDecider, isJoint } from '../raft/configuration.ts';
-import type { Moment } from './moments.ts';
+import { isVoterIn, isJoint } from '../raft/configuration.ts';
+import type { LeaderActivity } from './moments.ts';
 import { holdersAt, progressOfLeader } from './standing.ts';
-import type { StateWords } from './stateWords.ts';
+import type { StateMessages } from './stateWords.ts';
 import { quorumRows } from './quorums.ts';
-import { type ClusterView, membersAt, type ServerView } from './view.ts';
+import { type ClusterView, configurationKnownTo, type ServerView } from './view.ts';
 
 /** Of a leader that a majority follows; undefined where the members stay as they are, or its log tells most. */
-export const changeOf = (view: ClusterView, leader: ServerView, words: StateWords): Moment | undefined =>
+export const membershipActivityOf = (
+  view: ClusterView,
+  leader: ServerView,
+  words: StateMessages,
+): LeaderActivity | undefined =>
   removal(view, leader, words) ?? bothNeeded(view, leader, words) ?? preparation(view, leader, words);
 
 /** MC-9: it leads until that is committed. */
-function removal(view: ClusterView, { id, commitIndex }: ServerView, words: StateWords): Moment | undefined {
-  const { configuration, index } = membersAt(view, id);
-  if (isDecider(configuration, id) || index <= commitIndex) return undefined;
+function removal(view: ClusterView, { id, commitIndex }: ServerView, words: StateMessages): LeaderActivity | undefined {
+  const { configuration, index } = configurationKnownTo(view, id);
+  if (isVoterIn(configuration, id) || index <= commitIndex) return undefined;
   return { text: words.leadsRemoved(id, configuration.learners.includes(id)), support: words.untilCommitted(index) };
 }
 
 /** JC-1: which of the two majorities the next entry lacks. */
-function bothNeeded(view: ClusterView, leader: ServerView, words: StateWords): Moment | undefined {
-  const { configuration } = membersAt(view, leader.id);
+function bothNeeded(view: ClusterView, leader: ServerView, words: StateMessages): LeaderActivity | undefined {
+  const { configuration } = configurationKnownTo(view, leader.id);
   const progress = progressOfLeader(view, leader);
   if (!isJoint(configuration) || progress.needs !== 'copies') return undefined;
   const { index } = progress.next;
@@ -31,7 +35,7 @@ function bothNeeded(view: ClusterView, leader: ServerView, words: StateWords): M
 }
 
 /** What a change waits for that the leader has been asked for. */
-function preparation({ members }: ClusterView, { id }: ServerView, words: StateWords): Moment | undefined {
+function preparation({ members }: ClusterView, { id }: ServerView, words: StateMessages): LeaderActivity | undefined {
   const change = members?.change;
   if (!change || change.leader !== id) return undefined;
   const { catchUp, waitsFor } = change;
@@ -40,6 +44,6 @@ function preparation({ members }: ClusterView, { id }: ServerView, words: StateW
   if (waitsFor !== 'MC-4' && waitsFor !== 'MC-5') return undefined;
   return {
     text: words.changeWaits,
-    support: words.waitsForRule[waitsFor](membersAt({ members, size: 0 }, id).index, id),
+    support: words.waitsForRule[waitsFor](configurationKnownTo({ members, size: 0 }, id).index, id),
   };
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
-  choices,
+  listChoices,
   createWorld,
   defaultRun,
   messageInFlight,
@@ -12,7 +12,7 @@ import {
   type World,
 } from '../sim/index.ts';
 import { choiceText, nameOfChoice } from './choices.ts';
-import { plain } from './parts.ts';
+import { plainText } from './parts.ts';
 import type { MessageView } from './view.ts';
 
 /** A world by hand, with disks that write only when told to. */
@@ -34,14 +34,14 @@ function messageOf(world: World, id: number): MessageView {
 
 /** What the reader is offered, and chooses by the beginning of its title. */
 const offered = (world: World) =>
-  choices(world).map((choice) => {
+  listChoices(world).map((choice) => {
     const { what } = choice;
     return { choice, text: choiceText(choice, what.kind === 'message' ? messageOf(world, what.message) : undefined) };
   });
 function choose(world: World, beginning: string): string {
-  const { choice, text } = offered(world).find(({ text }) => plain(text.title).startsWith(beginning))!;
-  act(world, choice.acts[0]!.name, choice.acts[0]!.args);
-  return `${plain(text.title)}. ${plain(text.then)} ${text.verbs.join(', ')}`;
+  const { choice, text } = offered(world).find(({ text }) => plainText(text.title).startsWith(beginning))!;
+  executeCommand(world, choice.acts[0]!.name, choice.acts[0]!.args);
+  return `${plainText(text.title)}. ${plainText(text.then)} ${text.verbs.join(', ')}`;
 }
 
 test('an election and a commit by hand are offered in plain words', () => {
@@ -66,12 +66,12 @@ test('a message that is not known is told by its number', () => {
   choose(world, 'S2, election');
   const { choice } = offered(world)[0]!;
   const text = choiceText(choice);
-  expect(plain(text.title)).toMatch(/^Message m\d+$/);
+  expect(plainText(text.title)).toMatch(/^Message m\d+$/);
   expect(nameOfChoice(choice, text, 'Deliver')).toMatch(/^Deliver: Message m\d+\. Then S\d /);
 });
 
 test('the name of an act begins with the words on its button', () => {
-  const { choice, text } = offered(byHand(3)).find(({ text }) => plain(text.title).startsWith('S2, election'))!;
+  const { choice, text } = offered(byHand(3)).find(({ text }) => plainText(text.title).startsWith('S2, election'))!;
   expect(nameOfChoice(choice, text, 'Fire')).toMatch(/^Fire S2, election timer\. Then S2 starts term 1/);
 });
 
@@ -81,14 +81,14 @@ test('whatever can happen, and whatever follows, can be told shortly', () => {
     const world = byHand(3, diskLatency);
     for (let i = 0; i < 250; i++) {
       for (const { text } of offered(world)) {
-        const whole = `${plain(text.title)}. ${plain(text.then)}`;
+        const whole = `${plainText(text.title)}. ${plainText(text.then)}`;
         expect(whole).not.toMatch(/undefined|NaN|S0|Infinity/);
-        expect(plain(text.then).split(' ').length).toBeLessThanOrEqual(16);
+        expect(plainText(text.then).split(' ').length).toBeLessThanOrEqual(16);
         told.add(whole.replace(/\d+/g, '#'));
       }
-      if (i % 20 === 19) act(world, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
+      if (i % 20 === 19) executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
       const next = randomChoice(world);
-      if (next !== null) act(world, next.name, next.args);
+      if (next !== null) executeCommand(world, next.name, next.args);
     }
   }
   expect(told.size).toBeGreaterThan(15);

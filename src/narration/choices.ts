@@ -1,22 +1,26 @@
 /** What can happen next, in words: what it is, what would follow, and the verbs of its acts. */
-import type { Choice, ChosenThing } from '../sim/index.ts';
+import type { NextEventChoice, ChoiceSubject } from '../sim/index.ts';
 import type { EventRow } from '../sim/types.ts';
-import { type ChoiceWords, englishChoices } from './choiceWords.ts';
-import { plain, type Parts } from './parts.ts';
+import { type ChoiceMessages, CHOICE_TEXT } from './choiceWords.ts';
+import { plainText, type RichText } from './parts.ts';
 import { sentencesOf } from './sentence.ts';
 import type { MessageView } from './view.ts';
 
 export interface ChoiceText {
   /** "Append +1, S2 to S4" */
-  readonly title: Parts;
+  readonly title: RichText;
   /** "Then S4 stores entry 2." */
-  readonly then: Parts;
+  readonly then: RichText;
   /** In the order of the choice's acts: "Deliver", "Drop". */
   readonly verbs: readonly string[];
 }
 
 /** `message`: the message that the choice is about, where it is known. */
-export function choiceText(choice: Choice, message?: MessageView, words: ChoiceWords = englishChoices): ChoiceText {
+export function choiceText(
+  choice: NextEventChoice,
+  message?: MessageView,
+  words: ChoiceMessages = CHOICE_TEXT,
+): ChoiceText {
   return {
     title: title(choice.what, message, words),
     then: then(choice.then, words),
@@ -28,11 +32,11 @@ export function choiceText(choice: Choice, message?: MessageView, words: ChoiceW
  * The accessible name of one act: "Deliver: Append +1, S2 to S4. Then S4 stores entry 2.", "Fire S1, election timer.
  * Then ..." It begins with the words that are seen, which say "Fire S1" where many timers share a row (WCAG 2.5.3).
  */
-export function nameOfChoice({ what }: Choice, text: ChoiceText, verb: string): string {
-  return `${verb}${what.kind === 'timer' ? '' : ':'} ${plain(text.title)}. ${plain(text.then)}`;
+export function nameOfChoice({ what }: NextEventChoice, text: ChoiceText, verb: string): string {
+  return `${verb}${what.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.then)}`;
 }
 
-function title(what: ChosenThing, message: MessageView | undefined, words: ChoiceWords): Parts {
+function title(what: ChoiceSubject, message: MessageView | undefined, words: ChoiceMessages): RichText {
   switch (what.kind) {
     case 'message':
       if (message === undefined) return words.someMessage(what.message);
@@ -45,7 +49,7 @@ function title(what: ChosenThing, message: MessageView | undefined, words: Choic
 }
 
 /** What the act would bring about besides itself, most telling first; for a disk write what waits for it. */
-function then(row: EventRow, words: ChoiceWords): Parts {
+function then(row: EventRow, words: ChoiceMessages): RichText {
   const { happenings, server } = row;
   const stored = happenings.find((happening) => happening.what === 'stores');
   // Whoever has a slow disk answers only when it has written (PS-3).

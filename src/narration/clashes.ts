@@ -1,12 +1,12 @@
 /** Why a safety property fell: the two quorums that should have met, as sentences and as rows to draw (Figure 10). */
-import { decidersIn } from '../raft/configuration.ts';
+import { allVotersIn } from '../raft/configuration.ts';
 import type { Index, ServerId } from '../raft/types.ts';
-import type { Decision } from '../sim/decisions.ts';
-import type { Clash, InBoth, WhyInVain } from '../sim/explain/types.ts';
+import type { QuorumDecision } from '../sim/decisions.ts';
+import type { QuorumConflict, QuorumOverlap, OverlapFailure } from '../sim/explain/types.ts';
 import { serversText } from '../sim/members.ts';
 import { type QuorumRow, quorumRows } from './quorums.ts';
 
-export interface ClashText {
+export interface DisjointQuorumsText {
   /** "Two majorities that do not meet". */
   readonly title: string;
   /** "A majority of S1–3 elected S2." "A majority of S1–5 elected S4." "No server is in both." */
@@ -18,21 +18,21 @@ export interface ClashText {
   readonly both: readonly { readonly server: ServerId; readonly text: string }[];
 }
 export interface DecisionText {
-  readonly decision: Decision;
+  readonly decision: QuorumDecision;
   /** "for S2", "for S2's entry 3". */
   readonly name: string;
   /** Two while old and new members must both agree. */
   readonly rows: readonly QuorumRow[];
 }
 
-export function clashText({ violation, decisions, both }: Clash): ClashText {
+export function disjointQuorumsText({ violation, decisions, both }: QuorumConflict): DisjointQuorumsText {
   const texts = decisions.map((decision): DecisionText => ({
     decision,
     name:
       decision.kind === 'election' ? `for S${decision.server}` : `for S${decision.server}'s entry ${violation.index}`,
     rows: quorumRows(decision.configuration, decision.agreed),
   }));
-  const asked = decisions.flatMap(({ configuration }) => decidersIn(configuration));
+  const asked = decisions.flatMap(({ configuration }) => allVotersIn(configuration));
   return {
     title: titleOf(texts, both),
     sentences: [...texts.map((text) => decided(text, violation.index)), ...(texts.length === 1 ? [] : meeting(both))],
@@ -44,7 +44,7 @@ export function clashText({ violation, decisions, both }: Clash): ClashText {
 
 const isMajority = ({ rows }: DecisionText): boolean => rows.every(({ agreed, needed }) => agreed.length >= needed);
 
-function titleOf(texts: readonly DecisionText[], both: readonly InBoth[]): string {
+function titleOf(texts: readonly DecisionText[], both: readonly QuorumOverlap[]): string {
   if (!texts.every(isMajority)) return 'Decided without a majority';
   return both.length === 0 ? 'Two majorities that do not meet' : 'Two majorities that meet in vain';
 }
@@ -59,12 +59,12 @@ function decided({ decision, rows }: DecisionText, index: Index): string {
   return `A majority of ${rows.map(({ members }) => serversText(members)).join(' and a majority of ')} ${did}.`;
 }
 
-function meeting(both: readonly InBoth[]): readonly string[] {
+function meeting(both: readonly QuorumOverlap[]): readonly string[] {
   if (both.length === 0) return ['No server is in both.'];
   return both.map(({ server, because }) => `S${server} is in both: ${IN_VAIN[because]}.`);
 }
 
-const IN_VAIN: Readonly<Record<WhyInVain, string>> = {
+const IN_VAIN: Readonly<Record<OverlapFailure, string>> = {
   votedTwice: 'it voted twice',
   notVoted: 'its vote was counted, and never given',
   neverHad: 'its copy was counted, and never there',

@@ -1,35 +1,35 @@
 // What is said of clients in random lives is compared with the messages that were really sent.
 import { describe, expect, test } from 'vitest';
 import { explain } from '../sim/explain/index.ts';
-import { isStart } from '../sim/explain/chain.ts';
-import { forkWorld, type History, Mark, rowOf, type SimEvent, takeEvent, toArray } from '../sim/index.ts';
-import { allEvents, clientLife } from '../sim/testing/client-lives.ts';
+import { isChainStart } from '../sim/explain/chain.ts';
+import { forkWorld, type History, EventMark, describeEvent, type SimEvent, takeEvent, toArray } from '../sim/index.ts';
+import { allEvents, randomClientHistory } from '../sim/testing/client-lives.ts';
 import { absenceText } from './absence.ts';
-import { firedSentence } from './fired.ts';
-import { type Parts, plain } from './parts.ts';
-import { sentencesOf, spoken } from './sentence.ts';
-import { storyOf } from './why.ts';
+import { ruleSentence } from './fired.ts';
+import { type RichText, plainText } from './parts.ts';
+import { sentencesOf, spokenSentence } from './sentence.ts';
+import { causalChainText } from './why.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 10, 11, 28];
 
 const isFaulty = (text: string): boolean =>
   /undefined|NaN|[SC]0|: c\d|Infinity|null| -\d|Rule \S+ does not/.test(text) ||
   text.split(/(?<=\.) /).some((sentence) => sentence.split(' ').length > 22);
-const faultsIn = (texts: readonly Parts[]): string[] => texts.map(plain).filter(isFaulty);
+const faultsIn = (texts: readonly RichText[]): string[] => texts.map(plainText).filter(isFaulty);
 
 /** A message leaves in a later event where it has waited for a disk. */
 const isSentAtOnce = (sender: SimEvent): boolean => sender.kind !== 'written' && sender.command === null;
 
 describe.each(SEEDS)('the life of seed %i', (seed) => {
-  const life = clientLife(seed);
+  const life = randomClientHistory(seed);
   const events = allEvents(life);
-  const rows = events.map((event) => rowOf(event));
+  const rows = events.map((event) => describeEvent(event));
 
   test('every event has plain words, and no rule is told as off', () => {
     expect(rows.filter(({ happenings, fired }) => happenings.length === 0 || fired.some(({ off }) => off))).toEqual([]);
     const said = rows.flatMap((row) => [
-      ...sentencesOf(row).map((sentence) => spoken(sentence)),
-      ...row.fired.map((fired) => firedSentence(fired, row)),
+      ...sentencesOf(row).map((sentence) => spokenSentence(sentence)),
+      ...row.fired.map((fired) => ruleSentence(fired, row)),
     ]);
     expect(faultsIn(said)).toEqual([]);
   });
@@ -58,13 +58,13 @@ describe.each(SEEDS)('the life of seed %i', (seed) => {
 
   test('what concerns a client has a story, and only an unsafe read is called stale', () => {
     for (const { id, marks, served } of events) {
-      if ((marks & (Mark.client | Mark.refusal)) === 0 && served.length === 0) continue;
+      if ((marks & (EventMark.client | EventMark.refusal)) === 0 && served.length === 0) continue;
       const { causes, absence, now } = explain(life, { about: 'event', event: id });
       const texts = [
-        ...storyOf(causes).map(({ text }) => text),
+        ...causalChainText(causes).map(({ text }) => text),
         ...(absence ? absenceText(absence, now).sentences : []),
       ];
-      const isWhole = causes.length <= 16 && causes.at(-1)!.row.id === id && isStart(events[causes[0]!.row.id]!);
+      const isWhole = causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
       expect({ id, isWhole, faults: faultsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
       if (absence?.kind === 'stale') expect(['any', 'leader', 'lease', 'applying']).toContain(absence.answer.by);
     }
@@ -95,7 +95,7 @@ test('an answer that is said to be on its way comes then, and one that is said t
       if (['lost', 'cut', 'crashed'].includes(wait.for)) expect(answerComes(history, request, until)).toBe(Infinity);
     }
   };
-  for (const seed of SEEDS) clientLife(seed, watch);
+  for (const seed of SEEDS) randomClientHistory(seed, watch);
   expect([...met]).toEqual(
     expect.arrayContaining(['request', 'answer', 'lost', 'cut', 'entry', 'round', 'resume', 'pause']),
   );

@@ -1,8 +1,8 @@
 /** What is said of a client: what it asks, hears and knows in the end. */
-import { wayOf } from '../sim/clients/ways.ts';
+import { readModeOf } from '../sim/clients/ways.ts';
 import type { HappeningOf as Of } from '../sim/happening.ts';
 import { formatSpan } from './numbers.ts';
-import { type Pair, pair } from './pair.ts';
+import { type HeadlineAndReason, pair } from './pair.ts';
 import { S, say } from './parts.ts';
 
 /** Within a sentence; the log calls it `register`. */
@@ -21,24 +21,24 @@ const REPEATED = {
 } as const;
 
 export const clientWords = {
-  clientSends: ({ client, to, command, attempt }: Of<'clientSends'>): Pair =>
+  clientSends: ({ client, to, command, attempt }: Of<'clientSends'>): HeadlineAndReason =>
     pair(say`C${client} asks ${S(to)} for ${command}`, [
       attempt <= 1 ? 'It now waits for an answer.' : attemptText(attempt),
     ]),
-  clientReads: ({ client, to, key, way, attempt }: Of<'clientReads'>): Pair =>
+  clientReads: ({ client, to, key, way, attempt }: Of<'clientReads'>): HeadlineAndReason =>
     pair(say`C${client} asks ${S(to)} for the value of ${key}`, [
-      attempt <= 1 ? `It reads ${wayOf(way).how}.` : attemptText(attempt),
+      attempt <= 1 ? `It reads ${readModeOf(way).how}.` : attemptText(attempt),
     ]),
-  clientRegisters: ({ client, to, command }: Of<'clientRegisters'>): Pair =>
+  clientRegisters: ({ client, to, command }: Of<'clientRegisters'>): HeadlineAndReason =>
     pair(say`C${client} asks ${S(to)} for a session`, say`It needs one to send ${command}.`),
-  clientQueues: ({ client, command }: Of<'clientQueues'>): Pair =>
+  clientQueues: ({ client, command }: Of<'clientQueues'>): HeadlineAndReason =>
     pair(say`C${client} keeps ${command} back`, say`It still waits for its session.`),
-  clientRetries: ({ client, to, command, waited, as }: Of<'clientRetries'>): Pair =>
+  clientRetries: ({ client, to, command, waited, as }: Of<'clientRetries'>): HeadlineAndReason =>
     pair(
       say`C${client} sends ${command} again, to ${S(to)}`,
       say`${waited === 0 ? 'The leader stepped down without a result' : `No answer came for ${formatSpan(waited)}`}. ${REPEATED[as]}`,
     ),
-  clientHears: ({ client, from, answer }: Of<'clientHears'>): Pair => {
+  clientHears: ({ client, from, answer }: Of<'clientHears'>): HeadlineAndReason => {
     switch (answer) {
       case 'notLeader':
         return pair(say`C${client} hears no from ${S(from)}`, say`${S(from)} has not taken its command.`);
@@ -52,7 +52,7 @@ export const clientWords = {
         return pair(say`C${client} hears that its session has expired`, say`This request was not executed.`);
     }
   },
-  clientEnds: ({ client, command, outcome, result, session }: Of<'clientEnds'>): Pair => {
+  clientEnds: ({ client, command, outcome, result, session }: Of<'clientEnds'>): HeadlineAndReason => {
     const ends = {
       done: [
         `knows that ${command} is done`,
@@ -69,11 +69,11 @@ export const clientWords = {
     const [what, why] = ends[outcome];
     return pair(say`C${client} ${what}`, [session === undefined ? why : bySession[session]]);
   },
-  clientSees: ({ client, from, key, value, index }: Of<'clientSees'>): Pair =>
+  clientSees: ({ client, from, key, value, index }: Of<'clientSees'>): HeadlineAndReason =>
     pair(
       say`C${client} is told that ${valueText(key, value)}`,
       say`${S(from)} had applied ${index === 0 ? 'no entry' : `the log up to ${index}`}.`,
     ),
-  clientStopsReading: ({ client, key, attempts }: Of<'clientStopsReading'>): Pair =>
+  clientStopsReading: ({ client, key, attempts }: Of<'clientStopsReading'>): HeadlineAndReason =>
     pair(say`C${client} gives up reading ${key}`, say`${attempts} requests have brought no value.`),
 };

@@ -1,19 +1,19 @@
 /** What the reader did, or could not do: a command speaks for itself, from its place in the registry. */
-import { commandNamed, commandSentence, isFault, messageName, refusalSentence } from '../sim/index.ts';
+import { findCommand, commandSentence, isFault, messageName, commandRejectionText } from '../sim/index.ts';
 import type { Happening } from '../sim/happening.ts';
 import type { Sentence } from './pair.ts';
 import { say } from './parts.ts';
 import type { Words } from './words.ts';
 
-export function commanded(
+export function describeCommand(
   { name, args, refusal, message }: Extract<Happening, { what: 'commanded' }>,
   words: Words,
 ): Sentence {
   // Only commands of the registry, with arguments that fit it, ever get into a run.
-  const { label, subject, then } = commandNamed(name)!;
+  const { label, subject, then } = findCommand(name)!;
   if (refusal !== null) {
     const headline = words.commandRefused(label);
-    return { headline, reason: say`${refusalSentence(refusal)}`, rule: 'you', mark: 'hollow' };
+    return { headline, reason: say`${commandRejectionText(refusal)}`, rule: 'you', mark: 'hollow' };
   }
   return {
     headline: say`${commandSentence(name, args, message && messageName(message)).replace(/\.$/, '')}`,

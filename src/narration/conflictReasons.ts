@@ -1,15 +1,22 @@
 /** Why no order explains some answers, and what Raft did to bring them about. */
-import type { AnswerConflict, Cause } from '../sim/answers/types.ts';
+import type { LinearizabilityViolation, AnomalyCause } from '../sim/answers/types.ts';
 import { commandSentence } from '../sim/index.ts';
-import { askedText } from './conflictWords.ts';
+import { requestText } from './conflictWords.ts';
 import { formatClock } from './numbers.ts';
-import { ruleOff } from './rulesOff.ts';
+import { brokenRuleText } from './rulesOff.ts';
 
-export const conflictTitle = ({ size }: AnswerConflict): string =>
+export const conflictTitle = ({ size }: LinearizabilityViolation): string =>
   `No order explains ${['this answer', 'these two', 'these three'][size - 1] ?? `these ${size}`}`;
 
 /** From what the clients saw alone. */
-export function whyNoOrder({ size, operations, minimal, withInitial, wrong, missed }: AnswerConflict): string {
+export function whyNotLinearizable({
+  size,
+  operations,
+  minimal,
+  withInitial,
+  wrong,
+  missed,
+}: LinearizabilityViolation): string {
   if (withInitial)
     return `The logs began with writes to ${wrong.key}. Each is done once a server has applied it, and no later answer may miss it.`;
   if (size === 1) return `No order of the writes to ${wrong.key} leads to it, if each counts at most once.`;
@@ -21,12 +28,12 @@ export function whyNoOrder({ size, operations, minimal, withInitial, wrong, miss
   return `${core}${shown}${minimal ? '' : ' Fewer of them may be enough.'}`;
 }
 
-export const causeTitle = (cause: Cause): string =>
+export const conflictCauseTitle = (cause: AnomalyCause): string =>
   cause.kind === 'twice'
-    ? `S${cause.server} executes ${askedText(cause.write)} a second time`
+    ? `S${cause.server} executes ${requestText(cause.write)} a second time`
     : `S${cause.server} answers without entry ${cause.lacked}`;
 
-export function causeText(cause: Cause): string {
+export function conflictCauseText(cause: AnomalyCause): string {
   const facts =
     cause.kind === 'twice'
       ? `Entries ${cause.entries.join(' and ')} are the same write of C${cause.write.client}.`
@@ -34,13 +41,13 @@ export function causeText(cause: Cause): string {
   return `${facts} ${reasonText(cause)}`.trim();
 }
 
-function reasonText({ reason }: Cause): string {
+function reasonText({ reason }: AnomalyCause): string {
   if (reason === null) return '';
   switch (reason.kind) {
     case 'noSession':
       return 'Without a session, servers cannot tell a repeated write from a new one.';
     case 'rule':
-      return `${ruleOff(reason.rule).rule} is off. ${ruleOff(reason.rule).label}.`;
+      return `${brokenRuleText(reason.rule).rule} is off. ${brokenRuleText(reason.rule).label}.`;
     case 'way':
       return reason.way === 'any'
         ? 'A read from any server’s store does not wait for that server to catch up.'

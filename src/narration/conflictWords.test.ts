@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { findingOf } from '../sim/answers/finding.ts';
-import { get, INCREMENT_AGAIN, lineOf, readAtOldLeader, set, type Step } from '../sim/testing/misled.ts';
-import { conflictHeadline, conflictSupport } from './conflictWords.ts';
+import { checkLinearizability } from '../sim/answers/finding.ts';
+import { get, INCREMENT_AGAIN, scriptedHistory, readAtOldLeader, set, type ScriptStep } from '../sim/testing/misled.ts';
+import { conflictHeadline, conflictDetail } from './conflictWords.ts';
 
 const DEPOSED = 'S1 answered from its own store. It did not know that S3 was elected.';
 
-test.each<[string, string, readonly Step[]]>([
+test.each<[string, string, readonly ScriptStep[]]>([
   ['Stale read: C1 gets x=1, but x is 2', DEPOSED, readAtOldLeader('leader')],
   ['Stale read: C1 gets x=1 after x=2', DEPOSED, [...readAtOldLeader('leader'), set('1', 3), 60]],
   [
@@ -15,10 +15,10 @@ test.each<[string, string, readonly Step[]]>([
   ],
   ['Executed twice: C1’s x+1', 'It arrived twice, and became entries 3 and 4.', INCREMENT_AGAIN],
 ])('%s', (headline, support, steps) => {
-  const finding = findingOf(lineOf(steps));
+  const finding = checkLinearizability(scriptedHistory(steps));
   const told = finding.kind === 'notLinearizable' && [
     conflictHeadline(finding.conflict),
-    conflictSupport(finding.conflict),
+    conflictDetail(finding.conflict),
   ];
   expect(told).toEqual([headline, support]);
 });

@@ -1,16 +1,16 @@
 /** The words for what differs between two futures. Another language is another value. */
 import type { RoleName, ServerId } from '../raft/types.ts';
 import { CHECKS } from '../sim/checks/index.ts';
-import type { Difference, Micros } from '../sim/index.ts';
+import type { BranchDifference, Micros } from '../sim/index.ts';
 import { formatClock, formatUpTo } from './numbers.ts';
-import { listOf, type Parts, plain, S, say } from './parts.ts';
-import { englishState } from './stateWords.ts';
+import { listOf, type RichText, plainText, S, say } from './parts.ts';
+import { STATE_TEXT } from './stateWords.ts';
 
-const servers = (ids: readonly ServerId[]): Parts => listOf(ids.map(S), 'and');
+const servers = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
 const count = (n: number, one: string, many: string): string => (n === 0 ? 'none' : `${n} ${n === 1 ? one : many}`);
-const someone = (id: string | number): Parts => (id === 0 ? say`nobody` : say`${S(Number(id))}`);
-const upTo = (index: string | number): Parts => (index === 0 ? say`nothing` : say`${index}`);
-const text = (value: string | number): Parts => say`${value}`;
+const someone = (id: string | number): RichText => (id === 0 ? say`nobody` : say`${S(Number(id))}`);
+const upTo = (index: string | number): RichText => (index === 0 ? say`nothing` : say`${index}`);
+const text = (value: string | number): RichText => say`${value}`;
 
 interface Kind {
   /** Beside the servers that it is about, or alone. */
@@ -19,12 +19,12 @@ interface Kind {
   readonly several?: string;
   /** In "Same in both: ...". */
   readonly same: string;
-  readonly value: (value: string | number) => Parts;
+  readonly value: (value: string | number) => RichText;
 }
 
-export const englishDifferences = {
+export const DIFFERENCE_TEXT = {
   kinds: {
-    role: { what: 'role', same: 'roles', value: (role) => say`${englishState.names.role[role as RoleName]}` },
+    role: { what: 'role', same: 'roles', value: (role) => say`${STATE_TEXT.names.role[role as RoleName]}` },
     currentTerm: { what: 'term', same: 'terms', value: (term) => say`${{ term: Number(term) }}` },
     votes: { what: 'votes', same: 'votes counted', value: (votes) => say`${count(Number(votes), 'vote', 'votes')}` },
     votedFor: { what: 'voted for', same: 'votes cast', value: someone },
@@ -47,25 +47,25 @@ export const englishDifferences = {
       same: 'Raft’s safety',
       value: (n) => say`${typeof n === 'number' ? count(n, 'property', 'properties') : propertiesText(n)}`,
     },
-  } satisfies Readonly<Record<Difference['what'], Kind>> as Readonly<Record<Difference['what'], Kind>>,
-  same: (kinds: readonly string[]): string => `Same in both: ${plain(listOf(kinds, 'and'))}.`,
+  } satisfies Readonly<Record<BranchDifference['what'], Kind>> as Readonly<Record<BranchDifference['what'], Kind>>,
+  same: (kinds: readonly string[]): string => `Same in both: ${plainText(listOf(kinds, 'and'))}.`,
   none: (at: Micros): string => `No difference at ${formatClock(at)} s.`,
   part: (at: Micros): string => `They part at ${formatClock(at)} s.`,
   /** At a server on the stage: what it is in the other branch. */
-  otherwise: (branch: number, what: Difference['what'], value: Parts): string => {
-    const said = plain(value);
+  otherwise: (branch: number, what: BranchDifference['what'], value: RichText): string => {
+    const said = plainText(value);
     switch (what) {
       case 'role':
         return said === 'leader' ? `In ${branch}: leads` : `In ${branch}: ${said}`;
       case 'status':
         return `In ${branch}: ${said}`;
       default:
-        return `In ${branch}: ${englishDifferences.kinds[what].what} ${said}`;
+        return `In ${branch}: ${DIFFERENCE_TEXT.kinds[what].what} ${said}`;
     }
   },
 };
 
-export type DifferenceWords = typeof englishDifferences;
+export type DifferenceMessages = typeof DIFFERENCE_TEXT;
 
 /** So many terms of a log are shown; what differs is mostly at its end. */
 const SHOWN = 8;
@@ -85,8 +85,8 @@ function messagesText(messages: string | number): string {
     /(^|, )([a-zA-Z]+) (\w+)-(\w+)( t\d+)?/g,
     (_, joint: string, kind: string, from: string, to: string) => {
       const name =
-        kind in englishState.names.message
-          ? englishState.names.message[kind as keyof typeof englishState.names.message]
+        kind in STATE_TEXT.names.message
+          ? STATE_TEXT.names.message[kind as keyof typeof STATE_TEXT.names.message]
           : kind;
       return `${joint}${name}, ${from} to ${to}`;
     },
@@ -101,7 +101,7 @@ const propertiesText = (ids: string): string =>
     .join(', ');
 
 /** Sides, "1 2 | 3 4 5", or single links as they are named. */
-function cutsText(cuts: string): Parts {
+function cutsText(cuts: string): RichText {
   if (!cuts.includes('|')) return say`${cuts}`;
   const sides = cuts.split(' | ').map((side) => servers(side.split(' ').map(Number)));
   return sides.flatMap((side, i) => (i === 0 ? side : [', from ', ...side]));

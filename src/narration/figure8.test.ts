@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import type { MutantId } from '../raft/mutants.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
   type EventRow,
   messagesInFlight,
-  rowOf,
+  describeEvent,
   toArray,
   violationSentence,
 } from '../sim/index.ts';
-import { firedSentence } from './fired.ts';
-import { plain } from './parts.ts';
+import { ruleSentence } from './fired.ts';
+import { plainText } from './parts.ts';
 import { sentencesOf } from './sentence.ts';
 
 /** Figure 8 (c), with the entry of term 2 as entry 1: S1 leads term 4 and brings it to S2 and S3. */
@@ -27,20 +27,20 @@ function partC(unsafe: readonly MutantId[]) {
   });
   const deliver = (from: number, to: number) => {
     const message = messagesInFlight(world).find((other) => other.from === from && other.to === to)!;
-    return act(world, 'deliver', { message: message.id });
+    return executeCommand(world, 'deliver', { message: message.id });
   };
   advanceTo(world, 1000);
-  act(world, 'timeout', { server: 1 });
+  executeCommand(world, 'timeout', { server: 1 });
   for (const voter of [2, 3]) deliver(1, voter);
   for (const voter of [2, 3]) deliver(voter, 1);
   for (const follower of [2, 3]) deliver(1, follower);
   deliver(2, 1);
-  return { world, row: rowOf(deliver(3, 1)) };
+  return { world, row: describeEvent(deliver(3, 1)) };
 }
 
 const told = (row: EventRow, rule: string) =>
-  plain(
-    firedSentence(
+  plainText(
+    ruleSentence(
       row.fired.find((fired) => fired.rule === rule)!,
       row,
     ),
@@ -63,7 +63,7 @@ test('where it is off, the entry keeps its term, and it is said what the rule wo
     'S1 advances commitIndex to entry 1 from term 2. The rule that requires an entry from term 4 is off.',
   );
   const commits = sentencesOf(row).find(({ rule }) => rule === 'CM-1')!;
-  expect(plain(commits.reason)).toBe(
+  expect(plainText(commits.reason)).toBe(
     'S1 counts 3 copies of entry 1, but it is of term 2, not 4. The rule against this is off.',
   );
   expect(toArray(world.violations).map(violationSentence)).toEqual([

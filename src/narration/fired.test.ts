@@ -2,25 +2,25 @@ import { expect, test } from 'vitest';
 import type { Facts, Fired } from '../raft/fired.ts';
 import { type RuleEntry, type RuleId, RULES } from '../raft/rule-ids.ts';
 import {
-  act,
+  executeCommand,
   advance,
   advanceTo,
   createHistory,
   createWorld,
   defaultRun,
   type EventRow,
-  issue,
+  issueCommand,
   messagesInFlight,
-  rowOf,
+  describeEvent,
   takeEvent,
 } from '../sim/index.ts';
 import { OPTION_IDS } from '../sim/options.ts';
-import { anyCommand, createDice, randomArgs } from '../sim/swarm.ts';
-import { allEvents, clientLife } from '../sim/testing/client-lives.ts';
+import { randomCommand, createRandomSource, randomArgs } from '../sim/swarm.ts';
+import { allEvents, randomClientHistory } from '../sim/testing/client-lives.ts';
 import { followerOf, leaderOf, write } from '../sim/testing/lives.ts';
-import { firedSentence } from './fired.ts';
+import { ruleSentence } from './fired.ts';
 import { formatClock } from './numbers.ts';
-import { plain } from './parts.ts';
+import { plainText } from './parts.ts';
 import { row } from './testing/rows.ts';
 
 // What rules say with their values is checked in lives with faults of all kinds: nothing that fires may be told
@@ -32,7 +32,7 @@ interface Firing {
 }
 
 function* firings(seed: number, servers: number): Generator<Firing> {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const run = defaultRun(seed, servers);
   const dials = {
     ...run.options.dials,
@@ -41,10 +41,11 @@ function* firings(seed: number, servers: number): Generator<Firing> {
   const drawn = Object.fromEntries(OPTION_IDS.map((id) => [id, dice(1) === 0]));
   const world = createWorld({ ...run, options: { ...run.options, ...drawn, dials } });
   for (let i = 0; i < 1500; i++) {
-    const definition = anyCommand(dice);
-    const chosen = dice(5) === 0 ? act(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+    const definition = randomCommand(dice);
+    const chosen =
+      dice(5) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
     if (chosen === null) continue;
-    const row = rowOf(chosen);
+    const row = describeEvent(chosen);
     for (const fired of row.fired) yield { fired, row };
   }
 }
@@ -58,21 +59,21 @@ function* seldom(): Generator<Firing> {
   });
   const lives = function* (milliseconds: number): Generator<Firing> {
     for (const end = world.now + milliseconds * 1000; world.now < end;) {
-      const row = rowOf(takeEvent(world)!);
+      const row = describeEvent(takeEvent(world)!);
       for (const fired of row.fired) yield { fired, row };
     }
   };
   yield* lives(1000);
   const server = leaderOf(world);
   const to = followerOf(world);
-  act(world, 'cutOneWay', { from: to, to: server });
+  executeCommand(world, 'cutOneWay', { from: to, to: server });
   write(world, 'x', '1');
   yield* lives(40);
-  act(world, 'compact', { server, upTo: 0 });
-  act(world, 'healAll', {});
+  executeCommand(world, 'compact', { server, upTo: 0 });
+  executeCommand(world, 'healAll', {});
   yield* lives(200);
-  act(world, 'pause', { server: to });
-  act(world, 'transfer', { server, to });
+  executeCommand(world, 'pause', { server: to });
+  executeCommand(world, 'transfer', { server, to });
   yield* lives(400);
 }
 
@@ -82,14 +83,14 @@ function ofClients(): Iterable<Firing> {
   const late = createHistory({ ...run, options: { ...run.options, sessions: true } });
   for (const second of [1, 2, 4]) {
     advance(late, second * 1_000_000);
-    const { firstSent } = issue(late, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
-    if (second === 2) issue(late, 'delay', { message: firstSent, by: 3_000_000 });
+    const { firstSent } = issueCommand(late, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+    if (second === 2) issueCommand(late, 'delay', { message: firstSent, by: 3_000_000 });
   }
   advance(late, 6_000_000);
-  const lives = [late, ...[1, 2, 3, 4, 5, 6, 10, 12, 16, 18].map((seed) => clientLife(seed))];
+  const lives = [late, ...[1, 2, 3, 4, 5, 6, 10, 12, 16, 18].map((seed) => randomClientHistory(seed))];
   const all = lives
     .flatMap(allEvents)
-    .map((event) => rowOf(event))
+    .map((event) => describeEvent(event))
     .flatMap((row) => row.fired.map((fired) => ({ fired, row })));
   const sortOf = ({ rule, verdict, facts }: Fired) => [rule, verdict, Object.values(facts).map(Math.sign)].join();
   return new Map(all.map((firing) => [sortOf(firing.fired), firing])).values();
@@ -121,7 +122,7 @@ test('every rule that fires is told with every value that it looked at', () => {
     );
   for (let seed = 0; seed <= 12 || (seed <= 100 && silent().length > 0); seed++) {
     for (const { fired, row } of seed === 0 ? [...seldom(), ...ofClients()] : firings(seed, [1, 3, 5][seed % 3]!)) {
-      const text = plain(firedSentence(fired, row));
+      const text = plainText(ruleSentence(fired, row));
       expect(text, `${fired.rule} ${fired.verdict} ${JSON.stringify(fired.facts)}`).not.toBe(RULES[fired.rule].line);
       expect(text).not.toMatch(/undefined|NaN|S0|Infinity|!/);
       for (const sentence of text.split(/(?<=\.) /))
@@ -144,14 +145,14 @@ test('every rule that fires is told with every value that it looked at', () => {
 test('a refused vote restarts no election timer, unless that rule is off', () => {
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
   advanceTo(world, 0);
-  for (const server of [1, 2]) act(world, 'timeout', { server });
+  for (const server of [1, 2]) executeCommand(world, 'timeout', { server });
   const toldOfTimer = (from: number, to: number) => {
     const request = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
-    const row = rowOf(act(world, 'deliver', { message: request.id }));
-    return row.fired.filter(({ rule }) => rule === 'RV-5').map((fired) => plain(firedSentence(fired, row)));
+    const row = describeEvent(executeCommand(world, 'deliver', { message: request.id }));
+    return row.fired.filter(({ rule }) => rule === 'RV-5').map((fired) => plainText(ruleSentence(fired, row)));
   };
   expect(toldOfTimer(1, 2)).toEqual(['S2 does not vote for S1. That restarts no election timer.']);
-  act(world, 'setRule', { rule: 'timerHearsRefusals', state: 'off' });
+  executeCommand(world, 'setRule', { rule: 'timerHearsRefusals', state: 'off' });
   expect(toldOfTimer(2, 1)).toEqual(['S1 refuses, but its election timer starts anew. The rule against this is off.']);
 });
 
@@ -161,5 +162,5 @@ test.each<[RuleId, Facts, string]>([
   ['AE-8', { from: 2, to: 2 }, 'So its log stays as it is.'],
   ['LR-3', { nextIndex: 2, to: 3 }, 'nextIndex says where to begin. So S3 sends entries 2 and 3.'],
 ])('%s says what it did, and no more', (rule, facts, text) =>
-  expect(plain(firedSentence({ rule, verdict: 'acted', facts }, row([])))).toContain(text),
+  expect(plainText(ruleSentence({ rule, verdict: 'acted', facts }, row([])))).toContain(text),
 );

@@ -2,25 +2,25 @@
  * The headline: one sentence that is true of the very state it is made from, the most telling one first. What cannot be
  * known from the state (an answer that may be on its way) is never claimed.
  */
-import { decidersIn, membersIn } from '../raft/configuration.ts';
+import { allVotersIn, membersIn } from '../raft/configuration.ts';
 import type { ServerId, Term } from '../raft/types.ts';
-import { isEnough } from '../raft/quorum.ts';
-import { type Agreement } from '../sim/agreeing.ts';
+import { hasQuorum } from '../raft/quorum.ts';
+import { type QuorumStatus } from '../sim/agreeing.ts';
 import type { MessageKind } from '../sim/types.ts';
 import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../sim/index.ts';
-import { conflictHeadline, conflictSupport } from './conflictWords.ts';
-import { changeOf } from './changing.ts';
-import { heldBackBy, momentOf } from './moments.ts';
-import { plain, type Parts, say } from './parts.ts';
-import { englishState, type StateWords } from './stateWords.ts';
-import { isBehind, leaderOf, progressOfLeader, reachOf, whyAlone } from './standing.ts';
+import { conflictHeadline, conflictDetail } from './conflictWords.ts';
+import { membershipActivityOf } from './changing.ts';
+import { rivalsBlockedBy, leaderActivityOf } from './moments.ts';
+import { plainText, type RichText, say } from './parts.ts';
+import { STATE_TEXT, type StateMessages } from './stateWords.ts';
+import { isBehind, leaderOf, progressOfLeader, reachOf, whyLeaderIsIsolated } from './standing.ts';
 import {
   agreementAt,
   agreementNow,
   type ClusterView,
   isCut,
-  isOff,
-  membersAt,
+  isRuleOff,
+  configurationKnownTo,
   type ServerView,
   serversOf,
   sideOf,
@@ -34,7 +34,7 @@ export interface Headline {
   readonly broken: boolean;
 }
 
-export function headlineOf(view: ClusterView, words: StateWords = englishState): Headline {
+export function headlineOf(view: ClusterView, words: StateMessages = STATE_TEXT): Headline {
   const scene = sceneOf(view);
   const said =
     broken(view, scene, words) ??
@@ -51,11 +51,11 @@ export function headlineOf(view: ClusterView, words: StateWords = englishState):
 }
 
 /** Under the manual clock the reader is asked; how things stand is said below. */
-function yourMove(view: ClusterView, scene: Scene, { term, text }: Headline, words: StateWords): Headline {
+function yourMove(view: ClusterView, scene: Scene, { term, text }: Headline, words: StateMessages): Headline {
   const { choices } = view;
   const leader = leaderOf(view);
   // Of a leader with something to commit, what it wants tells more than that it leads.
-  const isTold = leader !== undefined && leader.currentTerm === term && whyAlone(view, leader) === '';
+  const isTold = leader !== undefined && leader.currentTerm === term && whyLeaderIsIsolated(view, leader) === '';
   const stands = isTold && leader.lastIndex > leader.commitIndex ? wants(view, scene, leader, words) : say`${text}.`;
   return headline(
     term,
@@ -64,7 +64,7 @@ function yourMove(view: ClusterView, scene: Scene, { term, text }: Headline, wor
   );
 }
 
-function wants(view: ClusterView, scene: Scene, leader: ServerView, words: StateWords): Parts {
+function wants(view: ClusterView, scene: Scene, leader: ServerView, words: StateMessages): RichText {
   const progress = progressOfLeader(view, leader);
   return progress.needs === 'copies'
     ? words.wants(leader.id, leader.currentTerm, progress.next, view.size)
@@ -72,7 +72,7 @@ function wants(view: ClusterView, scene: Scene, leader: ServerView, words: State
 }
 
 /** In front: which of several futures this is. Behind: how far it is known, where there is room for it. */
-function withPlace({ branch, behind = 0, clock }: ClusterView, support: string, words: StateWords): string {
+function withPlace({ branch, behind = 0, clock }: ClusterView, support: string, words: StateMessages): string {
   const placed = branch === undefined ? support : `${words.branch(branch.number, branch.of)} ${support}`;
   const whole = `${placed} ${words.knownUpTo(clock + behind)}`;
   return behind > 0 && whole.length <= LONGEST_SUPPORT ? whole : placed;
@@ -92,7 +92,7 @@ interface Scene {
   /** Running servers that ask who would vote for them (PV-1). */
   readonly preCandidates: readonly ServerView[];
   /** How many of those that must agree it can talk with, itself included. */
-  readonly reach: (server: ServerView) => Agreement;
+  readonly reach: (server: ServerView) => QuorumStatus;
   readonly isHeard: (server: ServerView) => boolean;
   /** With the votes that are already on their way it may get there, whatever is cut or down. */
   readonly mayStillWin: (candidate: ServerView) => boolean;
@@ -106,7 +106,7 @@ function sceneOf(view: ClusterView): Scene {
     up.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
   const reach = ({ id }: ServerView) => agreementAt(view, id, reachOf(view, id).back);
   return {
-    votesAreFinal: !isOff(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
+    votesAreFinal: !isRuleOff(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
     all,
     up,
     highest: Math.max(0, ...all.map(({ currentTerm }) => currentTerm)),
@@ -114,7 +114,7 @@ function sceneOf(view: ClusterView): Scene {
     candidates: byTerm('candidate'),
     preCandidates: byTerm('preCandidate'),
     reach,
-    isHeard: (server) => isEnough(reach(server)),
+    isHeard: (server) => hasQuorum(reach(server)),
     mayStillWin: (candidate) => mayStillWin(view, candidate),
     answersOnTheWay: (to) =>
       view.messages.some((m) => m.to === to && (m.kind === 'voteGranted' || m.kind === 'voteRefused')),
@@ -128,35 +128,35 @@ function sceneOf(view: ClusterView): Scene {
 function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
   // Not all messages are known, or votes of other terms count too, or somebody has resumed at this very instant and is about to read what waited for it.
   const resumes = serversOf(view).some(({ status, since }) => status === 'up' && since === view.clock);
-  if (view.messagesLeftOut > 0 || resumes || isOff(view, 'countsLateVotes')) return true;
+  if (view.messagesLeftOut > 0 || resumes || isRuleOff(view, 'countsLateVotes')) return true;
   const isFlying = (kind: MessageKind, from: ServerId, to: ServerId) =>
     view.messages.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
   const canGive = (voter: ServerView) => {
     const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
-    const mayVote = votedFor === 0 || isOff(view, 'votesTwice');
+    const mayVote = votedFor === 0 || isRuleOff(view, 'votesTwice');
     const hears = !isCut(view, id, voter.id) || isFlying('voteRequest', id, voter.id);
     return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && hears));
   };
   const possible = serversOf(view).filter(
     (voter) => votes[voter.id] === 1 || isFlying('voteGranted', voter.id, id) || canGive(voter),
   );
-  return isEnough(agreementAt(view, id, idsOf(possible)));
+  return hasQuorum(agreementAt(view, id, idsOf(possible)));
 }
 
-const headline = (term: Term, text: Parts, support: Parts): Headline => ({
+const headline = (term: Term, text: RichText, support: RichText): Headline => ({
   term,
-  text: plain(text),
-  support: plain(support),
+  text: plainText(text),
+  support: plainText(support),
   broken: false,
 });
 
-function broken({ violations }: ClusterView, { highest }: Scene, words: StateWords): Headline | undefined {
+function broken({ violations }: ClusterView, { highest }: Scene, words: StateMessages): Headline | undefined {
   const first = mainViolation(violations);
   if (first === undefined) return undefined;
   const name = isEarlyCheck(first.check) ? checkOf(first.check).label : undefined;
   return {
     term: first.check === 'electionSafety' ? first.term : highest,
-    text: plain(words.broken(words.violation(first), name)),
+    text: plainText(words.broken(words.violation(first), name)),
     support: violationSentence(first),
     broken: true,
   };
@@ -165,15 +165,15 @@ function broken({ violations }: ClusterView, { highest }: Scene, words: StateWor
 function misled({ verdict }: ClusterView, { highest }: Scene): Headline | undefined {
   if (verdict?.kind !== 'notLinearizable') return undefined;
   const { conflict } = verdict;
-  return { term: highest, text: conflictHeadline(conflict), support: conflictSupport(conflict), broken: true };
+  return { term: highest, text: conflictHeadline(conflict), support: conflictDetail(conflict), broken: true };
 }
 
 /** Too few servers run, or too few can talk to each other, and no vote on its way can change that. */
-function noMajority(view: ClusterView, scene: Scene, words: StateWords): Headline | undefined {
+function noMajority(view: ClusterView, scene: Scene, words: StateMessages): Headline | undefined {
   const { up, highest, leaders, candidates } = scene;
   if (candidates.some(scene.mayStillWin) || up.some(scene.isHeard)) return undefined;
   const running = agreementNow(view, idsOf(up));
-  const text = isEnough(running) ? words.fewLinks : words.fewServers(running, view.size);
+  const text = hasQuorum(running) ? words.fewLinks : words.fewServers(running, view.size);
   const [leader] = leaders;
   const support = leader === undefined ? words.nobodyCanWin : words.nobodyCanWinBut(leader.id, leader.currentTerm);
   // The bullet is of no one in particular: the newest term that still runs.
@@ -182,7 +182,7 @@ function noMajority(view: ClusterView, scene: Scene, words: StateWords): Headlin
 }
 
 /** Someone asks for votes in a newer term than any running leader's, and may win or has just failed to. */
-function election(view: ClusterView, scene: Scene, words: StateWords): Headline | undefined {
+function election(view: ClusterView, scene: Scene, words: StateMessages): Headline | undefined {
   const { candidates, leaders } = scene;
   const term = candidates[0]?.currentTerm ?? 0;
   const running = candidates.filter(({ currentTerm }) => currentTerm === term);
@@ -208,14 +208,14 @@ function election(view: ClusterView, scene: Scene, words: StateWords): Headline 
   const asks = hasAsked(first!) ? words.asks(first!.id) : words.wantsVotes(first!.id);
   if (able.length === 0) return headline(term, asks, howFar(view, scene, first!, words));
   const votes = agreementAt(view, first!.id, votersFor(first!));
-  const asked = decidersIn(membersAt(view, first!.id).configuration);
+  const asked = allVotersIn(configurationKnownTo(view, first!.id).configuration);
   const refused = asked.filter((id) => first!.votes[id] === 2);
   const left = agreementAt(
     view,
     first!.id,
     asked.filter((id) => !refused.includes(id)),
   );
-  if (scene.votesAreFinal && !isEnough(left))
+  if (scene.votesAreFinal && !hasQuorum(left))
     return headline(term, words.cannotWin(first!.id, term), words.refusals(refused.length, asked.length, view.size));
   const answered = first!.votes.filter((vote) => vote !== 0).length > 1 || scene.answersOnTheWay(first!.id);
   const text = answered ? words.needs(first!.id, votes) : asks;
@@ -225,7 +225,7 @@ function election(view: ClusterView, scene: Scene, words: StateWords): Headline 
 /** Its own vote counts once it is on disk, and only then do its requests leave (PS-1). */
 const hasAsked = ({ id, votes }: ServerView): boolean => votes[id] === 1;
 function tally(view: ClusterView, server: ServerView) {
-  const members = decidersIn(membersAt(view, server.id).configuration);
+  const members = allVotersIn(configurationKnownTo(view, server.id).configuration);
   const votes = votersFor(server).filter((id) => members.includes(id)).length;
   return { id: server.id, votes, counts: members.includes(server.id) };
 }
@@ -241,14 +241,14 @@ function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }:
   if (term !== highest || !votesAreFinal || all.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
     all.filter((s) => s.currentTerm < term || s.votedFor === 0 || (s.currentTerm === term && s.votedFor === id));
-  return candidates.length > 0 && all.every(({ id }) => !isEnough(agreementAt(view, id, idsOf(mayVote(id)))));
+  return candidates.length > 0 && all.every(({ id }) => !hasQuorum(agreementAt(view, id, idsOf(mayVote(id)))));
 }
 
 /** How far the messages of a server get that can talk to too few, and whose answers do not get back. */
-function howFar(view: ClusterView, { all }: Scene, server: ServerView, words: StateWords): Parts {
+function howFar(view: ClusterView, { all }: Scene, server: ServerView, words: StateMessages): RichText {
   const { there, back } = reachOf(view, server.id);
   const reached = agreementAt(view, server.id, there);
-  if (!isEnough(reached)) return words.reaches(reached, view.size);
+  if (!hasQuorum(reached)) return words.reaches(reached, view.size);
   const { id, currentTerm, role, votes } = server;
   const mute = all.filter((other) => there.includes(other.id) && !back.includes(other.id));
   const voted = mute.every((other) => {
@@ -260,7 +260,7 @@ function howFar(view: ClusterView, { all }: Scene, server: ServerView, words: St
   );
 }
 
-function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | undefined, words: StateWords) {
+function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | undefined, words: StateMessages) {
   if (leader === undefined) return undefined;
   if (leader.transferee === first.id) return words.wantedBy(leader.id);
   const apart = sideOf(view, leader.id) !== sideOf(view, first.id);
@@ -269,18 +269,21 @@ function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | 
   if (lease !== undefined && lease.ends > view.clock) return words.trustsLease(id, currentTerm);
   return apart
     ? words.leadsElsewhere(id, currentTerm, view.network.sides.length)
-    : words.stillLeads(id, currentTerm, !isOff(view, 'ignoresTermOfReplies'));
+    : words.stillLeads(id, currentTerm, !isRuleOff(view, 'ignoresTermOfReplies'));
 }
 
-function leading(view: ClusterView, scene: Scene, words: StateWords): Headline | undefined {
+function leading(view: ClusterView, scene: Scene, words: StateMessages): Headline | undefined {
   const { leaders, candidates, preCandidates } = scene;
   const leader = leaderOf(view);
   if (leader === undefined) return undefined;
   const { id, currentTerm } = leader;
-  if (whyAlone(view, leader) !== '')
+  if (whyLeaderIsIsolated(view, leader) !== '')
     return headline(currentTerm, words.leadsInVain(id, currentTerm), whyInVain(view, scene, leader, words));
   const rival = leaders.find((server) => server !== leader);
-  const moment = rival === undefined ? (changeOf(view, leader, words) ?? momentOf(view, leader, words)) : undefined;
+  const moment =
+    rival === undefined
+      ? (membershipActivityOf(view, leader, words) ?? leaderActivityOf(view, leader, words))
+      : undefined;
   if (moment !== undefined) return headline(currentTerm, moment.text, moment.support);
   const lonely = [...candidates, ...preCandidates].find(
     (server) => (server.role === 'preCandidate' || server.currentTerm > currentTerm) && !scene.isHeard(server),
@@ -294,24 +297,24 @@ function leading(view: ClusterView, scene: Scene, words: StateWords): Headline |
 }
 
 /** A follower's read waits for what the leader's does, so the leader comes first. */
-function waitingReads({ leaders, up }: Scene, words: StateWords): Parts | undefined {
+function waitingReads({ leaders, up }: Scene, words: StateMessages): RichText | undefined {
   const server = [...leaders, ...up].find(({ reads }) => reads !== undefined);
   return server?.reads && words.readsWait(server.id, server.reads);
 }
 
 /** What keeps a leader from committing anything new, and others from taking its place. */
-function whyInVain(view: ClusterView, scene: Scene, leader: ServerView, words: StateWords): Parts {
-  const held = heldBackBy(view, leader);
+function whyInVain(view: ClusterView, scene: Scene, leader: ServerView, words: StateMessages): RichText {
+  const held = rivalsBlockedBy(view, leader);
   if (held !== undefined) return words.inTheWay(held.loyal, leader.id, held.rivals);
-  const why = whyAlone(view, leader) === 'overtaken' ? words.leftBehind : howFar(view, scene, leader, words);
-  const checks = view.network.options?.checkQuorum === true && !isOff(view, 'leadsUnheard');
+  const why = whyLeaderIsIsolated(view, leader) === 'overtaken' ? words.leftBehind : howFar(view, scene, leader, words);
+  const checks = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
   if (checks) return say`${why} ${words.stepsDownSoon}`;
   const withReads = leader.reads && say`${why} ${words.readsWait(leader.id, leader.reads)}`;
-  return withReads && plain(withReads).length <= LONGEST_SUPPORT ? withReads : why;
+  return withReads && plainText(withReads).length <= LONGEST_SUPPORT ? withReads : why;
 }
 
 /** PV-1: nobody leads, and no term has begun yet. */
-function asking(view: ClusterView, { preCandidates }: Scene, words: StateWords): Headline | undefined {
+function asking(view: ClusterView, { preCandidates }: Scene, words: StateMessages): Headline | undefined {
   const [first] = preCandidates;
   if (first === undefined) return undefined;
   const ids = idsOf(preCandidates);
@@ -321,7 +324,7 @@ function asking(view: ClusterView, { preCandidates }: Scene, words: StateWords):
 }
 
 /** How far the leader's log has spread, and what it needs to commit more. */
-function replication(view: ClusterView, scene: Scene, leader: ServerView, words: StateWords): Parts {
+function replication(view: ClusterView, scene: Scene, leader: ServerView, words: StateMessages): RichText {
   const { size } = view;
   const { id, lastIndex, commitIndex } = leader;
   if (scene.all.every((server) => server.lastIndex === 0)) return words.noEntries;
@@ -343,10 +346,10 @@ function replication(view: ClusterView, scene: Scene, leader: ServerView, words:
 }
 
 /** Who has not yet what the leader has. */
-function followers(view: ClusterView, leader: ServerView, words: StateWords): Parts {
+function followers(view: ClusterView, leader: ServerView, words: StateMessages): RichText {
   const { id, lastIndex, lastTerm } = leader;
   // Whoever is no member is sent nothing.
-  const members = membersIn(membersAt(view, id).configuration);
+  const members = membersIn(configurationKnownTo(view, id).configuration);
   const all = serversOf(view).filter((server) => members.includes(server.id));
   const unlike = all.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
   if (unlike.length > 0)
@@ -359,7 +362,7 @@ function followers(view: ClusterView, leader: ServerView, words: StateWords): Pa
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
-function waiting({ network }: ClusterView, { all, highest }: Scene, words: StateWords): Headline {
+function waiting({ network }: ClusterView, { all, highest }: Scene, words: StateMessages): Headline {
   const next = words.firstTimer(network.options?.preVote === true);
   const [paused] = all
     .filter((server) => server.status === 'paused' && server.role === 'leader')

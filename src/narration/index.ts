@@ -1,28 +1,42 @@
 /** The door of the narration: words for what happens, for how things stand, and for what things are called. */
-export { decidersAmong } from '../raft/configuration.ts';
-export { counted, listed, plural, serverNames } from '../sim/english.ts';
+export { votersAmong } from '../raft/configuration.ts';
+export { pluralize, formatList, plural, serverNames } from '../sim/english.ts';
 export { configurationText, serversText } from '../sim/members.ts';
-export { clashText, type ClashText, type DecisionText } from './clashes.ts';
+export { disjointQuorumsText, type DisjointQuorumsText, type DecisionText } from './clashes.ts';
 export { formatClock, formatCount, formatPerMille, formatSpan, formatUpTo } from './numbers.ts';
 export { type QuorumRow, quorumRows, quorumSentence } from './quorums.ts';
-export { plain, type Part, type Parts } from './parts.ts';
+export { plainText, type TextPart, type RichText } from './parts.ts';
 export { type RuleRow, rulesByBox, type RulesOfBox, ruleText, type RuleText } from './rules.ts';
-export { firedSentence } from './fired.ts';
+export { ruleSentence } from './fired.ts';
 export { nameOfMessage, nameOfServer } from './names.ts';
-export { sentenceOf, sentencesOf, spoken } from './sentence.ts';
+export { sentenceOf, sentencesOf, spokenSentence } from './sentence.ts';
 export type { Sentence, SentenceMark, SentenceRule } from './pair.ts';
 export { headlineOf, type Headline } from './headline.ts';
-export { checkName, namedViolationSentence, NO_MAJORITY } from '../sim/index.ts';
-export { alertOf, violationHeadline } from './alert.ts';
-export { politeOf } from './speech.ts';
+export { checkName, namedViolationSentence, NO_MAJORITY_TEXT } from '../sim/index.ts';
+export { violationAlert, violationHeadline } from './alert.ts';
+export { announcementOf } from './speech.ts';
 export { absenceText, type AbsenceText } from './absence.ts';
-export { explanationTitle, type LinkSentence, onItsWayText, questionText, storyOf } from './why.ts';
+export { explanationTitle, type CauseSentence, inFlightText, whyQuestionText, causalChainText } from './why.ts';
 export { choiceText, type ChoiceText, nameOfChoice } from './choices.ts';
-export { actName, branchLine, branchName, branchesRemoved } from './branches.ts';
-export { differenceText, type DifferenceText, noDifferenceText, otherwiseText, sameText } from './differences.ts';
-export { believedText, heardText } from './knowledge.ts';
+export { actionName, branchSummary, branchName, branchesRemovedText } from './branches.ts';
+export {
+  differenceText,
+  type DifferenceText,
+  noDifferenceText,
+  otherBranchText,
+  sameInBothText,
+} from './differences.ts';
+export { believedText, lastHeardText } from './knowledge.ts';
 export { undoText } from './undoing.ts';
-export { bookmarkName, movedText, newBranchText } from './moving.ts';
-export { membersAt, quorumOf } from './view.ts';
-export { hasMajority, holdersOf, isLed, leaderOf, progressOfLeader, reachOf, whyAlone } from './standing.ts';
+export { bookmarkName, seekAnnouncement, newBranchText } from './moving.ts';
+export { configurationKnownTo, quorumOf } from './view.ts';
+export {
+  hasMajority,
+  holdersOf,
+  hasWorkingLeader,
+  leaderOf,
+  progressOfLeader,
+  reachOf,
+  whyLeaderIsIsolated,
+} from './standing.ts';
 export type { ClusterView, LogView, MessageView, ServerView } from './view.ts';

@@ -1,27 +1,27 @@
 import { expect, test } from 'vitest';
 import type { Log } from '../raft/log.ts';
-import { heldAt } from '../sim/commitment.ts';
+import { entryHeldAt } from '../sim/commitment.ts';
 import { explain } from '../sim/explain/index.ts';
 import {
   advance,
-  commandNamed,
+  findCommand,
   createHistory,
   type Explanation,
   forkWorld,
   type History,
-  issue,
+  issueCommand,
   nodeOf,
-  type Question,
+  type ExplanationQuery,
   seekTime,
   takeEvent,
   type World,
 } from '../sim/index.ts';
-import { createDice, randomArgs } from '../sim/swarm.ts';
-import { countIn, membersNow } from '../sim/testing/plainly.ts';
+import { createRandomSource, randomArgs } from '../sim/swarm.ts';
+import { countIn, clusterConfiguration } from '../sim/testing/plainly.ts';
 import { busyHistory, runWith } from '../sim/testing/lives.ts';
 import { absenceText } from './absence.ts';
-import { plain } from './parts.ts';
-import { explanationTitle, onItsWayText, storyOf } from './why.ts';
+import { plainText } from './parts.ts';
+import { explanationTitle, inFlightText, causalChainText } from './why.ts';
 
 // Whatever happens in lives with faults of all kinds can be explained in plain words; what is said to be missing is.
 
@@ -30,11 +30,11 @@ function wordsOf(explanation: Explanation, now: number): string[] {
   const absent = absence === null ? null : absenceText(absence, now);
   return [
     explanationTitle(explanation),
-    ...storyOf(causes).map(({ text }) => text),
-    ...onTheirWay.map((message) => onItsWayText(message, now)),
+    ...causalChainText(causes).map(({ text }) => text),
+    ...onTheirWay.map((message) => inFlightText(message, now)),
     ...(absent?.sentences ?? []),
     ...(absent?.lines.map(({ text }) => text) ?? []),
-  ].map(plain);
+  ].map(plainText);
 }
 
 test('every event of a busy life has a story in short plain sentences', { timeout: 60_000 }, () => {
@@ -53,14 +53,14 @@ test('every event of a busy life has a story in short plain sentences', { timeou
 test('why the members are as they are has plain answers', { timeout: 60_000 }, () => {
   const met = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
-    const dice = createDice(seed);
+    const dice = createRandomSource(seed);
     const history = createHistory(runWith({ loss: dice(60), diskLatency: dice(1) * 3000 }, 3 + dice(2), seed));
     for (let i = 0; i < 50; i++) {
       advance(history, history.world.now + dice(60_000));
-      const { id, params } = commandNamed(MEMBER_ACTS[dice(MEMBER_ACTS.length - 1)]!)!;
-      issue(history, id, randomArgs(history.world, { id, params }, dice));
+      const { id, params } = findCommand(MEMBER_ACTS[dice(MEMBER_ACTS.length - 1)]!)!;
+      issueCommand(history, id, randomArgs(history.world, { id, params }, dice));
       const { nodes, now } = history.world;
-      const questions: Question[] = [
+      const questions: ExplanationQuery[] = [
         { about: 'change' },
         ...nodes.flatMap(({ id: server }) => [
           { about: 'voter', server } as const,
@@ -76,7 +76,7 @@ test('why the members are as they are has plain answers', { timeout: 60_000 }, (
         }
         const { absence } = explanation;
         if (absence?.kind === 'noVoter') {
-          const { voters, outgoing } = membersNow(history.world);
+          const { voters, outgoing } = clusterConfiguration(history.world);
           expect([...voters, ...outgoing]).not.toContain(absence.server);
           met.add(absence.as);
         }
@@ -108,8 +108,8 @@ function* moments(isEnough: () => boolean): Generator<History> {
 const told = (absence: NonNullable<Explanation['absence']>, { world }: History) => {
   const { sentences, lines } = absenceText(absence, world.now);
   return {
-    text: sentences.map(plain).join(' '),
-    lines: lines.flatMap(({ servers, text }) => servers.map((server) => ({ server, text: plain(text) }))),
+    text: sentences.map(plainText).join(' '),
+    lines: lines.flatMap(({ servers, text }) => servers.map((server) => ({ server, text: plainText(text) }))),
   };
 };
 
@@ -130,13 +130,13 @@ test('the copies that an entry is said to have, and who is said to be down, are 
         const copies = /is on (\d+)/.exec(text);
         if (copies === null) continue;
         counted++;
-        const has = (log: Log) => heldAt(world, log, index)?.term === term;
+        const has = (log: Log) => entryHeldAt(world, log, index)?.term === term;
         const holders = world.nodes.filter(
           (node) => has(node.durable.log) && (node.status === 'down' || has(node.server.persistent.log)),
         );
         const ids = holders.map((node) => node.id);
         // Of an entry that has enough, two majorities are told without their numbers.
-        expect(countIn(membersNow(world), ids).agreed, text).toBe(Number(copies[1]));
+        expect(countIn(clusterConfiguration(world), ids).agreed, text).toBe(Number(copies[1]));
       }
     }
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defaultRun, type Run } from '../sim/index.ts';
-import { impossibleStart } from './logs.ts';
+import { impossibleStartWarning } from './logs.ts';
 
 const WARNING = 'No run of Raft leads to these starting logs and terms. ';
 
@@ -9,7 +9,7 @@ const start = (...logs: readonly (readonly number[])[]) => ({
   initial: logs.map((log, i) => ({ id: i + 1, currentTerm: 2, votedFor: 0, log })),
 });
 
-const reasonFor = (run: Run) => impossibleStart(run).replace(WARNING, '');
+const reasonFor = (run: Run) => impossibleStartWarning(run).replace(WARNING, '');
 
 test('each reason is one sentence that names servers and entry', () => {
   expect(reasonFor(start([2, 1], []))).toBe(
@@ -28,18 +28,18 @@ test('each reason is one sentence that names servers and entry', () => {
 });
 
 test('the warning lists every problem', () => {
-  expect(impossibleStart(start([2, 1], [1, 3]))).toBe(
+  expect(impossibleStartWarning(start([2, 1], [1, 3]))).toBe(
     `${WARNING}${reasonFor(start([2, 1], []))} ${reasonFor(start([], [1, 3]))}`,
   );
 });
 
 test('servers that are not named are new, and count', () => {
-  expect(impossibleStart(start([1]))).toContain('no majority');
-  expect(impossibleStart(start([1], []))).toBe('');
+  expect(impossibleStartWarning(start([1]))).toContain('no majority');
+  expect(impossibleStartWarning(start([1], []))).toBe('');
 });
 
 test('nothing is said of a run without logs, nor where rules are off', () => {
-  expect(impossibleStart(defaultRun(1, 3))).toBe('');
+  expect(impossibleStartWarning(defaultRun(1, 3))).toBe('');
   const run = start([1, 2], [2]);
-  expect(impossibleStart({ ...run, options: { ...run.options, unsafe: ['votesTwice'] } })).toBe('');
+  expect(impossibleStartWarning({ ...run, options: { ...run.options, unsafe: ['votesTwice'] } })).toBe('');
 });

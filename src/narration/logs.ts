@@ -1,12 +1,12 @@
 /** Why logs cannot stand beside each other, in one sentence that names servers and entry. */
-import { type Holder, type Impossible, problemsIn, startingLogs } from '../sim/logs/possible.ts';
+import { type ServerLog, type StartingLogProblem, findLogProblems, startingLogs } from '../sim/logs/possible.ts';
 import type { Run } from '../sim/types.ts';
 
-export { type Electable, electableAmong } from '../sim/logs/electable.ts';
-export { type Fate, fatesOf, type Stretch } from '../sim/logs/fates.ts';
-export { type Holder, type Impossible, problemsIn, withCurrentTerms } from '../sim/logs/possible.ts';
+export { type Electability, electabilityOf } from '../sim/logs/electable.ts';
+export { type EntrySafetyStatus, entrySafetyRanges, type EntrySafetyRange } from '../sim/logs/fates.ts';
+export { type ServerLog, type StartingLogProblem, findLogProblems, withCurrentTerms } from '../sim/logs/possible.ts';
 
-export function impossibleText(why: Impossible): string {
+export function impossibleLogsText(why: StartingLogProblem): string {
   switch (why.kind) {
     case 'falls':
       return `Terms never fall along a log, but entry ${why.index} of S${why.server}, of term ${why.term}, follows one of a later term.`;
@@ -22,13 +22,13 @@ export function impossibleText(why: Impossible): string {
 }
 
 /** The warning that the page and the command line show for impossible starting logs; '' if no problem is found. */
-export function impossibleLogsWarning(holders: readonly Holder[]): string {
-  const reasons = problemsIn(holders).map(impossibleText);
+export function impossibleLogsWarning(holders: readonly ServerLog[]): string {
+  const reasons = findLogProblems(holders).map(impossibleLogsText);
   return reasons.length === 0 ? '' : `No run of Raft leads to these starting logs and terms. ${reasons.join(' ')}`;
 }
 
 /** The warning for a run's starting logs; '' if no problem is found, or if the run starts with a rule turned off. */
-export function impossibleStart(run: Run): string {
+export function impossibleStartWarning(run: Run): string {
   const { initial = [], options } = run;
   return initial.length === 0 || options.unsafe !== undefined ? '' : impossibleLogsWarning(startingLogs(run));
 }

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../raft/mutants.ts';
 import { RULES } from '../raft/rule-ids.ts';
-import { act, commandNamed, createWorld, rowOf, type SimEvent, takeEvent } from '../sim/index.ts';
-import { createDice, randomArgs } from '../sim/swarm.ts';
+import { executeCommand, findCommand, createWorld, describeEvent, type SimEvent, takeEvent } from '../sim/index.ts';
+import { createRandomSource, randomArgs } from '../sim/swarm.ts';
 import { runWith } from '../sim/testing/lives.ts';
 import { isDisobeyed } from '../sim/testing/retake.ts';
-import { firedSentence } from './fired.ts';
-import { plain } from './parts.ts';
+import { ruleSentence } from './fired.ts';
+import { plainText } from './parts.ts';
 import { sentencesOf } from './sentence.ts';
 
 const ABOUT_MEMBERS = MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Changing the members');
@@ -26,13 +26,14 @@ const ACTS = [
 
 /** Disks take time, so every event is a single step. */
 function* life(seed: number, off: MutantId): Generator<SimEvent> {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const run = runWith({ loss: dice(60), diskLatency: 1000 }, 3 + dice(2), seed);
   const switches = { checkQuorum: dice(1) === 0, preVote: dice(2) === 0, noop: dice(2) > 0 };
   const world = createWorld({ ...run, options: { ...run.options, ...switches, unsafe: [off] } });
   for (let i = 0; i < 1200; i++) {
-    const definition = commandNamed(ACTS[dice(ACTS.length - 1)]!)!;
-    const event = dice(40) === 0 ? act(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+    const definition = findCommand(ACTS[dice(ACTS.length - 1)]!)!;
+    const event =
+      dice(40) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
     if (event !== null) yield event;
   }
 }
@@ -41,7 +42,7 @@ test.each(ABOUT_MEMBERS)('%s', (off) => {
   let told = 0;
   for (let seed = 1; seed <= 30 || (told === 0 && seed <= 200); seed++) {
     for (const event of life(seed, off)) {
-      const row = rowOf(event);
+      const row = describeEvent(event);
       const against = row.fired.filter((fired) => fired.off);
       const disobeyed = isDisobeyed(event);
       // While a change waits for another reason, a server that does not let newcomers catch up does nothing wrong yet.
@@ -49,11 +50,11 @@ test.each(ABOUT_MEMBERS)('%s', (off) => {
       for (const fired of against) {
         told++;
         expect(fired.rule).toBe(MUTANTS[off].rule);
-        const text = plain(firedSentence(fired, row));
+        const text = plainText(ruleSentence(fired, row));
         expect(text).toMatch(/The rule against this is off\.$/);
         expect(text).not.toMatch(/undefined|NaN|S0/);
         for (const sentence of text.split(/(?<=\.) /)) expect(sentence.split(' ').length, text).toBeLessThanOrEqual(16);
-        expect(sentencesOf(row).map(({ reason }) => plain(reason))).toContain(text);
+        expect(sentencesOf(row).map(({ reason }) => plainText(reason))).toContain(text);
       }
     }
   }

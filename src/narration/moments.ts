@@ -3,22 +3,26 @@
  * its place whom the others do not hear out.
  */
 import type { ServerId } from '../raft/types.ts';
-import { isEnough } from '../raft/quorum.ts';
-import type { Parts } from './parts.ts';
+import { hasQuorum } from '../raft/quorum.ts';
+import type { RichText } from './parts.ts';
 import { reachOf } from './standing.ts';
-import type { StateWords } from './stateWords.ts';
+import type { StateMessages } from './stateWords.ts';
 import { agreementAt, type ClusterView, isCut, type ServerView, serversOf } from './view.ts';
 
-export interface Moment {
-  readonly text: Parts;
-  readonly support: Parts;
+export interface LeaderActivity {
+  readonly text: RichText;
+  readonly support: RichText;
 }
 
 /** Of a leader that a majority follows; undefined where its log tells most. */
-export const momentOf = (view: ClusterView, leader: ServerView, words: StateWords): Moment | undefined =>
+export const leaderActivityOf = (
+  view: ClusterView,
+  leader: ServerView,
+  words: StateMessages,
+): LeaderActivity | undefined =>
   handover(view, leader, words) ?? snapshot(view, leader, words) ?? rivalry(view, leader, words);
 
-function handover(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerView, words: StateWords) {
+function handover(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerView, words: StateMessages) {
   const successor = view.servers[transferee];
   if (transferee === 0 || successor === undefined) return undefined;
   return {
@@ -30,7 +34,7 @@ function handover(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerVi
 function snapshot(
   view: ClusterView,
   { id, lastIndex, snapshotIndex = 0, sending = [] }: ServerView,
-  words: StateWords,
+  words: StateMessages,
 ) {
   const near = reachOf(view, id).back;
   const behind = sending.filter(({ to, last }) => near.includes(to) && (view.servers[to]?.lastIndex ?? last) < last);
@@ -44,7 +48,7 @@ function snapshot(
 }
 
 /** Whoever is in a newer term ends the leadership by that alone, when the leader hears of it (TM-1). */
-function rivalry(view: ClusterView, { id, currentTerm }: ServerView, words: StateWords) {
+function rivalry(view: ClusterView, { id, currentTerm }: ServerView, words: StateMessages) {
   const rival = rivalsOf(view).find((one) => {
     return one.role === 'preCandidate' && one.currentTerm <= currentTerm && isHeldBack(view, one);
   });
@@ -55,11 +59,11 @@ function rivalry(view: ClusterView, { id, currentTerm }: ServerView, words: Stat
 const rivalsOf = (view: ClusterView): readonly ServerView[] =>
   serversOf(view).filter(
     ({ id, status, role }) =>
-      status === 'up' && /andidate$/.test(role) && isEnough(agreementAt(view, id, reachOf(view, id).back)),
+      status === 'up' && /andidate$/.test(role) && hasQuorum(agreementAt(view, id, reachOf(view, id).back)),
   );
 
 /** Whom a leader keeps from being replaced although it can commit nothing itself, and who still hears it (scenario 18). */
-export function heldBackBy(view: ClusterView, { id, currentTerm }: ServerView) {
+export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerView) {
   const loyal = serversOf(view).filter((one) => {
     return (
       one.status === 'up' && one.hearsLeader === true && one.currentTerm === currentTerm && !isCut(view, id, one.id)
@@ -79,5 +83,5 @@ function isHeldBack(view: ClusterView, rival: ServerView): boolean {
   const may = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
     return rival.votes[id] === 1 || (near.includes(id) && role !== 'leader' && !hearsLeader);
   });
-  return !isEnough(agreementAt(view, rival.id, idsOf(may)));
+  return !hasQuorum(agreementAt(view, rival.id, idsOf(may)));
 }

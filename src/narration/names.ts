@@ -1,7 +1,7 @@
 /** Accessible names: what a thing on the screen is, as one sentence (design 5.3). */
 import type { ServerId } from '../raft/types.ts';
 import type { Micros } from '../sim/types.ts';
-import { englishState, type StateWords } from './stateWords.ts';
+import { STATE_TEXT, type StateMessages } from './stateWords.ts';
 import { type MessageView, type ServerView, votersFor } from './view.ts';
 
 /** `quorum`: the votes that a candidate needs. `timer`: what is left of the election timer, 0 to 1; null when none runs. */
@@ -9,7 +9,7 @@ export function nameOfServer(
   server: ServerView,
   quorum: number,
   timer: number | null,
-  { names }: StateWords = englishState,
+  { names }: StateMessages = STATE_TEXT,
 ): string {
   const { id, role, status, currentTerm, votedFor } = server;
   const facts = [
@@ -33,7 +33,7 @@ export function nameOfServer(
   return `${facts.filter(Boolean).join(', ')}.`;
 }
 
-export function nameOfMessage(message: MessageView, now: Micros, { names }: StateWords = englishState): string {
+export function nameOfMessage(message: MessageView, now: Micros, { names }: StateMessages = STATE_TEXT): string {
   const end = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
   const facts = [
     names.fromTo(

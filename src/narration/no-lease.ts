@@ -1,9 +1,9 @@
 /** Why a leader could not answer a read from its lease. */
 import type { ServerId } from '../raft/types.ts';
-import type { NoLease } from '../sim/client-happening.ts';
-import { type Parts, S, say } from './parts.ts';
+import type { NoLeaseReason } from '../sim/client-happening.ts';
+import { type RichText, S, say } from './parts.ts';
 
-export function noLeaseText(leader: ServerId, reason: NoLease): Parts {
+export function noLeaseText(leader: ServerId, reason: NoLeaseReason): RichText {
   switch (reason) {
     case 'leasesOff':
       return say`Leases are off.`;

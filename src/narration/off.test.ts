@@ -5,22 +5,22 @@ import { MUTANT_IDS, MUTANTS, rulesWith } from '../raft/mutants.ts';
 import { step } from '../raft/step.ts';
 import type { Log } from '../raft/log.ts';
 import type { Options, Step } from '../raft/types.ts';
-import { Cluster, type Happened } from '../raft/testing/cluster.ts';
-import { type Exposing, EXPOSING, write } from '../raft/testing/exposing.ts';
+import { Cluster, type ClusterEvent } from '../raft/testing/cluster.ts';
+import { type SafetyCounterexample, SAFETY_COUNTEREXAMPLES, write } from '../raft/testing/exposing.ts';
 import { termsOf } from '../raft/testing/logs.ts';
-import { createDraft } from '../sim/draft.ts';
+import { createEventDraft } from '../sim/draft.ts';
 import type { Envelope } from '../sim/envelope.ts';
-import { act, createWorld, defaultRun, type EventRow, rowOf, takeEvent } from '../sim/index.ts';
-import { anyCommand, createDice, randomArgs } from '../sim/swarm.ts';
+import { executeCommand, createWorld, defaultRun, type EventRow, describeEvent, takeEvent } from '../sim/index.ts';
+import { randomCommand, createRandomSource, randomArgs } from '../sim/swarm.ts';
 import type { RunCommand } from '../sim/types.ts';
-import { firedSentence } from './fired.ts';
-import { plain } from './parts.ts';
+import { ruleSentence } from './fired.ts';
+import { plainText } from './parts.ts';
 import { sentencesOf } from './sentence.ts';
 
 // Whatever rule is off, nobody is told that it was obeyed. What happened is compared with what the published rules make
 // of the same server and the same input.
 
-type Run = Pick<Exposing, 'off' | 'setup' | 'run'>;
+type Run = Pick<SafetyCounterexample, 'off' | 'setup' | 'run'>;
 const MORE: readonly Run[] = [
   {
     off: 'wantsLongerLog',
@@ -122,7 +122,7 @@ const MORE: readonly Run[] = [
     },
   },
 ];
-const RUNS = [...EXPOSING, ...MORE];
+const RUNS = [...SAFETY_COUNTEREXAMPLES, ...MORE];
 
 test('every rule has its run, but for the draw of timeouts, which no event tells of, members and clients', () => {
   const others = MUTANT_IDS.filter((id) => id !== 'fixedTimeouts' && !ELSEWHERE.has(RULES[MUTANTS[id].rule].box));
@@ -131,25 +131,25 @@ test('every rule has its run, but for the draw of timeouts, which no event tells
 /** Their rules are looked at in whole lives: membersOff.test.ts, clients.test.ts. */
 const ELSEWHERE: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
 
-function rowOfHappened({ server, input, before, after, fired }: Happened, options: Options): EventRow {
-  const event = { ...createDraft(1, 0, 1, options), kind: 'deliver' as const, server, before, after, fired };
+function rowOfHappened({ server, input, before, after, fired }: ClusterEvent, options: Options): EventRow {
+  const event = { ...createEventDraft(1, 0, 1, options), kind: 'deliver' as const, server, before, after, fired };
   switch (input.type) {
     case 'message': {
       const { from, message: body } = input;
-      return rowOf({ ...event, envelope: { id: 1, from, to: server, body } as Envelope });
+      return describeEvent({ ...event, envelope: { id: 1, from, to: server, body } as Envelope });
     }
     case 'timeout':
-      return rowOf({ ...event, timer: input.timer });
+      return describeEvent({ ...event, timer: input.timer });
     case 'written':
-      return rowOf({ ...event, kind: 'written', written: input.lastIndex });
+      return describeEvent({ ...event, kind: 'written', written: input.lastIndex });
     case 'restart':
-      return rowOf({
+      return describeEvent({
         ...event,
         kind: 'command',
         command: { at: 0, after: 0, name: 'restart', args: { server } } as RunCommand,
       });
     default:
-      return rowOf(event);
+      return describeEvent(event);
   }
 }
 
@@ -166,8 +166,8 @@ test.each(RUNS)('$off: what the published rule would not have done is told as su
   for (const happened of cluster.history) {
     const { before, input } = happened;
     const row = rowOfHappened(happened, cluster.options);
-    const told = sentencesOf(row).map(({ reason }) => plain(reason));
-    const ofRules = row.fired.filter((fired) => fired.off).map((fired) => plain(firedSentence(fired, row)));
+    const told = sentencesOf(row).map(({ reason }) => plainText(reason));
+    const ofRules = row.fired.filter((fired) => fired.off).map((fired) => plainText(ruleSentence(fired, row)));
     const did = outcome(step(before, input, cluster.options));
     const published = outcome(step(before, input, { ...cluster.options, rules }));
     expect(ofRules.length > 0, `${off} at S${happened.server}: ${told.join(' ')}`).toBe(did !== published);
@@ -187,15 +187,15 @@ test.each(RUNS)('$off: what the published rule would not have done is told as su
 
 test('of Raft as published nothing is told as off, whatever happens', () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const dice = createDice(seed);
+    const dice = createRandomSource(seed);
     const run = defaultRun(seed, [1, 3, 4, 5][seed % 4]!);
     const dials = { ...run.options.dials, loss: dice(60), duplication: dice(60), diskLatency: dice(2) * 4000 };
     const world = createWorld({ ...run, options: { ...run.options, dials, noop: dice(1) === 0 } });
     for (let i = 0; i < 1500; i++) {
-      const definition = anyCommand(dice);
+      const definition = randomCommand(dice);
       const acts = dice(5) === 0 && definition.id !== 'setRule';
-      const event = acts ? act(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
-      if (event !== null) expect(rowOf(event).fired.filter(({ off }) => off)).toEqual([]);
+      const event = acts ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+      if (event !== null) expect(describeEvent(event).fired.filter(({ off }) => off)).toEqual([]);
     }
   }
 });

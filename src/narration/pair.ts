@@ -1,13 +1,13 @@
 import type { RuleId } from '../raft/rule-ids.ts';
-import type { Parts } from './parts.ts';
+import type { RichText } from './parts.ts';
 
 /** What happened, and why. */
-export interface Pair {
-  readonly headline: Parts;
-  readonly reason: Parts;
+export interface HeadlineAndReason {
+  readonly headline: RichText;
+  readonly reason: RichText;
 }
 
-export const pair = (headline: Parts, reason: Parts = []): Pair => ({ headline, reason });
+export const pair = (headline: RichText, reason: RichText = []): HeadlineAndReason => ({ headline, reason });
 
 /** solid: it happened; hollow: it was tested and refused; fault: someone or something broke it; act: the reader did it. */
 export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'act';
@@ -17,12 +17,12 @@ type LostRule = 'cut' | 'lost' | 'slow';
 
 export interface Sentence {
   /** What happened, without a full stop: "S3 refuses S2". */
-  readonly headline: Parts;
+  readonly headline: RichText;
   /** Why, as a sentence of its own; empty where there is nothing to add. */
-  readonly reason: Parts;
+  readonly reason: RichText;
   readonly rule: SentenceRule;
   readonly mark: SentenceMark;
 }
 
-export const solid = (pair: Pair, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'solid' });
-export const hollow = (pair: Pair, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'hollow' });
+export const solid = (pair: HeadlineAndReason, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'solid' });
+export const hollow = (pair: HeadlineAndReason, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'hollow' });

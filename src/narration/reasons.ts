@@ -2,10 +2,10 @@
 import type { Facts } from '../raft/fired.ts';
 import type { ServerId } from '../raft/types.ts';
 import type { HappeningOf as Of } from '../sim/happening.ts';
-import type { Parts } from './parts.ts';
+import type { RichText } from './parts.ts';
 import type { Words } from './words.ts';
 
-export function whyVoteRefused({ rule, facts, candidate }: Of<'refusesVote'>, me: ServerId, words: Words): Parts {
+export function whyVoteRefused({ rule, facts, candidate }: Of<'refusesVote'>, me: ServerId, words: Words): RichText {
   const { because } = words;
   switch (rule) {
     case 'RV-1':
@@ -31,14 +31,18 @@ export function whyVoteRefused({ rule, facts, candidate }: Of<'refusesVote'>, me
   }
 }
 
-export function whyPreVoteRefused({ rule, facts, ...asked }: Of<'refusesPreVote'>, me: ServerId, words: Words): Parts {
+export function whyPreVoteRefused(
+  { rule, facts, ...asked }: Of<'refusesPreVote'>,
+  me: ServerId,
+  words: Words,
+): RichText {
   if (rule === 'RV-3') return whyVoteRefused({ ...asked, what: 'refusesVote', rule, facts }, me, words);
   const { currentTerm = 0, term = 0, leaderId, votedFor = 0 } = facts;
   if (leaderId !== undefined) return words.hasLeader(me, leaderId);
   return term < currentTerm ? words.termBegun(term, currentTerm) : words.because.votedFor(me, votedFor, term);
 }
 
-export function whyEntriesRefused({ rule, facts }: Of<'refusesEntries'>, { because }: Words): Parts {
+export function whyEntriesRefused({ rule, facts }: Of<'refusesEntries'>, { because }: Words): RichText {
   switch (rule) {
     case 'AE-1':
     case 'SN-4':
@@ -56,7 +60,7 @@ export function whyEntriesRefused({ rule, facts }: Of<'refusesEntries'>, { becau
   }
 }
 
-export function whyIgnored({ rule, facts, from: sender }: Of<'ignores'>, { because, answersInVain }: Words): Parts {
+export function whyIgnored({ rule, facts, from: sender }: Of<'ignores'>, { because, answersInVain }: Words): RichText {
   switch (rule) {
     case 'MC-8':
       return answersInVain(sender);
@@ -88,7 +92,7 @@ export function whyIgnored({ rule, facts, from: sender }: Of<'ignores'>, { becau
 }
 
 /** The sentence made from the named facts; undefined when one of them was not reported. */
-function from(facts: Facts, names: readonly string[], say: (...values: number[]) => Parts): Parts | undefined {
+function from(facts: Facts, names: readonly string[], say: (...values: number[]) => RichText): RichText | undefined {
   const values = names.map((name) => facts[name]);
   return values.every((value) => value !== undefined) ? say(...values) : undefined;
 }

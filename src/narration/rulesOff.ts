@@ -3,21 +3,21 @@ import { MUTANT_IDS, MUTANTS, type MutantId } from '../raft/mutants.ts';
 import type { Mutant } from '../raft/mutants/define.ts';
 import type { RuleId } from '../raft/rule-ids.ts';
 
-export interface RuleOff extends Omit<Mutant, 'change'> {
+export interface BrokenRuleText extends Omit<Mutant, 'change'> {
   readonly id: MutantId;
 }
 
-export function ruleOff(id: MutantId): RuleOff {
+export function brokenRuleText(id: MutantId): BrokenRuleText {
   const { change: _, ...mutant } = MUTANTS[id];
   return { id, ...mutant };
 }
 
 /** The ways in which a rule can be switched off; none for most. */
-export const waysOff = (rule: RuleId): readonly RuleOff[] =>
-  MUTANT_IDS.filter((id) => MUTANTS[id].rule === rule).map(ruleOff);
+export const mutantsOfRule = (rule: RuleId): readonly BrokenRuleText[] =>
+  MUTANT_IDS.filter((id) => MUTANTS[id].rule === rule).map(brokenRuleText);
 
 /** "Rule off: CM-1, own term only"; of several, which they are. */
-export function rulesOffLine(ids: readonly MutantId[]): string {
+export function brokenRulesSummary(ids: readonly MutantId[]): string {
   const [first] = ids;
   if (first === undefined) return '';
   if (ids.length === 1) return `Rule off: ${MUTANTS[first].rule}, ${MUTANTS[first].short}`;

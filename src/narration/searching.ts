@@ -1,6 +1,6 @@
 /** What a search for a condition is called. Loaded when needed, because the registry of conditions comes along. */
 import type { ConditionDefinition } from '../sim/conditions/define.ts';
-import { conditionNamed, CONDITIONS } from '../sim/conditions/index.ts';
+import { findCondition, CONDITIONS } from '../sim/conditions/index.ts';
 import type { CommandArgs, Micros } from '../sim/types.ts';
 
 export { parseCondition } from '../sim/conditions/parse.ts';
@@ -9,27 +9,27 @@ export { parseCondition } from '../sim/conditions/parse.ts';
 export type OfferedCondition = Omit<ConditionDefinition, 'holds'>;
 export const OFFERED_CONDITIONS: readonly OfferedCondition[] = CONDITIONS;
 
-export const englishSearches = {
+export const RUN_UNTIL_TEXT = {
   runUntil: (condition: string): string => `Run until ${condition}`,
   notWithin: (minutes: string, condition: string): string =>
     `Not within ${minutes} min of simulated time: ${condition}.`,
 };
-export type SearchWords = typeof englishSearches;
+export type RunUntilMessages = typeof RUN_UNTIL_TEXT;
 
 /** On the search that is under way: "Run until S3 applies index 4". */
-export function runUntilText(condition: string, args: CommandArgs, words: SearchWords = englishSearches): string {
+export function runUntilText(condition: string, args: CommandArgs, words: RunUntilMessages = RUN_UNTIL_TEXT): string {
   return words.runUntil(sentenceOf(condition, args));
 }
 
 /** When it was given up: "Not within 60 min of simulated time: S3 applies index 4." */
-export function notFoundText(
+export function conditionNotReachedText(
   condition: string,
   args: CommandArgs,
   within: Micros,
-  words: SearchWords = englishSearches,
+  words: RunUntilMessages = RUN_UNTIL_TEXT,
 ): string {
   return words.notWithin(String(within / 60_000_000), sentenceOf(condition, args));
 }
 
 const sentenceOf = (condition: string, args: CommandArgs): string =>
-  conditionNamed(condition)?.words.sentence(args) ?? condition;
+  findCondition(condition)?.words.sentence(args) ?? condition;

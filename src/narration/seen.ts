@@ -1,39 +1,39 @@
 /** The headline through one server's eyes: what it can know, and nothing else. */
 import type { ServerId } from '../raft/types.ts';
-import type { HeardOf } from '../sim/index.ts';
+import type { LastHeard } from '../sim/index.ts';
 import { type Micros, NO_EVENT } from '../sim/types.ts';
-import { heardText } from './knowledge.ts';
-import { type Parts, plain, S, say, T } from './parts.ts';
+import { lastHeardText } from './knowledge.ts';
+import { type RichText, plainText, S, say, T } from './parts.ts';
 import type { Headline } from './headline.ts';
 import type { ServerView } from './view.ts';
 
-export const englishSeen = {
-  by: (id: number, told: Parts): Parts => say`Seen by ${S(id)}: ${told}`,
-  leads: (id: number, term: number): Parts => say`${S(id)} leads term ${T(term)}`,
+export const PERSPECTIVE_TEXT = {
+  by: (id: number, told: RichText): RichText => say`Seen by ${S(id)}: ${told}`,
+  leads: (id: number, term: number): RichText => say`${S(id)} leads term ${T(term)}`,
   itself: {
-    leader: (term: number): Parts => say`it leads term ${T(term)}`,
-    preCandidate: (term: number): Parts => say`it asks who would vote for it after term ${T(term)}`,
-    candidate: (term: number): Parts => say`it is a candidate in term ${T(term)}`,
+    leader: (term: number): RichText => say`it leads term ${T(term)}`,
+    preCandidate: (term: number): RichText => say`it asks who would vote for it after term ${T(term)}`,
+    candidate: (term: number): RichText => say`it is a candidate in term ${T(term)}`,
   },
-  noLeader: (term: number): Parts => say`it knows no leader in term ${T(term)}`,
-  heardNothing: (id: number): Parts => say`${S(id)} has heard nothing`,
-  asleep: (id: number, status: 'down' | 'paused'): Parts => say`${S(id)} is ${status} and hears nothing`,
+  noLeader: (term: number): RichText => say`it knows no leader in term ${T(term)}`,
+  heardNothing: (id: number): RichText => say`${S(id)} has heard nothing`,
+  asleep: (id: number, status: 'down' | 'paused'): RichText => say`${S(id)} is ${status} and hears nothing`,
 };
-export type SeenWords = typeof englishSeen;
+export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 
 /**
  * `others`: what it has heard of them (`Knowledge`). The term is its own: of newer ones it does not know. So is leaderId:
  * what it heard last from its leader may be an older request for votes.
  */
-export function seenHeadline(
+export function perspectiveHeadline(
   self: Pick<ServerView, 'id' | 'role' | 'status' | 'currentTerm'> & { readonly leaderId: ServerId },
-  others: readonly HeardOf[],
+  others: readonly LastHeard[],
   now: Micros,
-  words: SeenWords = englishSeen,
+  words: PerspectiveMessages = PERSPECTIVE_TEXT,
 ): Headline {
   const { id, role, status, currentTerm, leaderId } = self;
   const heard = others.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
-  const text = (): Parts => {
+  const text = (): RichText => {
     if (status !== 'up') return words.asleep(id, status);
     if (role !== 'follower') return words.by(id, words.itself[role](currentTerm));
     if (leaderId !== 0) return words.by(id, words.leads(leaderId, currentTerm));
@@ -42,8 +42,8 @@ export function seenHeadline(
   const [last] = heard;
   return {
     term: currentTerm,
-    text: plain(text()),
-    support: last ? plain(heardText(last, now)) : '',
+    text: plainText(text()),
+    support: last ? plainText(lastHeardText(last, now)) : '',
     broken: false,
   };
 }

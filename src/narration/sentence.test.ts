@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Happening } from '../sim/happening.ts';
-import { plain } from './parts.ts';
-import { sentenceOf, sentencesOf, spoken } from './sentence.ts';
+import { plainText } from './parts.ts';
+import { sentenceOf, sentencesOf, spokenSentence } from './sentence.ts';
 import { row } from './testing/rows.ts';
 
 type What = Happening['what'];
@@ -1085,13 +1085,13 @@ const all = Object.values(cases).flat();
 describe('an event in words', () => {
   test.each(all)('%o', (happening, headline, reason, rule, mark) => {
     const sentence = sentenceOf(row([happening]));
-    expect(plain(sentence.headline)).toBe(headline);
-    expect(plain(sentence.reason)).toBe(reason);
+    expect(plainText(sentence.headline)).toBe(headline);
+    expect(plainText(sentence.reason)).toBe(reason);
     expect([sentence.rule, sentence.mark]).toEqual([rule, mark]);
   });
 
   test('an event without a meaning says that nothing changed', () => {
-    expect(plain(sentenceOf(row([])).headline)).toBe('Nothing changes at S3');
+    expect(plainText(sentenceOf(row([])).headline)).toBe('Nothing changes at S3');
   });
 
   test('the first happening speaks, the others can be heard', () => {
@@ -1100,28 +1100,30 @@ describe('an event in words', () => {
       { what: 'votes', candidate: 4, term: 4, again: false },
     ]);
     expect(sentencesOf(both).map(({ rule }) => rule)).toEqual(['TM-1', 'RV-3']);
-    expect(plain(sentenceOf(both).headline)).toMatch(/steps down$/);
+    expect(plainText(sentenceOf(both).headline)).toMatch(/steps down$/);
   });
 
   test('an entry waits for copies only where CM-1 says so: others are committed already', () => {
     const happening = { what: 'countsCopy', from: 2, index: 6, copies: 4, needed: 5 } as const;
     const facts = { index: 6, copies: 4, needed: 5 };
     const sentence = sentenceOf({ ...row([happening]), fired: [{ rule: 'CM-1', verdict: 'refused', facts }] });
-    expect(plain(spoken(sentence))).toBe('S3 cannot advance commitIndex to 6 yet: it counts 4 copies and needs 5.');
+    expect(plainText(spokenSentence(sentence))).toBe(
+      'S3 cannot advance commitIndex to 6 yet: it counts 4 copies and needs 5.',
+    );
     expect([sentence.rule, sentence.mark]).toEqual(['CM-1', 'hollow']);
   });
 
   test('losing office is told first, unless the reader did it', () => {
     const vote = { what: 'votes', candidate: 4, term: 4, again: false } as const;
     const deposed = { what: 'adoptsTerm', term: 4, from: 4, was: 'leader' } as const;
-    expect(plain(sentenceOf(row([vote, deposed])).headline)).toBe('S3 sees term 4, so it steps down');
+    expect(plainText(sentenceOf(row([vote, deposed])).headline)).toBe('S3 sees term 4, so it steps down');
     const removes = { what: 'removes', first: 6, last: 7, terms: [3, 3] } as const;
     const sentence = sentenceOf(row([removes, deposed]));
-    expect(plain(sentence.headline)).toBe('S3 steps down and removes its entries 6 and 7');
+    expect(plainText(sentence.headline)).toBe('S3 steps down and removes its entries 6 and 7');
     expect(sentence.rule).toBe('AE-3');
     const act = { what: 'commanded', name: 'deliver', args: { message: 7 }, refusal: null } as const;
-    expect(plain(sentenceOf(row([act, deposed])).headline)).toBe('You deliver message m7');
-    expect(plain(spoken(sentenceOf(row([act, vote]))))).toBe('You deliver message m7: S3 votes for S4.');
+    expect(plainText(sentenceOf(row([act, deposed])).headline)).toBe('You deliver message m7');
+    expect(plainText(spokenSentence(sentenceOf(row([act, vote]))))).toBe('You deliver message m7: S3 votes for S4.');
     expect(sentenceOf(row([act, vote])).rule).toBe('RV-3');
   });
 
@@ -1129,7 +1131,7 @@ describe('an event in words', () => {
     const late = { what: 'ignores', from: 2, rule: 'TM-3', facts: { term: 4, currentTerm: 4 } } as const;
     const fired = [{ rule: 'TM-1', verdict: 'acted', facts: {} }] as const;
     const [sentence] = sentencesOf({ ...row([late]), fired });
-    expect(plain(sentence!.headline)).toBe("S3 takes only the term from S2's message");
+    expect(plainText(sentence!.headline)).toBe("S3 takes only the term from S2's message");
   });
 
   test('where the rule that makes a leader adopt the term is off, it is not told to take it', () => {
@@ -1137,8 +1139,8 @@ describe('an event in words', () => {
     const facts = { sender: 2, term: 7, currentTerm: 5 };
     const fired = [{ rule: 'TM-1', verdict: 'acted', facts, off: true }] as const;
     const sentence = sentenceOf({ ...row([refusal]), fired });
-    expect(plain(sentence.headline)).toBe('S3 ignores a message from S2');
-    expect(plain(sentence.reason)).toMatch(/^S2 answers from term 7, but S3 stays in term 5\./);
+    expect(plainText(sentence.headline)).toBe('S3 ignores a message from S2');
+    expect(plainText(sentence.reason)).toMatch(/^S2 answers from term 7, but S3 stays in term 5\./);
   });
 
   test('LR-6 is named when it made the leader skip a term', () => {
@@ -1157,13 +1159,13 @@ describe('an event in words', () => {
 
 describe('the manner of speaking', () => {
   const sentences = all.map(([happening]) => sentenceOf(row([happening])));
-  const spokenOnes = sentences.flatMap((sentence) => plain(spoken(sentence)).split(/(?<=\.) /));
+  const spokenOnes = sentences.flatMap((sentence) => plainText(spokenSentence(sentence)).split(/(?<=\.) /));
   test.each(spokenOnes)('%s', (text) => {
     expect(text.split(' ').length).toBeLessThanOrEqual(16);
     expect(text).not.toMatch(/!|simply|undefined|NaN|  /);
     expect(text).toMatch(/^[A-Z].*\.$/);
   });
-  test.each(sentences.map((s) => plain(s.headline)))('fits its line: %s', (text) =>
+  test.each(sentences.map((s) => plainText(s.headline)))('fits its line: %s', (text) =>
     expect(text.length).toBeLessThanOrEqual(46),
   );
 
@@ -1171,6 +1173,6 @@ describe('the manner of speaking', () => {
     const refusal = sentenceOf(
       row([{ what: 'refusesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } }]),
     );
-    expect(plain(spoken(refusal))).toBe('S3 refuses S2: it already voted for S4 in term 1.');
+    expect(plainText(spokenSentence(refusal))).toBe('S3 refuses S2: it already voted for S4 in term 1.');
   });
 });

@@ -4,13 +4,13 @@ import type { RuleId } from '../raft/rule-ids.ts';
 import type { ServerId } from '../raft/types.ts';
 import { type CommandName, violationSentence } from '../sim/index.ts';
 import type { Happening } from '../sim/happening.ts';
-import type { EventRow, LostWhy, Told } from '../sim/types.ts';
+import type { EventRow, LossReason, RuleReport } from '../sim/types.ts';
 import { clientSentence } from './clientSentence.ts';
-import { commanded } from './commanded.ts';
+import { describeCommand } from './commanded.ts';
 import { hollow, type Sentence, type SentenceRule, solid } from './pair.ts';
-import { lowered, type Parts, plain, say } from './parts.ts';
+import { lowercaseFirst, type RichText, plainText, say } from './parts.ts';
 import { whyEntriesRefused, whyIgnored, whyPreVoteRefused, whyVoteRefused } from './reasons.ts';
-import { tell } from './tellings.ts';
+import { fillTemplate } from './tellings.ts';
 import { english, type Words } from './words.ts';
 
 /** Acts that make an event happen now which would have come by itself, or not. */
@@ -40,15 +40,20 @@ export const sentencesOf = (row: EventRow, words: Words = english): readonly Sen
   row.happenings.map((happening) => sentenceOfHappening(happening, row.server, row.fired, words));
 
 /** Headline and reason in one breath where that stays within 16 words: "S3 refuses S2: it has voted for S4." */
-export function spoken({ headline, reason }: Sentence, words: Words = english): Parts {
+export function spokenSentence({ headline, reason }: Sentence, words: Words = english): RichText {
   if (reason.length === 0) return say`${headline}.`;
-  const whole = say`${headline}${words.joint.colon}${lowered(reason)}`;
-  const text = plain(whole);
+  const whole = say`${headline}${words.joint.colon}${lowercaseFirst(reason)}`;
+  const text = plainText(whole);
   const short = text.split(' ').length <= 16 && text.indexOf(':') === text.lastIndexOf(':') && !/\. /.test(text);
   return short ? whole : say`${headline}${words.joint.stop}${reason}`;
 }
 
-const LOST_RULE: Readonly<Record<LostWhy, SentenceRule>> = { loss: 'lost', cut: 'cut', down: 'lost', dropped: 'you' };
+const LOST_RULE: Readonly<Record<LossReason, SentenceRule>> = {
+  loss: 'lost',
+  cut: 'cut',
+  down: 'lost',
+  dropped: 'you',
+};
 
 /** The rules that decide about a happening. Where one of them was not obeyed, that is the reason that is told. */
 const DECIDED_BY: Partial<Record<Happening['what'], readonly RuleId[]>> = {
@@ -88,16 +93,21 @@ const DECIDED_BY: Partial<Record<Happening['what'], readonly RuleId[]>> = {
   renewsLease: ['LL-2'],
 };
 
-function sentenceOfHappening(h: Happening, me: ServerId, fired: readonly Told[], w: Words): Sentence {
+function sentenceOfHappening(h: Happening, me: ServerId, fired: readonly RuleReport[], w: Words): Sentence {
   const decides = h.what === 'commanded' && h.name !== 'restart' ? [] : (DECIDED_BY[h.what] ?? []);
   const off = fired.find((one) => one.off && decides.includes(one.rule));
   const told = asPublished(h, me, fired, w);
   if (off === undefined) return told;
   const headline = h.what === 'learnsCommit' ? w.takesForCommitted(me, h.first, h.last) : told.headline;
-  return { headline, reason: tell(w.off[off.rule], me, off.facts) ?? told.reason, rule: off.rule, mark: told.mark };
+  return {
+    headline,
+    reason: fillTemplate(w.off[off.rule], me, off.facts) ?? told.reason,
+    rule: off.rule,
+    mark: told.mark,
+  };
 }
 
-function asPublished(h: Happening, me: ServerId, fired: readonly Told[], w: Words): Sentence {
+function asPublished(h: Happening, me: ServerId, fired: readonly RuleReport[], w: Words): Sentence {
   switch (h.what) {
     case 'boots':
       return solid(w.boots(me), 'RO-1');
@@ -215,7 +225,7 @@ function asPublished(h: Happening, me: ServerId, fired: readonly Told[], w: Word
     case 'needsNoSnapshot':
       return hollow(w.needsNoSnapshot(me, h.leader, h.last, h.rule === 'SN-7'), h.rule);
     case 'commanded':
-      return commanded(h, w);
+      return describeCommand(h, w);
     case 'violates':
       return {
         headline: w.violation(h.violation),
@@ -230,7 +240,7 @@ function asPublished(h: Happening, me: ServerId, fired: readonly Told[], w: Word
 
 const CHANGED_BY = { single: 'MC-1', both: 'JC-1', new: 'JC-2' } as const;
 
-const adoptsTerm = ({ rule, verdict, off }: Told): boolean => rule === 'TM-1' && verdict === 'acted' && !off;
+const adoptsTerm = ({ rule, verdict, off }: RuleReport): boolean => rule === 'TM-1' && verdict === 'acted' && !off;
 
 /** The more special rule if it fired, else the general one. */
 const ruleAmong = (fired: readonly Fired[], special: RuleId, general: RuleId): RuleId =>

@@ -5,27 +5,27 @@ import type { HappeningOf as Of } from '../sim/happening.ts';
 import { commandName, valueText } from './clientWords.ts';
 import { noLeaseText } from './no-lease.ts';
 import { formatClock } from './numbers.ts';
-import { type Pair, pair } from './pair.ts';
-import { type Parts, S, say } from './parts.ts';
+import { type HeadlineAndReason, pair } from './pair.ts';
+import { type RichText, S, say } from './parts.ts';
 
 const CONFIRMED = 'A majority has confirmed it as leader since the read came.';
 
-const sendsAway = (me: ServerId, client: number, leader: ServerId): Parts =>
+const sendsAway = (me: ServerId, client: number, leader: ServerId): RichText =>
   leader === 0 || leader === me ? say`${S(me)} turns C${client} away` : say`${S(me)} sends C${client} to ${S(leader)}`;
-const doesNotLead = (me: ServerId, leader: ServerId): Parts =>
+const doesNotLead = (me: ServerId, leader: ServerId): RichText =>
   leader === 0
     ? say`It does not lead, and it knows no leader.`
     : say`${S(me)} does not lead. It takes ${S(leader)} for the leader.`;
 
 export const servingWords = {
-  redirectsClient: (me: ServerId, { client, leader, transferee }: Of<'redirectsClient'>): Pair =>
+  redirectsClient: (me: ServerId, { client, leader, transferee }: Of<'redirectsClient'>): HeadlineAndReason =>
     pair(
       sendsAway(me, client, leader),
       transferee === undefined
         ? doesNotLead(me, leader)
         : say`It is handing over to ${S(transferee)}, and takes no commands meanwhile.`,
     ),
-  answersClient: (me: ServerId, { client, command, status, result }: Of<'answersClient'>): Pair => {
+  answersClient: (me: ServerId, { client, command, status, result }: Of<'answersClient'>): HeadlineAndReason => {
     if (status === 'unknown')
       return pair(
         say`${S(me)} cannot tell C${client} the fate of ${commandName(command)}`,
@@ -40,7 +40,7 @@ export const servingWords = {
     const [answer, why] = answers[status];
     return pair(say`${S(me)} answers C${client}: ${answer}`, [why]);
   },
-  answersRead: (me: ServerId, { client, key, value, index, by }: Of<'answersRead'>): Pair => {
+  answersRead: (me: ServerId, { client, key, value, index, by }: Of<'answersRead'>): HeadlineAndReason => {
     const why = {
       any: 'It looks in its own store and asks nobody.',
       leader: 'It takes itself for the leader and asks nobody.',
@@ -52,7 +52,7 @@ export const servingWords = {
     };
     return pair(say`${S(me)} tells C${client} that ${valueText(key, value)}`, [why[by]]);
   },
-  refusesRead: (me: ServerId, { client, leader, because }: Of<'refusesRead'>): Pair => {
+  refusesRead: (me: ServerId, { client, leader, because }: Of<'refusesRead'>): HeadlineAndReason => {
     const why = {
       notLeader: doesNotLead(me, leader),
       noReadIndex: say`It has got no readIndex for this read.`,
@@ -63,7 +63,7 @@ export const servingWords = {
   holdsRead: (
     me: ServerId,
     { client, follower, leader, waitsFor, readIndex, round, noLease }: Of<'holdsRead'>,
-  ): Pair => {
+  ): HeadlineAndReason => {
     if (waitsFor === 'leader')
       return pair(
         say`${S(me)} asks ${S(leader)} for a readIndex`,
@@ -77,32 +77,32 @@ export const servingWords = {
     };
     return pair(say`${S(me)} lets ${whose} read wait`, why[waitsFor]);
   },
-  countsRound: (me: ServerId, { from, round, lacking, isOld }: Of<'countsRound'>): Pair =>
+  countsRound: (me: ServerId, { from, round, lacking, isOld }: Of<'countsRound'>): HeadlineAndReason =>
     pair(
       say`${S(me)} hears from ${S(from)}, but a read still waits`,
       isOld
         ? say`This answers a message from before round ${round}, so it does not count.`
         : say`Round ${round} needs at least ${lacking} more ${plural(lacking, 'answer', 'answers')}.`,
     ),
-  answersFollower: (me: ServerId, { follower, readIndex }: Of<'answersFollower'>): Pair =>
+  answersFollower: (me: ServerId, { follower, readIndex }: Of<'answersFollower'>): HeadlineAndReason =>
     readIndex === null
       ? pair(
           say`${S(me)} gives ${S(follower)} no readIndex`,
           say`It cannot confirm that it leads the term in which ${S(follower)} asked.`,
         )
       : pair(say`${S(me)} gives ${S(follower)} the readIndex ${readIndex}`, [CONFIRMED]),
-  renewsLease: (me: ServerId, { round, until }: Of<'renewsLease'>): Pair =>
+  renewsLease: (me: ServerId, { round, until }: Of<'renewsLease'>): HeadlineAndReason =>
     pair(
       say`${S(me)}'s lease runs to ${formatClock(until)} s on its clock`,
       say`A majority has answered its heartbeats of round ${round}.`,
     ),
-  honoursLease: (me: ServerId): Pair =>
+  honoursLease: (me: ServerId): HeadlineAndReason =>
     pair(say`${S(me)} stays loyal for a while`, say`A leader's lease may still rest on it.`),
-  opensSession: (me: ServerId, { session }: Of<'opensSession'>): Pair =>
+  opensSession: (me: ServerId, { session }: Of<'opensSession'>): HeadlineAndReason =>
     pair(say`${S(me)} opens session ${session}`, say`Entry ${session} registers a client.`),
-  expiresSession: (me: ServerId, { session }: Of<'expiresSession'>): Pair =>
+  expiresSession: (me: ServerId, { session }: Of<'expiresSession'>): HeadlineAndReason =>
     pair(say`${S(me)} lets session ${session} expire`, say`A new one needs room, and this one was used longest ago.`),
-  skipsCommand: (me: ServerId, { index, command, session, rule }: Of<'skipsCommand'>): Pair => {
+  skipsCommand: (me: ServerId, { index, command, session, rule }: Of<'skipsCommand'>): HeadlineAndReason => {
     const why = {
       'CL-3': `Entry ${index} repeats a command of session ${session}.`,
       'CL-4': `Session ${session} has expired, so nobody can tell if entry ${index} is a repeat.`,

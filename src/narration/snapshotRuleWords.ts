@@ -1,15 +1,15 @@
 /** The rules for snapshots (§7) as they met their values. */
 import type { RuleId } from '../raft/rule-ids.ts';
 import { S, say, T } from './parts.ts';
-import { type Told, way } from './tellings.ts';
+import { type RuleTemplates, template } from './tellings.ts';
 
-export const snapshotRules: Readonly<Partial<Record<RuleId, Told>>> = {
+export const snapshotRules: Readonly<Partial<Record<RuleId, RuleTemplates>>> = {
   'SN-1': {
-    acted: way(
+    acted: template(
       ['index'],
       (me, index) => say`${S(me)} has applied all up to ${index}. So a snapshot can take the place of these entries.`,
     ),
-    refused: way(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, applied, covered) =>
+    refused: template(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, applied, covered) =>
       index > applied
         ? say`${S(me)} has applied all up to ${applied}. So no snapshot can cover entry ${index}.`
         : say`${S(me)}'s snapshot covers all up to ${covered} already, so entry ${index} too.`,
@@ -17,39 +17,39 @@ export const snapshotRules: Readonly<Partial<Record<RuleId, Told>>> = {
   },
   'SN-3': {
     acted: [
-      ...way(
+      ...template(
         ['follower', 'nextIndex', 'lastIncludedIndex'],
         (me, follower, next, last) =>
           say`Entry ${next} would come next for ${S(follower)}, but a snapshot covers all up to ${last}. So ${S(me)} sends that first.`,
       ),
       // It has stepped down since, and knows no nextIndex any more (MC-9).
-      ...way([], (me) => say`${S(me)} has dropped what others need next. So it sends them its snapshot.`),
+      ...template([], (me) => say`${S(me)} has dropped what others need next. So it sends them its snapshot.`),
     ],
   },
   'SN-4': {
-    acted: way(
+    acted: template(
       ['leaderId', 'term'],
       (me, leader, term) =>
         say`${S(leader)} leads term ${T(term)} and sends a part. So ${S(me)} takes that as a sign of life.`,
     ),
-    refused: way(
+    refused: template(
       ['leaderId', 'term', 'currentTerm'],
       (me, leader, term, now) =>
         say`${S(leader)} sends a snapshot in term ${T(term)}, but ${S(me)} is in term ${T(now)}. So ${S(me)} refuses.`,
     ),
   },
   'SN-5': {
-    acted: way(
+    acted: template(
       ['lastIncludedIndex'],
       (me, last) => say`The part continues what ${S(me)} has of the snapshot up to ${last}. So ${S(me)} keeps it.`,
     ),
     refused: [
-      ...way(['offset', 'received'], (me, offset, received) =>
+      ...template(['offset', 'received'], (me, offset, received) =>
         received === 0
           ? say`The part begins at character ${offset}, but ${S(me)} has nothing before it. So it does not fit.`
           : say`The part begins at character ${offset}, but ${S(me)} has ${received} characters. So it does not fit.`,
       ),
-      ...way(
+      ...template(
         ['follower', 'offset', 'lastIncludedIndex'],
         (me, follower, offset, last) =>
           say`${S(follower)} confirms a part of the snapshot up to ${last}, from character ${offset} on. ${S(me)} no longer waits for that.`,
@@ -57,21 +57,21 @@ export const snapshotRules: Readonly<Partial<Record<RuleId, Told>>> = {
     ],
   },
   'SN-6': {
-    refused: way(['lastIncludedIndex', 'commitIndex'], (me, last, commitIndex) =>
+    refused: template(['lastIncludedIndex', 'commitIndex'], (me, last, commitIndex) =>
       last === commitIndex
         ? say`The snapshot covers all up to ${last}, and ${S(me)}'s commitIndex is already ${last}. So nothing changes.`
         : say`The snapshot covers all up to ${last}, but ${S(me)}'s commitIndex is already ${commitIndex}. So nothing changes.`,
     ),
   },
   'SN-7': {
-    acted: way(
+    acted: template(
       ['lastIncludedIndex'],
       (me, last) =>
         say`${S(me)} has entry ${last}, the snapshot's last, so later entries stay. The paper deletes the covered entries; this simulator keeps them.`,
     ),
   },
   'SN-8': {
-    acted: way(
+    acted: template(
       ['lastIncludedIndex'],
       (me, last) =>
         say`${S(me)}'s log does not hold the snapshot's last entry, ${last}. So the snapshot takes its place.`,

@@ -1,12 +1,12 @@
 /** What is said of snapshots (§7). */
 import type { Index, ServerId } from '../raft/types.ts';
-import { type Pair, pair } from './pair.ts';
-import { type Parts, S, say } from './parts.ts';
+import { type HeadlineAndReason, pair } from './pair.ts';
+import { type RichText, S, say } from './parts.ts';
 
-const covered = (last: Index): Parts => (last === 1 ? say`entry 1` : say`entries 1 to ${last}`);
+const covered = (last: Index): RichText => (last === 1 ? say`entry 1` : say`entries 1 to ${last}`);
 
 export const snapshotWords = {
-  compacts: (me: ServerId, last: Index): Pair =>
+  compacts: (me: ServerId, last: Index): HeadlineAndReason =>
     pair(
       say`${S(me)} takes a snapshot of ${covered(last)}`,
       last === 1
@@ -14,31 +14,31 @@ export const snapshotWords = {
         : say`It has applied them. It keeps their result and drops the entries.`,
     ),
   /** `next`: the entry that would be sent now. The follower may have it, and not have been heard. */
-  sendsSnapshot: (me: ServerId, to: ServerId, next: Index, last: Index): Pair =>
+  sendsSnapshot: (me: ServerId, to: ServerId, next: Index, last: Index): HeadlineAndReason =>
     pair(
       say`${S(me)} sends ${S(to)} a snapshot`,
       say`Entry ${next} would come next, but ${S(me)} has dropped it. The snapshot covers ${covered(last)}.`,
     ),
-  sendsPart: (me: ServerId, to: ServerId, part: number, of: number, again: boolean): Pair =>
+  sendsPart: (me: ServerId, to: ServerId, part: number, of: number, again: boolean): HeadlineAndReason =>
     pair(
       say`${S(me)} sends ${S(to)} part ${part} of ${of} of its snapshot`,
       again ? say`${S(me)} has heard no answer to it, so it goes again.` : say`The part before it has arrived.`,
     ),
-  refusesSnapshot: (me: ServerId, leader: ServerId, reason: Parts): Pair =>
+  refusesSnapshot: (me: ServerId, leader: ServerId, reason: RichText): HeadlineAndReason =>
     pair(say`${S(me)} refuses the snapshot from ${S(leader)}`, reason),
-  takesPart: (me: ServerId, leader: ServerId, part: number): Pair =>
+  takesPart: (me: ServerId, leader: ServerId, part: number): HeadlineAndReason =>
     pair(
       say`${S(me)} gets part ${part} of the snapshot of ${S(leader)}`,
       say`Its log stays as it is until the last part is there.`,
     ),
-  installs: (me: ServerId, last: Index, removed: number): Pair =>
+  installs: (me: ServerId, last: Index, removed: number): HeadlineAndReason =>
     pair(
       say`${S(me)} installs the snapshot up to entry ${last}`,
       removed === 0
         ? say`All its parts are there. The log goes on after entry ${last}.`
         : say`All its parts are there. They take the place of the old log.`,
     ),
-  needsNoSnapshot: (me: ServerId, leader: ServerId, last: Index, holdsLog: boolean): Pair =>
+  needsNoSnapshot: (me: ServerId, leader: ServerId, last: Index, holdsLog: boolean): HeadlineAndReason =>
     pair(
       say`${S(me)} needs no snapshot from ${S(leader)}`,
       holdsLog

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { type EventRow, Mark } from '../sim/types.ts';
-import { alertOf } from './alert.ts';
+import { type EventRow, EventMark } from '../sim/types.ts';
+import { violationAlert } from './alert.ts';
 import { nameOfMessage, nameOfServer } from './names.ts';
 import { formatClock, formatCount, formatPerMille, formatSpan } from './numbers.ts';
 import { speakState } from './aloud.ts';
-import { politeOf } from './speech.ts';
+import { announcementOf } from './speech.ts';
 import { candidate, cluster, message, server, sides } from './testing/clusters.ts';
 
 describe('numbers', () => {
@@ -72,19 +72,19 @@ describe('the newest events', () => {
   const row = (id: number, marks: number, happenings: EventRow['happenings']): EventRow => ({
     ...{ id, marks, happenings, at: 0, kind: 'deliver', server: 4, cause: 0, previous: 0, message: 0, fired: [] },
   });
-  const wins = row(1, Mark.role, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }]);
+  const wins = row(1, EventMark.role, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }]);
   const step = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entries: 0 }]);
   test('the most interesting one is told, with a count of the rest', () => {
-    expect(politeOf([step, wins], 8)).toBe('S4 leads term 4. 9 other events.');
-    expect(politeOf([wins], 1)).toBe('S4 leads term 4. 1 other event.');
+    expect(announcementOf([step, wins], 8)).toBe('S4 leads term 4. 9 other events.');
+    expect(announcementOf([wins], 1)).toBe('S4 leads term 4. 1 other event.');
   });
   test('a single one is told whole, and silence stays silence', () => {
-    expect(politeOf([wins], 0)).toBe('S4 leads term 4: it has 3 of 5 votes.');
-    expect(politeOf([], 0)).toBe('');
+    expect(announcementOf([wins], 0)).toBe('S4 leads term 4: it has 3 of 5 votes.');
+    expect(announcementOf([], 0)).toBe('');
   });
   test('a broken property interrupts', () => {
     expect(
-      alertOf({ check: 'electionSafety', event: 1, against: 0, servers: [2, 4], index: 0, term: 4, facts: {} }),
+      violationAlert({ check: 'electionSafety', event: 1, against: 0, servers: [2, 4], index: 0, term: 4, facts: {} }),
     ).toBe('Two leaders in term 4. S2 and S4 have both been leader in term 4. Election safety is broken.');
   });
 });

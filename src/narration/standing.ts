@@ -3,43 +3,44 @@
  * here. The rules of it are the simulator's own; here they are asked about what a page knows.
  */
 import type { Index, ServerId, Term } from '../raft/types.ts';
-import { decidersIn } from '../raft/configuration.ts';
-import { isEnough } from '../raft/quorum.ts';
+import { allVotersIn } from '../raft/configuration.ts';
+import { hasQuorum } from '../raft/quorum.ts';
 import { rules } from '../raft/rules.ts';
-import { type Progress, progressOf } from '../sim/progress.ts';
+import { type CommitProgress, commitProgressOf } from '../sim/progress.ts';
 import {
-  type Alone,
+  type IsolationReason,
   hasMajority as hasMajorityIn,
-  type Network,
-  type Reach,
-  reachOf as reachIn,
-  whyAlone as whyAloneIn,
+  type Connectivity,
+  type Reachability,
+  reachabilityOf as reachIn,
+  isolationReason as whyAloneIn,
 } from '../sim/reach.ts';
-import { agreementAt, type ClusterView, isOff, membersAt, type ServerView, serversOf } from './view.ts';
+import { agreementAt, type ClusterView, isRuleOff, configurationKnownTo, type ServerView, serversOf } from './view.ts';
 
 /** What of the state is judged. */
 type Situation = Pick<ClusterView, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
 
-function networkOf(view: Situation): Network {
+function networkOf(view: Situation): Connectivity {
   const cuts = new Set(view.network.cuts.map(([from, to]) => `${from} ${to}`));
   return {
     servers: serversOf(view),
     isCut: (from, to) => cuts.has(`${from} ${to}`),
-    isEnough: (server, agreed) => isEnough(agreementAt(view, server, agreed)),
+    isEnough: (server, agreed) => hasQuorum(agreementAt(view, server, agreed)),
   };
 }
 
-export const reachOf = (view: Situation, id: ServerId): Reach => reachIn(networkOf(view), id);
+export const reachOf = (view: Situation, id: ServerId): Reachability => reachIn(networkOf(view), id);
 
 /** What keeps a leader from committing anything new; what it has heard already may still complete an older commit. */
-export const whyAlone = (view: Situation, leader: ServerView): Alone => whyAloneIn(networkOf(view), leader);
+export const whyLeaderIsIsolated = (view: Situation, leader: ServerView): IsolationReason =>
+  whyAloneIn(networkOf(view), leader);
 
 /** Who leads: whoever can commit, else the running leader of the highest term. */
 export function leaderOf(view: Situation): ServerView | undefined {
   const leaders = serversOf(view)
     .filter(({ status, role }) => status === 'up' && role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
-  return leaders.find((leader) => whyAlone(view, leader) === '') ?? leaders[0];
+  return leaders.find((leader) => whyLeaderIsIsolated(view, leader) === '') ?? leaders[0];
 }
 
 export const hasMajority = (view: Situation): boolean => hasMajorityIn(networkOf(view));
@@ -50,13 +51,15 @@ export function canWin(view: Situation, { id, lastTerm, lastIndex }: ServerView)
     const voter = view.servers[other]!;
     return rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
   });
-  return decidersIn(membersAt(view, id).configuration).includes(id) && isEnough(agreementAt(view, id, voters));
+  return (
+    allVotersIn(configurationKnownTo(view, id).configuration).includes(id) && hasQuorum(agreementAt(view, id, voters))
+  );
 }
 
 /** Whether somebody leads a majority. */
-export function isLed(view: Situation): boolean {
+export function hasWorkingLeader(view: Situation): boolean {
   const leader = leaderOf(view);
-  return leader !== undefined && whyAlone(view, leader) === '';
+  return leader !== undefined && whyLeaderIsIsolated(view, leader) === '';
 }
 
 /** Who has stored the entry at `place` of the logs that are shown; nobody where they have none. */
@@ -85,11 +88,11 @@ export const isBehind = ({ logs }: Situation, leader: ServerView, { lastIndex, l
   (lastIndex === 0 || termOf(logs, leader.id, Math.max(lastIndex, logs.first)) === lastTerm);
 
 /** What a leader needs before it commits more. */
-export function progressOfLeader(view: Situation, leader: ServerView): Progress {
-  return progressOf({
+export function progressOfLeader(view: Situation, leader: ServerView): CommitProgress {
+  return commitProgressOf({
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),
     copiesAt: (index) => agreementAt(view, leader.id, holdersAt(view, leader.id, index)),
-    anyTerm: isOff(view, 'commitsByCount'),
+    anyTerm: isRuleOff(view, 'commitsByCount'),
   });
 }

@@ -2,27 +2,28 @@
 import type { Facts } from '../raft/fired.ts';
 import type { RuleId } from '../raft/rule-ids.ts';
 import type { ServerId } from '../raft/types.ts';
-import type { Parts } from './parts.ts';
+import type { RichText } from './parts.ts';
 
 /** One way to tell it: the facts that it mentions, by name, and the sentences made from them in that order. */
-export interface Way {
+export interface RuleTemplate {
   readonly facts: readonly string[];
-  readonly say: (me: ServerId, ...values: readonly number[]) => Parts;
+  readonly say: (me: ServerId, ...values: readonly number[]) => RichText;
 }
 
-type Say<Names extends readonly string[]> = (me: ServerId, ...values: { [K in keyof Names]: number }) => Parts;
+type Say<Names extends readonly string[]> = (me: ServerId, ...values: { [K in keyof Names]: number }) => RichText;
 
 /** The names come first, so that the sentence has as many values as were named. */
-export const way = <const Names extends readonly string[]>(facts: Names, tell: Say<Names>): readonly Way[] => [
-  { facts, say: tell as Way['say'] },
-];
+export const template = <const Names extends readonly string[]>(
+  facts: Names,
+  tell: Say<Names>,
+): readonly RuleTemplate[] => [{ facts, say: tell as RuleTemplate['say'] }];
 
-export interface Told {
-  readonly acted?: readonly Way[];
-  readonly refused?: readonly Way[];
+export interface RuleTemplates {
+  readonly acted?: readonly RuleTemplate[];
+  readonly refused?: readonly RuleTemplate[];
 }
 
-type Book = Readonly<Partial<Record<RuleId, Told>>>;
+type Book = Readonly<Partial<Record<RuleId, RuleTemplates>>>;
 
 /** `all`, but first in the ways of `special`, for which a rule must have looked at more values. */
 export function preferring(special: Book, all: Book): Book {
@@ -35,7 +36,7 @@ export function preferring(special: Book, all: Book): Book {
 }
 
 /** `undefined` where no way has all its values. */
-export function tell(ways: readonly Way[] = [], me: ServerId, facts: Facts): Parts | undefined {
+export function fillTemplate(ways: readonly RuleTemplate[] = [], me: ServerId, facts: Facts): RichText | undefined {
   const known = ways.find((one) => one.facts.every((name) => facts[name] !== undefined));
   return known?.say(me, ...known.facts.map((name) => facts[name]!));
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { CommandArgs, MessageSort } from '../sim/types.ts';
+import type { CommandArgs, MessageSummary } from '../sim/types.ts';
 import { undoText } from './undoing.ts';
 
-const act = (name: string, args: CommandArgs, message?: MessageSort) =>
+const act = (name: string, args: CommandArgs, message?: MessageSummary) =>
   ({ kind: 'act', command: { at: 0, after: 0, name, args }, ...(message && { message }) }) as const;
 
 test('an act goes by its own words', () => {

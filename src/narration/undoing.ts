@@ -1,7 +1,7 @@
 /** What would be taken back, or be had again, on its button. */
 import { isMutantId, MUTANT_RULES } from '../raft/mutants.ts';
-import { isWayId, wayOf } from '../sim/clients/ways.ts';
-import { commandNamed, commandSentence, shortMessageName, type SwitchId, type Undoable } from '../sim/index.ts';
+import { isReadModeId, readModeOf } from '../sim/clients/ways.ts';
+import { findCommand, commandSentence, shortMessageName, type WhatIfSwitch, type Undoable } from '../sim/index.ts';
 import { optionOf } from '../sim/options.ts';
 
 /** What fits a button, in letters. */
@@ -17,12 +17,12 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   if (undoable.kind === 'replay')
     return `${verb} ${undoable.turnedOn === null ? 'the found run' : `replay with ${switchName(undoable.turnedOn)}`}`;
   const { command, message } = undoable;
-  const { label, name } = commandNamed(command.name)!;
+  const { label, name } = findCommand(command.name)!;
   if ('state' in command.args) return `${verb} ${name(command.args, '')}`;
   const sentence = commandSentence(command.name, command.args, message && shortMessageName(message));
   const [, act] = /^You (.*)\.$/.exec(sentence) ?? [];
   return `${verb} ${act !== undefined && act.length <= LONGEST_ACT ? act : label.toLowerCase()}`;
 }
 
-export const switchName = (id: SwitchId): string =>
-  isMutantId(id) ? MUTANT_RULES[id] : (isWayId(id) ? wayOf(id) : optionOf(id)).label;
+export const switchName = (id: WhatIfSwitch): string =>
+  isMutantId(id) ? MUTANT_RULES[id] : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;

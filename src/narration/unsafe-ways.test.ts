@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { COMMANDS, parseCommand } from '../sim/index.ts';
-import { unsafeWays } from './unsafe-ways.ts';
+import { unsafeVariants } from './unsafe-ways.ts';
 
 test('a server can be restarted without what its disk has lost', () => {
-  const ways = unsafeWays('restart', { server: 2 });
+  const ways = unsafeVariants('restart', { server: 2 });
   expect(ways.map(({ label }) => label)).toEqual([
     'Restart S2 without its vote',
     'Restart S2 without its term and vote',
@@ -15,5 +15,5 @@ test('a server can be restarted without what its disk has lost', () => {
 
 test('nothing else that is done to a server has such a way', () => {
   const ofServers = COMMANDS.filter(({ subject }) => subject === 'server').map(({ id }) => id);
-  expect(ofServers.filter((id) => unsafeWays(id, { server: 1 }).length > 0)).toEqual(['restart']);
+  expect(ofServers.filter((id) => unsafeVariants(id, { server: 1 }).length > 0)).toEqual(['restart']);
 });

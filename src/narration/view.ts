@@ -9,7 +9,7 @@ import {
   type WaitingRead,
 } from '../raft/types.ts';
 import { type MutantId, rulesWith } from '../raft/mutants.ts';
-import { type Agreement, agreementOf } from '../sim/agreeing.ts';
+import { type QuorumStatus, quorumStatusOf } from '../sim/agreeing.ts';
 import type { ClientVerdict } from '../sim/answers/types.ts';
 import type { MessageId, MessageKind, Micros, Violation } from '../sim/types.ts';
 
@@ -79,7 +79,7 @@ export interface LogView {
 }
 
 /** Who decides: every server goes by the latest change in its own log (MC-2). */
-export interface MembersView {
+export interface MembershipView {
   /** Whom the leader of the newest term goes by. */
   readonly now: Configuration;
   /** By server id: which of `known` it goes by. */
@@ -99,7 +99,7 @@ interface ChangeView {
 export interface ClusterView {
   readonly size: number;
   /** Left out: all servers are members, and always were. */
-  readonly members?: MembersView;
+  readonly members?: MembershipView;
   /** By id; slot 0 is not looked at. */
   readonly servers: readonly ServerView[];
   readonly messages: readonly MessageView[];
@@ -128,11 +128,14 @@ export interface ClusterView {
 }
 
 /** Whom a server goes by. */
-export function membersAt({ members, size }: Pick<ClusterView, 'members' | 'size'>, id: ServerId): KnownMembers {
+export function configurationKnownTo(
+  { members, size }: Pick<ClusterView, 'members' | 'size'>,
+  id: ServerId,
+): KnownMembers {
   const known = members?.known[members.goesBy[id] ?? -1];
   return known ?? { index: 0, configuration: members?.now ?? everybody(size) };
 }
-type KnownMembers = MembersView['known'][number];
+type KnownMembers = MembershipView['known'][number];
 
 const everybody = (size: number): Configuration => ({
   voters: Array.from({ length: size }, (_, i) => i + 1),
@@ -152,15 +155,16 @@ export const agreementAt = (
   view: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
   id: ServerId,
   agreed: readonly ServerId[],
-): Agreement => agreementOf(rulesWith(view.unsafe ?? []), membersAt(view, id).configuration, id, agreed);
+): QuorumStatus =>
+  quorumStatusOf(rulesWith(view.unsafe ?? []), configurationKnownTo(view, id).configuration, id, agreed);
 /** The same for the cluster as a whole. */
 export const agreementNow = (
   { members, size, unsafe = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
   agreed: readonly ServerId[],
-): Agreement => agreementOf(rulesWith(unsafe), members?.now ?? everybody(size), NOBODY, agreed);
+): QuorumStatus => quorumStatusOf(rulesWith(unsafe), members?.now ?? everybody(size), NOBODY, agreed);
 
 /** Whether one of `rules` is off, and what they guarantee must not be claimed. */
-export const isOff = ({ unsafe = [] }: Pick<ClusterView, 'unsafe'>, ...rules: readonly MutantId[]): boolean =>
+export const isRuleOff = ({ unsafe = [] }: Pick<ClusterView, 'unsafe'>, ...rules: readonly MutantId[]): boolean =>
   rules.some((rule) => unsafe.includes(rule));
 export const serversOf = (view: Pick<ClusterView, 'size' | 'servers'>): readonly ServerView[] =>
   view.servers.slice(1, view.size + 1);

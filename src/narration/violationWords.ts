@@ -1,10 +1,10 @@
 /** Broken properties in words, for the headline and for events: the headline needs no others. */
 import { checkOf } from '../sim/checks/index.ts';
 import type { Violation } from '../sim/types.ts';
-import { type Parts, T } from './parts.ts';
+import { type RichText, T } from './parts.ts';
 
 /** What is wrong, in a few words; the whole sentence stands beside the check that found it. */
-export function violationWords(violation: Violation): Parts {
+export function violationText(violation: Violation): RichText {
   // A term is drawn as everywhere else.
   const [before, term] = checkOf(violation.check)
     .headline(violation)

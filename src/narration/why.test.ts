@@ -1,13 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import type { Absence, Candidacy, Explanation, Link, LinkBy, MissingCopy, MissingVote } from '../sim/index.ts';
+import type {
+  Diagnosis,
+  Candidacy,
+  Explanation,
+  CausalLink,
+  CausalLinkKind,
+  MissingCopy,
+  MissingVote,
+} from '../sim/index.ts';
 import type { Happening } from '../sim/happening.ts';
 import type { EventRow } from '../sim/types.ts';
 import { absenceText } from './absence.ts';
-import { plain } from './parts.ts';
+import { plainText } from './parts.ts';
 import { row } from './testing/rows.ts';
-import { explanationTitle, linkSentence, onItsWayText, questionText, storyOf } from './why.ts';
+import { explanationTitle, causeSentence, inFlightText, whyQuestionText, causalChainText } from './why.ts';
 
-const link = (server: number, happenings: readonly Happening[], by: LinkBy): Link => ({
+const link = (server: number, happenings: readonly Happening[], by: CausalLinkKind): CausalLink => ({
   row: row(happenings, { server }),
   by,
 });
@@ -21,7 +29,7 @@ const timesOut: Happening = { what: 'startsElection', term: 4, waited: 176_000, 
 const votes: Happening = { what: 'votes', candidate: 4, term: 4, again: false };
 const adopts: Happening = { what: 'adoptsTerm', term: 4, from: 4, was: 'follower' };
 
-const story = (links: readonly Link[]) => links.map((one, i) => plain(linkSentence(one, links[i + 1]).text));
+const story = (links: readonly CausalLink[]) => links.map((one, i) => plainText(causeSentence(one, links[i + 1]).text));
 
 describe('a chain reads as a story', () => {
   test('of a leader that is cut off, a timer, a request, a vote', () => {
@@ -74,7 +82,7 @@ describe('a chain reads as a story', () => {
   });
 
   test('of an event that meant several things it tells the one that decided the next', () => {
-    const refuses = (rule: 'RV-1' | 'RV-2'): Link =>
+    const refuses = (rule: 'RV-1' | 'RV-2'): CausalLink =>
       link(3, [{ what: 'refusesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
     const voted = link(3, [votes, adopts], 'state');
     expect(story([voted, refuses('RV-1')])[0]).toBe('S3 enters term 4: a message from S4 carries that term.');
@@ -82,14 +90,17 @@ describe('a chain reads as a story', () => {
   });
 
   test('each step is told for what it brought about, even where another comes between', () => {
-    const of = (id: number, cause: number, { row: told, by }: Link): Link => ({ row: { ...told, id, cause }, by });
+    const of = (id: number, cause: number, { row: told, by }: CausalLink): CausalLink => ({
+      row: { ...told, id, cause },
+      by,
+    });
     const refuses: Happening = { what: 'refusesEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } };
     const chain = [
       of(5, 0, link(3, [votes, adopts], 'state')),
       of(6, 0, link(1, [{ what: 'sendsHeartbeats', term: 3, entries: 0 }], 'message')),
       of(7, 6, link(3, [refuses], 'self')),
     ];
-    expect(storyOf(chain).map(({ text }) => plain(text))).toEqual([
+    expect(causalChainText(chain).map(({ text }) => plainText(text))).toEqual([
       'S3 enters term 4: a message from S4 carries that term.',
       "S1 tells everyone it still leads: heartbeats of term 3 restart the followers' election timers.",
       'S3 refuses the append from S1.',
@@ -99,13 +110,13 @@ describe('a chain reads as a story', () => {
   test('what the reader brought about stays an act of the reader', () => {
     const delivered = link(3, [commanded('deliver', { message: 7 }), votes, adopts], 'message');
     const won = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }], 'self');
-    const { text, rule, mark } = linkSentence(delivered, won);
-    expect(plain(text)).toBe('You deliver message m7: S3 votes for S4.');
+    const { text, rule, mark } = causeSentence(delivered, won);
+    expect(plainText(text)).toBe('You deliver message m7: S3 votes for S4.');
     expect([rule, mark]).toEqual(['RV-3', 'act']);
   });
 });
 
-const asked = (question: Explanation['question'], event: EventRow | null, absence: Absence | null): Explanation => ({
+const asked = (question: Explanation['question'], event: EventRow | null, absence: Diagnosis | null): Explanation => ({
   question,
   now: 0,
   event,
@@ -122,7 +133,7 @@ const missing: readonly MissingCopy[] = [
   { server: 4, because: 'cut', at: Infinity },
   { server: 5, because: 'down', at: Infinity },
 ];
-type Of<Kind extends Absence['kind']> = Extract<Absence, { kind: Kind }>;
+type Of<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 const notCommitted: Of<'notCommitted'> = {
   kind: 'notCommitted',
   index: 6,
@@ -136,20 +147,23 @@ const notCommitted: Of<'notCommitted'> = {
   own: 0,
   missing,
 };
-const told = (absence: Absence, now = 0) => {
+const told = (absence: Diagnosis, now = 0) => {
   const { sentences, lines } = absenceText(absence, now);
   const names = (servers: readonly number[]) => servers.map((id) => `S${id}`).join(' ');
-  return [sentences.map(plain).join(' '), ...lines.map(({ servers, text }) => `${names(servers)}: ${plain(text)}`)];
+  return [
+    sentences.map(plainText).join(' '),
+    ...lines.map(({ servers, text }) => `${names(servers)}: ${plainText(text)}`),
+  ];
 };
 
 describe('the title', () => {
   const event = row([votes], { server: 3 });
   test('is the event that answers, or what has not happened', () => {
     const entry = { about: 'entry', server: 1, index: 6, term: 3 } as const;
-    expect(plain(explanationTitle(asked({ about: 'event', event: 1 }, event, null)))).toBe('S3 votes for S4');
-    expect(plain(explanationTitle(asked(entry, event, notCommitted)))).toBe('Entry 6 is not committed');
-    expect(plain(explanationTitle(asked({ about: 'leader' }, null, null)))).toBe('Why is there no leader?');
-    expect(plain(questionText(entry))).toBe('Why is entry 6 at S1 as it is?');
+    expect(plainText(explanationTitle(asked({ about: 'event', event: 1 }, event, null)))).toBe('S3 votes for S4');
+    expect(plainText(explanationTitle(asked(entry, event, notCommitted)))).toBe('Entry 6 is not committed');
+    expect(plainText(explanationTitle(asked({ about: 'leader' }, null, null)))).toBe('Why is there no leader?');
+    expect(plainText(whyQuestionText(entry))).toBe('Why is entry 6 at S1 as it is?');
   });
 });
 
@@ -159,8 +173,8 @@ test.each([
   ['undecided', 'Entry 6 is from the starting logs'],
 ] as const)('an entry from the starting logs that is %s is not called uncommitted', (safety, title) => {
   const { headline, sentences } = absenceText({ ...notCommitted, safety }, 0);
-  expect(plain(headline)).toBe(title);
-  expect(sentences.map(plain).join(' ')).not.toMatch(/is not committed/);
+  expect(plainText(headline)).toBe(title);
+  expect(sentences.map(plainText).join(' ')).not.toMatch(/is not committed/);
 });
 
 describe('an entry is not committed', () => {
@@ -201,7 +215,7 @@ describe('an entry is not committed', () => {
       blocked: 'noLeader',
       missing: [{ server: 4, because, at: Infinity }],
     };
-    expect(told(absence as Absence)[1]).toBe(`S4: ${text}`);
+    expect(told(absence as Diagnosis)[1]).toBe(`S4: ${text}`);
   });
 
   test.each<[typeof notCommitted.blocked, string]>([
@@ -290,7 +304,7 @@ test('an entry that lies in a snapshot', () => {
     ...{ kind: 'packed', server: 1, index: 3, last: 8, leads: true },
     missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
   };
-  expect(plain(absenceText(packed, 0).headline)).toBe('S1 can no longer send entry 3');
+  expect(plainText(absenceText(packed, 0).headline)).toBe('S1 can no longer send entry 3');
   expect(told(packed)).toEqual([
     [
       "A snapshot stands for all up to 8, so S1's log begins with entry 9.",
@@ -299,13 +313,13 @@ test('an entry that lies in a snapshot', () => {
     'S3: the snapshot comes first',
   ]);
   const follows = { ...packed, leads: false, missing: [] };
-  expect(plain(absenceText(follows, 0).headline)).toBe("Entry 3 lies in S1's snapshot");
+  expect(plainText(absenceText(follows, 0).headline)).toBe("Entry 3 lies in S1's snapshot");
   expect(told(follows)).toEqual(["A snapshot stands for all up to 8, so S1's log begins with entry 9."]);
 });
 
 test('a leader that hands over', () => {
   const handsOver: Of<'handsOver'> = { kind: 'handsOver', leader: 1, to: 2, at: 120_000, missing: null };
-  expect(plain(absenceText(handsOver, 0).headline)).toBe('S1 takes no commands');
+  expect(plainText(absenceText(handsOver, 0).headline)).toBe('S1 takes no commands');
   expect(told(handsOver)).toEqual([
     [
       'S1 hands over to S2, and takes no commands meanwhile.',
@@ -333,13 +347,13 @@ describe('nobody leads', () => {
 
   test('but one still does, and can commit nothing new', () => {
     const alone = { ...base, leader: 1, leaderTerm: 2, most: 1 };
-    expect(plain(absenceText(alone, 0).headline)).toBe('S1 leads term 2, but can commit nothing new');
+    expect(plainText(absenceText(alone, 0).headline)).toBe('S1 leads term 2, but can commit nothing new');
     expect(told(alone)[0]).toMatch(/^Nobody can win a newer term: no server can talk with another/);
   });
 
   test('because of the deadlock that applying configurations late allows', () => {
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
-    expect(plain(absenceText({ ...base, deadlock }, 0).headline)).toBe('No server can be elected');
+    expect(plainText(absenceText({ ...base, deadlock }, 0).headline)).toBe('No server can be elected');
     const [text] = told({ ...base, next: 2, at: 1000, deadlock });
     expect(text).toMatch(
       /^S2 uses the last configuration it applied \(S1, S2\), and has no majority in it without S1\./,
@@ -446,14 +460,14 @@ describe('nobody leads', () => {
 
 test('what is on its way is told with its arrival', () => {
   const vote = { message: 3, kind: 'voteGranted', to: 4, deliverAt: 15_000 } as const;
-  expect(plain(onItsWayText(vote, 5000))).toBe('Vote granted, to S4: arrives in 10 ms');
-  expect(plain(onItsWayText({ ...vote, deliverAt: Infinity }, 5000))).toBe('Vote granted, to S4: held');
+  expect(plainText(inFlightText(vote, 5000))).toBe('Vote granted, to S4: arrives in 10 ms');
+  expect(plainText(inFlightText({ ...vote, deliverAt: Infinity }, 5000))).toBe('Vote granted, to S4: held');
 });
 
 test('no sentence has more than 16 words', () => {
   const all = (
     ['noLeader', 'leaderLacksIt', 'olderTerm', 'ruleOff', 'unreached', 'unheard', 'overtaken', ''] as const
-  ).flatMap((blocked) => absenceText({ ...notCommitted, blocked }, 0).sentences.map(plain));
+  ).flatMap((blocked) => absenceText({ ...notCommitted, blocked }, 0).sentences.map(plainText));
   for (const text of all)
     for (const sentence of text.split(/(?<=\.) /)) expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16);
 });

@@ -1,27 +1,30 @@
 /** "Why?" in words: the story that led to an event, told so that each step leads to the next. */
 import type { RuleId } from '../raft/rule-ids.ts';
-import type { Explanation, Link, Question } from '../sim/index.ts';
+import type { Explanation, CausalLink, ExplanationQuery } from '../sim/index.ts';
 import type { Happening } from '../sim/happening.ts';
 import type { EventRow, Micros } from '../sim/types.ts';
 import { absenceText } from './absence.ts';
 import type { Sentence, SentenceMark, SentenceRule } from './pair.ts';
-import { type Parts, say } from './parts.ts';
-import { sentenceOf, sentencesOf, spoken } from './sentence.ts';
-import { englishWhy, type WhyWords } from './whyWords.ts';
+import { type RichText, say } from './parts.ts';
+import { sentenceOf, sentencesOf, spokenSentence } from './sentence.ts';
+import { EXPLANATION_TEXT, type ExplanationMessages } from './whyWords.ts';
 
-export interface LinkSentence {
-  readonly text: Parts;
+export interface CauseSentence {
+  readonly text: RichText;
   readonly rule: SentenceRule;
   readonly mark: SentenceMark;
 }
 
 /** The whole chain, told so that each step leads to the one that it brought about. */
-export function storyOf(causes: readonly Link[], words: WhyWords = englishWhy): readonly LinkSentence[] {
-  return causes.map((link, i) => linkSentence(link, followerOf(link, causes.slice(i + 1)), words));
+export function causalChainText(
+  causes: readonly CausalLink[],
+  words: ExplanationMessages = EXPLANATION_TEXT,
+): readonly CauseSentence[] {
+  return causes.map((link, i) => causeSentence(link, followerOf(link, causes.slice(i + 1)), words));
 }
 
 /** What a step led to: not always the next one, since several may come together in one that is later. */
-function followerOf({ row, by }: Link, later: readonly Link[]): Link | undefined {
+function followerOf({ row, by }: CausalLink, later: readonly CausalLink[]): CausalLink | undefined {
   if (by === 'behind') return later.find((other) => other.row.happenings.some(({ what }) => what === 'sendsPart'));
   // Other steps may lie between a fault and the timer that ran out for it.
   if (by === 'silence')
@@ -37,7 +40,11 @@ function followerOf({ row, by }: Link, later: readonly Link[]): Link | undefined
 }
 
 /** One step of a chain; `next` is the step that it led to: the sentence tells what mattered for that. */
-export function linkSentence(link: Link, next?: Link, words: WhyWords = englishWhy): LinkSentence {
+export function causeSentence(
+  link: CausalLink,
+  next?: CausalLink,
+  words: ExplanationMessages = EXPLANATION_TEXT,
+): CauseSentence {
   const sentence = next === undefined ? sentenceOf(link.row) : whatMattered(link.row, next.row);
   const { headline, rule, mark } = sentence;
   const { left } = link;
@@ -47,11 +54,11 @@ export function linkSentence(link: Link, next?: Link, words: WhyWords = englishW
   // The event itself is the headline of what follows it, its rule told with its values.
   // What a client does or is told may have no rule to speak for it.
   const isRuleless = link.row.fired.length === 0 && rule === '';
-  return { text: link.by === 'self' && !isRuleless ? say`${headline}.` : spoken(sentence), rule, mark };
+  return { text: link.by === 'self' && !isRuleless ? say`${headline}.` : spokenSentence(sentence), rule, mark };
 }
 
 /** The headline over a chain: what has not happened, where that was asked; else the event that answers. */
-export function explanationTitle(explanation: Explanation, words: WhyWords = englishWhy): Parts {
+export function explanationTitle(explanation: Explanation, words: ExplanationMessages = EXPLANATION_TEXT): RichText {
   const { event, absence, question } = explanation;
   const asksForMissing = event === null || !['event', 'role', 'message'].includes(question.about);
   if (absence !== null && asksForMissing) return absenceText(absence, explanation.now, words).headline;
@@ -60,14 +67,15 @@ export function explanationTitle(explanation: Explanation, words: WhyWords = eng
 }
 
 /** The question as one would ask it: "Why is there no leader?" */
-export const questionText = (question: Question, words: WhyWords = englishWhy): Parts => words.question(question);
+export const whyQuestionText = (question: ExplanationQuery, words: ExplanationMessages = EXPLANATION_TEXT): RichText =>
+  words.question(question);
 
 /** A message that an event sent and that still flies: "Vote granted, to S4: arrives in 10 ms". */
-export function onItsWayText(
+export function inFlightText(
   { kind, to, deliverAt }: Explanation['onTheirWay'][number],
   now: Micros,
-  words: WhyWords = englishWhy,
-): Parts {
+  words: ExplanationMessages = EXPLANATION_TEXT,
+): RichText {
   return words.onItsWay(kind, to, deliverAt - now);
 }
 
@@ -133,7 +141,7 @@ function whatMattered(row: EventRow, next: EventRow): Sentence {
 }
 
 /** Why `listener` then heard nothing; null where the event says it by itself. */
-function silenceOf({ happenings, server: me }: EventRow, next: EventRow, words: WhyWords): Parts | null {
+function silenceOf({ happenings, server: me }: EventRow, next: EventRow, words: ExplanationMessages): RichText | null {
   const { silence } = words;
   const listener = next.server;
   const resigns = next.happenings.some(({ what }) => what === 'resigns');

@@ -1,20 +1,27 @@
 /** The words for reasons: why something happened, and why something has not. Another language is another value. */
 import type { Index, ServerId, Term } from '../raft/types.ts';
-import type { Candidacy, ChangeWait, EntrySafety, MissingVote, Question, WhyMissing } from '../sim/index.ts';
-import type { Deadlock } from '../sim/deadlock.ts';
+import type {
+  Candidacy,
+  MembershipChangeWait,
+  EntrySafety,
+  MissingVote,
+  ExplanationQuery,
+  MissingCopyReason,
+} from '../sim/index.ts';
+import type { ElectionDeadlock } from '../sim/deadlock.ts';
 import { plural } from '../sim/english.ts';
 import { configurationText } from '../sim/members.ts';
 import type { MessageKind, Micros } from '../sim/types.ts';
-import { answerWords, arrives } from './answerWords.ts';
+import { CLIENT_EXPLANATION_TEXT, arrivalText } from './answerWords.ts';
 import { formatSpan } from './numbers.ts';
-import { type Parts, S, say, T } from './parts.ts';
-import { englishState } from './stateWords.ts';
+import { type RichText, S, say, T } from './parts.ts';
+import { STATE_TEXT } from './stateWords.ts';
 
-const { servers, whyNone } = englishState;
+const { servers, whyNone } = STATE_TEXT;
 const disks = (copies: number): string => (copies === 1 ? 'disk' : 'disks');
 
 /** Beside the names of servers of which something is missing; `leader`: who waits for it, 0 for nobody. */
-function missing(because: WhyMissing, leader: ServerId, left: Micros): Parts {
+function missing(because: MissingCopyReason, leader: ServerId, left: Micros): RichText {
   switch (because) {
     case 'learner':
       return say`learner: its copy does not count`;
@@ -27,9 +34,9 @@ function missing(because: WhyMissing, leader: ServerId, left: Micros): Parts {
     case 'unheard':
       return say`the answer cannot get back to ${S(leader)}`;
     case 'onItsWay':
-      return arrives('the message', left);
+      return arrivalText('the message', left);
     case 'answerOnItsWay':
-      return arrives('the answer', left);
+      return arrivalText('the answer', left);
     case 'writing':
       return left === Infinity ? say`the disk has not finished` : say`the disk finishes in ${formatSpan(left)}`;
     case 'lost':
@@ -65,9 +72,9 @@ function missing(because: WhyMissing, leader: ServerId, left: Micros): Parts {
   }
 }
 
-export const englishWhy = {
-  ...answerWords,
-  question: (question: Question): Parts => {
+export const EXPLANATION_TEXT = {
+  ...CLIENT_EXPLANATION_TEXT,
+  question: (question: ExplanationQuery): RichText => {
     switch (question.about) {
       case 'event':
         return say`Why did this happen?`;
@@ -95,43 +102,43 @@ export const englishWhy = {
   },
 
   /** How far the log of a server goes that was left behind; 0 for an empty one. */
-  behind: (server: ServerId, last: Index): Parts =>
+  behind: (server: ServerId, last: Index): RichText =>
     last === 0 ? say`${S(server)}'s log is empty.` : say`${S(server)}'s log ends with entry ${last}.`,
 
   /** What a fault had to do with a timer that ran out afterwards. */
   silence: {
-    deposed: (sender: ServerId): Parts => say`${S(sender)}'s heartbeats stop.`,
+    deposed: (sender: ServerId): RichText => say`${S(sender)}'s heartbeats stop.`,
     /** It may have been a candidate, which sends no heartbeats. */
-    stops: (sender: ServerId): Parts => say`${S(sender)} falls silent.`,
-    stopsAtCut: (sender: ServerId): Parts => say`${S(sender)}'s messages stop at the cut.`,
-    noneReaches: (listener: ServerId): Parts => say`No heartbeat reaches ${S(listener)} through the cut.`,
-    noAnswer: (leader: ServerId): Parts => say`No answer reaches ${S(leader)} through the cut.`,
-    inVain: (listener: ServerId): Parts => say`${S(listener)} waits for it in vain.`,
-    late: (sender: ServerId): Parts => say`${S(sender)}'s messages come later.`,
+    stops: (sender: ServerId): RichText => say`${S(sender)} falls silent.`,
+    stopsAtCut: (sender: ServerId): RichText => say`${S(sender)}'s messages stop at the cut.`,
+    noneReaches: (listener: ServerId): RichText => say`No heartbeat reaches ${S(listener)} through the cut.`,
+    noAnswer: (leader: ServerId): RichText => say`No answer reaches ${S(leader)} through the cut.`,
+    inVain: (listener: ServerId): RichText => say`${S(listener)} waits for it in vain.`,
+    late: (sender: ServerId): RichText => say`${S(sender)}'s messages come later.`,
     /** MC-12. */
-    removed: (listener: ServerId): Parts => say`${S(listener)} is sent nothing more.`,
+    removed: (listener: ServerId): RichText => say`${S(listener)} is sent nothing more.`,
   },
 
-  onItsWay: (kind: MessageKind, to: ServerId, left: Micros): Parts => {
-    const name = englishState.names.message[kind];
+  onItsWay: (kind: MessageKind, to: ServerId, left: Micros): RichText => {
+    const name = STATE_TEXT.names.message[kind];
     const what = to === 0 ? say`${name}` : say`${name}, to ${S(to)}`;
     return left === Infinity ? say`${what}: held` : say`${what}: arrives in ${formatSpan(left)}`;
   },
 
-  notCommitted: (index: Index): Parts => say`Entry ${index} is not committed`,
+  notCommitted: (index: Index): RichText => say`Entry ${index} is not committed`,
   /** Headlines for an entry from the starting logs. */
   safety: {
-    safe: (index: Index): Parts => say`Entry ${index} is safe`,
-    unsafe: (index: Index): Parts => say`Entry ${index} is not safe`,
-    undecided: (index: Index): Parts => say`Entry ${index} is from the starting logs`,
+    safe: (index: Index): RichText => say`Entry ${index} is safe`,
+    unsafe: (index: Index): RichText => say`Entry ${index} is not safe`,
+    undecided: (index: Index): RichText => say`Entry ${index} is from the starting logs`,
   },
-  startingEntry: (safety: EntrySafety): readonly Parts[] => [
+  startingEntry: (safety: EntrySafety): readonly RichText[] => [
     ...(safety === 'safe' ? [say`No future leader can overwrite it.`] : []),
     ...(safety === 'unsafe' ? [say`A server without it can still be elected and overwrite it.`] : []),
     say`The starting logs do not record which entries were committed.`,
   ],
   /** `group`: JC-1, of whom so many must have it. */
-  onDisks: (index: Index, copies: number, needed: number, group?: 'old' | 'new'): Parts =>
+  onDisks: (index: Index, copies: number, needed: number, group?: 'old' | 'new'): RichText =>
     copies < needed
       ? say`Entry ${index} is on ${copies} of the ${needed} disks it needs${group ? ` of the ${group} members` : ''}.`
       : group === undefined
@@ -139,95 +146,96 @@ export const englishWhy = {
         : say`Entry ${index} is on enough disks of the old and of the new members.`,
   everywhere: say`But every server has it, so it cannot be lost.`,
   /** `other`: where another entry is committed; `stays`: this one may stay all the same. */
-  ousted: (other: Index, stays: boolean): Parts =>
+  ousted: (other: Index, stays: boolean): RichText =>
     stays
       ? say`A server has already treated a different entry ${other} as committed.`
       : say`Another entry ${other} is committed, so this one will be removed.`,
   blocked: {
-    noLeader: (): readonly Parts[] => [say`There is no leader to advance commitIndex.`],
-    leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly Parts[] => [
+    noLeader: (): readonly RichText[] => [say`There is no leader to advance commitIndex.`],
+    leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
       say`${S(leader)} leads term ${T(leaderTerm)} without it, and may replace it.`,
     ],
     /** `own`: the leader's entry of its own term that brings it along; 0 while there is none. */
-    olderTerm: (term: Term, leader: ServerId, leaderTerm: Term, own: Index): readonly Parts[] => [
+    olderTerm: (term: Term, leader: ServerId, leaderTerm: Term, own: Index): readonly RichText[] => [
       say`It is of term ${T(term)}, and ${S(leader)} leads term ${T(leaderTerm)}.`,
       say`${S(leader)} may advance commitIndex only to an entry from its own term.`,
       own === 0 ? say`It has none yet: a client's write brings one.` : say`That is entry ${own}.`,
     ],
-    ruleOff: (term: Term, leader: ServerId, leaderTerm: Term): readonly Parts[] => [
+    ruleOff: (term: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
       say`It is of term ${T(term)}, and ${S(leader)} leads term ${T(leaderTerm)}.`,
       say`Counting replicas must not advance commitIndex to it, but that rule is off.`,
     ],
-    unreached: (_: Term, leader: ServerId): readonly Parts[] => [say`${S(leader)} cannot reach a majority.`],
-    unheard: (_: Term, leader: ServerId): readonly Parts[] => [say`A majority cannot answer ${S(leader)}.`],
-    overtaken: (_: Term, leader: ServerId): readonly Parts[] => [
+    unreached: (_: Term, leader: ServerId): readonly RichText[] => [say`${S(leader)} cannot reach a majority.`],
+    unheard: (_: Term, leader: ServerId): readonly RichText[] => [say`A majority cannot answer ${S(leader)}.`],
+    overtaken: (_: Term, leader: ServerId): readonly RichText[] => [
       say`Too many servers are in a newer term and refuse what ${S(leader)} sends.`,
     ],
-    paused: (_: Term, leader: ServerId): readonly Parts[] => [say`${S(leader)} leads, but is paused.`],
+    paused: (_: Term, leader: ServerId): readonly RichText[] => [say`${S(leader)} leads, but is paused.`],
   },
   missing,
 
-  notKnown: (server: ServerId, index: Index): Parts => say`${S(server)} does not know that entry ${index} is committed`,
-  isCommitted: (index: Index): Parts => say`Entry ${index} is committed: every later leader must hold it.`,
+  notKnown: (server: ServerId, index: Index): RichText =>
+    say`${S(server)} does not know that entry ${index} is committed`,
+  isCommitted: (index: Index): RichText => say`Entry ${index} is committed: every later leader must hold it.`,
   nobodyTells: say`Nobody leads, so nobody tells it.`,
-  lacksIt: (leader: ServerId, leaderTerm: Term): Parts =>
+  lacksIt: (leader: ServerId, leaderTerm: Term): RichText =>
     say`${S(leader)} leads term ${T(leaderTerm)} without it, so nobody tells it.`,
-  mustHear: (leader: ServerId): Parts => say`${S(leader)} has not heard yet that a majority holds it.`,
-  tells: (leader: ServerId, server: ServerId): Parts => say`${S(leader)} knows, and will tell ${S(server)}.`,
-  cannotTell: (leader: ServerId, server: ServerId): Parts => say`${S(leader)} knows, but cannot tell ${S(server)}.`,
+  mustHear: (leader: ServerId): RichText => say`${S(leader)} has not heard yet that a majority holds it.`,
+  tells: (leader: ServerId, server: ServerId): RichText => say`${S(leader)} knows, and will tell ${S(server)}.`,
+  cannotTell: (leader: ServerId, server: ServerId): RichText => say`${S(leader)} knows, but cannot tell ${S(server)}.`,
 
-  cannotSend: (server: ServerId, index: Index): Parts => say`${S(server)} can no longer send entry ${index}`,
-  inSnapshot: (server: ServerId, index: Index): Parts => say`Entry ${index} lies in ${S(server)}'s snapshot`,
-  beginsAfter: (server: ServerId, last: Index): Parts =>
+  cannotSend: (server: ServerId, index: Index): RichText => say`${S(server)} can no longer send entry ${index}`,
+  inSnapshot: (server: ServerId, index: Index): RichText => say`Entry ${index} lies in ${S(server)}'s snapshot`,
+  beginsAfter: (server: ServerId, last: Index): RichText =>
     say`A snapshot stands for all up to ${last}, so ${S(server)}'s log begins with entry ${last + 1}.`,
-  sentInstead: (index: Index): Parts => say`Whoever lacks entry ${index} is sent the snapshot instead.`,
+  sentInstead: (index: Index): RichText => say`Whoever lacks entry ${index} is sent the snapshot instead.`,
 
-  takesNoCommands: (leader: ServerId): Parts => say`${S(leader)} takes no commands`,
-  handsOver: (leader: ServerId, to: ServerId): Parts =>
+  takesNoCommands: (leader: ServerId): RichText => say`${S(leader)} takes no commands`,
+  handsOver: (leader: ServerId, to: ServerId): RichText =>
     say`${S(leader)} hands over to ${S(to)}, and takes no commands meanwhile.`,
-  mustBeLevel: (leader: ServerId, to: ServerId): Parts => say`${S(to)} must first have all that ${S(leader)} has.`,
-  mayLead: (leader: ServerId, to: ServerId): Parts => say`${S(leader)} has sent ${S(to)} the call to lead.`,
-  leadsOnIn: (leader: ServerId, to: ServerId, left: Micros): Parts =>
+  mustBeLevel: (leader: ServerId, to: ServerId): RichText => say`${S(to)} must first have all that ${S(leader)} has.`,
+  mayLead: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} has sent ${S(to)} the call to lead.`,
+  leadsOnIn: (leader: ServerId, to: ServerId, left: Micros): RichText =>
     say`If ${S(to)} does not take over within ${formatSpan(left)}, ${S(leader)} goes on as before.`,
 
   notChanged: say`The members have not changed yet`,
   notOver: say`The change of the members is not over`,
   /** By the rule that a change waits for; `index`: the entry that must be committed, or reached. */
   changeWaits: {
-    'MC-4': (_, index): readonly Parts[] => [
+    'MC-4': (_, index): readonly RichText[] => [
       say`The leader's commitIndex has not reached the latest configuration entry, ${index}.`,
       say`Two changes at once may lead to majorities that do not meet.`,
     ],
-    'MC-5': (leader, index): readonly Parts[] => [
+    'MC-5': (leader, index): readonly RichText[] => [
       index === 0
         ? say`${S(leader)} has no entry of its own term yet: a client's write brings one.`
         : say`${S(leader)}'s commitIndex has not reached entry ${index}, the first from its own term.`,
       say`Until that is committed, a change that an earlier leader began may come back.`,
     ],
-    'MC-7': (leader, index, round, ids): readonly Parts[] => [
+    'MC-7': (leader, index, round, ids): readonly RichText[] => [
       index === 0
         ? say`${S(leader)} waits for an answer of ${servers(ids)}.`
         : say`${servers(ids)} first ${ids.length === 1 ? 'gets' : 'get'} all up to entry ${index}. This is round ${round}.`,
       say`A voter that lacks most of the log could hold up every commit.`,
     ],
-    'LT-1': (leader): readonly Parts[] => [say`${S(leader)} is handing over, and changes nothing meanwhile.`],
-    'JC-1': (_, index): readonly Parts[] => [
+    'LT-1': (leader): readonly RichText[] => [say`${S(leader)} is handing over, and changes nothing meanwhile.`],
+    'JC-1': (_, index): readonly RichText[] => [
       say`Old and new members must both agree to entry ${index}. Then the new ones decide alone.`,
     ],
-    'MC-3': (_, index): readonly Parts[] => [
+    'MC-3': (_, index): readonly RichText[] => [
       say`The leader's commitIndex has not reached configuration entry ${index}.`,
     ],
-    noLeader: (_, index): readonly Parts[] => [
+    noLeader: (_, index): readonly RichText[] => [
       say`Entry ${index} changes the members, and is not committed. Nobody leads, so nobody can finish that.`,
     ],
   } satisfies Record<
-    ChangeWait['rule'],
-    (leader: ServerId, index: Index, round: number, servers: readonly ServerId[]) => readonly Parts[]
+    MembershipChangeWait['rule'],
+    (leader: ServerId, index: Index, round: number, servers: readonly ServerId[]) => readonly RichText[]
   >,
   noVoter: {
-    learner: (server: ServerId): Parts => say`${S(server)} is a learner`,
-    newcomer: (server: ServerId): Parts => say`${S(server)} is no member yet`,
-    removed: (server: ServerId): Parts => say`${S(server)} is no member any more`,
+    learner: (server: ServerId): RichText => say`${S(server)} is a learner`,
+    newcomer: (server: ServerId): RichText => say`${S(server)} is no member yet`,
+    removed: (server: ServerId): RichText => say`${S(server)} is no member any more`,
   },
   countsNot: {
     learner: say`It gets every entry, but its votes and copies do not count.`,
@@ -236,44 +244,44 @@ export const englishWhy = {
   },
   /** MC-12. */
   disturbs: {
-    deposes: (server: ServerId): readonly Parts[] => [
+    deposes: (server: ServerId): readonly RichText[] => [
       say`${S(server)} may not know that. No leader speaks to it, so it starts new terms.`,
       say`Each of them ends the leadership of whoever hears of it.`,
       say`Loyal voters with CheckQuorum keep it from that.`,
     ],
-    ignored: (server: ServerId): readonly Parts[] => [
+    ignored: (server: ServerId): readonly RichText[] => [
       say`${S(server)} may not know that, and want to lead. Whoever hears a leader does not vote for it.`,
     ],
   },
-  otherMembers: (server: ServerId, leader: ServerId): Parts =>
+  otherMembers: (server: ServerId, leader: ServerId): RichText =>
     say`${S(server)} goes by other members than ${S(leader)}`,
-  goesBy: (server: ServerId, members: string, since: Index): Parts =>
+  goesBy: (server: ServerId, members: string, since: Index): RichText =>
     members === 'nobody'
       ? say`${S(server)} knows of no members.`
       : since === 0
         ? say`${S(server)} goes by ${members}, as it began.`
         : say`${S(server)} goes by ${members}, because of entry ${since}.`,
   whyOthers: {
-    behind: (server: ServerId): Parts => say`${S(server)} does not have that entry yet.`,
-    strays: (server: ServerId, leader: ServerId): Parts =>
+    behind: (server: ServerId): RichText => say`${S(server)} does not have that entry yet.`,
+    strays: (server: ServerId, leader: ServerId): RichText =>
       say`${S(leader)}'s log does not hold the entry that ${S(server)} goes by.`,
-    removed: (server: ServerId, leader: ServerId): Parts =>
+    removed: (server: ServerId, leader: ServerId): RichText =>
       say`${S(leader)} sends ${S(server)} nothing, since it is no member.`,
-    notApplied: (server: ServerId): Parts =>
+    notApplied: (server: ServerId): RichText =>
       say`${S(server)} has the entry, but it counts only once ${S(server)} has applied it.`,
   },
 
   nobodyLeads: say`Nobody leads`,
-  leadsInVain: englishState.leadsInVain,
+  leadsInVain: STATE_TEXT.leadsInVain,
   /** EL-7: a round of votes takes up to `round`, and election timers end after `shortest` to `longest`. */
-  slowVotes: (round: Micros, shortest: Micros, longest: Micros): Parts =>
+  slowVotes: (round: Micros, shortest: Micros, longest: Micros): RichText =>
     round > longest
       ? say`Collecting votes takes up to ${formatSpan(round)}, but timers end after ${formatSpan(longest)} at most.`
       : say`Collecting votes takes up to ${formatSpan(round)}, but timers may end after ${formatSpan(shortest)}.`,
   /** `led`: somebody leads an older term. */
-  nobodyWins: (led: boolean, why: Parts): Parts => say`Nobody can win${led ? ' a newer term' : ''}: ${why}.`,
+  nobodyWins: (led: boolean, why: RichText): RichText => say`Nobody can win${led ? ' a newer term' : ''}: ${why}.`,
   deadlock: say`No server can be elected`,
-  whyDeadlock: ({ candidate, configuration, blockers }: Deadlock): readonly Parts[] => {
+  whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
     const [me, others, many] = [S(candidate), servers(blockers), blockers.length > 1];
     return [
       say`${me} uses the last configuration it applied (${configurationText(configuration)}), and has no majority in it without ${others}.`,
@@ -285,29 +293,30 @@ export const englishWhy = {
   },
   noneUp: say`no server is up`,
   /** `up`: how many run; `most`: with how many of them one can talk at most, itself included. */
-  fewUp: (up: number, needed: number, group?: 'old' | 'new'): Parts =>
+  fewUp: (up: number, needed: number, group?: 'old' | 'new'): RichText =>
     group === undefined
       ? say`only ${up} ${up === 1 ? 'server is' : 'servers are'} up, and ${needed} must vote`
       : say`only ${up} of the ${group} members ${up === 1 ? 'is' : 'are'} up, and ${needed} must vote`,
-  fewTogether: (most: number, needed: number, group?: 'old' | 'new'): Parts =>
+  fewTogether: (most: number, needed: number, group?: 'old' | 'new'): RichText =>
     group !== undefined
       ? say`too few of the old or of the new members can talk`
       : most === 1
         ? say`no server can talk with another, and ${needed} must vote`
         : say`at most ${most} servers can talk, and ${needed} must vote`,
   /** Who hears a leader that can commit nothing new. */
-  loyal: (ids: readonly ServerId[], leader: ServerId): Parts =>
+  loyal: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
       ? say`${servers(ids)} hears ${S(leader)}, so it wants no other leader.`
       : say`${servers(ids)} hear ${S(leader)}, so they want no other leader.`,
   unheardLeader: {
-    on: (leader: ServerId): Parts => say`${S(leader)} steps down when it checks who has answered.`,
-    off: (leader: ServerId): Parts => say`${S(leader)} does not step down, because CheckQuorum is off.`,
-    newerTerm: (leader: ServerId): Parts => say`${S(leader)} steps down when it hears of the newer term.`,
-    ruleOff: (leader: ServerId): Parts => say`${S(leader)} checks who has answered, but the rule to step down is off.`,
+    on: (leader: ServerId): RichText => say`${S(leader)} steps down when it checks who has answered.`,
+    off: (leader: ServerId): RichText => say`${S(leader)} does not step down, because CheckQuorum is off.`,
+    newerTerm: (leader: ServerId): RichText => say`${S(leader)} steps down when it hears of the newer term.`,
+    ruleOff: (leader: ServerId): RichText =>
+      say`${S(leader)} checks who has answered, but the rule to step down is off.`,
   },
   /** Candidates of one term with as many votes each. */
-  candidates: (same: readonly Candidacy[]): Parts => {
+  candidates: (same: readonly Candidacy[]): RichText => {
     const { server, term, votes, needed, group, isNoVoter, asksFirst } = same[0]!;
     if (group !== undefined)
       return say`${servers(same.map((one) => one.server))} ${same.length === 1 ? 'has' : 'each have'} ${votes} of ${needed} votes from the ${group} members.`;
@@ -321,7 +330,7 @@ export const englishWhy = {
       ? say`${S(server)} has ${votes} of the ${needed} votes it needs in term ${T(term)}.${whyNone(votes)}`
       : say`${servers(same.map((one) => one.server))} each have ${votes} of ${needed} votes in term ${T(term)}.${whyNone(votes)}`;
   },
-  nextTimer: (id: ServerId, left: Micros): Parts => say`${S(id)}'s timer is the next, in ${formatSpan(left)}.`,
+  nextTimer: (id: ServerId, left: Micros): RichText => say`${S(id)}'s timer is the next, in ${formatSpan(left)}.`,
   chooseTimer: say`No timer ends by itself: choose one.`,
   /** Beside the name of a server whose vote a candidate does not have; `many`: of several that are alike. */
   noVote: (
@@ -329,7 +338,7 @@ export const englishWhy = {
     { server: candidate, asksFirst }: Pick<Candidacy, 'server' | 'asksFirst'>,
     left: Micros,
     many: boolean,
-  ): Parts => {
+  ): RichText => {
     switch (because) {
       case 'loyal':
         if (leader === server) return say`leads, and wants no other leader`;
@@ -355,9 +364,9 @@ export const englishWhy = {
       case 'lost':
         return say`the request of ${S(candidate)} was lost`;
       case 'onItsWay':
-        return arrives(say`the request of ${S(candidate)}`, left);
+        return arrivalText(say`the request of ${S(candidate)}`, left);
       case 'answerOnItsWay':
-        return arrives(asksFirst ? say`the yes to ${S(candidate)}` : say`the vote for ${S(candidate)}`, left);
+        return arrivalText(asksFirst ? say`the yes to ${S(candidate)}` : say`the vote for ${S(candidate)}`, left);
       case 'notAsked':
         return left === Infinity
           ? say`${S(candidate)} asks when its disk has finished`
@@ -368,4 +377,4 @@ export const englishWhy = {
   },
 };
 
-export type WhyWords = typeof englishWhy;
+export type ExplanationMessages = typeof EXPLANATION_TEXT;

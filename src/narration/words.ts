@@ -4,28 +4,28 @@
  */
 import { plural } from '../sim/english.ts';
 import type { Index, RoleName, ServerId, Term } from '../raft/types.ts';
-import { CLIENT, FIRST_CLIENT, type LostWhy, type MessageKind, type Micros } from '../sim/types.ts';
+import { CLIENT, FIRST_CLIENT, type LossReason, type MessageKind, type Micros } from '../sim/types.ts';
 import { availabilityWords } from './availabilityWords.ts';
 import { clientWords, commandName } from './clientWords.ts';
 import { formatSpan } from './numbers.ts';
 import { type Group, membersWords } from './membersWords.ts';
 import { offWords } from './offWords.ts';
 import { pair } from './pair.ts';
-import { type Part, type Parts, S, say, T } from './parts.ts';
+import { type TextPart, type RichText, S, say, T } from './parts.ts';
 import { servingWords } from './servingWords.ts';
 import { snapshotWords } from './snapshotWords.ts';
-import { violationWords } from './violationWords.ts';
+import { violationText } from './violationWords.ts';
 
-const entries = (first: Index, last: Index): Parts =>
+const entries = (first: Index, last: Index): RichText =>
   first === last
     ? say`entry ${first}`
     : last === first + 1
       ? say`entries ${first} and ${last}`
       : say`entries ${first} to ${last}`;
 const { fromGroup } = membersWords;
-const end = (id: ServerId, client: number): Part => (id === CLIENT ? `C${client}` : S(id));
+const end = (id: ServerId, client: number): TextPart => (id === CLIENT ? `C${client}` : S(id));
 /** What is lost, said of its sender: "The vote from S3". */
-const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId, client: number) => Parts>> = {
+const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId, client: number) => RichText>> = {
   voteRequest: (from) => say`The vote request from ${S(from)}`,
   voteGranted: (from) => say`The vote from ${S(from)}`,
   voteRefused: (from) => say`The refusal from ${S(from)}`,
@@ -47,7 +47,7 @@ const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId, clien
   clientAnswer: (from, _, client) => say`The answer from ${S(from)} to C${client}`,
 };
 
-const lostBecause: Readonly<Record<LostWhy, (from: Part | Parts, to: Part | Parts) => Parts>> = {
+const lostBecause: Readonly<Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText) => RichText>> = {
   loss: (_, to) => say`The network loses it on the way to ${to}.`,
   cut: (from, to) => say`The link from ${from} to ${to} is cut.`,
   down: (_, to) => say`${to} is down.`,
@@ -57,7 +57,7 @@ const lostBecause: Readonly<Record<LostWhy, (from: Part | Parts, to: Part | Part
 export const english = {
   /** Speech: headline and reason in one breath when they are short enough. */
   joint: { colon: ': ', stop: '. ' },
-  nothing: (me: ServerId): Parts => (me === 0 ? say`Nothing changes` : say`Nothing changes at ${S(me)}`),
+  nothing: (me: ServerId): RichText => (me === 0 ? say`Nothing changes` : say`Nothing changes at ${S(me)}`),
 
   boots: (me: ServerId) => pair(say`${S(me)} boots`, say`It starts as a follower and waits for a leader.`),
   startsElection: (me: ServerId, term: Term, waited: Micros, again: boolean) =>
@@ -86,7 +86,7 @@ export const english = {
       say`${S(me)} repeats its vote for ${S(candidate)}`,
       say`It already voted for ${S(candidate)} in term ${T(term)}.`,
     ),
-  refusesVote: (me: ServerId, candidate: ServerId, reason: Parts) =>
+  refusesVote: (me: ServerId, candidate: ServerId, reason: RichText) =>
     pair(say`${S(me)} refuses ${S(candidate)}`, reason),
   /** `group`: JC-1, whose votes are counted. */
   countsGranted: (me: ServerId, from: ServerId, have: number, needed: number, of: number, group?: Group) =>
@@ -146,7 +146,7 @@ export const english = {
       say`${S(me)} adds nothing to its log`,
       last === 0 ? say`The append brings no entry.` : say`It has everything up to ${last} already.`,
     ),
-  refusesEntries: (me: ServerId, leader: ServerId, reason: Parts) =>
+  refusesEntries: (me: ServerId, leader: ServerId, reason: RichText) =>
     pair(say`${S(me)} refuses the append from ${S(leader)}`, reason),
   removes: (me: ServerId, first: Index, last: Index, term: Term) =>
     pair(
@@ -190,7 +190,7 @@ export const english = {
       say`${S(leader)} says so, and its message fits the log.`,
     ),
   /** Of a follower that had no right to learn so. */
-  takesForCommitted: (me: ServerId, first: Index, last: Index): Parts =>
+  takesForCommitted: (me: ServerId, first: Index, last: Index): RichText =>
     say`${S(me)} treats ${entries(first, last)} as committed`,
   mustNotCommit: (me: ServerId, index: Index, term: Term) =>
     pair(
@@ -209,7 +209,7 @@ export const english = {
           say`C${client} asked, and ${S(me)} leads term ${T(term)}.`,
         ),
   /** `adopts`: the message has brought a new term, which counts all the same (TM-1). */
-  ignores: (me: ServerId, from: ServerId, reason: Parts, adopts: boolean) =>
+  ignores: (me: ServerId, from: ServerId, reason: RichText, adopts: boolean) =>
     pair(
       adopts
         ? say`${S(me)} takes only the term from ${S(from)}'s message`
@@ -223,7 +223,7 @@ export const english = {
         ? say`A crash can no longer lose what it wrote: term and vote.`
         : say`A crash can no longer lose what it wrote: term, vote and log up to ${last}.`,
     ),
-  lost: (from: ServerId, to: ServerId, message: MessageKind, why: LostWhy, client = FIRST_CLIENT) =>
+  lost: (from: ServerId, to: ServerId, message: MessageKind, why: LossReason, client = FIRST_CLIENT) =>
     pair(say`${carried[message](from, to, client)} is lost`, lostBecause[why](end(from, client), end(to, client))),
   waits: (me: ServerId, from: ServerId, message: MessageKind | 'write', client = FIRST_CLIENT) =>
     pair(
@@ -233,33 +233,33 @@ export const english = {
       say`${S(me)} stands still and handles it on resume.`,
     ),
 
-  commandRefused: (label: string): Parts => say`${label}: nothing changes`,
+  commandRefused: (label: string): RichText => say`${label}: nothing changes`,
 
   /** Why a vote, an append or an answer was refused. */
   because: {
-    termOver: (term: Term, now: Term): Parts =>
+    termOver: (term: Term, now: Term): RichText =>
       say`The request is of term ${T(term)}, and this server is in term ${T(now)}.`,
-    votedFor: (me: ServerId, other: ServerId, term: Term): Parts =>
+    votedFor: (me: ServerId, other: ServerId, term: Term): RichText =>
       me === other
         ? say`It already voted for itself in term ${T(term)}.`
         : say`It already voted for ${S(other)} in term ${T(term)}.`,
-    logOlder: (candidate: ServerId, theirs: Term, me: ServerId, mine: Term): Parts =>
+    logOlder: (candidate: ServerId, theirs: Term, me: ServerId, mine: Term): RichText =>
       say`${S(candidate)}'s log ${theirs === 0 ? 'is empty' : say`ends in term ${T(theirs)}`}, ${S(me)}'s ends in term ${T(mine)}.`,
-    logShorter: (candidate: ServerId, theirs: Index, me: ServerId, mine: Index): Parts =>
+    logShorter: (candidate: ServerId, theirs: Index, me: ServerId, mine: Index): RichText =>
       say`${S(candidate)}'s log ends at entry ${theirs}, ${S(me)}'s at entry ${mine}.`,
-    nothingAt: (index: Index): Parts => say`It has nothing at ${index} to build on.`,
-    otherTermAt: (index: Index, mine: Term, theirs: Term): Parts =>
+    nothingAt: (index: Index): RichText => say`It has nothing at ${index} to build on.`,
+    otherTermAt: (index: Index, mine: Term, theirs: Term): RichText =>
       say`Its entry ${index} is from term ${T(mine)}, not from term ${T(theirs)}.`,
-    lateAnswer: (term: Term): Parts => say`It is an answer from an earlier term, ${T(term)}.`,
+    lateAnswer: (term: Term): RichText => say`It is an answer from an earlier term, ${T(term)}.`,
     asksNoMore: say`It answers a question that is no longer asked.`,
     oldAnswer: say`It answers an older append, so it says nothing new.`,
-    confirmedBefore: (index: Index): Parts => say`Entry ${index} was confirmed before, so nextIndex stays.`,
+    confirmedBefore: (index: Index): RichText => say`Entry ${index} was confirmed before, so nextIndex stays.`,
     knowsMore: say`Its leaderCommit is lower, so commitIndex stays.`,
     noNextPart: say`This part of the snapshot is not the one that comes next.`,
     laterPart: say`It confirms a part of the snapshot that is no longer waited for.`,
     followsNoMore: say`It does not follow the leader that wants it to take over.`,
-    leadsItself: (term: Term): Parts => say`It leads term ${T(term)} itself.`,
-    rule: (rule: string): Parts => say`Rule ${rule} does not allow it.`,
+    leadsItself: (term: Term): RichText => say`It leads term ${T(term)} itself.`,
+    rule: (rule: string): RichText => say`Rule ${rule} does not allow it.`,
   },
 
   ...membersWords,
@@ -269,7 +269,7 @@ export const english = {
   ...servingWords,
 
   off: offWords,
-  violation: violationWords,
+  violation: violationText,
 };
 
 export type Words = typeof english;

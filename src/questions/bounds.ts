@@ -1,9 +1,9 @@
 /** How far a search goes: the fields, their ranges and their words. */
-import { counted } from '../sim/english.ts';
-import type { Bounds } from './types.ts';
+import { pluralize } from '../sim/english.ts';
+import type { ModelCheckBounds } from './types.ts';
 
-export interface Bound {
-  readonly id: keyof Bounds;
+export interface BoundDefinition {
+  readonly id: keyof ModelCheckBounds;
   readonly label: string;
   readonly min: number;
   readonly max: number;
@@ -11,7 +11,7 @@ export interface Bound {
   readonly endless?: true;
 }
 
-export const BOUNDS: readonly Bound[] = [
+export const BOUNDS: readonly BoundDefinition[] = [
   { id: 'steps', label: 'Steps', min: 1, max: 999, endless: true },
   { id: 'term', label: 'Highest term', min: 1, max: 9_999_999 },
   { id: 'writes', label: 'Client writes', min: 0, max: 999, endless: true },
@@ -24,7 +24,7 @@ export const BOUNDS: readonly Bound[] = [
 ];
 
 /** Elections alone, one message at a time: other bounds are said as what they add to these. */
-export const ELECTIONS_ONLY: Omit<Bounds, 'term'> = {
+export const ELECTIONS_ONLY: Omit<ModelCheckBounds, 'term'> = {
   steps: Infinity,
   writes: 0,
   crashes: 0,
@@ -36,7 +36,7 @@ export const ELECTIONS_ONLY: Omit<Bounds, 'term'> = {
 };
 
 /** Null where all are in range. */
-export function boundsProblem(bounds: Bounds): string | null {
+export function boundsProblem(bounds: ModelCheckBounds): string | null {
   const wrong = BOUNDS.find(({ id, min, max, endless }) => {
     const value = bounds[id];
     return value === Infinity ? !endless : !Number.isInteger(value) || value < min || value > max;
@@ -55,10 +55,10 @@ export function boundsText({
   changes,
   transfers,
   reads,
-}: Bounds): string {
+}: ModelCheckBounds): string {
   const some = (n: number, one: string, many: string) =>
-    n === Infinity ? `any number of ${many}` : n === 0 ? `no ${one}` : counted(n, one, many);
-  const ifAny = (n: number, one: string, many: string) => (n === 0 ? [] : [counted(n, one, many)]);
+    n === Infinity ? `any number of ${many}` : n === 0 ? `no ${one}` : pluralize(n, one, many);
+  const ifAny = (n: number, one: string, many: string) => (n === 0 ? [] : [pluralize(n, one, many)]);
   return [
     some(steps, 'step', 'steps'),
     `term ${term}`,
@@ -68,6 +68,6 @@ export function boundsText({
     ...ifAny(snapshots, 'snapshot', 'snapshots'),
     ...ifAny(changes, 'change of the members', 'changes of the members'),
     ...ifAny(transfers, 'transfer', 'transfers'),
-    flights === 0 ? 'one message at a time' : counted(flights, 'message in flight', 'messages in flight'),
+    flights === 0 ? 'one message at a time' : pluralize(flights, 'message in flight', 'messages in flight'),
   ].join(', ');
 }

@@ -2,24 +2,24 @@
 import type { ServerId } from '../raft/index.ts';
 import { serverNames } from '../sim/english.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
-  CHOICE_TIME,
+  MANUAL_STEP_TIME,
   CLIENT,
   type CommandArgs,
   type CommandName,
   createWorld,
   forkWorld,
   nodeOf,
-  refusalOf,
-  refusalSentence,
+  commandRejection,
+  commandRejectionText,
   type Run,
   type SimEvent,
   takeEvent,
   type World,
 } from '../sim/index.ts';
 
-export interface Prepared {
+export interface PreparedWorld {
   readonly world: World;
   /** How many commands its run had before. */
   readonly commandsBefore: number;
@@ -35,42 +35,44 @@ export function worldAfter(run: Run): World {
 }
 
 /** One command, a choice's time after the last, with what it makes due at once. */
-export function choose(world: World, name: CommandName, args: CommandArgs = {}): SimEvent {
+export function applyManualCommand(world: World, name: CommandName, args: CommandArgs = {}): SimEvent {
   // To lose a message takes no time, so that the steps of a run stand evenly on the timeline.
-  if (world.manual && name !== 'drop') advanceTo(world, world.now + CHOICE_TIME);
-  const event = act(world, name, args);
+  if (world.manual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
+  const event = executeCommand(world, name, args);
   if (event.refusal !== null)
-    throw new Error(`The simulator refuses a step of the search: ${refusalSentence(event.refusal)}`);
+    throw new Error(`The simulator refuses a step of the search: ${commandRejectionText(event.refusal)}`);
   advanceTo(world, world.now);
   return event;
 }
 
 /** A copy without all that a search does not know: time, cuts, pauses, slow disks, sessions. Crashes the servers in `down`. */
-export function prepare(present: World, down: readonly ServerId[] = []): Prepared {
+export function prepareWorld(present: World, down: readonly ServerId[] = []): PreparedWorld {
   const world = forkWorld(present);
   world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
   const assumes: string[] = [];
   if (world.manual) advanceTo(world, world.now);
-  else choose(world, 'setClock', { clock: 'manual' });
+  else applyManualCommand(world, 'setClock', { clock: 'manual' });
   // A cut needs no word: the search may lose any message.
-  if (refusalOf(world, 'healAll', {}) === null) choose(world, 'healAll');
+  if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll');
   if (!world.options.noop) assumes.push('A new leader appends no no-op.');
   if (world.dials.compactAfter > 0) {
-    choose(world, 'setDial', { dial: 'compactAfter', value: 0 });
+    applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
     assumes.push('Servers take no snapshots but those that the bounds allow.');
   }
   if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {
-    if (world.dials.diskLatency > 0) choose(world, 'setDial', { dial: 'diskLatency', value: 0 });
-    for (const node of world.nodes) while (node.writes.length > 0) choose(world, 'completeWrite', { server: node.id });
+    if (world.dials.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
+    for (const node of world.nodes)
+      while (node.writes.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
     assumes.push('Disks finish their writes first, and write at once from then on.');
   }
   const paused = world.nodes.filter(({ status }) => status === 'paused');
   const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
-  for (const { id } of paused) choose(world, 'resume', { server: id });
+  for (const { id } of paused) applyManualCommand(world, 'resume', { server: id });
   if (behind.length > 0) assumes.push(`What has waited at ${serverNames(behind)} during the pause is handled first.`);
-  for (const server of down) if (nodeOf(world, server).status !== 'down') choose(world, 'crash', { server });
+  for (const server of down)
+    if (nodeOf(world, server).status !== 'down') applyManualCommand(world, 'crash', { server });
   if (world.options.sessions === true) {
-    choose(world, 'setOption', { option: 'sessions', state: 'off' });
+    applyManualCommand(world, 'setOption', { option: 'sessions', state: 'off' });
     assumes.push('Clients write without sessions.');
   }
   const isReading = world.nodes.some(({ status, server }) => status === 'up' && server.volatile.reads !== undefined);

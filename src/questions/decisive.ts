@@ -1,11 +1,13 @@
 /** Which step of a found run to look at first. */
 import { becomesLeader } from '../sim/conditions/parts.ts';
-import { rowOf, type SimEvent } from '../sim/index.ts';
-import type { Played } from './types.ts';
+import { describeEvent, type SimEvent } from '../sim/index.ts';
+import type { WitnessRun } from './types.ts';
 
 /** `steps`: by step, the events at servers. */
-export function decisiveAmong(steps: readonly (readonly SimEvent[])[]): Played['decisive'] {
-  const events = steps.flatMap((taken, step) => taken.map((event) => ({ step, event, fired: rowOf(event).fired })));
+export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisive'] {
+  const events = steps.flatMap((taken, step) =>
+    taken.map((event) => ({ step, event, fired: describeEvent(event).fired })),
+  );
   for (const { step, event, fired } of events) {
     const off = fired.find((told) => told.off);
     if (off !== undefined) return { step, event: event.id, rule: off.rule };

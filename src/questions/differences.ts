@@ -1,10 +1,10 @@
 /** What is different at a server after some steps, in words that follow its name. */
 import { entryAt, type Index, lastIndex, type Log, NOBODY, type Server } from '../raft/index.ts';
 import { sameEntry } from '../raft/log.ts';
-import type { Prospect } from './types.ts';
+import type { NextOutcome } from './types.ts';
 
-export interface Difference {
-  readonly about: Prospect['about'];
+export interface ServerDifference {
+  readonly about: NextOutcome['about'];
   readonly does: string;
 }
 
@@ -12,9 +12,9 @@ export const entriesText = (first: Index, last: Index): string =>
   first >= last ? `entry ${last}` : `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 
 /** The most telling first. */
-export function differencesOf(before: Server, after: Server): readonly Difference[] {
-  const found: Difference[] = [];
-  const add = (about: Difference['about'], does: string) => found.push({ about, does });
+export function serverDifferences(before: Server, after: Server): readonly ServerDifference[] {
+  const found: ServerDifference[] = [];
+  const add = (about: ServerDifference['about'], does: string) => found.push({ about, does });
   const { currentTerm, votedFor, log } = after.persistent;
   const { commitIndex } = after.volatile;
   const [was, is] = [before.volatile.role.name, after.volatile.role.name];

@@ -2,14 +2,14 @@
 import type { ExpectationName } from '../scenarios/expectations/index.ts';
 import type { ConditionName } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
-import { listed } from '../sim/english.ts';
-import type { Question } from './types.ts';
+import { formatList } from '../sim/english.ts';
+import type { ModelCheckQuery } from './types.ts';
 
 /** `server`: the one that an event changes. `cluster`: all running servers, when one changes its role, votes or applies an entry. */
 type Sight = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
 
 /** A condition that is not listed is refused. */
-export const LOOKS_AT: Readonly<Partial<Record<ConditionName, Sight>>> = {
+export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Sight>>> = {
   leaderElected: 'server',
   startsElection: 'server',
   asksFirst: 'server',
@@ -36,30 +36,30 @@ export const LOOKS_AT: Readonly<Partial<Record<ConditionName, Sight>>> = {
 };
 
 /** Those that speak of a state. The others count events, or follow clients. */
-export const JUDGED_EXPECTATIONS: readonly string[] = [
+export const SUPPORTED_EXPECTATIONS: readonly string[] = [
   ...(['log', 'leader', 'leaders', 'role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const),
   ...(['lastIncludedIndex', 'nextIndex', 'matchIndex', 'members', 'learners', 'goesBy', 'committed'] as const),
   ...(['store', 'holds', 'breaks'] as const),
 ] satisfies readonly ExpectationName[];
 
 /** Null where it can be judged. */
-export function whyNotJudged(question: Question): string | null {
+export function whyUnsupported(question: ModelCheckQuery): string | null {
   const { without } = question;
   if (without?.name === 'violation')
     return 'To leave out runs that break a property, ask for an expectation with “holds”.';
   return (without && whyNotCondition(without)) ?? whyNotSought(question);
 }
 
-function whyNotSought(question: Question): string | null {
+function whyNotSought(question: ModelCheckQuery): string | null {
   switch (question.kind) {
     case 'condition':
       return whyNotCondition(question.condition);
     case 'expect': {
       const names = Object.keys(question.expect);
-      const other = names.find((name) => !JUDGED_EXPECTATIONS.includes(name));
+      const other = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
       if (names.length > 0 && other === undefined) return null;
       const what = other === undefined ? 'an empty expectation' : `“${other}”`;
-      return `The search cannot judge ${what}. It judges what a state shows: ${listed(JUDGED_EXPECTATIONS, 'and')}.`;
+      return `The search cannot judge ${what}. It judges what a state shows: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
       if (question.way === 'lease')
@@ -85,6 +85,6 @@ function whyNotCondition({ name, args }: NamedCondition): string | null {
   if (name === 'leaseRenewed') return 'A lease rests on clocks, and the search has no time.';
   if (name === 'notLinearizable')
     return 'The search keeps no history of clients. Ask whether a client can read an old value.';
-  if (LOOKS_AT[name] !== undefined && !String(args['kind']).startsWith('readIndex')) return null;
+  if (SUPPORTED_CONDITIONS[name] !== undefined && !String(args['kind']).startsWith('readIndex')) return null;
   return 'The search cannot judge that: its clients have no names and no sessions, send each write once, and read only to look for an old value.';
 }

@@ -2,17 +2,17 @@
 import { messagesInFlight, type World } from '../sim/index.ts';
 
 /** By the search's own estimate. The rest of a gigabyte is for the program and its garbage. */
-export const MOST_BYTES = 800_000_000;
+export const MAX_SEARCH_BYTES = 800_000_000;
 
-export const MOST_SERVERS = 9;
+export const MAX_SEARCH_SERVERS = 9;
 const MOST_ENTRIES = 2000;
 const MOST_MESSAGES = 500;
 
 /** Null where the world can be searched. */
 export function sizeProblem(world: World): string | null {
   const { nodes } = world;
-  if (nodes.length > MOST_SERVERS)
-    return `The search takes up to ${MOST_SERVERS} servers, and this run has ${nodes.length}.`;
+  if (nodes.length > MAX_SEARCH_SERVERS)
+    return `The search takes up to ${MAX_SEARCH_SERVERS} servers, and this run has ${nodes.length}.`;
   const long = nodes.find(({ server }) => server.persistent.log.length > MOST_ENTRIES);
   if (long !== undefined) {
     return `The search takes logs of up to ${MOST_ENTRIES} entries, and that of S${long.id} has more. Take snapshots, or ask at an earlier moment.`;

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkHistory } from '../linearizability/index.ts';
 import { MUTANT_IDS } from '../raft/mutants.ts';
-import { entryNamed } from '../scenarios/library/index.ts';
+import { findLibraryScenario } from '../scenarios/library/index.ts';
 import { clientHistory } from '../sim/clients/history.ts';
 import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../sim/index.ts';
-import { LEVELS, needOf, withAllRules, worldAfter } from './index.ts';
-import { answer, found, relived } from './testing/asking.ts';
+import { BREAK_IT_LEVELS, getRuleNecessity, withAllRules, worldAfter } from './index.ts';
+import { checkQuery, findRun, replayFromStart } from './testing/asking.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
 test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed for', (rule) => {
-  const need = needOf(rule);
+  const need = getRuleNecessity(rule);
   const row = read('RULES.md')
     .split('\n')
     .find((line) => line.includes(`\`${rule}\``));
@@ -19,13 +19,13 @@ test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed f
     need.kind === 'search' ? `| ${need.property} | ${need.steps} |` : need.why,
   );
   if (need.kind !== 'search') {
-    expect(need.scenario === null ? read(`../${need.file}`) : entryNamed(need.scenario)!.text).toContain(rule);
+    expect(need.scenario === null ? read(`../${need.file}`) : findLibraryScenario(need.scenario)!.text).toContain(rule);
     return;
   }
   const { run, question, bounds } = need.inquiry;
-  const played = found(worldAfter(run), question, bounds);
+  const played = findRun(worldAfter(run), question, bounds);
   expect(played.steps).toHaveLength(need.steps);
-  const world = relived(played);
+  const world = replayFromStart(played);
   if (question.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
   else {
     const first = toArray(world.violations).find(({ check }) => checkOf(check).label === need.property);
@@ -33,13 +33,13 @@ test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed f
   }
 });
 
-test.each([...LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirectly'] as const)(
+test.each([...BREAK_IT_LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirectly'] as const)(
   '%s: with the rule on, the same search finds nothing',
   (rule) => {
-    const need = needOf(rule);
+    const need = getRuleNecessity(rule);
     if (need.kind !== 'search') throw new Error('A level needs a search.');
     const { run, question, bounds } = withAllRules(need.inquiry);
-    expect(answer(worldAfter(run), question, bounds).ending?.kind).toBe('none');
+    expect(checkQuery(worldAfter(run), question, bounds).ending?.kind).toBe('none');
   },
 );
 

@@ -1,24 +1,24 @@
 /** "Is this rule needed?" For every rule that can be switched off: the search that shows it, or why none does. */
-import { stands, writes } from '../explorer/claims/claim.ts';
-import type { Cue } from '../explorer/follow.ts';
-import type { Start } from '../explorer/start.ts';
+import { campaign, clientWrite } from '../explorer/claims/claim.ts';
+import type { ScriptedStep } from '../explorer/follow.ts';
+import type { InitialCluster } from '../explorer/start.ts';
 import type { MutantId } from '../raft/index.ts';
 import { type CheckId, checkOf } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { runFrom } from './starts.ts';
-import type { Bounds, Need, Question } from './types.ts';
+import type { ModelCheckBounds, RuleNecessity, ModelCheckQuery } from './types.ts';
 
 type Falls = CheckId | 'linearizability';
-type Within = Partial<Bounds> & Pick<Bounds, 'term'>;
+type Within = Partial<ModelCheckBounds> & Pick<ModelCheckBounds, 'term'>;
 
 /** Three new servers unless said. `after` must go the same way with all rules on. */
-interface From extends Partial<Start> {
+interface From extends Partial<InitialCluster> {
   readonly says?: string;
-  readonly after?: readonly Cue[];
+  readonly after?: readonly ScriptedStep[];
 }
 
 /** Made when it is asked for, since a start may have to be played. */
-type Row = (rule: MutantId) => Need;
+type Row = (rule: MutantId) => RuleNecessity;
 
 /** `steps`: of the shortest run; a test searches for each. */
 function breaks(
@@ -29,7 +29,7 @@ function breaks(
 ): Row {
   return (rule) => {
     const isRead = falls === 'linearizability';
-    const question: Question = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property: falls };
+    const question: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property: falls };
     const run = runFrom({ servers: 3, ...start, unsafe: [rule] }, after);
     const inquiry = { run, question, bounds: { ...ELECTIONS_ONLY, ...within, steps } };
     return { kind: 'search', inquiry, property: isRead ? 'Linearizability' : checkOf(falls).label, steps, from: says };
@@ -59,12 +59,12 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
       says: 'five servers; S2 has replaced S1 as leader, and an acknowledgement to S1 is still in flight',
       servers: 5,
       after: [
-        ...stands(1, 2, 3),
-        ...writes(1),
-        ...writes(1),
+        ...campaign(1, 2, 3),
+        ...clientWrite(1),
+        ...clientWrite(1),
         { do: 'request', flight: { from: 1, to: 3 }, answer: 'late' },
-        ...stands(2, 4, 5),
-        ...writes(2),
+        ...campaign(2, 4, 5),
+        ...clientWrite(2),
       ],
     },
   ),
@@ -102,7 +102,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     {
       says: 'four servers; S1 leads term 1 and S2 term 2',
       servers: 4,
-      after: [...stands(1, 2, 3), ...stands(2, 3, 4)],
+      after: [...campaign(1, 2, 3), ...campaign(2, 3, 4)],
     },
   ),
   countsRemovedLeader: breaks('commitRule', 6, { term: 2, writes: 1, changes: 1 }),
@@ -157,10 +157,10 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
   addsBehind: unsearched('progress', 'A new voter holds up every commit until it has the log.', 'added-behind'),
 };
 
-export const needOf = (rule: MutantId): Need => ROWS[rule](rule);
+export const getRuleNecessity = (rule: MutantId): RuleNecessity => ROWS[rule](rule);
 
 /** The levels of "Break it", from four steps to Figure 8. */
-export const LEVELS: readonly MutantId[] = [
+export const BREAK_IT_LEVELS: readonly MutantId[] = [
   'votesTwice',
   'halfIsEnough',
   'forgetsVote',

@@ -2,51 +2,51 @@
  * Which message of the simulator stands for which of a found run. Knowing the whole run, it drops at once what will never
  * arrive, and duplicates what will arrive twice.
  */
-import type { Flight } from '../explorer/choice.ts';
-import { inNoRound } from '../explorer/rounds.ts';
-import { readsOf } from '../raft/read-index.ts';
+import type { ModelMessage } from '../explorer/choice.ts';
+import { withoutRound } from '../explorer/rounds.ts';
+import { waitingReadsOf } from '../raft/read-index.ts';
 import { type MessageId, nodeOf, type SimEvent, type World } from '../sim/index.ts';
-import { choose } from './by-hand.ts';
-import { earlierFlight, flightIn } from './model.ts';
+import { applyManualCommand } from './by-hand.ts';
+import { toEarlierMessage, toModelMessage } from './model.ts';
 
 /** A run needs a message to arrive, or is sure to send it. */
-export interface Use {
-  readonly flight: Flight;
+export interface MessageUse {
+  readonly flight: ModelMessage;
   readonly arrives: boolean;
 }
 
-export interface Post {
-  holds(flight: Flight): boolean;
+export interface MessageMap {
+  holds(flight: ModelMessage): boolean;
   /** The event has sent these in the search. */
-  note(event: SimEvent, sent: readonly Flight[]): void;
-  deliver(flight: Flight, later: readonly Use[]): SimEvent;
-  dropNeedless(later: readonly Use[]): void;
+  note(event: SimEvent, sent: readonly ModelMessage[]): void;
+  deliver(flight: ModelMessage, later: readonly MessageUse[]): SimEvent;
+  dropNeedless(later: readonly MessageUse[]): void;
 }
 
 /** The simulator fills in what the search leaves open: values, and the numbers of requests. */
 const OPEN = ['command', 'data', 'request'];
-const labelOf = (flight: Flight): string =>
+const labelOf = (flight: ModelMessage): string =>
   JSON.stringify(flight, (key, value) => (OPEN.includes(key) ? undefined : value));
 
-export function createPost(world: World): Post {
+export function createMessageMap(world: World): MessageMap {
   const labels = new Map<MessageId, string>();
   for (const envelope of world.held) {
-    const flight = earlierFlight(envelope);
+    const flight = toEarlierMessage(envelope);
     if (flight !== null) labels.set(envelope.id, labelOf(flight));
   }
   const copiesOf = (label: string): MessageId[] =>
     world.held.map(({ id }) => id).filter((id) => labels.get(id) === label);
   /** RI-3: while a round for an earlier read is under way, that of the search's read has not begun. */
-  const isEarly = ({ from, message }: Flight): boolean =>
+  const isEarly = ({ from, message }: ModelMessage): boolean =>
     message.type === 'AppendEntriesRequest' &&
-    readsOf(nodeOf(world, from).server).some(({ round }) => round > (message.round ?? 0));
+    waitingReadsOf(nodeOf(world, from).server).some(({ round }) => round > (message.round ?? 0));
 
   return {
     holds: (flight) => copiesOf(labelOf(flight)).length > 0,
     note({ id }, sent) {
       for (const envelope of world.held) {
-        const flight = envelope.sentBy === id ? flightIn(envelope) : null;
-        const same = flight && sent.find((other) => labelOf(inNoRound(other)) === labelOf(inNoRound(flight)));
+        const flight = envelope.sentBy === id ? toModelMessage(envelope) : null;
+        const same = flight && sent.find((other) => labelOf(withoutRound(other)) === labelOf(withoutRound(flight)));
         if (same && !isEarly(flight)) labels.set(envelope.id, labelOf(same));
       }
     },
@@ -55,16 +55,16 @@ export function createPost(world: World): Post {
       const [message, ...others] = copiesOf(label).reverse();
       if (message === undefined) throw new Error(`The simulator has not sent what the search has: ${label}`);
       if (others.length === 0 && later.find((use) => labelOf(use.flight) === label)?.arrives) {
-        labels.set(choose(world, 'duplicate', { message }).firstSent, label);
+        labels.set(applyManualCommand(world, 'duplicate', { message }).firstSent, label);
       }
-      return choose(world, 'deliver', { message });
+      return applyManualCommand(world, 'deliver', { message });
     },
     dropNeedless(later) {
       const needed = later.filter(({ arrives }) => arrives).map(({ flight }) => labelOf(flight));
       for (const { id } of world.held.toReversed()) {
         const place = needed.indexOf(labels.get(id) ?? '');
         if (place >= 0) needed.splice(place, 1);
-        else choose(world, 'drop', { message: id });
+        else applyManualCommand(world, 'drop', { message: id });
       }
     },
   };

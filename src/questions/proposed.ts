@@ -3,12 +3,12 @@ import { lastIndex } from '../raft/index.ts';
 import { messagesInFlight, type World } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { boundsForLogs } from './logs/inquiry.ts';
-import type { Bounds, Question } from './types.ts';
+import type { ModelCheckBounds, ModelCheckQuery } from './types.ts';
 
 /** By the number of servers: each one more multiplies the steps that are possible. */
 const STEPS = [16, 16, 16, 14, 10, 9];
 
-export function boundsFor(world: World, question: Question): Bounds {
+export function defaultBoundsFor(world: World, question: ModelCheckQuery): ModelCheckBounds {
   const { nodes, dials } = world;
   const term = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
   const last = Math.max(...nodes.map(({ server }) => lastIndex(server.persistent.log)));
@@ -23,7 +23,7 @@ export function boundsFor(world: World, question: Question): Bounds {
     crashes: 1,
     snapshots: Number(dials.compactAfter > 0),
   };
-  const upTo = (highest = 0, index = 0): Bounds => ({
+  const upTo = (highest = 0, index = 0): ModelCheckBounds => ({
     ...usual,
     term: Math.max(usual.term, highest),
     writes: Math.min(steps, Math.max(usual.writes, index - last)),

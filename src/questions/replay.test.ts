@@ -1,32 +1,36 @@
 /** Random steps from the middle of random lives: the simulator must do each, and judge it as the search does. */
 import { expect, test } from 'vitest';
-import { restarts } from '../explorer/claims/claim.ts';
+import { restart } from '../explorer/claims/claim.ts';
 import { successors } from '../explorer/follow.ts';
-import { Space } from '../explorer/space.ts';
-import type { Taken } from '../explorer/types.ts';
+import { StateSpace } from '../explorer/space.ts';
+import type { ModelStep } from '../explorer/types.ts';
 import { MUTANT_IDS } from '../raft/mutants.ts';
-import { clientSwarm } from '../sim/client-swarm.ts';
-import { CHECKS, createWorld, digest, takeEvent, toArray, type World } from '../sim/index.ts';
-import { createDice, type Dice, swarm } from '../sim/swarm.ts';
+import { simulateClientRun } from '../sim/client-swarm.ts';
+import { CHECKS, createWorld, stateHash, takeEvent, toArray, type World } from '../sim/index.ts';
+import { createRandomSource, type RandomSource, simulateFaultRun } from '../sim/swarm.ts';
 import { cases } from '../testing/cases.ts';
-import { prepare, worldAfter } from './by-hand.ts';
-import { type Watched, watching } from './goals/watching.ts';
-import { modelOf } from './model.ts';
-import { replay } from './replay.ts';
+import { prepareWorld, worldAfter } from './by-hand.ts';
+import { type SafetyGhost, safetyObserver } from './goals/watching.ts';
+import { modelFromWorld } from './model.ts';
+import { replaySteps } from './replay.ts';
 import { runFrom } from './starts.ts';
-import { relived } from './testing/asking.ts';
+import { replayFromStart } from './testing/asking.ts';
 
-function someWorld(seed: number, dice: Dice): World {
+function someWorld(seed: number, dice: RandomSource): World {
   const unsafe = seed % 2 === 0 ? [MUTANT_IDS[dice(MUTANT_IDS.length - 1)]!] : [];
-  const { run } = (seed % 5 === 0 ? clientSwarm : swarm)(seed, { steps: 12, servers: 1 + dice(4), unsafe });
+  const { run } = (seed % 5 === 0 ? simulateClientRun : simulateFaultRun)(seed, {
+    steps: 12,
+    servers: 1 + dice(4),
+    unsafe,
+  });
   const world = createWorld(run);
   for (let events = dice(500); events > 0 && world.violations.length === 0; events--) takeEvent(world);
   return world;
 }
 
 /** Mostly messages that are answered, or no leader would get anywhere. */
-function someRun(space: Space<unknown>, dice: Dice): readonly Taken<Watched>[] {
-  const run: Taken<Watched>[] = [];
+function someRun(space: StateSpace<unknown>, dice: RandomSource): readonly ModelStep<SafetyGhost>[] {
+  const run: ModelStep<SafetyGhost>[] = [];
   for (let state = space.first; run.length < 40 && !run.at(-1)?.after.ghost.broken.length;) {
     const all = successors(space, state).filter(({ taken }) => taken.after !== taken.before);
     const kinds = [...new Set(all.map(({ taken }) => taken.choice.do))];
@@ -34,32 +38,32 @@ function someRun(space: Space<unknown>, dice: Dice): readonly Taken<Watched>[] {
     const kind = dice(1) === 0 && kinds.includes('request') ? 'request' : kinds[dice(kinds.length - 1)];
     const some = all.filter(({ taken }) => taken.choice.do === kind);
     const next = some[dice(some.length - 1)]!;
-    run.push(next.taken as Taken<Watched>);
+    run.push(next.taken as ModelStep<SafetyGhost>);
     state = next.state;
   }
   return run;
 }
 
 test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))('life %i', (seed) => {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const present = someWorld(seed, dice);
-  const before = digest(present);
-  const prepared = prepare(present);
+  const before = stateHash(present);
+  const prepared = prepareWorld(present);
   const extras = { flights: dice(2), snapshots: dice(2), changes: dice(2), transfers: dice(1), reads: dice(1) };
   const bounds = { steps: Infinity, term: Infinity, writes: 5, crashes: 3, ...extras };
   const properties = CHECKS.map(({ id }) => id);
   const way = (['any', 'readIndex', 'follower'] as const)[dice(2)]!;
-  const aim = { observer: watching(prepared.world, properties), goal: {}, seesCrashes: dice(1) === 0, way };
-  const run = someRun(new Space(modelOf(prepared.world, bounds, aim)), dice);
+  const aim = { observer: safetyObserver(prepared.world, properties), goal: {}, seesCrashes: dice(1) === 0, way };
+  const run = someRun(new StateSpace(modelFromWorld(prepared.world, bounds, aim)), dice);
 
   // `replay` compares the servers after every event.
-  const violations = toArray(relived(replay(prepared, run)).violations);
+  const violations = toArray(replayFromStart(replaySteps(prepared, run)).violations);
   const broken = properties.filter((id) => violations.some(({ check }) => check === id));
   expect((run.at(-1)?.after.ghost ?? aim.observer.first).broken).toEqual(broken);
-  expect(digest(present)).toBe(before);
+  expect(stateHash(present)).toBe(before);
 });
 
 test('what a broken restart leaves out is still on the disk, so a second one loses no more', () => {
-  const run = runFrom({ servers: 1, logs: ['1 1 1'], unsafe: ['losesTail'] }, [...restarts(1), ...restarts(1)]);
+  const run = runFrom({ servers: 1, logs: ['1 1 1'], unsafe: ['losesTail'] }, [...restart(1), ...restart(1)]);
   expect(worldAfter(run).nodes[0]!.server.persistent.log.length).toBe(2);
 });

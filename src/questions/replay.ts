@@ -1,29 +1,33 @@
 /** The steps of a search as commands of the simulator. They are carried out as they are made, and both must agree. */
-import { WRITE } from '../explorer/acts.ts';
-import type { Flight } from '../explorer/choice.ts';
-import { feed, isRepeated } from '../explorer/feed.ts';
+import { PLACEHOLDER_WRITE } from '../explorer/acts.ts';
+import type { ModelMessage } from '../explorer/choice.ts';
+import { stepServer, isRepeatedByHeartbeat } from '../explorer/feed.ts';
 import { HEARTBEAT } from '../explorer/rounds.ts';
-import type { Event, Taken } from '../explorer/types.ts';
+import type { ModelEvent, ModelStep } from '../explorer/types.ts';
 import { lastIndex, lastTerm, type Options, type Server } from '../raft/index.ts';
 import { clientHistory } from '../sim/clients/history.ts';
-import { MOST_CLIENTS } from '../sim/dials.ts';
+import { MAX_CLIENTS } from '../sim/dials.ts';
 import { type CommandArgs, forkWorld, type Moment, nodeOf, type SimEvent, type World } from '../sim/index.ts';
-import { choose, type Prepared } from './by-hand.ts';
-import { decisiveAmong } from './decisive.ts';
-import { createPost, type Post, type Use } from './post.ts';
-import { stepOf } from './says.ts';
-import type { Played, PlayedStep } from './types.ts';
+import { applyManualCommand, type PreparedWorld } from './by-hand.ts';
+import { findDecisiveStep } from './decisive.ts';
+import { createMessageMap, type MessageMap, type MessageUse } from './post.ts';
+import { describeStep } from './says.ts';
+import type { WitnessRun, WitnessStep } from './types.ts';
 
-export interface AtTheEnd {
+export interface FinalMessages {
   /** What is to be in flight still. */
-  readonly kept?: readonly Flight[];
+  readonly kept?: readonly ModelMessage[];
   /** Nothing else is. Otherwise what the last step sends stays, so that the run ends with what it is to show. */
   readonly only?: boolean;
 }
 
-export function replay(prepared: Prepared, run: readonly Taken[], { kept = [], only = false }: AtTheEnd = {}): Played {
+export function replaySteps(
+  prepared: PreparedWorld,
+  run: readonly ModelStep[],
+  { kept = [], only = false }: FinalMessages = {},
+): WitnessRun {
   const world = forkWorld(prepared.world);
-  const post = createPost(world);
+  const post = createMessageMap(world);
   /** By event, what is still to come. */
   const uses = run.flatMap((taken) => taken.events.map((event) => usesOf(event, taken, world.options)));
   uses.push(kept.map((flight) => ({ flight, arrives: true })));
@@ -31,7 +35,7 @@ export function replay(prepared: Prepared, run: readonly Taken[], { kept = [], o
   const prepare = world.run.commands.slice(prepared.commandsBefore);
   const start = momentIn(world);
   const events: SimEvent[][] = [];
-  const steps = run.map((taken): PlayedStep => {
+  const steps = run.map((taken): WitnessStep => {
     const first = world.nextCommand;
     events.push(
       taken.events.flatMap((event) => {
@@ -40,28 +44,30 @@ export function replay(prepared: Prepared, run: readonly Taken[], { kept = [], o
       }),
     );
     if (only || taken !== run.at(-1)) post.dropNeedless(uses.flat());
-    return { ...stepOf(taken, world.options), commands: world.run.commands.slice(first), end: momentIn(world) };
+    return { ...describeStep(taken, world.options), commands: world.run.commands.slice(first), end: momentIn(world) };
   });
-  return { run: world.run, prepare, start, steps, decisive: decisiveAmong(events) };
+  return { run: world.run, prepare, start, steps, decisive: findDecisiveStep(events) };
 }
 
 const momentIn = ({ events, now }: World): Moment => ({ events, now });
 
-function usesOf({ input, before }: Event, { choice }: Taken, options: Options): Use[] {
+function usesOf({ input, before }: ModelEvent, { choice }: ModelStep, options: Options): MessageUse[] {
   if (input === HEARTBEAT && 'flight' in choice) return [{ flight: choice.flight, arrives: false }];
-  const { server, sent } = feed(before.server, input, options);
-  const sure = sent.filter((flight) => !isRepeated(flight, server)).map((flight) => ({ flight, arrives: false }));
+  const { server, sent } = stepServer(before.server, input, options);
+  const sure = sent
+    .filter((flight) => !isRepeatedByHeartbeat(flight, server))
+    .map((flight) => ({ flight, arrives: false }));
   if (input.type !== 'message') return sure;
   return [{ flight: { from: input.from, to: server.id, message: input.message }, arrives: true }, ...sure];
 }
 
 /** A heartbeat that would only send again what is in flight. */
-const isNeedless = ({ input, before, after }: Event, { choice }: Taken, post: Post): boolean =>
+const isNeedless = ({ input, before, after }: ModelEvent, { choice }: ModelStep, post: MessageMap): boolean =>
   input === HEARTBEAT && before === after && 'flight' in choice && post.holds(choice.flight);
 
-function play(world: World, post: Post, event: Event, later: readonly Use[]): SimEvent {
+function play(world: World, post: MessageMap, event: ModelEvent, later: readonly MessageUse[]): SimEvent {
   const { input, before, after } = event;
-  const { sent, told } = feed(before.server, input, world.options);
+  const { sent, told } = stepServer(before.server, input, world.options);
   const played = commandFor(world, post, event, later);
   post.note(played, sent);
   const [found, simulated] = [after.server, nodeOf(world, after.server.id).server].map(outline);
@@ -69,7 +75,7 @@ function play(world: World, post: Post, event: Event, later: readonly Use[]): Si
   const reads = told.some(({ answer }) => answer.status === 'read');
   for (const { id, sentBy, body } of world.held.slice()) {
     const status = sentBy === played.id && body.type === 'ClientAnswer' ? body.answer.status : null;
-    if (status === 'applied' || (status === 'read' && reads)) choose(world, 'deliver', { message: id });
+    if (status === 'applied' || (status === 'read' && reads)) applyManualCommand(world, 'deliver', { message: id });
   }
   return played;
 }
@@ -78,37 +84,48 @@ const outline = ({ id, persistent: { currentTerm, votedFor, log }, volatile: { r
   JSON.stringify({ id, role: role.name, currentTerm, votedFor, commitIndex, last: [lastIndex(log), lastTerm(log)] });
 
 /** Returns the event in which the server takes the input. */
-function commandFor(world: World, post: Post, { input, before }: Event, later: readonly Use[]): SimEvent {
+function commandFor(
+  world: World,
+  post: MessageMap,
+  { input, before }: ModelEvent,
+  later: readonly MessageUse[],
+): SimEvent {
   const server = before.server.id;
   const ask = (name: 'write' | 'read', args: CommandArgs) =>
-    choose(world, 'deliver', { message: choose(world, name, { ...args, target: server }).firstSent });
+    applyManualCommand(world, 'deliver', {
+      message: applyManualCommand(world, name, { ...args, target: server }).firstSent,
+    });
   switch (input.type) {
     case 'message':
       return post.deliver({ from: input.from, to: server, message: input.message }, later);
     case 'timeout': {
-      if (input.timer !== 'election') return choose(world, input.timer, { server });
+      if (input.timer !== 'election') return applyManualCommand(world, input.timer, { server });
       const checks = before.server.volatile.role.name === 'leader' && world.options.checkQuorum === true;
-      return choose(world, checks ? 'checkQuorum' : 'timeout', { server });
+      return applyManualCommand(world, checks ? 'checkQuorum' : 'timeout', { server });
     }
     case 'clientRequest':
-      return ask('write', { ...WRITE, value: freshValue(world) });
+      return ask('write', { ...PLACEHOLDER_WRITE, value: freshValue(world) });
     case 'read':
       // A new client has seen nothing that could protect it (RI-6).
       return ask('read', {
-        key: WRITE.key,
+        key: PLACEHOLDER_WRITE.key,
         way: input.way,
-        client: Math.min(world.clients.all.length + 1, MOST_CLIENTS),
+        client: Math.min(world.clients.all.length + 1, MAX_CLIENTS),
       });
     case 'transfer':
-      return choose(world, 'transfer', { server, to: input.to });
+      return applyManualCommand(world, 'transfer', { server, to: input.to });
     case 'changeMembers':
-      return choose(world, 'changeMembers', { voters: input.voters, learners: input.learners, leader: server });
+      return applyManualCommand(world, 'changeMembers', {
+        voters: input.voters,
+        learners: input.learners,
+        leader: server,
+      });
     case 'compact':
     case 'crash':
-      return choose(world, input.type, { server });
+      return applyManualCommand(world, input.type, { server });
     default:
-      if (!before.down) choose(world, 'crash', { server });
-      return choose(world, 'restart', { server });
+      if (!before.down) applyManualCommand(world, 'crash', { server });
+      return applyManualCommand(world, 'restart', { server });
   }
 }
 
@@ -117,5 +134,5 @@ const VALUES = [...'123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXY
 
 function freshValue(world: World): string {
   const written = new Set(clientHistory(world).recorded.map((operation) => operation.op === 'put' && operation.value));
-  return VALUES.find((value) => !written.has(value)) ?? WRITE.value;
+  return VALUES.find((value) => !written.has(value)) ?? PLACEHOLDER_WRITE.value;
 }

@@ -1,17 +1,17 @@
 /** Fills in what a question leaves open, and notes the facts about the start that its answer could be misread without. */
-import { isUpToDate, leads } from '../explorer/facts.ts';
+import { isUpToDate, isLeading } from '../explorer/facts.ts';
 import { configurationOf, isMajority } from '../raft/configuration.ts';
 import type { Index, ServerId, Term } from '../raft/index.ts';
-import { listed } from '../sim/english.ts';
+import { formatList } from '../sim/english.ts';
 import { isCommitted, type World } from '../sim/index.ts';
 import { defaultTermAt, entriesAt, termsAt } from './goals/entry-lookup.ts';
-import type { ElectionQuestion, EntryQuestion, Question, Search, VoteQuestion } from './types.ts';
+import type { ElectionQuery, EntryQuery, ModelCheckQuery, ModelCheck, VoteQuery } from './types.ts';
 import { entryText } from './words.ts';
 
-export type Resolved = Pick<Search, 'question' | 'notes'>;
+export type ResolvedQuery = Pick<ModelCheck, 'question' | 'notes'>;
 
 /** Throws `Unaskable`. */
-export function resolveQuestion(world: World, question: Question): Resolved {
+export function resolveQuery(world: World, question: ModelCheckQuery): ResolvedQuery {
   switch (question.kind) {
     case 'entryLost':
     case 'entryOverwritten':
@@ -34,7 +34,7 @@ export function resolveQuestion(world: World, question: Question): Resolved {
   }
 }
 
-function resolveEntry(world: World, question: Question & EntryQuestion): Resolved {
+function resolveEntry(world: World, question: ModelCheckQuery & EntryQuery): ResolvedQuery {
   const { kind, index, server, term: given, ...modifiers } = question;
   const held = entriesAt(world, index);
   if (given === undefined && held.length === 0 && (kind === 'entryCommitted' || kind === 'entryApplied')) {
@@ -57,15 +57,15 @@ function otherEntryNotes(world: World, index: Index, term: Term): string[] {
   const others = termsAt(world, index).flatMap((other) => (other === term ? [] : `term ${other}`));
   if (others.length === 0) return [];
   return [
-    `The logs differ at index ${index}. The answer is about the entry of term ${term}, not ${listed(others, 'or')}.`,
+    `The logs differ at index ${index}. The answer is about the entry of term ${term}, not ${formatList(others, 'or')}.`,
   ];
 }
 
-function resolveElection(world: World, question: Question & ElectionQuestion): Resolved {
+function resolveElection(world: World, question: ModelCheckQuery & ElectionQuery): ResolvedQuery {
   const { server, lacking, down = [] } = question;
   const node = world.nodes[server - 1];
   const notes: string[] = [];
-  if (node?.status === 'up' && leads(node.server)) {
+  if (node?.status === 'up' && isLeading(node.server)) {
     notes.push(
       `S${server} is the leader of term ${node.durable.currentTerm} at the start. Only a new election counts.`,
     );
@@ -81,7 +81,7 @@ function resolveElection(world: World, question: Question & ElectionQuestion): R
   return { question: { ...question, lackingTerm }, notes: [...otherEntryNotes(world, lacking, lackingTerm), ...notes] };
 }
 
-const voteNotes = (world: World, { server, candidate }: VoteQuestion): readonly string[] =>
+const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly string[] =>
   isBehind(world, candidate, server) ? [restrictionNote(`keeps S${server} from voting for S${candidate}`)] : [];
 
 /** Whether the voter would reject the candidate because of its log. With a rule off, this is not claimed. */

@@ -1,19 +1,19 @@
 /** A step of a search in one sentence. */
-import type { Act, Arrive, Flight, Request } from '../explorer/choice.ts';
-import { answers, feed } from '../explorer/feed.ts';
-import type { Event, Taken } from '../explorer/types.ts';
+import type { ServerChoice, DeliverChoice, ModelMessage, RequestChoice } from '../explorer/choice.ts';
+import { isResponseTo, stepServer } from '../explorer/feed.ts';
+import type { ModelEvent, ModelStep } from '../explorer/types.ts';
 import { lastIndex, type Options } from '../raft/index.ts';
 import { serverNames } from '../sim/english.ts';
 import { messageKind, messageName, shortMessageName } from '../sim/index.ts';
-import { differencesOf, entriesText } from './differences.ts';
-import type { Step } from './types.ts';
+import { serverDifferences, entriesText } from './differences.ts';
+import type { DescribedStep } from './types.ts';
 
-export const stepOf = (taken: Taken, options: Options): Step => ({
+export const describeStep = (taken: ModelStep, options: Options): DescribedStep => ({
   choice: taken.choice,
   says: sentenceOf(taken, options),
 });
 
-function sentenceOf({ choice, events }: Taken, options: Options): string {
+function sentenceOf({ choice, events }: ModelStep, options: Options): string {
   switch (choice.do) {
     case 'transfer':
       return `S${choice.server} is asked to hand over to S${choice.to}`;
@@ -36,7 +36,7 @@ function sentenceOf({ choice, events }: Taken, options: Options): string {
   }
 }
 
-function act({ do: name, server }: Act, event: Event, options: Options): string {
+function act({ do: name, server }: ServerChoice, event: ModelEvent, options: Options): string {
   const { before, after } = event;
   const { log } = after.server.persistent;
   const effect = effectOf(event, options);
@@ -65,7 +65,11 @@ function act({ do: name, server }: Act, event: Event, options: Options): string 
 
 const FATES = { arrives: '', lost: '; its answer is lost', late: '; its answer is delayed' } as const;
 
-function exchange(choice: Request | Arrive, [arrival, heard]: readonly Event[], options: Options): string {
+function exchange(
+  choice: RequestChoice | DeliverChoice,
+  [arrival, heard]: readonly ModelEvent[],
+  options: Options,
+): string {
   const { flight } = choice;
   const effect = heard && effectOf(heard, options);
   const end = `${effect ? `, so S${flight.from} ${effect}` : ''}${FATES[choice.answer]}`;
@@ -75,9 +79,9 @@ function exchange(choice: Request | Arrive, [arrival, heard]: readonly Event[], 
 }
 
 /** `late`: what to call a message that was in flight. */
-function reception(arrival: Event, late: string | null, flight: Flight, options: Options): string {
+function reception(arrival: ModelEvent, late: string | null, flight: ModelMessage, options: Options): string {
   const { before, input } = arrival;
-  const answer = feed(before.server, input, options).sent.find((sent) => answers(sent, input))?.message;
+  const answer = stepServer(before.server, input, options).sent.find((sent) => isResponseTo(sent, input))?.message;
   const effect = effectOf(arrival, options);
   const name = late ?? shortMessageName(sortOf(flight));
   if (answer !== undefined && 'voteGranted' in answer && answer.voteGranted) {
@@ -88,16 +92,16 @@ function reception(arrival: Event, late: string | null, flight: Flight, options:
   return `${refuses ? 'refuses' : 'gets'} ${name}${effect ? ` ${refuses ? 'but' : 'and'} ${effect}` : ''}`;
 }
 
-function effectOf({ before, after, input }: Event, options: Options): string | undefined {
-  if (feed(before.server, input, options).told.some(({ answer }) => answer.status === 'read'))
+function effectOf({ before, after, input }: ModelEvent, options: Options): string | undefined {
+  if (stepServer(before.server, input, options).told.some(({ answer }) => answer.status === 'read'))
     return 'answers the read';
-  return differencesOf(before.server, after.server)[0]?.does;
+  return serverDifferences(before.server, after.server)[0]?.does;
 }
 
-const sortOf = ({ from, to, message }: Flight) => ({ from, to, kind: messageKind({ body: message }) });
+const sortOf = ({ from, to, message }: ModelMessage) => ({ from, to, kind: messageKind({ body: message }) });
 
 /** Enough to tell it from others between the same servers. */
-function contentOf({ message }: Flight): string {
+function contentOf({ message }: ModelMessage): string {
   if (message.type !== 'AppendEntriesRequest' || message.entries.length === 0) return `term ${message.term}`;
   return `term ${message.term}, ${entriesText(message.prevLogIndex + 1, message.prevLogIndex + message.entries.length)}`;
 }

@@ -1,15 +1,15 @@
 /** Each kind of question: a run that is found shows it in the simulator, and what cannot be judged is refused. */
 import { describe, expect, test } from 'vitest';
-import { brings, stands, writes } from '../explorer/claims/claim.ts';
+import { replicate, campaign, clientWrite } from '../explorer/claims/claim.ts';
 import { CLAIMS, type ClaimId } from '../explorer/claims/index.ts';
 import { checkHistory } from '../linearizability/index.ts';
 import { termAt } from '../raft/index.ts';
-import { expectationNamed } from '../scenarios/expectations/index.ts';
+import { findExpectation } from '../scenarios/expectations/index.ts';
 import { clientHistory } from '../sim/clients/history.ts';
-import { conditionNamed, type ConditionName } from '../sim/conditions/index.ts';
+import { findCondition, type ConditionName } from '../sim/conditions/index.ts';
 import { parseCondition } from '../sim/conditions/parse.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   type CheckId,
   type CommandArgs,
@@ -22,21 +22,21 @@ import {
   type World,
 } from '../sim/index.ts';
 import {
-  type Bounds,
-  boundsFor,
-  type Choice,
-  claimInquiry,
-  logsInquiry,
-  openSearch,
+  type ModelCheckBounds,
+  defaultBoundsFor,
+  type ModelChoice,
+  problemForClaim,
+  problemForLogs,
+  startModelCheck,
   playSteps,
-  type Question,
-  walk,
-  whatNext,
+  type ModelCheckQuery,
+  walkSteps,
+  listNextOutcomes,
   worldAfter,
 } from './index.ts';
-import { LOOKS_AT } from './judged.ts';
+import { SUPPORTED_CONDITIONS } from './judged.ts';
 import { runFrom } from './starts.ts';
-import { answer, found, relived } from './testing/asking.ts';
+import { checkQuery, findRun, replayFromStart } from './testing/asking.ts';
 
 /** A second into a run whose clock runs: a leader has committed its first entry. */
 function running(preset: PresetId = 'paper', servers = 3): World {
@@ -47,7 +47,7 @@ function running(preset: PresetId = 'paper', servers = 3): World {
 const withLogs = (...logs: string[]) => worldAfter(runFrom({ servers: logs.length, logs }));
 const logsIn = ({ nodes }: World) =>
   nodes.map(({ durable: { log } }) => log.entries.slice(0, log.length).map(({ term }) => term));
-const endingOf = (...asked: Parameters<typeof answer>) => answer(...asked).ending?.kind;
+const endingOf = (...asked: Parameters<typeof checkQuery>) => checkQuery(...asked).ending?.kind;
 
 function condition(name: ConditionName, args: CommandArgs = {}) {
   const parsed = parseCondition({ name, args });
@@ -59,42 +59,42 @@ describe('entries and elections', () => {
   const figure8 = withLogs('1 2', '1 2', '1 3');
 
   test('an old entry on a majority can be lost, and the one before it cannot', () => {
-    const { nodes } = relived(found(figure8, { kind: 'entryLost', index: 2 }));
+    const { nodes } = replayFromStart(findRun(figure8, { kind: 'entryLost', index: 2 }));
     const { persistent, volatile } = nodes[2]!.server;
     expect([termAt(persistent.log, 2), volatile.commitIndex]).toEqual([3, 3]);
     expect(endingOf(figure8, { kind: 'entryLost', index: 1 }, { steps: 8 })).toBe('none');
   });
 
   test('only the server that is named counts as the winner', () => {
-    expect(newestLeader(relived(found(withLogs('', '', ''), { kind: 'wins', server: 3 })))?.id).toBe(3);
-    expect(found(figure8, { kind: 'wins', server: 3, lacking: 2 }).decisive).toMatchObject({ step: 1, rule: 'RV-3' });
+    expect(newestLeader(replayFromStart(findRun(withLogs('', '', ''), { kind: 'wins', server: 3 })))?.id).toBe(3);
+    expect(findRun(figure8, { kind: 'wins', server: 3, lacking: 2 }).decisive).toMatchObject({ step: 1, rule: 'RV-3' });
     const behind = withLogs('1 1', '1 1', '1');
     expect(endingOf(behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
-    expect(logsIn(relived(found(behind, { kind: 'wins', server: 3 })))[2]).toEqual([1, 1]);
+    expect(logsIn(replayFromStart(findRun(behind, { kind: 'wins', server: 3 })))[2]).toEqual([1, 1]);
   });
 
   test('a committed entry is lost only with a rule off', () => {
-    const world = worldAfter(runFrom({ servers: 3 }, [...stands(1, 2), ...writes(1), ...brings(1, 2)]));
+    const world = worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
     expect(endingOf(world, { kind: 'committedLost' }, { term: 2 })).toBe('none');
-    act(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
+    executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(
-      logsIn(relived(found(world, { kind: 'committedLost' }, { term: 2 }))).filter(([term]) => term === 2),
+      logsIn(replayFromStart(findRun(world, { kind: 'committedLost' }, { term: 2 }))).filter(([term]) => term === 2),
     ).toHaveLength(2);
   });
 
   test('a request for a vote that was lost before the start is not sent again', () => {
     const world = withLogs('', '', '');
-    act(world, 'timeout', { server: 1 });
-    expect(found(world, { kind: 'wins', server: 1 }, { term: 1 }).steps).toHaveLength(1);
-    for (const { id } of world.held) act(world, 'drop', { message: id });
+    executeCommand(world, 'timeout', { server: 1 });
+    expect(findRun(world, { kind: 'wins', server: 1 }, { term: 1 }).steps).toHaveLength(1);
+    for (const { id } of world.held) executeCommand(world, 'drop', { message: id });
     expect(endingOf(world, { kind: 'wins', server: 1 }, { term: 1 })).toBe('none');
   });
 
   test('a server that is down and cut off comes back without a crash to spare', () => {
     const world = running();
-    act(world, 'crash', { server: 2 });
-    act(world, 'partition', { sides: [[2], [1, 3]] });
-    expect(newestLeader(relived(found(world, { kind: 'wins', server: 2 }, { crashes: 0 })))?.id).toBe(2);
+    executeCommand(world, 'crash', { server: 2 });
+    executeCommand(world, 'partition', { sides: [[2], [1, 3]] });
+    expect(newestLeader(replayFromStart(findRun(world, { kind: 'wins', server: 2 }, { crashes: 0 })))?.id).toBe(2);
   });
 });
 
@@ -114,18 +114,18 @@ describe('conditions', () => {
     violation: () => worldAfter(runFrom({ servers: 3, unsafe: ['votesTwice'] })),
   };
 
-  test.each(Object.keys(LOOKS_AT) as ConditionName[])('%s comes true in the last step', (name) => {
+  test.each(Object.keys(SUPPORTED_CONDITIONS) as ConditionName[])('%s comes true in the last step', (name) => {
     const asked = condition(name, ARGS[name]);
     let holds = false;
-    relived(found((WORLDS[name] ?? running)(), { kind: 'condition', condition: asked }), (world, event) => {
-      holds ||= conditionNamed(name)!.holds(world, event, asked.args);
+    replayFromStart(findRun((WORLDS[name] ?? running)(), { kind: 'condition', condition: asked }), (world, event) => {
+      holds ||= findCondition(name)!.holds(world, event, asked.args);
     });
     expect(holds).toBe(true);
   });
 
   test('runs in which another one comes true can be left out', () => {
     const behind = withLogs('1', '1', '');
-    const played = found(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
+    const played = findRun(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
     expect(played.steps[1]!.says).toContain('so S2 leads');
     const without = condition('messageArrives', { kind: 'append', server: 3 });
     expect(endingOf(behind, { kind: 'wins', server: 3, without }, { steps: 8 })).toBe('none');
@@ -141,21 +141,21 @@ test.each([
   [{ leader: null }, false],
   [{ log: { S2: '1' } }, true],
 ])('the expectation %j, negated: %s', (expected, not) => {
-  const world = relived(found(running(), { kind: 'expect', expect: expected, not }));
+  const world = replayFromStart(findRun(running(), { kind: 'expect', expect: expected, not }));
   const problems = Object.entries(expected).map(([name, value]) =>
-    expectationNamed(name)!.check({ world } as History, value as never),
+    findExpectation(name)!.check({ world } as History, value as never),
   );
   expect(problems.join('') !== '').toBe(not);
 });
 
 describe('reads', () => {
   test.each(['any', 'leader'] as const)('a read from the store of %s can be stale', (way) => {
-    const world = relived(found(running(), { kind: 'staleRead', way }));
+    const world = replayFromStart(findRun(running(), { kind: 'staleRead', way }));
     expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
   });
 
   test.each(['readIndex', 'follower'] as const)('a read by %s cannot, however long the run', (way) => {
-    const { ending } = answer(running(), { kind: 'staleRead', way }, { steps: Infinity, term: 2, crashes: 0 });
+    const { ending } = checkQuery(running(), { kind: 'staleRead', way }, { steps: Infinity, term: 2, crashes: 0 });
     expect(ending).toEqual({ kind: 'none', exhausted: true });
   });
 });
@@ -170,14 +170,17 @@ test.each([
   ],
 ])('the logs %s come about', (text, shortest) => {
   const logs = text.split(', ').map((log) => log.split(' ').map(Number));
-  const { run, question, bounds } = logsInquiry(logs);
-  const opened = openSearch(worldAfter(run), question, bounds, shortest ? {} : { mostStates: 1 });
+  const { run, question, bounds } = problemForLogs(logs);
+  const opened = startModelCheck(worldAfter(run), question, bounds, shortest ? {} : { mostStates: 1 });
   const ending = opened.ok ? opened.search.advance(Infinity).ending : null;
-  expect(ending?.kind === 'found' && [logsIn(relived(ending.found)), ending.shortest]).toEqual([logs, shortest]);
+  expect(ending?.kind === 'found' && [logsIn(replayFromStart(ending.found)), ending.shortest]).toEqual([
+    logs,
+    shortest,
+  ]);
 });
 
 test.each(Object.keys(CLAIMS) as ClaimId[])('the claim %s fares in the simulator as in its test', (id) => {
-  const { run, question, bounds, holds } = claimInquiry(id);
+  const { run, question, bounds, holds } = problemForClaim(id);
   const within = holds === 'can' ? bounds : { ...bounds, steps: 4 };
   expect(endingOf(worldAfter(run), question, within)).toBe(holds === 'can' ? 'found' : 'none');
 });
@@ -185,9 +188,9 @@ test.each(Object.keys(CLAIMS) as ClaimId[])('the claim %s fares in the simulator
 test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
   const world = worldAfter(runFrom({ servers: 3, logs: ['1', '2', ''], unsafe: ['commitsByCount'] }));
   const shortest = (property: CheckId | 'any') => {
-    const question: Question = { kind: 'breaks', property };
-    const played = found(world, question, { ...boundsFor(world, question), term: 4, writes: 0, steps: 14 });
-    return [...new Set(toArray(relived(played).violations).map(({ check }) => check))];
+    const question: ModelCheckQuery = { kind: 'breaks', property };
+    const played = findRun(world, question, { ...defaultBoundsFor(world, question), term: 4, writes: 0, steps: 14 });
+    return [...new Set(toArray(replayFromStart(played).violations).map(({ check }) => check))];
   };
   expect(shortest('any')).toEqual(['commitRule']);
   expect(shortest('commitRule')).toEqual(['commitRule']);
@@ -196,11 +199,14 @@ test('State Machine Safety takes a longer run than the commit rule: two differen
 
 test('whoever follows the hints is there after the shortest number of steps', () => {
   const world = worldAfter(runFrom({ servers: 3, unsafe: ['countsLateVotes'] }));
-  const question: Question = { kind: 'breaks', property: 'any' };
-  const bounds = { ...boundsFor(world, question), flights: 1 };
-  const after: Choice[] = [{ do: 'timeout', server: 3 }];
+  const question: ModelCheckQuery = { kind: 'breaks', property: 'any' };
+  const bounds = { ...defaultBoundsFor(world, question), flights: 1 };
+  const after: ModelChoice[] = [{ do: 'timeout', server: 3 }];
   for (;;) {
-    const [walked, opened] = [walk(world, question, bounds, after), openSearch(world, question, bounds, { after })];
+    const [walked, opened] = [
+      walkSteps(world, question, bounds, after),
+      startModelCheck(world, question, bounds, { after }),
+    ];
     if (!walked.ok || !opened.ok) throw new Error('A hint cannot be followed.');
     if (walked.walk.shows) break;
     const { next } = walked.walk;
@@ -214,32 +220,32 @@ test('whoever follows the hints is there after the shortest number of steps', ()
 
 test('what could come next is grouped by what differs, and can be played', () => {
   const world = withLogs('1', '1', '');
-  const next = whatNext(world);
+  const next = listNextOutcomes(world);
   const leading = next.ok ? next.prospects.filter(({ about }) => about === 'leader') : [];
   expect(leading.map(({ differs, runs }) => `${differs}: ${runs}`)).toEqual([
     'S1 leads term 2: 2',
     'S2 leads term 2: 2',
   ]);
   const choices = leading[1]!.steps.map(({ choice }) => choice);
-  expect(newestLeader(relived(playSteps(world, choices)))?.id).toBe(2);
+  expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
 });
 
 test('a leader that is down runs again, and has no leadership to lose', () => {
-  const world = worldAfter(runFrom({ servers: 3 }, stands(1, 2)));
-  act(world, 'crash', { server: 1 });
-  const next = whatNext(world);
+  const world = worldAfter(runFrom({ servers: 3 }, campaign(1, 2)));
+  executeCommand(world, 'crash', { server: 1 });
+  const next = listNextOutcomes(world);
   const ofS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ differs }) => differs) : [];
   expect(ofS1).toEqual(['S1 runs again', 'S1 stands for term 2']);
 });
 
 test('what a search takes for granted about its start is said', () => {
   const world = running();
-  act(world, 'setDial', { dial: 'diskLatency', value: 5000 });
-  const opened = openSearch(world, { kind: 'committedLost' }, boundsFor(world, { kind: 'committedLost' }));
+  executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
+  const opened = startModelCheck(world, { kind: 'committedLost' }, defaultBoundsFor(world, { kind: 'committedLost' }));
   expect(opened.ok && opened.search.assumes).toEqual([expect.stringContaining('Disks finish their writes first')]);
 });
 
-test.each<[string, Question, Partial<Bounds>?, World?]>([
+test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
   ['No server holds an entry 9', { kind: 'entryLost', index: 9 }],
   ['that of term 1 or 2', { kind: 'entryLost', index: 1 }, {}, withLogs('1', '2', '')],
   ['There is no S4', { kind: 'wins', server: 4 }],
@@ -252,5 +258,5 @@ test.each<[string, Question, Partial<Bounds>?, World?]>([
   ['Steps must be a whole number', { kind: 'committedLost' }, { steps: 1.5 }],
   ['up to 9 servers', { kind: 'committedLost' }, {}, running('paper', 10)],
 ])('refused: %s', (problem, question, bounds = {}, world = running()) => {
-  expect(() => answer(world, question, bounds)).toThrow(problem);
+  expect(() => checkQuery(world, question, bounds)).toThrow(problem);
 });

@@ -1,18 +1,18 @@
 /** Questions that bring their own start, as a run that the page can open. */
-import { type ClaimId, claimNamed } from '../explorer/claims/index.ts';
+import { type ClaimId, getClaim } from '../explorer/claims/index.ts';
 import type { Claim } from '../explorer/claims/claim.ts';
-import { type Cue, followAll } from '../explorer/follow.ts';
+import { type ScriptedStep, followWholeScript } from '../explorer/follow.ts';
 import { NO_GHOST } from '../explorer/known.ts';
-import { Space } from '../explorer/space.ts';
-import { clusterOf, optionsOf, type Start } from '../explorer/start.ts';
+import { StateSpace } from '../explorer/space.ts';
+import { createInitialCluster, initialOptions, type InitialCluster } from '../explorer/start.ts';
 import { defaultRun, type Run } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
-import { prepare, worldAfter } from './by-hand.ts';
-import { modelOf } from './model.ts';
-import { replay } from './replay.ts';
-import type { Bounds, Inquiry } from './types.ts';
+import { prepareWorld, worldAfter } from './by-hand.ts';
+import { modelFromWorld } from './model.ts';
+import { replaySteps } from './replay.ts';
+import type { ModelCheckBounds, ModelCheckProblem } from './types.ts';
 
-const ANYTHING: Bounds = {
+const ANYTHING: ModelCheckBounds = {
   ...ELECTIONS_ONLY,
   term: Infinity,
   writes: Infinity,
@@ -22,11 +22,11 @@ const ANYTHING: Bounds = {
 };
 
 /** Under the manual clock. What the steps `after` have sent and may still arrive stays in flight. */
-export function runFrom(start: Start, after: readonly Cue[] = []): Run {
-  const { noop, fastBacktrack, maxEntries, snapshotParts } = optionsOf(start);
+export function runFrom(start: InitialCluster, after: readonly ScriptedStep[] = []): Run {
+  const { noop, fastBacktrack, maxEntries, snapshotParts } = initialOptions(start);
   const { servers, unsafe, logs } = start;
   const usual = defaultRun(1, servers);
-  const initial = clusterOf(start).servers.map(({ id, persistent: { currentTerm, votedFor, log } }) => {
+  const initial = createInitialCluster(start).servers.map(({ id, persistent: { currentTerm, votedFor, log } }) => {
     return { id, currentTerm, votedFor, log: log.entries.map(({ term }) => term) };
   });
   const options = {
@@ -39,29 +39,31 @@ export function runFrom(start: Start, after: readonly Cue[] = []): Run {
   };
   const begun: Run = { ...usual, clock: 'manual', options, ...(logs && { initial }) };
   if (after.length === 0) return begun;
-  const prepared = prepare(worldAfter(begun));
-  const space = new Space(modelOf(prepared.world, ANYTHING, { observer: NO_GHOST, goal: {}, seesMessages: true }));
-  const { run, state } = followAll(space, after);
+  const prepared = prepareWorld(worldAfter(begun));
+  const space = new StateSpace(
+    modelFromWorld(prepared.world, ANYTHING, { observer: NO_GHOST, goal: {}, seesMessages: true }),
+  );
+  const { run, state } = followWholeScript(space, after);
   const { nodes, flights } = space.cluster(state);
-  return replay(prepared, run, { kept: [...flights, ...nodes.flatMap(({ outbox }) => outbox)], only: true }).run;
+  return replaySteps(prepared, run, { kept: [...flights, ...nodes.flatMap(({ outbox }) => outbox)], only: true }).run;
 }
 
 /** Three servers, three terms, two entries, two messages in flight, all rules on: every run, however long. */
-export const SMALL_CLUSTER: Inquiry = {
+export const SMALL_CLUSTER_PROBLEM: ModelCheckProblem = {
   run: runFrom({ servers: 3 }),
   question: { kind: 'breaks', property: 'any' },
   bounds: { ...ELECTIONS_ONLY, term: 3, writes: 2, flights: 2 },
 };
 
-export function claimInquiry(id: ClaimId): Inquiry & Pick<Claim, 'says' | 'holds'> {
-  const { says, holds, start, after, bounds } = claimNamed(id);
+export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 'says' | 'holds'> {
+  const { says, holds, start, after, bounds } = getClaim(id);
   const { term, steps = Infinity, flights = 0, entries } = bounds;
   const within = { ...ELECTIONS_ONLY, term, steps, flights, writes: entries === 0 ? 0 : Infinity, crashes: Infinity };
   return { says, holds, run: runFrom(start, after), question: { kind: 'claim', claim: id }, bounds: within };
 }
 
 /** The same start and question in Raft as published. */
-export function withAllRules(inquiry: Inquiry): Inquiry {
+export function withAllRules(inquiry: ModelCheckProblem): ModelCheckProblem {
   const { unsafe: _unsafe, ...options } = inquiry.run.options;
   return { ...inquiry, run: { ...inquiry.run, options } };
 }

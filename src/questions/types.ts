@@ -1,14 +1,14 @@
 /** Questions about all runs, and their answers. All but `Search` is plain data that can be posted to and from a worker. */
-import type { Choice } from '../explorer/choice.ts';
+import type { ModelChoice } from '../explorer/choice.ts';
 import type { ClaimId } from '../explorer/claims/index.ts';
 import type { Index, RuleId, ServerId, Term } from '../raft/index.ts';
-import type { WayId } from '../sim/clients/ways.ts';
+import type { ReadModeId } from '../sim/clients/ways.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
 import type { CheckId, EventId, Moment, Run, RunCommand } from '../sim/index.ts';
 
-export type { Choice };
+export type { ModelChoice };
 
-export type Question = Sought & {
+export type ModelCheckQuery = QueryGoal & {
   /** Only runs in which this condition does not come true count. */
   readonly without?: NamedCondition;
   /** These servers crash before the first step and stay down. */
@@ -16,7 +16,7 @@ export type Question = Sought & {
 };
 
 /** A question about one specific entry. Another entry at the same index does not answer it. */
-export interface EntryQuestion {
+export interface EntryQuery {
   readonly kind: 'entryLost' | 'entryOverwritten' | 'entryCommitted' | 'entryApplied';
   readonly index: Index;
   /** Identifies the entry where the logs differ at `index`. */
@@ -26,7 +26,7 @@ export interface EntryQuestion {
 }
 
 /** The server wins an election after the start. */
-export interface ElectionQuestion {
+export interface ElectionQuery {
   readonly kind: 'wins';
   readonly server: ServerId;
   /** The term that it wins. */
@@ -39,22 +39,22 @@ export interface ElectionQuestion {
   readonly lackingTerm?: Term;
 }
 
-export interface VoteQuestion {
+export interface VoteQuery {
   readonly kind: 'votes';
   readonly server: ServerId;
   readonly candidate: ServerId;
   readonly term?: Term;
 }
 
-export type Sought =
-  | EntryQuestion
+export type QueryGoal =
+  | EntryQuery
   /** The same for any entry that is committed, now or later. */
   | { readonly kind: 'committedLost' | 'committedOverwritten' }
-  | ElectionQuestion
-  | VoteQuestion
+  | ElectionQuery
+  | VoteQuery
   | { readonly kind: 'breaks'; readonly property: CheckId | 'any' }
   /** A read misses a write that was answered before the read began. It goes the clients' usual way unless said. */
-  | { readonly kind: 'staleRead'; readonly way?: WayId }
+  | { readonly kind: 'staleRead'; readonly way?: ReadModeId }
   /** A condition of "Run until". */
   | { readonly kind: 'condition'; readonly condition: NamedCondition }
   /** All of an `expect` of a scenario file holds at once; with `not`, some of it fails. */
@@ -65,7 +65,7 @@ export type Sought =
   | { readonly kind: 'claim'; readonly claim: ClaimId };
 
 /** How far a search goes, counted from its start. `steps`, `writes` and `crashes` may be Infinity. */
-export interface Bounds {
+export interface ModelCheckBounds {
   readonly steps: number;
   /** The highest term that anybody may begin. */
   readonly term: Term;
@@ -81,24 +81,24 @@ export interface Bounds {
 }
 
 /** A question with a start of its own: the moment after the last command of `run`. */
-export interface Inquiry {
+export interface ModelCheckProblem {
   readonly run: Run;
-  readonly question: Question;
-  readonly bounds: Bounds;
+  readonly question: ModelCheckQuery;
+  readonly bounds: ModelCheckBounds;
 }
 
-export interface Search {
+export interface ModelCheck {
   /** The question with its open details filled in from the start, such as the term of an entry. */
-  readonly question: Question;
+  readonly question: ModelCheckQuery;
   /** Facts about the start that the reader needs to interpret any answer, a sentence or two each. */
   readonly notes: readonly string[];
   /** What it takes for granted about its start, a sentence each. They belong beside every "no". */
   readonly assumes: readonly string[];
   /** Goes on from so many more states. To stop, call it no more; to go on, call it again. */
-  advance(states: number): Progress;
+  advance(states: number): ModelCheckProgress;
 }
 
-export interface Progress {
+export interface ModelCheckProgress {
   /** Different states seen. */
   readonly states: number;
   /** All runs of up to so many steps are checked. */
@@ -106,52 +106,52 @@ export interface Progress {
   /** How much of the next step is checked, from 0 to 1. */
   readonly share: number;
   /** Null while it can go on. */
-  readonly ending: Ending | null;
+  readonly ending: ModelCheckResult | null;
 }
 
-export type Ending =
+export type ModelCheckResult =
   /** Without steps where it is so already. Only a run to given logs may be other than a `shortest` one. */
-  | { readonly kind: 'found'; readonly found: Played; readonly shortest: boolean }
+  | { readonly kind: 'found'; readonly found: WitnessRun; readonly shortest: boolean }
   /** `exhausted`: more steps would reach no new state. */
   | { readonly kind: 'none'; readonly exhausted: boolean }
   /** It has seen as many states as it may keep. */
   | { readonly kind: 'unfinished' };
 
 /** Steps of a search, played in the simulator under the manual clock. */
-export interface Played {
+export interface WitnessRun {
   /** From time 0: the commands before the start, then `prepare`, then those of the steps. */
   readonly run: Run;
   /** Takes the clock, heals links, resumes servers, lets disks finish, and drops what never arrives. */
   readonly prepare: readonly RunCommand[];
   /** After `prepare`. */
   readonly start: Moment;
-  readonly steps: readonly PlayedStep[];
+  readonly steps: readonly WitnessStep[];
   /** Where a rule that is off first matters; else the last election, else the last step. `step` counts from 0. */
   readonly decisive: { readonly step: number; readonly event: EventId; readonly rule: RuleId | null } | null;
 }
 
-export interface Step {
-  readonly choice: Choice;
+export interface DescribedStep {
+  readonly choice: ModelChoice;
   /** What happens, without a full stop: "S1 votes for S2, so S2 leads term 5". */
   readonly says: string;
 }
 
-export interface PlayedStep extends Step {
+export interface WitnessStep extends DescribedStep {
   readonly commands: readonly RunCommand[];
   readonly end: Moment;
 }
 
 /** Where somebody stands who takes the steps of a search by hand. */
-export interface Walk {
-  readonly played: Played;
+export interface ManualWalk {
+  readonly played: WitnessRun;
   /** The last step shows what was asked. */
   readonly shows: boolean;
   /** Every step within the bounds that changes something. */
-  readonly next: readonly Step[];
+  readonly next: readonly DescribedStep[];
 }
 
 /** One thing that can be different within two steps. */
-export interface Prospect {
+export interface NextOutcome {
   /** "S2 leads term 3". */
   readonly differs: string;
   readonly about: 'leader' | 'commit' | 'log' | 'vote' | 'role' | 'term';
@@ -159,15 +159,15 @@ export interface Prospect {
   /** How many runs of one or two steps bring it about. */
   readonly runs: number;
   /** A shortest of them. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly DescribedStep[];
 }
 
 /** What shows that a rule is needed. */
-export type Need =
+export type RuleNecessity =
   /** The search finds a run of `steps` steps that breaks `property`. `from` names its start. */
   | {
       readonly kind: 'search';
-      readonly inquiry: Inquiry;
+      readonly inquiry: ModelCheckProblem;
       readonly property: string;
       readonly steps: number;
       readonly from: string;

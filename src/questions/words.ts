@@ -1,33 +1,33 @@
 /** Questions and the three endings as sentences. */
-import { claimNamed } from '../explorer/claims/index.ts';
+import { getClaim } from '../explorer/claims/index.ts';
 import type { Index, Term } from '../raft/index.ts';
-import { wayOf } from '../sim/clients/ways.ts';
+import { readModeOf } from '../sim/clients/ways.ts';
 import { checkName } from '../sim/checks/index.ts';
-import { type ConditionName, conditionNamed } from '../sim/conditions/index.ts';
+import { type ConditionName, findCondition } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
-import { named } from '../sim/conditions/parts.ts';
-import { counted, plural, serverNames } from '../sim/english.ts';
+import { serverOrAny } from '../sim/conditions/parts.ts';
+import { pluralize, plural, serverNames } from '../sim/english.ts';
 import { boundsText } from './bounds.ts';
-import type { Bounds, Progress, Question, Sought } from './types.ts';
+import type { ModelCheckBounds, ModelCheckProgress, ModelCheckQuery, QueryGoal } from './types.ts';
 
 /** Put so that a run that is found answers it with "yes". */
-export function questionText(question: Question): string {
+export function queryText(question: ModelCheckQuery): string {
   const before = question.without ? ` before ${conditionText(question.without)}` : '';
   const { down = [] } = question;
   const during = down.length === 0 ? '' : ` while ${serverNames(down)} ${plural(down.length, 'is', 'are')} down`;
   if (question.kind !== 'claim') return `Can ${soughtText(question)}${during}${before}?`;
-  const { says, holds } = claimNamed(question.claim);
+  const { says, holds } = getClaim(question.claim);
   return `Does any run ${holds === 'can' ? 'show' : 'refute'} this${before}? “${says}”`;
 }
 
-const conditionText = ({ name, args }: NamedCondition): string => conditionNamed(name)!.words.sentence(args);
+const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.words.sentence(args);
 
 export const entryText = (index: Index, term?: Term): string =>
   term === undefined ? `entry ${index}` : `entry ${index} of term ${term}`;
 
 const inTerm = (term: Term | undefined): string => (term === undefined ? '' : ` in term ${term}`);
 
-function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
+function soughtText(sought: Exclude<QueryGoal, { kind: 'claim' }>): string {
   switch (sought.kind) {
     case 'entryLost':
       return `${entryText(sought.index, sought.term)} still be lost`;
@@ -38,7 +38,7 @@ function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
         ? `${entryText(sought.index, sought.term)} be committed`
         : `S${sought.server}, as leader, advance commitIndex to cover ${entryText(sought.index, sought.term)}`;
     case 'entryApplied':
-      return `${named(sought.server ?? 0, 'a server')} apply ${entryText(sought.index, sought.term)}`;
+      return `${serverOrAny(sought.server ?? 0, 'a server')} apply ${entryText(sought.index, sought.term)}`;
     case 'committedLost':
       return 'a committed entry be lost';
     case 'committedOverwritten':
@@ -53,7 +53,7 @@ function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
     case 'breaks':
       return `${sought.property === 'any' ? 'a safety property' : checkName(sought.property)} be broken`;
     case 'staleRead':
-      return `a client read an old value${sought.way === undefined ? '' : ` ${wayOf(sought.way).how}`}`;
+      return `a client read an old value${sought.way === undefined ? '' : ` ${readModeOf(sought.way).how}`}`;
     case 'condition':
       return `it happen that ${conditionText(sought.condition)}`;
     case 'expect':
@@ -64,7 +64,7 @@ function soughtText(sought: Exclude<Sought, { kind: 'claim' }>): string {
 }
 
 /** By question kind or condition name. */
-const DEFINITIONS: Readonly<Partial<Record<Sought['kind'] | ConditionName, string>>> = {
+const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, string>>> = {
   entryLost:
     'An entry is lost when no server holds it anymore, or a server’s commitIndex covers another entry at its index.',
   entryOverwritten:
@@ -78,7 +78,7 @@ const DEFINITIONS: Readonly<Partial<Record<Sought['kind'] | ConditionName, strin
 };
 
 /** Defines the term that the question uses, where readers could take it in more than one way; otherwise ''. */
-export const definitionFor = (question: Question): string =>
+export const definitionFor = (question: ModelCheckQuery): string =>
   DEFINITIONS[question.kind === 'condition' ? question.condition.name : question.kind] ?? '';
 
 /** "3,141 states" */
@@ -86,11 +86,11 @@ export const statesText = (states: number): string =>
   `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'}`;
 
 /** A search without an ending was stopped. */
-export function endingText({ ending, states, depth }: Progress, bounds: Bounds): string {
+export function resultText({ ending, states, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
   if (ending?.kind === 'found') {
     const { length } = ending.found.steps;
     if (length === 0) return 'Yes. It is so already.';
-    const steps = counted(length, 'step', 'steps');
+    const steps = pluralize(length, 'step', 'steps');
     return ending.shortest
       ? `Yes. Here is the shortest run, of ${steps}.`
       : `Yes. Here is a run of ${steps}. There may be a shorter one.`;
@@ -100,5 +100,5 @@ export function endingText({ ending, states, depth }: Progress, bounds: Bounds):
     return `No, within these bounds: ${boundsText(bounds)}. That covers ${statesText(states)}, and ${beyond}.`;
   }
   const why = ending === null ? 'it was stopped after' : 'it has no room for more than';
-  return `Not finished: ${why} ${statesText(states)}. No run of up to ${counted(depth, 'step', 'steps')} shows it.`;
+  return `Not finished: ${why} ${statesText(states)}. No run of up to ${pluralize(depth, 'step', 'steps')} shows it.`;
 }

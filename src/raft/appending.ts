@@ -1,10 +1,10 @@
 /** AppendEntries at the receiver (Figure 2, §5.3): the consistency check, and a log that follows the leader's. */
 import { commitTo } from './commitment.ts';
-import { changeLog, sendAcknowledgement, sendTerm } from './durability.ts';
-import { followMembers, restartElectionTimer } from './election-timer.ts';
+import { changeLog, sendAcknowledgment, sendAfterTermWrite } from './durability.ts';
+import { syncElectionTimer, restartElectionTimer } from './election-timer.ts';
 import { acted, actedOn, refused } from './fired.ts';
 import { extend, lastIndex, termAt, truncate } from './log.ts';
-import { hearLeader } from './loyalty.ts';
+import { recordLeaderContact } from './loyalty.ts';
 import { appendEntriesResponse, type AppendEntriesRequest, inRound } from './messages.ts';
 import { followTerm } from './terms.ts';
 import { changeLeaderId, report, type Turn } from './turn.ts';
@@ -30,7 +30,7 @@ export function handleAppendEntriesRequest(
     refuse(turn, from, request, 'old', options);
     return;
   }
-  if (!followLeader(turn, request, options)) return;
+  if (!acceptLeader(turn, request, options)) return;
   const { log } = turn.server.persistent;
   if (!rules.consistent(log, request)) {
     const { prevLogIndex, prevLogTerm } = request;
@@ -48,7 +48,7 @@ export function handleAppendEntriesRequest(
  * never hears one in correct Raft; where a broken rule has made two leaders of a term, it says so and stays as it is:
  * both are then there to be seen.
  */
-export function followLeader(turn: Turn, request: FromLeader, options: Options): boolean {
+export function acceptLeader(turn: Turn, request: FromLeader, options: Options): boolean {
   const { role } = turn.server.volatile;
   if (role.name !== 'follower') {
     if (!options.rules.yieldsToLeader(role.name)) {
@@ -59,7 +59,7 @@ export function followLeader(turn: Turn, request: FromLeader, options: Options):
   }
   followTerm(turn, request.term, options);
   if (turn.server.volatile.leaderId !== request.leaderId) changeLeaderId(turn, request.leaderId);
-  hearLeader(turn, options);
+  recordLeaderContact(turn, options);
   return true;
 }
 type FromLeader = Pick<AppendEntriesRequest, 'term' | 'leaderId'>;
@@ -79,7 +79,7 @@ function refuse(turn: Turn, to: ServerId, request: AppendEntriesRequest, why: Ap
   const old = why === 'old';
   const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, old);
   // Rounds are counted anew in each term, so one of an old term would pass for one of this (RI-3).
-  sendTerm(turn, to, old ? response : inRound(response, request.round), options);
+  sendAfterTermWrite(turn, to, old ? response : inRound(response, request.round), options);
 }
 
 /** The logs agree up to prevLogIndex: makes them agree up to the request's last entry, and says so (AE-7). */
@@ -92,7 +92,7 @@ function take(turn: Turn, to: ServerId, request: AppendEntriesRequest, options: 
   learnCommitIndex(turn, request, verified, options);
   const { currentTerm } = turn.server.persistent;
   const response = appendEntriesResponse(currentTerm, true, verified, prevLogIndex, 0, 0);
-  sendAcknowledgement(turn, to, inRound(response, request.round), options);
+  sendAcknowledgment(turn, to, inRound(response, request.round), options);
 }
 
 /**
@@ -114,7 +114,7 @@ function mergeEntries(turn: Turn, request: AppendEntriesRequest, options: Option
     if (entries.length > 0) report(turn, HELD_ALREADY);
     if (kept !== log) changeLog(turn, kept);
   }
-  if (turn.server.persistent.log.change !== log.change) followMembers(turn, options);
+  if (turn.server.persistent.log.change !== log.change) syncElectionTimer(turn, options);
 }
 
 /** AE-5, CM-3: learns what is committed, but never beyond what this request has verified, and never back. */

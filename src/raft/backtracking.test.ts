@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nextAfterRefusal } from './backtracking.ts';
+import { nextIndexAfterRejection } from './backtracking.ts';
 import { appendEntriesResponse } from './messages.ts';
 import { rules } from './rules.ts';
 import { termAt } from './log.ts';
@@ -27,7 +27,7 @@ test('LR-5, LR-6: nextIndex falls with every refusal and never passes the last i
           hints ? rules.conflictTerm(follower, prev) : 0,
           hints ? rules.conflictIndex(follower, prev) : 0,
         );
-        const next = nextAfterRefusal(leader, nextIndex, 0, refusal);
+        const next = nextIndexAfterRejection(leader, nextIndex, 0, refusal);
         expect(next).toBeLessThan(nextIndex);
         expect(next).toBeGreaterThan(agree);
         nextIndex = next;
@@ -38,6 +38,6 @@ test('LR-5, LR-6: nextIndex falls with every refusal and never passes the last i
 
 test('LR-5: nextIndex stays above matchIndex whatever a follower says', () => {
   const log = logOf('1 1 1 1');
-  expect(nextAfterRefusal(log, 4, 3, appendEntriesResponse(1, false, 0, 3, 0, 1))).toBe(4);
-  expect(nextAfterRefusal(log, 5, 2, appendEntriesResponse(1, false, 0, 4, 0, 1))).toBe(3);
+  expect(nextIndexAfterRejection(log, 4, 3, appendEntriesResponse(1, false, 0, 3, 0, 1))).toBe(4);
+  expect(nextIndexAfterRejection(log, 5, 2, appendEntriesResponse(1, false, 0, 4, 0, 1))).toBe(3);
 });

@@ -7,7 +7,7 @@ import type { Index } from './types.ts';
  * LR-5, LR-6: nextIndex after a refusal of the request at nextIndex - 1. It always falls, unless that would take it
  * into what this follower has already acknowledged. A refusal that names no conflict costs one entry.
  */
-export function nextAfterRefusal(
+export function nextIndexAfterRejection(
   log: Log,
   nextIndex: Index,
   matchIndex: Index,

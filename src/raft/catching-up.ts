@@ -1,10 +1,10 @@
 /** Future voters first come level with the log, in rounds (diss. §4.2.1): a voter that lacks most of it would hold all up. */
-import { sendingTo } from './chunks.ts';
+import { snapshotInFlightTo } from './chunks.ts';
 import { membersOf } from './configuration.ts';
 import { actedOn, refused } from './fired.ts';
 import { lastIndex } from './log.ts';
-import { appendEntries } from './replication.ts';
-import { extrasIn, leaderOf, slotsFor, withExtras, withSlots } from './state.ts';
+import { sendAppendEntries } from './replication.ts';
+import { extrasIn, leaderRoleOf, slotsFor, withExtras, withSlots } from './state.ts';
 import { SET_SILENCE_TIMER, CLEAR_SILENCE_TIMER } from './timers.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
 import type { CatchUp, Index, Leader, Options, ServerId } from './types.ts';
@@ -37,10 +37,10 @@ export function haveCaughtUp(turn: Turn, servers: readonly ServerId[], options: 
 function begin(turn: Turn, leader: Leader, servers: readonly ServerId[], options: Options): void {
   const members = membersOf(turn.server, options);
   const strangers = servers.filter((server) => !members.includes(server));
-  const known = withNewcomers(leader, strangers, lastIndex(turn.server.persistent.log));
+  const known = withNewServers(leader, strangers, lastIndex(turn.server.persistent.log));
   const { nextIndex, matchIndex, sentIndex, pending, extras } = known;
-  beginRound(turn, leaderOf(nextIndex, withSlots(matchIndex, servers, 0), sentIndex, pending, extras), servers, 1);
-  for (const server of servers) appendEntries(turn, turn.server.volatile.role as Leader, server, options);
+  beginRound(turn, leaderRoleOf(nextIndex, withSlots(matchIndex, servers, 0), sentIndex, pending, extras), servers, 1);
+  for (const server of servers) sendAppendEntries(turn, turn.server.volatile.role as Leader, server, options);
 }
 
 function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], round: number): void {
@@ -55,7 +55,7 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
  * The round's timer has expired, so the round is slow. The change is aborted if none of the servers that the round is waiting
  * for has made progress. A server that has finished the round still acknowledges new entries, which must not hide a dead one.
  */
-export function timeRound(turn: Turn, leader: Leader, { rules }: Options): void {
+export function handleCatchUpTimeout(turn: Turn, leader: Leader, { rules }: Options): void {
   const { catchUp } = extrasIn(leader);
   if (catchUp === null || catchUp.isLevel) return;
   const now = measure(leader, catchUp);
@@ -93,18 +93,18 @@ export const laggingServers = ({ matchIndex }: Leader, { servers, upTo }: Round)
 function progressOf(leader: Leader, servers: readonly ServerId[]): readonly number[] {
   const progress = slotsFor(servers, 0);
   for (const server of servers) {
-    const offset = sendingTo(extrasIn(leader), server)?.offset ?? 0;
+    const offset = snapshotInFlightTo(extrasIn(leader), server)?.offset ?? 0;
     progress[server] = offset + (leader.matchIndex[server]! || -leader.nextIndex[server]!);
   }
   return progress;
 }
 
 /** What a leader knew of one that was a member before says nothing of its disk now (PS-6). */
-export function withNewcomers(leader: Leader, newcomers: readonly ServerId[], last: Index): Leader {
+export function withNewServers(leader: Leader, newcomers: readonly ServerId[], last: Index): Leader {
   if (newcomers.length === 0) return leader;
   const { nextIndex, matchIndex, sentIndex, pending } = leader;
   const extras = extrasIn(leader);
-  const known = leaderOf(
+  const known = leaderRoleOf(
     withSlots(nextIndex, newcomers, last + 1),
     withSlots(matchIndex, newcomers, 0),
     withSlots(sentIndex, newcomers, last),

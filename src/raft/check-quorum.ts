@@ -1,15 +1,15 @@
 /** A leader that no majority answers steps down (diss. §6.2): it could commit nothing and would not know. */
 import { configurationOf } from './configuration.ts';
 import { actedOn, refused } from './fired.ts';
-import { countOf, withGroup } from './quorum.ts';
+import { countQuorum, withGroup } from './quorum.ts';
 import { extrasIn, NO_EXTRAS, withExtras } from './state.ts';
-import { resign } from './terms.ts';
+import { stepDown } from './terms.ts';
 import { SET_ELECTION_TIMER } from './timers.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
 import type { Leader, Options, ServerId } from './types.ts';
 
 /** CQ-2: whoever answers counts until the next check, whatever the answer says. */
-export function noteAnswer(turn: Turn, leader: Leader, from: ServerId): Leader {
+export function recordResponse(turn: Turn, leader: Leader, from: ServerId): Leader {
   const { heard } = extrasIn(leader);
   if (heard.includes(from)) return leader;
   const noted = withExtras(leader, { heard: [...heard, from] });
@@ -24,11 +24,11 @@ export function checkQuorum(turn: Turn, leader: Leader, options: Options): void 
   const { id } = turn.server;
   const groups = rules.groups(configurationOf(turn.server, options));
   const answered = leader.matchIndex.map((_, server) => (server === id || heard.includes(server) ? 1 : 0));
-  const count = countOf(answered, 1, groups, id, rules);
+  const count = countQuorum(answered, 1, groups, id, rules);
   const facts = withGroup({ heard: count.agreed, needed: count.needed }, groups, count);
   if (!rules.mayLeadOn(count.agreed, count.needed)) {
     report(turn, refused('CQ-1', facts));
-    resign(turn, options);
+    stepDown(turn, options);
     return;
   }
   report(turn, actedOn('CQ-1', facts));

@@ -1,11 +1,11 @@
 /** A client's command arrives at a server: taken by the leader, sent elsewhere by the others (§5.3, §8). */
-import { answer, answerApplied } from './answers.ts';
+import { clientResponse, respondToApplied } from './answers.ts';
 import { countOwnCopy } from './commitment.ts';
 import { changeLog } from './durability.ts';
 import { acted, refused } from './fired.ts';
 import { append, lastIndex } from './log.ts';
 import { replicate } from './replication.ts';
-import { extrasIn, leaderOf } from './state.ts';
+import { extrasIn, leaderRoleOf } from './state.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
 import { type Command, NOBODY, type Options, type RequestId } from './types.ts';
 
@@ -13,16 +13,16 @@ const APPENDED = acted('LR-1');
 const REDIRECTED = acted('AE-9');
 
 /** LR-1: the leader appends the command to its log and sends it on; the answer waits until it is applied (LR-2). */
-export function clientRequest(turn: Turn, request: RequestId, command: Command, options: Options): void {
+export function handleClientRequest(turn: Turn, request: RequestId, command: Command, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'leader' || !options.rules.takesCommand(role.name)) {
-    redirect(turn, request, 'LR-1');
+    redirectClient(turn, request, 'LR-1');
     return;
   }
   const { transferee } = extrasIn(role);
   if (!options.rules.takesCommandDuring(transferee)) {
     report(turn, refused('LT-1', { transferee }));
-    emit(turn, answer(request, { status: 'notLeader', leaderId: NOBODY }));
+    emit(turn, clientResponse(request, { status: 'notLeader', leaderId: NOBODY }));
     return;
   }
   const { currentTerm, log } = turn.server.persistent;
@@ -30,17 +30,17 @@ export function clientRequest(turn: Turn, request: RequestId, command: Command, 
   report(turn, APPENDED);
   changeLog(turn, append(log, currentTerm, { kind: 'command', command: options.rules.logged(command) }));
   const pending = role.pending.concat({ index: before + 1, request });
-  changeRole(turn, leaderOf(role.nextIndex, role.matchIndex, role.sentIndex, pending, role.extras));
+  changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, pending, role.extras));
   replicate(turn, before, options);
   // Neither has anything to do yet, unless a rule is broken: the disk does not hold the entry, and it is not applied.
   countOwnCopy(turn, role.matchIndex[turn.server.id]!, options);
-  answerApplied(turn, options);
+  respondToApplied(turn, options);
 }
 
 /** Not the leader. The hint may be wrong, or nobody (EL-8); redirects are all that leaderId is good for (AE-9). */
-export function redirect(turn: Turn, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
+export function redirectClient(turn: Turn, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
   const { leaderId } = turn.server.volatile;
   report(turn, refused(rule, { leaderId }));
   if (leaderId !== NOBODY) report(turn, REDIRECTED);
-  emit(turn, answer(request, { status: 'notLeader', leaderId }));
+  emit(turn, clientResponse(request, { status: 'notLeader', leaderId }));
 }

@@ -1,12 +1,12 @@
 /** When an entry is committed, and what follows from it (§5.3, §5.4.2). */
-import { answerApplied } from './answers.ts';
+import { respondToApplied } from './answers.ts';
 import { configurationOf } from './configuration.ts';
 import { changeLog } from './durability.ts';
-import { followMembers } from './election-timer.ts';
+import { syncElectionTimer } from './election-timer.ts';
 import { acted, actedOn, refused } from './fired.ts';
-import { changeUpTo, entryAt, lastIndex, type Log, termAt, withApplied } from './log.ts';
-import { agreedByAll, countOf, isEnough, withGroup } from './quorum.ts';
-import { leaderOf, withSlot } from './state.ts';
+import { configurationEntryUpTo, entryAt, lastIndex, type Log, termAt, withApplied } from './log.ts';
+import { agreedByAll, countQuorum, hasQuorum, withGroup } from './quorum.ts';
+import { leaderRoleOf, withSlot } from './state.ts';
 import { changeCommitment, changeRole, emit, report, type Turn } from './turn.ts';
 import type { Index, Options } from './types.ts';
 
@@ -24,7 +24,7 @@ export function countOwnCopy(turn: Turn, durableIndex: Index, options: Options):
   if (copy <= before) return;
   report(turn, OWN_COPY);
   const matchIndex = withSlot(role.matchIndex, id, copy);
-  changeRole(turn, leaderOf(role.nextIndex, matchIndex, role.sentIndex, role.pending, role.extras));
+  changeRole(turn, leaderRoleOf(role.nextIndex, matchIndex, role.sentIndex, role.pending, role.extras));
   advanceCommitIndex(turn, before, copy, options);
 }
 
@@ -47,7 +47,7 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
   // A majority that stood before this copy came has been judged before, unless others decide now (MC-2); the news is then
   // about `copied`.
   const index = commits || agreed > Math.max(before, commitIndex) ? agreed : copied;
-  const count = countOf(matchIndex, index, groups, id, rules);
+  const count = countQuorum(matchIndex, index, groups, id, rules);
   const { agreed: copies, needed } = count;
   if (commits) {
     report(turn, actedOn('CM-1', withGroup({ from: commitIndex + 1, to: agreed, copies, needed }, groups, count)));
@@ -57,7 +57,7 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
     if (changesAtApply(log, turn.server.persistent.log, options)) {
       advanceCommitIndex(turn, agreed, lastIndex(log), options);
     }
-  } else if (!isEnough(count)) {
+  } else if (!hasQuorum(count)) {
     report(turn, refused('CM-1', withGroup({ index, copies, needed }, groups, count)));
   } else {
     const older = { index, term: termAt(log, index), copies, needed, currentTerm };
@@ -84,16 +84,16 @@ export function commitTo(turn: Turn, commitIndex: Index, options: Options): void
   if (lastApplied === before) return;
   if (log.change) keepAppliedChange(turn, lastApplied, options);
   report(turn, APPLIED);
-  answerApplied(turn, options);
+  respondToApplied(turn, options);
 }
 
 /** Where a change counts once applied (`membersAtApply`), it must count after a restart as well. */
 function keepAppliedChange(turn: Turn, lastApplied: Index, options: Options): void {
   const { log } = turn.server.persistent;
-  const change = changeUpTo(log, lastApplied);
+  const change = configurationEntryUpTo(log, lastApplied);
   if (change === null || change.index <= (log.applied ?? 0)) return;
   changeLog(turn, withApplied(log, change.index));
-  if (options.membersAtApply === true) followMembers(turn, options);
+  if (options.membersAtApply === true) syncElectionTimer(turn, options);
 }
 
 const changesAtApply = (before: Log, after: Log, { membersAtApply }: Options): boolean =>

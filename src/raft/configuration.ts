@@ -1,5 +1,5 @@
 /** Who belongs to the cluster, and which servers must agree (§6, diss. §4). */
-import { changeUpTo, type Entry, type Log } from './log.ts';
+import { configurationEntryUpTo, type Entry, type Log } from './log.ts';
 import type { Rules } from './rules.ts';
 import { extrasIn } from './state.ts';
 import type { Configuration, Index, Leader, Options, Server, ServerId } from './types.ts';
@@ -25,7 +25,7 @@ export const inForceSince = (server: Server, options: Options): Index =>
   (changeInForce(server, options) ?? server.persistent.log.base).index;
 
 function changeInForce({ persistent: { log }, volatile }: Server, { membersAtApply }: Options): Entry | null {
-  return membersAtApply === true ? changeUpTo(log, volatile.lastApplied) : (log.change ?? null);
+  return membersAtApply === true ? configurationEntryUpTo(log, volatile.lastApplied) : (log.change ?? null);
 }
 
 /**
@@ -53,7 +53,7 @@ export const latestConfiguration = (log: Log, options: Options): Configuration =
  * are from the time of the first ones.
  */
 export function configurationAt(log: Log, index: Index, options: Options): Configuration {
-  const configuration = saidBy(changeUpTo(log, index), log, options);
+  const configuration = saidBy(configurationEntryUpTo(log, index), log, options);
   return configuration.voters.length === 0 ? firstOf(options) : configuration;
 }
 
@@ -65,30 +65,30 @@ function saidBy(change: Entry | null, { base }: Log, options: Options): Configur
 const firstOf = (options: Options): Configuration => ({ voters: votersOf(options), outgoing: NONE, learners: NONE });
 
 /** JC-1: those that must agree, each by a majority of its own: the members, and while they change the old ones as well. */
-export const groupsIn = ({ voters, outgoing }: Configuration): readonly (readonly ServerId[])[] =>
+export const quorumGroupsIn = ({ voters, outgoing }: Configuration): readonly (readonly ServerId[])[] =>
   outgoing.length === 0 ? [voters] : [voters, outgoing];
 
 /** Whether enough agree to decide something, whatever rule is off. */
 export const isMajority = (configuration: Configuration, agrees: (server: ServerId) => boolean): boolean =>
-  groupsIn(configuration).every((group) => group.filter(agrees).length >= majorityOf(group));
+  quorumGroupsIn(configuration).every((group) => group.filter(agrees).length >= majorityOf(group));
 
 /** JC-3: all whose agreement may matter: old and new members. */
-export const decidersIn = ({ voters, outgoing }: Configuration): readonly ServerId[] => union(voters, outgoing);
+export const allVotersIn = ({ voters, outgoing }: Configuration): readonly ServerId[] => union(voters, outgoing);
 
 /** Voters and learners. */
 export const membersIn = (configuration: Configuration): readonly ServerId[] =>
-  union(decidersIn(configuration), configuration.learners);
+  union(allVotersIn(configuration), configuration.learners);
 
 /** Whether a server's own vote and copy count. */
-export const isDecider = ({ voters, outgoing }: Configuration, id: ServerId): boolean =>
+export const isVoterIn = ({ voters, outgoing }: Configuration, id: ServerId): boolean =>
   voters.includes(id) || outgoing.includes(id);
 
 /** Those of `servers` whose agreement counts. */
-export const decidersAmong = (configuration: Configuration, servers: readonly ServerId[]): readonly ServerId[] =>
-  servers.filter((id) => isDecider(configuration, id));
+export const votersAmong = (configuration: Configuration, servers: readonly ServerId[]): readonly ServerId[] =>
+  servers.filter((id) => isVoterIn(configuration, id));
 
 /** How many servers stand in one of the lists alone. */
-export const differing = (a: readonly ServerId[], b: readonly ServerId[]): number =>
+export const countDifferences = (a: readonly ServerId[], b: readonly ServerId[]): number =>
   2 * union(a, b).length - a.length - b.length;
 
 /** LR-3, LN-1: whom a leader sends entries: all members, and those that catch up before they become members (MC-7). */
@@ -111,12 +111,16 @@ export const isJoint = ({ outgoing }: Configuration): boolean => outgoing.length
  * and new members decide together first, JC-2: and then the new ones alone.
  */
 export function nextConfiguration(now: Configuration, wanted: Configuration, rules: Rules): Configuration {
-  if (isJoint(now)) return settled(now);
+  if (isJoint(now)) return finalConfiguration(now);
   return rules.needsBoth(now.voters, wanted.voters) ? { ...wanted, outgoing: now.voters } : wanted;
 }
 
 /** The new members alone. */
-export const settled = ({ voters, learners }: Configuration): Configuration => ({ voters, outgoing: NONE, learners });
+export const finalConfiguration = ({ voters, learners }: Configuration): Configuration => ({
+  voters,
+  outgoing: NONE,
+  learners,
+});
 
 /** Each server once, in ascending order. Mostly the second list is empty, and the first one is the answer as it is. */
 export function union(a: readonly ServerId[], b: readonly ServerId[]): readonly ServerId[] {

@@ -2,26 +2,26 @@
  * What the members decide, asked without a server: how far copies commit, and how votes end. Servers count in the same way,
  * with the rules that are in force for them.
  */
-import { decidersIn } from './configuration.ts';
-import { configurationGiven, type Members } from './given.ts';
-import { agreedByAll, countOf, isEnough, type Slots } from './quorum.ts';
+import { allVotersIn } from './configuration.ts';
+import { configurationFromSpec, type Members } from './given.ts';
+import { agreedByAll, countQuorum, hasQuorum, type ServerSlots } from './quorum.ts';
 import { rules } from './rules.ts';
 import { type Index, NOBODY, type ServerId } from './types.ts';
 
 /** CM-1, JC-1: how far the entries of a leader's term are committed. Who is not in `matchIndex` holds nothing. */
 export const committedIndex = (members: Members, matchIndex: Readonly<Record<ServerId, Index>>): Index =>
-  agreedByAll(matchIndex, rules.groups(configurationGiven(members)), 0, NOBODY, rules);
+  agreedByAll(matchIndex, rules.groups(configurationFromSpec(members)), 0, NOBODY, rules);
 
 /** `pending`: those who have not answered may still make it a victory. A candidate waits for its timer even when it has lost. */
 export type VoteResult = 'won' | 'lost' | 'pending';
 
 /** EL-3, JC-1: how an election stands. Who is not in `votes` has not answered. */
 export function voteResult(members: Members, votes: Readonly<Record<ServerId, boolean>>): VoteResult {
-  const configuration = configurationGiven(members);
+  const configuration = configurationFromSpec(members);
   const [no, open, yes] = [0, 1, 2];
-  const slots: Slots = Object.fromEntries(
-    decidersIn(configuration).map((server) => [server, votes[server] === undefined ? open : votes[server] ? yes : no]),
+  const slots: ServerSlots = Object.fromEntries(
+    allVotersIn(configuration).map((server) => [server, votes[server] === undefined ? open : votes[server] ? yes : no]),
   );
-  const wins = (least: number) => isEnough(countOf(slots, least, rules.groups(configuration), NOBODY, rules));
+  const wins = (least: number) => hasQuorum(countQuorum(slots, least, rules.groups(configuration), NOBODY, rules));
   return wins(yes) ? 'won' : wins(open) ? 'pending' : 'lost';
 }

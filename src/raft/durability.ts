@@ -45,7 +45,7 @@ function changePersistent(turn: Turn, persistent: Persistent, term: WriteId, log
 }
 
 /** Ends the step. Its write comes first among the effects, because messages of the same step may wait for it. */
-export function finish(turn: Turn): Step {
+export function finishTurn(turn: Turn): Step {
   if (turn.write !== 0) {
     const { persistent } = turn.server;
     const persist: Effect = { type: 'persist', write: turn.write, persistent, lastIndex: lastIndex(persistent.log) };
@@ -55,7 +55,7 @@ export function finish(turn: Turn): Step {
 }
 
 /** PS-1: a message that shows currentTerm leaves when the disk holds that term. */
-export function sendTerm(turn: Turn, to: ServerId, message: Message, options: Options): void {
+export function sendAfterTermWrite(turn: Turn, to: ServerId, message: Message, options: Options): void {
   const after = options.rules.waitsForTerm(turn.server.volatile.writes);
   if (after > 0) report(turn, TERM_FIRST);
   emit(turn, send(to, message, after));
@@ -69,7 +69,7 @@ export function sendVote(turn: Turn, to: ServerId, message: Message, options: Op
 }
 
 /** PS-3: an acknowledgement leaves when the disk holds the log that it promises, and the term that it shows. */
-export function sendAcknowledgement(turn: Turn, to: ServerId, message: Message, options: Options): void {
+export function sendAcknowledgment(turn: Turn, to: ServerId, message: Message, options: Options): void {
   const { writes } = turn.server.volatile;
   const term = options.rules.waitsForTerm(writes);
   const log = options.rules.waitsForLog(writes);

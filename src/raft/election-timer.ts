@@ -6,16 +6,16 @@ import type { Configuration, Options, Server } from './types.ts';
 
 /** EL-2: the silence after which this server looks for a new leader begins anew. */
 export function restartElectionTimer(turn: Turn, options: Options): void {
-  if (standsForElection(turn.server, options)) emit(turn, SET_ELECTION_TIMER);
+  if (canCampaign(turn.server, options)) emit(turn, SET_ELECTION_TIMER);
 }
 
 /** The members are others than before, so a follower may need its timer now, or need it no more. */
-export function followMembers(turn: Turn, options: Options): void {
+export function syncElectionTimer(turn: Turn, options: Options): void {
   if (turn.server.volatile.role.name !== 'follower') return;
-  emit(turn, standsForElection(turn.server, options) ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
+  emit(turn, canCampaign(turn.server, options) ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
 }
 
-export function standsForElection(server: Server, options: Options): boolean {
+export function canCampaign(server: Server, options: Options): boolean {
   if (isInitialVoter(server, options)) return true;
   const now = configurationOf(server, options);
   return options.rules.mayCampaign(server.id, now, configurationBefore(server, now, options));

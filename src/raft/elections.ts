@@ -1,13 +1,13 @@
 /** Elections as the candidate sees them (§5.2): asking for votes, counting them, becoming leader. */
-import { NOBODY_WAITS } from './answers.ts';
-import { configurationOf, decidersIn, membersOf, union } from './configuration.ts';
-import { changeLog, changeTerm, sendTerm } from './durability.ts';
+import { NO_PENDING_REQUESTS } from './answers.ts';
+import { configurationOf, allVotersIn, membersOf, union } from './configuration.ts';
+import { changeLog, changeTerm, sendAfterTermWrite } from './durability.ts';
 import { acted, actedOn, refused } from './fired.ts';
 import { append, lastIndex, lastTerm, NOOP } from './log.ts';
 import { requestVoteRequest, type RequestVoteRequest, type RequestVoteResponse } from './messages.ts';
-import { countVotes, isEnough, withGroup } from './quorum.ts';
-import { heartbeat } from './replication.ts';
-import { candidateOf, leaderOf, slotsFor, withSlot } from './state.ts';
+import { countVotes, hasQuorum, withGroup } from './quorum.ts';
+import { sendHeartbeats } from './replication.ts';
+import { candidateOf, leaderRoleOf, slotsFor, withSlot } from './state.ts';
 import { dropStaleResponse, forgetLeader } from './terms.ts';
 import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from './timers.ts';
 import { changeLeaderId, changeRole, emit, report, type Turn } from './turn.ts';
@@ -30,31 +30,31 @@ export function campaign(turn: Turn, options: Options, transfer: boolean): void 
   changeTerm(turn, rules.campaignTerm(persistent.currentTerm), id);
   forgetLeader(turn, options);
   changeRole(turn, candidateOf(emptyBallots(turn.server, options)));
-  drawTimeout(turn);
+  startElectionTimer(turn);
   requestVote(turn, options, transfer);
   countOwnVote(turn, options);
 }
 
 /** One slot for each whose vote counts, and for the candidate, which may have been removed (MC-10). */
 export const emptyBallots = (server: Server, options: Options): readonly number[] =>
-  slotsFor(union(decidersIn(configurationOf(server, options)), [server.id]), 0);
+  slotsFor(union(allVotersIn(configurationOf(server, options)), [server.id]), 0);
 
 /** EL-2: two that ask at the same time will hardly ask together again. */
-export function drawTimeout(turn: Turn): void {
+export function startElectionTimer(turn: Turn): void {
   report(turn, TIMER_DRAWN);
   emit(turn, SET_ELECTION_TIMER);
 }
 
 /** EL-1: asks all others in parallel. LT-3: the flag tells loyal voters that their leader wants this. */
 function requestVote(turn: Turn, options: Options, transfer: boolean): void {
-  const asked = requestOf(turn.server);
+  const asked = voteRequestOf(turn.server);
   const request = transfer ? { ...asked, transfer } : asked;
-  const voters = decidersIn(configurationOf(turn.server, options));
-  for (const voter of voters) if (voter !== turn.server.id) sendTerm(turn, voter, request, options);
+  const voters = allVotersIn(configurationOf(turn.server, options));
+  for (const voter of voters) if (voter !== turn.server.id) sendAfterTermWrite(turn, voter, request, options);
 }
 
 /** What a candidate asks with in its term: the one message that says how far its log goes (RV-3). */
-export function requestOf({ id, persistent }: Server): RequestVoteRequest {
+export function voteRequestOf({ id, persistent }: Server): RequestVoteRequest {
   const { currentTerm, log } = persistent;
   return requestVoteRequest(currentTerm, id, lastIndex(log), lastTerm(log));
 }
@@ -92,7 +92,7 @@ function countVote(turn: Turn, from: ServerId, granted: boolean, options: Option
   const groups = rules.groups(configurationOf(turn.server, options));
   const count = countVotes(ballots, groups, id, rules);
   const facts = withGroup({ votes: count.agreed, needed: count.needed }, groups, count);
-  if (!isEnough(count)) {
+  if (!hasQuorum(count)) {
     report(turn, refused('EL-3', facts));
     return;
   }
@@ -120,7 +120,7 @@ function becomeLeader(turn: Turn, options: Options): void {
   const matchIndex = slotsFor(members, rules.initialMatchIndex(last));
   const durable = volatile.writes.log <= volatile.writes.written ? last : 0;
   matchIndex[id] = rules.ownCopy(durable, lastIndex(turn.server.persistent.log));
-  changeRole(turn, leaderOf(nextIndex, matchIndex, slotsFor(members, 0), NOBODY_WAITS));
+  changeRole(turn, leaderRoleOf(nextIndex, matchIndex, slotsFor(members, 0), NO_PENDING_REQUESTS));
   changeLeaderId(turn, id);
-  heartbeat(turn, options);
+  sendHeartbeats(turn, options);
 }

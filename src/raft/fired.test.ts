@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Fired } from './fired.ts';
 import { type RuleEntry, type RuleId, RULES } from './rule-ids.ts';
 import { executeOnce, registerClient } from './sessions.ts';
-import { anyOptions, choicesOfMembers, randomRun, randomRunWithReads } from './testing/randomRun.ts';
+import { anyOptions, randomMembershipSteps, randomRun, randomRunWithReads } from './testing/randomRun.ts';
 
 const ids = Object.keys(RULES) as RuleId[];
 const catalogue: Record<RuleId, RuleEntry> = RULES;
@@ -21,7 +21,7 @@ function runAll(): ReadonlySet<string> {
       for (const { rule, verdict } of fired) found.add(verdict === 'acted' ? rule : `${rule}!`);
     }
   };
-  fc.sample(fc.tuple(choicesOfMembers, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {
+  fc.sample(fc.tuple(randomMembershipSteps, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {
     collect(randomRun(steps, 3, options, 2).history);
     collect(randomRunWithReads(steps, options).history);
   });

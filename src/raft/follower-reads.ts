@@ -1,21 +1,21 @@
 /** RI-5: a follower answers a read itself, once its leader has told it how far it must have applied (diss. §6.4). */
-import { sendTerm } from './durability.ts';
+import { sendAfterTermWrite } from './durability.ts';
 import { actedOn, refused } from './fired.ts';
 import { type ReadIndexRequest, readIndexRequest, type ReadIndexResponse } from './messages.ts';
-import { admit, beginReadIndex, readsOf, turnAway } from './read-index.ts';
+import { enqueueRead, beginReadIndex, waitingReadsOf, rejectRead } from './read-index.ts';
 import { changeReads, report, type Turn } from './turn.ts';
 import { NOBODY, type Options, type ServerId, type WaitingRead } from './types.ts';
 
-export function askLeader(turn: Turn, read: WaitingRead, options: Options): void {
+export function requestReadIndex(turn: Turn, read: WaitingRead, options: Options): void {
   report(turn, actedOn('RI-5', { leaderId: turn.server.volatile.leaderId }));
   sendRequest(turn, read, options);
-  admit(turn, { ...read, waitsFor: 'leader' }, options);
+  enqueueRead(turn, { ...read, waitsFor: 'leader' }, options);
 }
 
 function sendRequest(turn: Turn, { request }: WaitingRead, options: Options): void {
   const { persistent, volatile } = turn.server;
   if (volatile.leaderId === NOBODY) return;
-  sendTerm(turn, volatile.leaderId, readIndexRequest(persistent.currentTerm, request), options);
+  sendAfterTermWrite(turn, volatile.leaderId, readIndexRequest(persistent.currentTerm, request), options);
 }
 
 export function handleReadIndexRequest(
@@ -31,17 +31,17 @@ export function handleReadIndexRequest(
     return;
   }
   report(turn, refused('RI-5', { term, currentTerm }));
-  turnAway(turn, read, options);
+  rejectRead(turn, read, options);
 }
 
 /** A readIndex was confirmed after its read had begun. So it holds however late it comes, and whoever leads by then. */
 export function handleReadIndexResponse(turn: Turn, response: ReadIndexResponse, options: Options): void {
-  const reads = readsOf(turn.server);
+  const reads = waitingReadsOf(turn.server);
   const place = reads.findIndex(({ request, waitsFor }) => request === response.request && waitsFor === 'leader');
   const read = reads[place];
   if (read === undefined) return;
   if (!response.success) {
-    turnAway(turn, read, options);
+    rejectRead(turn, read, options);
     changeReads(turn, reads.toSpliced(place, 1));
     return;
   }

@@ -5,7 +5,7 @@ import { bootServer } from './recovery.ts';
 import {
   candidateOf,
   followerOf,
-  leaderOf,
+  leaderRoleOf,
   persistentOf,
   preCandidateOf,
   serverOf,
@@ -59,7 +59,7 @@ export interface GivenChange extends Members {
 /** `options` say who the other servers are. Nothing is checked: states that Raft never comes to can be given as well. */
 export function serverGiven(given: Given, options: Options): Server {
   const { id, currentTerm = 0, votedFor = NOBODY, log = [], leaderId = NOBODY } = given;
-  const held = 'base' in log ? log : logGiven(log, given.members);
+  const held = 'base' in log ? log : logFromSpec(log, given.members);
   const { commitIndex = held.base.index } = given;
   const boot = bootServer(id, persistentOf(currentTerm, votedFor, held));
   const members = union(membersOf(boot, options), [id]);
@@ -81,23 +81,23 @@ function roleGiven(given: Given, last: Index, members: readonly ServerId[]): Rol
   if (role !== 'leader') return followerOf(hearsLeader, null);
   const match = slotsFor(members, 0).map((none, server) => matchIndex[server] ?? (server === id ? last : none));
   const next = match.map((held, server) => nextIndex[server] ?? (held === 0 ? last : held) + 1);
-  return leaderOf(next, match, slotsFor(members, last), []);
+  return leaderRoleOf(next, match, slotsFor(members, last), []);
 }
 
 /** Entries of the same index and term are the same entry, in whichever log they stand. */
-export function logGiven(entries: readonly (Term | GivenChange)[], members?: Members): Log {
+export function logFromSpec(entries: readonly (Term | GivenChange)[], members?: Members): Log {
   return entries.reduce<Log>(
     (log, entry, i) => {
       if (typeof entry !== 'number') {
-        return append(log, entry.term, { kind: 'configuration', configuration: configurationGiven(entry) });
+        return append(log, entry.term, { kind: 'configuration', configuration: configurationFromSpec(entry) });
       }
       return append(log, entry, { kind: 'command', command: { name: `${i + 1}:${entry}` } });
     },
-    emptyLog(members && configurationGiven(members)),
+    emptyLog(members && configurationFromSpec(members)),
   );
 }
 
-export const configurationGiven = ({ voters, outgoing = [], learners = [] }: Members): Configuration => ({
+export const configurationFromSpec = ({ voters, outgoing = [], learners = [] }: Members): Configuration => ({
   voters: union([], voters),
   outgoing: union([], outgoing),
   learners: union([], learners),

@@ -1,8 +1,8 @@
 /** InstallSnapshot at the receiver (Figure 13): gathers the parts, and begins anew from what they say. */
-import { followLeader } from './appending.ts';
+import { acceptLeader } from './appending.ts';
 import { commitTo } from './commitment.ts';
-import { changeLog, sendAcknowledgement, sendTerm } from './durability.ts';
-import { followMembers, restartElectionTimer, standsForElection } from './election-timer.ts';
+import { changeLog, sendAcknowledgment, sendAfterTermWrite } from './durability.ts';
+import { syncElectionTimer, restartElectionTimer, canCampaign } from './election-timer.ts';
 import { acted, actedOn, refused } from './fired.ts';
 import { logAfter, type Snapshot } from './log.ts';
 import { installSnapshotResponse, type InstallSnapshotRequest } from './messages.ts';
@@ -24,10 +24,10 @@ export function handleInstallSnapshotRequest(
   const { currentTerm } = turn.server.persistent;
   if (rules.refusesOldLeader(term, currentTerm)) {
     report(turn, refused('SN-4', { term, currentTerm }));
-    sendTerm(turn, from, installSnapshotResponse(currentTerm, request, 0, false, true), options);
+    sendAfterTermWrite(turn, from, installSnapshotResponse(currentTerm, request, 0, false, true), options);
     return;
   }
-  if (!followLeader(turn, request, options)) return;
+  if (!acceptLeader(turn, request, options)) return;
   report(turn, SIGN_OF_LIFE);
   restartElectionTimer(turn, options);
   const { commitIndex } = turn.server.volatile;
@@ -78,18 +78,18 @@ function partsOf(receiving: Receiving | null, { lastIncludedIndex, lastIncludedT
 /** SN-8: the log conflicts with the snapshot or ends before it, so all of it goes. */
 function install(turn: Turn, snapshot: Snapshot, options: Options): void {
   report(turn, actedOn('SN-8', { lastIncludedIndex: snapshot.index }));
-  const stood = standsForElection(turn.server, options);
+  const stood = canCampaign(turn.server, options);
   changeLog(turn, logAfter(snapshot));
   changeCommitment(turn, snapshot.index, snapshot.index);
   emit(turn, { type: 'restore', snapshot });
   // The timer of who stood before runs already (SN-4).
-  if (standsForElection(turn.server, options) !== stood) followMembers(turn, options);
+  if (canCampaign(turn.server, options) !== stood) syncElectionTimer(turn, options);
 }
 
 /** So much is here, and the rest is missing. */
 function ask(turn: Turn, to: ServerId, request: InstallSnapshotRequest, received: number, options: Options): void {
   const { currentTerm } = turn.server.persistent;
-  sendTerm(turn, to, installSnapshotResponse(currentTerm, request, received, false), options);
+  sendAfterTermWrite(turn, to, installSnapshotResponse(currentTerm, request, received, false), options);
 }
 
 /** PS-3: "all up to lastIncludedIndex is here" is said when the disk has it. Parts of it are needed no more. */
@@ -101,5 +101,5 @@ function acknowledge(turn: Turn, to: ServerId, request: InstallSnapshotRequest, 
     changeRole(turn, followerOf(role.hearsLeader === true, null));
   }
   const response = installSnapshotResponse(persistent.currentTerm, request, offset + data.length, true);
-  sendAcknowledgement(turn, to, response, options);
+  sendAcknowledgment(turn, to, response, options);
 }

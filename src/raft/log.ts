@@ -20,7 +20,7 @@ export type Payload =
   | { readonly kind: 'configuration'; readonly configuration: Configuration };
 
 /** Index and term of the last entry that is gone; 0 and 0 while none is. */
-export interface Base {
+export interface LogBase {
   readonly index: Index;
   readonly term: Term;
   /** The members as of that index. */
@@ -28,14 +28,14 @@ export interface Base {
 }
 
 /** SN-1: what stands for the entries up to `index`, its last included one. */
-export interface Snapshot extends Base {
+export interface Snapshot extends LogBase {
   readonly lastConfig: Configuration;
   /** The state machine as of that index, in its own words, with what it remembers of clients. */
   readonly data: string;
 }
 
 export interface Log {
-  readonly base: Base | Snapshot;
+  readonly base: LogBase | Snapshot;
   /** `entries[i]` holds index `base.index + 1 + i`; only the first `length` belong to this log. */
   readonly entries: readonly Entry[];
   readonly length: number;
@@ -47,7 +47,7 @@ export interface Log {
 
 export const NOOP: Payload = { kind: 'noop' };
 const NO_ENTRIES: readonly Entry[] = [];
-const START: Base = { index: 0, term: 0 };
+const START: LogBase = { index: 0, term: 0 };
 
 /**
  * A new empty log. Every call makes its own array, because the first append will go into it. `lastConfig`: who the
@@ -57,7 +57,7 @@ export const emptyLog = (lastConfig?: Configuration): Log =>
   logOf(lastConfig === undefined ? START : { index: 0, term: 0, lastConfig }, [], 0, null);
 
 /** MC-13: that of a server which is to be added, and belongs to no cluster before it has been told of one. */
-export const newcomersLog = (): Log => emptyLog(NO_MEMBERS);
+export const newServerLog = (): Log => emptyLog(NO_MEMBERS);
 const NO_MEMBERS: Configuration = { voters: [], outgoing: [], learners: [] };
 
 /** Index of the last entry, that of the base when there is none. */
@@ -102,11 +102,11 @@ export function extend(log: Log, received: readonly Entry[], from: number): Log 
 /** The log without the entries after `index`. It shares the array, so its next append copies. */
 export function truncate(log: Log, index: Index): Log {
   const length = Math.max(0, index - log.base.index);
-  return logOf(log.base, log.entries, length, changeUpTo(log, index), log.applied);
+  return logOf(log.base, log.entries, length, configurationEntryUpTo(log, index), log.applied);
 }
 
 /** The last entry up to `index` that changes the members; null where only the log's base can say who they are. */
-export function changeUpTo({ change = null, entries, length, base }: Log, index: Index): Entry | null {
+export function configurationEntryUpTo({ change = null, entries, length, base }: Log, index: Index): Entry | null {
   if (change === null || change.index <= index) return change;
   // A broken rule can leave a gap, so that an entry's place is not what its index says.
   return lastChange(entries, 0, Math.min(index - base.index, length), null);
@@ -191,13 +191,14 @@ export function sameEntry(a: Entry, b: Entry): boolean {
 
 function samePayload(a: Payload, b: Payload): boolean {
   if (a === b) return true;
-  if (a.kind === 'configuration' && b.kind === 'configuration') return sameMembers(a.configuration, b.configuration);
+  if (a.kind === 'configuration' && b.kind === 'configuration')
+    return sameConfiguration(a.configuration, b.configuration);
   if (a.kind !== 'command' || b.kind !== 'command') return a.kind === b.kind;
   const keys = Object.keys(a.command);
   return keys.length === Object.keys(b.command).length && keys.every((key) => a.command[key] === b.command[key]);
 }
 
-export function sameMembers(a: Configuration, b: Configuration): boolean {
+export function sameConfiguration(a: Configuration, b: Configuration): boolean {
   const lists = [a.voters, a.outgoing, a.learners];
   return [b.voters, b.outgoing, b.learners].every((list, i) => list.join() === lists[i]!.join());
 }

@@ -7,11 +7,11 @@ import { changeRole, emit, report, type Turn } from './turn.ts';
 import type { Options, Server } from './types.ts';
 
 const FREE_TO_VOTE = acted('CQ-3');
-const HONOURS_LEASE = acted('LL-2');
-const FREE_TO_SAY_YES = acted('PV-2');
+const HONORS_LEASE = acted('LL-2');
+const FREE_TO_PRE_VOTE = acted('PV-2');
 
 /** A follower has heard from the leader of its term: for a minimum election timeout it will remember that. */
-export function hearLeader(turn: Turn, options: Options): void {
+export function recordLeaderContact(turn: Turn, options: Options): void {
   if (options.preVote !== true && options.stickiness !== true) return;
   const { role } = turn.server.volatile;
   if (role.name !== 'follower') return;
@@ -20,14 +20,14 @@ export function hearLeader(turn: Turn, options: Options): void {
 }
 
 /** LL-2: a lease may rest on what this server has heard and no longer knows. So it acts as if it had just heard a leader. */
-export function honourLease(turn: Turn, options: Options): void {
+export function honorLease(turn: Turn, options: Options): void {
   if (options.leases !== true || options.stickiness !== true) return;
-  report(turn, HONOURS_LEASE);
-  hearLeader(turn, options);
+  report(turn, HONORS_LEASE);
+  recordLeaderContact(turn, options);
 }
 
 /** What a follower has heard, and was sent in parts, counts no more; nor does the silence after it. */
-export function forgetHeard(turn: Turn): void {
+export function clearLeaderContact(turn: Turn): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'follower' || role === FOLLOWER) return;
   changeRole(turn, FOLLOWER);
@@ -35,15 +35,15 @@ export function forgetHeard(turn: Turn): void {
 }
 
 /** The minimum election timeout is over: from now on this server may vote for another leader. */
-export function silence(turn: Turn, options: Options): void {
+export function handleSilenceTimeout(turn: Turn, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'follower' || role.hearsLeader !== true) return;
-  report(turn, options.stickiness === true ? FREE_TO_VOTE : FREE_TO_SAY_YES);
+  report(turn, options.stickiness === true ? FREE_TO_VOTE : FREE_TO_PRE_VOTE);
   changeRole(turn, followerOf(false, role.receiving ?? null));
 }
 
 /** A leader counts as hearing itself. */
-export function hearsLeader({ volatile: { role } }: Server): boolean {
+export function hasRecentLeaderContact({ volatile: { role } }: Server): boolean {
   return role.name === 'leader' || (role.name === 'follower' && role.hearsLeader === true);
 }
 
@@ -52,10 +52,10 @@ export function hearsLeader({ volatile: { role } }: Server): boolean {
  * earlier term is refused as ever, so that its sender learns the newer one. MC-12: a server that was removed and has not heard
  * of it asks again and again, and is ignored by all who hear the leader.
  */
-export function ignoresRequest(turn: Turn, message: Message, options: Options): boolean {
+export function ignoresVoteRequest(turn: Turn, message: Message, options: Options): boolean {
   if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return false;
   const { currentTerm } = turn.server.persistent;
-  if (message.term < currentTerm || !hearsLeader(turn.server)) return false;
+  if (message.term < currentTerm || !hasRecentLeaderContact(turn.server)) return false;
   const forced = message.type === 'RequestVoteRequest' && message.transfer === true;
   if (!options.rules.staysLoyal(forced)) return false;
   report(turn, refused('CQ-3', { term: message.term, currentTerm, leaderId: turn.server.volatile.leaderId }));

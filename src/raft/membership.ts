@@ -2,32 +2,32 @@
  * The members change through the log alone (§6, diss. §4): one voter at a time, or more at once by way of a time in which
  * old and new members must both agree.
  */
-import { haveCaughtUp, withNewcomers } from './catching-up.ts';
+import { haveCaughtUp, withNewServers } from './catching-up.ts';
 import {
   changeIndexOf,
-  isDecider,
+  isVoterIn,
   isInitialVoter,
   isJoint,
   latestConfiguration,
   membersIn,
   nextConfiguration,
   receiversOf,
-  settled,
+  finalConfiguration,
   union,
 } from './configuration.ts';
 import { changeLog } from './durability.ts';
 import { acted, actedOn, refused } from './fired.ts';
-import { append, lastIndex, sameMembers, termAt } from './log.ts';
+import { append, lastIndex, sameConfiguration, termAt } from './log.ts';
 import { replicate } from './replication.ts';
 import { extrasIn, withExtras } from './state.ts';
-import { resign } from './terms.ts';
+import { stepDown } from './terms.ts';
 import { changeRole, report, type Turn } from './turn.ts';
 import { type Configuration, type Leader, NOBODY, type Options, type Server, type ServerId } from './types.ts';
 
 const ASKED = acted('MC-6');
 
 /** MC-6: the leader notes what is wanted. It begins with it when the changes before are through. */
-export function changeMembers(
+export function changeMembership(
   turn: Turn,
   voters: readonly ServerId[],
   learners: readonly ServerId[],
@@ -35,7 +35,11 @@ export function changeMembers(
 ): void {
   const { role, leaderId } = turn.server.volatile;
   const wanted = membersWanted(voters, learners);
-  if (role.name !== 'leader' || voters.length === 0 || sameMembers(wanted, plannedMembers(turn.server, options))) {
+  if (
+    role.name !== 'leader' ||
+    voters.length === 0 ||
+    sameConfiguration(wanted, plannedConfiguration(turn.server, options))
+  ) {
     report(turn, refused('MC-6', { leaderId }));
     return;
   }
@@ -51,9 +55,9 @@ function membersWanted(voters: readonly ServerId[], learners: readonly ServerId[
 }
 
 /** Who the members will be when all that a leader has been asked for is done; at others, who they are. */
-export function plannedMembers({ persistent, volatile }: Server, options: Options): Configuration {
+export function plannedConfiguration({ persistent, volatile }: Server, options: Options): Configuration {
   const planned = volatile.role.name === 'leader' ? extrasIn(volatile.role).changes.at(-1) : undefined;
-  return planned ?? settled(latestConfiguration(persistent.log, options));
+  return planned ?? finalConfiguration(latestConfiguration(persistent.log, options));
 }
 
 /** Called at the end of every step of a leader: does what the changes under way have waited for, if it has come. */
@@ -65,11 +69,11 @@ export function continueChange(turn: Turn, options: Options): void {
   const latest = latestConfiguration(persistent.log, options);
   const index = changeIndexOf(persistent.log);
   // Removed, or a learner from now on (LN-3); JC-5: after a joint change when the new members have taken over.
-  if (!isDecider(latest, id) && !rules.leadsOnRemoved(index, commitIndex)) {
+  if (!isVoterIn(latest, id) && !rules.leadsOnRemoved(index, commitIndex)) {
     report(turn, actedOn('MC-9', { index }));
     // Where changes count once applied, the others still need this server until they hear that this one is committed.
     if (options.membersAtApply === true) replicate(turn, 0, options);
-    resign(turn, options);
+    stepDown(turn, options);
     return;
   }
   const { changes, transferee } = extrasIn(role);
@@ -84,7 +88,8 @@ export function continueChange(turn: Turn, options: Options): void {
   const [wanted] = changes;
   if (wanted === undefined) return;
   const newcomers = wanted.voters.filter((server) => server !== id && !latest.voters.includes(server));
-  if (haveCaughtUp(turn, newcomers, options) && waitsFor(turn.server, options) === null) begin(turn, wanted, options);
+  if (haveCaughtUp(turn, newcomers, options) && changeBlockerOf(turn.server, options) === null)
+    begin(turn, wanted, options);
 }
 
 /** MC-1, JC-1: the first change that the leader has been asked for. */
@@ -104,13 +109,13 @@ function appendConfiguration(turn: Turn, configuration: Configuration, options: 
   const before = lastIndex(log);
   const known = union(receiversOf(turn.server, leader, options), [turn.server.id]);
   const newcomers = membersIn(configuration).filter((server) => !known.includes(server));
-  changeRole(turn, withNewcomers(leader, newcomers, before));
+  changeRole(turn, withNewServers(leader, newcomers, before));
   changeLog(turn, append(log, currentTerm, { kind: 'configuration', configuration }));
   replicate(turn, before, options);
 }
 
 /** The rule that lets no change begin now; null when it may. */
-export function waitsFor({ persistent, volatile }: Server, { rules }: Options): 'LT-1' | 'MC-4' | 'MC-5' | null {
+export function changeBlockerOf({ persistent, volatile }: Server, { rules }: Options): 'LT-1' | 'MC-4' | 'MC-5' | null {
   const { currentTerm, log } = persistent;
   const { commitIndex, role } = volatile;
   // A successor could not come level with a log that grows (LT-2).
@@ -121,7 +126,7 @@ export function waitsFor({ persistent, volatile }: Server, { rules }: Options): 
 
 function reportWaiting(turn: Turn, options: Options): void {
   const { persistent, volatile } = turn.server;
-  const rule = waitsFor(turn.server, options);
+  const rule = changeBlockerOf(turn.server, options);
   const { commitIndex } = volatile;
   if (rule === 'MC-4') report(turn, refused('MC-4', { index: changeIndexOf(persistent.log), commitIndex }));
   if (rule === 'MC-5') report(turn, refused('MC-5', { currentTerm: persistent.currentTerm, commitIndex }));

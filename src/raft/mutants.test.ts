@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RULES, rules } from './index.ts';
-import { inOrder, isMutantId, MUTANT_IDS, MUTANT_RULES, MUTANTS, rivalOf, rulesWith } from './mutants.ts';
+import { sortMutants, isMutantId, MUTANT_IDS, MUTANT_RULES, MUTANTS, conflictingMutant, rulesWith } from './mutants.ts';
 
 test.each(MUTANT_IDS)('%s replaces one function, breaks a rule that there is, and has its words', (id) => {
   const changed = Object.entries(MUTANTS[id].change);
@@ -31,11 +31,11 @@ test('with no rule off the table is that of the published rules; with some, only
 });
 
 test('what replaces the same decision is a rival', () => {
-  expect(rivalOf('forgetsVote', ['commitsByCount', 'losesTail'])).toBe('losesTail');
-  expect(rivalOf('forgetsVote', ['commitsByCount', 'forgetsVote'])).toBeUndefined();
+  expect(conflictingMutant('forgetsVote', ['commitsByCount', 'losesTail'])).toBe('losesTail');
+  expect(conflictingMutant('forgetsVote', ['commitsByCount', 'forgetsVote'])).toBeUndefined();
 });
 
 test('a list of them has one order', () => {
-  expect(inOrder(['lowersCommitIndex', 'forgetsVote'])).toEqual(['forgetsVote', 'lowersCommitIndex']);
+  expect(sortMutants(['lowersCommitIndex', 'forgetsVote'])).toEqual(['forgetsVote', 'lowersCommitIndex']);
   expect([isMutantId('forgetsVote'), isMutantId('toString'), isMutantId(7)]).toEqual([true, false, false]);
 });

@@ -3,13 +3,16 @@
  * `mutants/`: menus, commands, links, scenario files and tests take it from there.
  */
 import { BEYOND_FIGURE_2 } from './mutants/beyond-figure-2.ts';
-import { CLIENTS } from './mutants/clients.ts';
+import { CLIENT_MUTANTS } from './mutants/clients.ts';
 import type { Mutant } from './mutants/define.ts';
-import { FIGURE_2 } from './mutants/figure-2.ts';
+import { FIGURE_2_MUTANTS } from './mutants/figure-2.ts';
 import { type Rules, rules } from './rules.ts';
 
 /** In the order of the rules' boxes: a list of them is always sorted so. */
-export const MUTANTS = { ...FIGURE_2, ...BEYOND_FIGURE_2, ...CLIENTS } as const satisfies Record<string, Mutant>;
+export const MUTANTS = { ...FIGURE_2_MUTANTS, ...BEYOND_FIGURE_2, ...CLIENT_MUTANTS } as const satisfies Record<
+  string,
+  Mutant
+>;
 
 export type MutantId = keyof typeof MUTANTS;
 
@@ -22,7 +25,8 @@ export const MUTANT_RULES = Object.fromEntries(MUTANT_IDS.map((id) => [id, MUTAN
 export const isMutantId = (id: unknown): id is MutantId => typeof id === 'string' && Object.hasOwn(MUTANTS, id);
 
 /** In the order of the registry, so that the same rules off are the same list. */
-export const inOrder = (ids: readonly MutantId[]): readonly MutantId[] => MUTANT_IDS.filter((id) => ids.includes(id));
+export const sortMutants = (ids: readonly MutantId[]): readonly MutantId[] =>
+  MUTANT_IDS.filter((id) => ids.includes(id));
 
 /**
  * The published rules with those of `ids` replaced; the very table of the published ones when there are none. A rule that
@@ -38,5 +42,5 @@ const decisionOf = (id: MutantId): string => Object.keys(MUTANTS[id].change)[0]!
  * The one of `ids` that replaces the same decision as `id` in another way: both cannot be off at once, because either
  * would hide the other.
  */
-export const rivalOf = (id: MutantId, ids: readonly MutantId[]): MutantId | undefined =>
+export const conflictingMutant = (id: MutantId, ids: readonly MutantId[]): MutantId | undefined =>
   ids.find((other) => other !== id && decisionOf(other) === decisionOf(id));

@@ -1,13 +1,13 @@
 /** PreVote (diss. §9.6): a server starts an election only after a majority has granted its pre-vote. */
-import { configurationOf, decidersIn } from './configuration.ts';
-import { sendTerm } from './durability.ts';
+import { configurationOf, allVotersIn } from './configuration.ts';
+import { sendAfterTermWrite } from './durability.ts';
 import { restartElectionTimer } from './election-timer.ts';
-import { campaign, drawTimeout, emptyBallots } from './elections.ts';
+import { campaign, startElectionTimer, emptyBallots } from './elections.ts';
 import { acted, actedOn, refused } from './fired.ts';
 import { lastIndex, lastTerm } from './log.ts';
-import { forgetHeard, hearsLeader } from './loyalty.ts';
+import { clearLeaderContact, hasRecentLeaderContact } from './loyalty.ts';
 import { preVoteRequest, preVoteResponse, type PreVoteRequest, type PreVoteResponse } from './messages.ts';
-import { countVotes, isEnough, withGroup } from './quorum.ts';
+import { countVotes, hasQuorum, withGroup } from './quorum.ts';
 import { preCandidateOf, withSlot } from './state.ts';
 import { dropStaleResponse } from './terms.ts';
 import { changeLeaderId, changeRole, report, type Turn } from './turn.ts';
@@ -24,13 +24,13 @@ export function preCampaign(turn: Turn, options: Options): void {
   const { id, persistent } = turn.server;
   const { currentTerm, log } = persistent;
   report(turn, ASKED);
-  forgetHeard(turn);
+  clearLeaderContact(turn);
   changeRole(turn, preCandidateOf(emptyBallots(turn.server, options)));
   changeLeaderId(turn, NOBODY);
-  drawTimeout(turn);
+  startElectionTimer(turn);
   const request = preVoteRequest(options.rules.campaignTerm(currentTerm), id, lastIndex(log), lastTerm(log));
-  const voters = decidersIn(configurationOf(turn.server, options));
-  for (const voter of voters) if (voter !== id) sendTerm(turn, voter, request, options);
+  const voters = allVotersIn(configurationOf(turn.server, options));
+  for (const voter of voters) if (voter !== id) sendAfterTermWrite(turn, voter, request, options);
   countPreVote(turn, id, true, options);
 }
 
@@ -46,7 +46,7 @@ export function handlePreVoteRequest(turn: Turn, from: ServerId, request: PreVot
   const { currentTerm } = turn.server.persistent;
   const term = granted ? rules.termOfPreVote(request.term, currentTerm) : currentTerm;
   if (granted) report(turn, actedOn('PV-2', { term }));
-  sendTerm(turn, from, preVoteResponse(term, granted), options);
+  sendAfterTermWrite(turn, from, preVoteResponse(term, granted), options);
 }
 
 function wouldVote(turn: Turn, request: PreVoteRequest, { rules }: Options): boolean {
@@ -54,7 +54,7 @@ function wouldVote(turn: Turn, request: PreVoteRequest, { rules }: Options): boo
   const { currentTerm, votedFor, log } = turn.server.persistent;
   const { leaderId } = turn.server.volatile;
   // An asker that lags behind asks about a term that has begun here, and may have its leader.
-  if (hearsLeader(turn.server) || (term === currentTerm && leaderId !== NOBODY)) {
+  if (hasRecentLeaderContact(turn.server) || (term === currentTerm && leaderId !== NOBODY)) {
     report(turn, refused('PV-2', { leaderId, term }));
     return false;
   }
@@ -98,7 +98,7 @@ function countPreVote(turn: Turn, from: ServerId, granted: boolean, options: Opt
   const groups = rules.groups(configurationOf(turn.server, options));
   const count = countVotes(ballots, groups, id, rules);
   const facts = withGroup({ votes: count.agreed, needed: count.needed }, groups, count);
-  if (!isEnough(count)) {
+  if (!hasQuorum(count)) {
     report(turn, refused('PV-4', facts));
     return;
   }

@@ -5,7 +5,7 @@ import type { Log } from './log.ts';
 import { defaultOptions } from './options.ts';
 import { step } from './step.ts';
 import { appendEntriesResponse } from './messages.ts';
-import { anyOptions, choices, randomRun } from './testing/randomRun.ts';
+import { anyOptions, randomSteps, randomRun } from './testing/randomRun.ts';
 import {
   asksPreVote,
   candidate,
@@ -24,7 +24,7 @@ const options = { ...defaultOptions(3), noop: false };
 
 test('the same input at the same server gives the same step, and old states stay what they were', () => {
   fc.assert(
-    fc.property(choices, anyOptions, (steps, drawn) => {
+    fc.property(randomSteps, anyOptions, (steps, drawn) => {
       const cluster = randomRun(steps, 3, drawn);
       const then = cluster.history.map(({ before, after }) => picture({ before, after }));
       cluster.history.forEach(({ before, input, after, fired }, i) => {

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { majorityOf } from './configuration.ts';
-import { agreedIndex, countOf } from './quorum.ts';
+import { agreedIndex, countQuorum } from './quorum.ts';
 import { rules } from './rules.ts';
 
 const copiesOf = (index: number, matchIndex: number[], voters: number[]) =>
-  countOf(matchIndex, index, [voters], 1, rules).agreed;
+  countQuorum(matchIndex, index, [voters], 1, rules).agreed;
 
 const cluster = fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }).map((copies) => ({
   voters: copies.map((_, i) => i + 1),

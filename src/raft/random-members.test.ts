@@ -8,7 +8,7 @@ import { cases } from '../testing/cases.ts';
 import { rulesWith, type MutantId } from './mutants.ts';
 import { Cluster } from './testing/cluster.ts';
 import { tryElect } from './testing/exposing.ts';
-import type { Choice } from './testing/randomRun.ts';
+import type { RandomStep } from './testing/randomRun.ts';
 
 const SERVERS = 5;
 const steps = fc.array(fc.record({ what: fc.nat(10), who: fc.nat(9999) }), { maxLength: 40, size: 'max' });
@@ -21,7 +21,11 @@ interface Way {
 }
 
 /** New voters are not waited for: whether they have caught up matters to progress, not to safety. */
-function isSafe(choices: readonly Choice[], voters: number, { noop, membersAtApply = false, off = [] }: Way): boolean {
+function isSafe(
+  choices: readonly RandomStep[],
+  voters: number,
+  { noop, membersAtApply = false, off = [] }: Way,
+): boolean {
   const rules = { ...rulesWith(off), mustCatchUp: () => false };
   const options = { noop, membersAtApply, rules };
   const cluster = new Cluster({ servers: voters, newcomers: SERVERS - voters, options });
@@ -32,7 +36,7 @@ function isSafe(choices: readonly Choice[], voters: number, { noop, membersAtApp
   return cluster.oracle.broken.size === 0;
 }
 
-function happen(cluster: Cluster, { what, who }: Choice): void {
+function happen(cluster: Cluster, { what, who }: RandomStep): void {
   const server = 1 + (who % SERVERS);
   const rest = Math.trunc(who / SERVERS);
   // A digit to base 2 for each.

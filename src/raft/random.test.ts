@@ -6,13 +6,13 @@ import { entryAt, lastIndex, lastTerm, termAt } from './log.ts';
 import { rulesWith } from './mutants.ts';
 import { defaultOptions } from './options.ts';
 import type { Cluster } from './testing/cluster.ts';
-import { anyOptions, choices, choicesOfMembers, randomRun } from './testing/randomRun.ts';
+import { anyOptions, randomSteps, randomMembershipSteps, randomRun } from './testing/randomRun.ts';
 import type { Server } from './types.ts';
 import { cases } from '../testing/cases.ts';
 
 test('the five safety properties hold in any order of events', () => {
   fc.assert(
-    fc.property(choices, fc.constantFrom(1, 2, 3, 5), anyOptions, (steps, servers, options) => {
+    fc.property(randomSteps, fc.constantFrom(1, 2, 3, 5), anyOptions, (steps, servers, options) => {
       expect([...randomRun(steps, servers, options).oracle.broken]).toEqual([]);
     }),
     { numRuns: cases(120) },
@@ -21,7 +21,7 @@ test('the five safety properties hold in any order of events', () => {
 
 test('and while the members change, whether a change counts from its entry on or once it is applied', () => {
   fc.assert(
-    fc.property(choicesOfMembers, fc.constantFrom(1, 2, 3, 4), anyOptions, (steps, servers, options) => {
+    fc.property(randomMembershipSteps, fc.constantFrom(1, 2, 3, 4), anyOptions, (steps, servers, options) => {
       expect([...randomRun(steps, servers, options, 2).oracle.broken]).toEqual([]);
     }),
     { numRuns: cases(200) },
@@ -30,7 +30,7 @@ test('and while the members change, whether a change counts from its entry on or
 
 test('a server is sound by itself after every event', () => {
   fc.assert(
-    fc.property(choicesOfMembers, anyOptions, fc.constantFrom(0, 2), (steps, options, newcomers) => {
+    fc.property(randomMembershipSteps, anyOptions, fc.constantFrom(0, 2), (steps, options, newcomers) => {
       for (const { before, after, input } of randomRun(steps, 3, options, newcomers).history) {
         expect([...faultsOf(after), ...(input.type === 'restart' ? [] : setbacks(before, after))]).toEqual([]);
       }
@@ -75,14 +75,14 @@ test.each(['votesTwice', 'votesForAnyLog', 'appendsUnchecked', 'losesTail'] as c
   'schedules of this kind find a rule that is broken: %s',
   (name) => {
     const options = { rules: rulesWith([name]) };
-    const sound = fc.property(choices, (steps) => randomRun(steps, 3, options).oracle.broken.size === 0);
+    const sound = fc.property(randomSteps, (steps) => randomRun(steps, 3, options).oracle.broken.size === 0);
     expect(fc.check(sound, { numRuns: 500, endOnFailure: true, seed: 1 }).failed).toBe(true);
   },
 );
 
 test('left in peace, a cluster elects a leader and commits, whatever came before', () => {
   fc.assert(
-    fc.property(choicesOfMembers, fc.constantFrom(2, 3, 5), anyOptions, fc.constantFrom(0, 2), (...drawn) => {
+    fc.property(randomMembershipSteps, fc.constantFrom(2, 3, 5), anyOptions, fc.constantFrom(0, 2), (...drawn) => {
       const [steps, servers, options, newcomers] = drawn;
       // Where a change counts once it is applied, its leader may have gone before the others hear of it (LN-4).
       const cluster = randomRun(steps, servers, { ...options, membersAtApply: false }, newcomers);

@@ -2,9 +2,9 @@
  * ReadIndex (diss. §6.4). A read waits for three things in turn: that the leader knows what is committed, that a majority
  * still follows it, and that the state machine has come so far.
  */
-import { answer } from './answers.ts';
-import { redirect } from './clients.ts';
-import { sendTerm } from './durability.ts';
+import { clientResponse } from './answers.ts';
+import { redirectClient } from './clients.ts';
+import { sendAfterTermWrite } from './durability.ts';
 import { actedOn, refused } from './fired.ts';
 import { termAt } from './log.ts';
 import { readIndexResponse } from './messages.ts';
@@ -14,9 +14,9 @@ import { changeReads, emit, report, type Turn } from './turn.ts';
 import { NOBODY, type Options, type Server, type WaitingRead } from './types.ts';
 
 /** A server that is cut off would collect reads without end. Beyond so many it turns the oldest away. */
-export const MOST_READS = 100;
+export const MAX_WAITING_READS = 100;
 
-export const readsOf = ({ volatile }: Server): readonly WaitingRead[] => volatile.reads ?? [];
+export const waitingReadsOf = ({ volatile }: Server): readonly WaitingRead[] => volatile.reads ?? [];
 
 /** RI-1: a new leader holds every committed entry, but only a commit of its own shows it which those are. */
 export const knowsCommitIndex = ({ persistent, volatile }: Server, { rules }: Options): boolean =>
@@ -27,20 +27,20 @@ export function beginReadIndex(turn: Turn, read: WaitingRead, options: Options):
   if (!knowsCommitIndex(turn.server, options)) {
     report(turn, refused('RI-1', { currentTerm: persistent.currentTerm, commitIndex: volatile.commitIndex }));
   }
-  admit(turn, { ...read, waitsFor: 'commit' }, options);
+  enqueueRead(turn, { ...read, waitsFor: 'commit' }, options);
 }
 
 /** The read joins those that wait. If it need not wait, it is answered at the end of this step. */
-export function admit(turn: Turn, read: WaitingRead, options: Options): void {
-  const reads = [...readsOf(turn.server), read];
-  if (reads.length > MOST_READS) turnAway(turn, reads.shift()!, options);
+export function enqueueRead(turn: Turn, read: WaitingRead, options: Options): void {
+  const reads = [...waitingReadsOf(turn.server), read];
+  if (reads.length > MAX_WAITING_READS) rejectRead(turn, reads.shift()!, options);
   changeReads(turn, reads);
 }
 
 /** Called at the end of every step while reads wait. One round is under way at a time; the next serves all that came since. */
 export function continueReads(turn: Turn, options: Options): void {
   advanceAll(turn, options);
-  const oldest = readsOf(turn.server).find(({ waitsFor }) => waitsFor === 'round');
+  const oldest = waitingReadsOf(turn.server).find(({ waitsFor }) => waitsFor === 'round');
   if (oldest === undefined || oldest.round <= roundsOf(turn.server).round) return;
   beginRound(turn, options);
   replicate(turn, 0, options);
@@ -49,7 +49,7 @@ export function continueReads(turn: Turn, options: Options): void {
 }
 
 function advanceAll(turn: Turn, options: Options): void {
-  const before = readsOf(turn.server);
+  const before = waitingReadsOf(turn.server);
   const after = before.flatMap((read) => advance(turn, read, options) ?? []);
   if (before.some((read, i) => read !== after[i])) changeReads(turn, after);
 }
@@ -58,8 +58,8 @@ function advanceAll(turn: Turn, options: Options): void {
 function advance(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
   const { role, leaderId } = turn.server.volatile;
   if (read.waitsFor === 'apply') return awaitApply(turn, read);
-  if (read.waitsFor === 'leader') return leaderId === NOBODY ? turnAway(turn, read, options) : read;
-  if (role.name !== 'leader') return turnAway(turn, read, options);
+  if (read.waitsFor === 'leader') return leaderId === NOBODY ? rejectRead(turn, read, options) : read;
+  if (role.name !== 'leader') return rejectRead(turn, read, options);
   return read.waitsFor === 'commit' ? awaitCommit(turn, read, options) : awaitRound(turn, read, options);
 }
 
@@ -79,7 +79,12 @@ function awaitRound(turn: Turn, read: WaitingRead, options: Options): WaitingRea
   if (!options.rules.stillLeads(agreed, needed)) return read;
   report(turn, actedOn('RI-3', { round, heard: agreed, needed }));
   if (follower === NOBODY) return awaitApply(turn, { ...read, waitsFor: 'apply' });
-  sendTerm(turn, follower, readIndexResponse(turn.server.persistent.currentTerm, request, true, readIndex), options);
+  sendAfterTermWrite(
+    turn,
+    follower,
+    readIndexResponse(turn.server.persistent.currentTerm, request, true, readIndex),
+    options,
+  );
   return null;
 }
 
@@ -89,13 +94,19 @@ function awaitApply(turn: Turn, read: WaitingRead): WaitingRead | null {
   const { lastApplied } = turn.server.volatile;
   if (lastApplied < readIndex) return read;
   if (readIndex > 0) report(turn, actedOn('RI-4', { readIndex, lastApplied }));
-  emit(turn, answer(request, { status: 'read', index: lastApplied }));
+  emit(turn, clientResponse(request, { status: 'read', index: lastApplied }));
   return null;
 }
 
 /** A read changes nothing, so its outcome is never unknown: the client can simply ask elsewhere. */
-export function turnAway(turn: Turn, { request, follower }: WaitingRead, options: Options): null {
-  if (follower === NOBODY) redirect(turn, request, 'CL-1');
-  else sendTerm(turn, follower, readIndexResponse(turn.server.persistent.currentTerm, request, false, 0), options);
+export function rejectRead(turn: Turn, { request, follower }: WaitingRead, options: Options): null {
+  if (follower === NOBODY) redirectClient(turn, request, 'CL-1');
+  else
+    sendAfterTermWrite(
+      turn,
+      follower,
+      readIndexResponse(turn.server.persistent.currentTerm, request, false, 0),
+      options,
+    );
   return null;
 }

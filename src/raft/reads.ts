@@ -1,22 +1,22 @@
 /** A read arrives that is to get by without an entry (§8, diss. §6.4). Its way decides what it must wait for. */
-import { redirect } from './clients.ts';
+import { redirectClient } from './clients.ts';
 import { actedOn, refused } from './fired.ts';
-import { askLeader } from './follower-reads.ts';
-import { admit, beginReadIndex, knowsCommitIndex } from './read-index.ts';
+import { requestReadIndex } from './follower-reads.ts';
+import { enqueueRead, beginReadIndex, knowsCommitIndex } from './read-index.ts';
 import { roundsOf, usesLeases } from './rounds.ts';
 import { report, type Turn } from './turn.ts';
 import { type Index, NOBODY, type Options, type ReadWay, type RequestId, type WaitingRead } from './types.ts';
 
 /** RI-6: whatever the way, no answer comes from a state older than `seen`. */
-export function read(turn: Turn, request: RequestId, way: ReadWay, seen: Index, options: Options): void {
+export function handleRead(turn: Turn, request: RequestId, way: ReadWay, seen: Index, options: Options): void {
   const { role, leaderId, lastApplied } = turn.server.volatile;
   const asked: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: seen, round: 0 };
   if (role.name !== 'leader' && way !== 'any') {
-    if (way === 'follower' && leaderId !== NOBODY) askLeader(turn, asked, options);
-    else redirect(turn, request, 'CL-1');
+    if (way === 'follower' && leaderId !== NOBODY) requestReadIndex(turn, asked, options);
+    else redirectClient(turn, request, 'CL-1');
   } else if (way === 'any' || way === 'leader' || (way === 'lease' && holdsLease(turn, options))) {
     if (seen > lastApplied) report(turn, refused('RI-6', { seen, lastApplied }));
-    admit(turn, asked, options);
+    enqueueRead(turn, asked, options);
   } else {
     beginReadIndex(turn, asked, options);
   }

@@ -2,8 +2,8 @@
 import { commitTo } from './commitment.ts';
 import { restartElectionTimer } from './election-timer.ts';
 import { acted } from './fired.ts';
-import { lastIndex, newcomersLog, snapshotOf } from './log.ts';
-import { honourLease } from './loyalty.ts';
+import { lastIndex, newServerLog, snapshotOf } from './log.ts';
+import { honorLease } from './loyalty.ts';
 import { freshPersistent, freshVolatile, persistentOf, serverOf, writesOf } from './state.ts';
 import { emit, report, type Turn } from './turn.ts';
 import { NOBODY, type Options, type Persistent, type Server, type ServerId, type WriteId } from './types.ts';
@@ -17,7 +17,7 @@ export function bootServer(id: ServerId, persistent: Persistent = freshPersisten
 }
 
 /** MC-13: one that comes later, to be added. It belongs to no cluster before a leader has told it of one. */
-export const bootNewcomer = (id: ServerId): Server => bootServer(id, persistentOf(0, NOBODY, newcomersLog()));
+export const bootNewcomer = (id: ServerId): Server => bootServer(id, persistentOf(0, NOBODY, newServerLog()));
 
 /**
  * PS-4: nothing else of the life before than its disk is left: the environment has dropped its timers, its writes
@@ -27,7 +27,7 @@ export const bootNewcomer = (id: ServerId): Server => bootServer(id, persistentO
 export function restart(turn: Turn, options: Options): void {
   report(turn, FORGOT);
   start(turn, options);
-  if (options.rules.waitsAfterRestart()) honourLease(turn, options);
+  if (options.rules.waitsAfterRestart()) honorLease(turn, options);
 }
 
 /**

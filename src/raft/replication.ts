@@ -1,15 +1,15 @@
 /** Log replication as the leader sees it (§5.3): what it sends to whom, and what the answers teach it. */
-import { noteAnswer } from './check-quorum.ts';
-import { sendPart, withoutNeedless } from './chunks.ts';
+import { recordResponse } from './check-quorum.ts';
+import { sendSnapshotChunk, withoutObsoleteSnapshot } from './chunks.ts';
 import { advanceCommitIndex } from './commitment.ts';
 import { receiversOf } from './configuration.ts';
-import { sendTerm } from './durability.ts';
+import { sendAfterTermWrite } from './durability.ts';
 import { acted, refused } from './fired.ts';
-import { handOver } from './handover.ts';
+import { sendTimeoutNow } from './handover.ts';
 import { entriesFrom, lastIndex, termAt } from './log.ts';
 import { appendEntriesRequest, type AppendEntriesRequest, type AppendEntriesResponse, inRound } from './messages.ts';
-import { beginRound, noteRound } from './rounds.ts';
-import { extrasIn, leaderOf, withSlot } from './state.ts';
+import { beginRound, recordRoundResponse } from './rounds.ts';
+import { extrasIn, leaderRoleOf, withSlot } from './state.ts';
 import { dropStaleResponse } from './terms.ts';
 import { SET_HEARTBEAT_TIMER } from './timers.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
@@ -22,7 +22,7 @@ const ONE_BACK = acted('LR-5');
 const TERM_BACK = acted('LR-6');
 
 /** AE-6, LR-3: to everybody, from nextIndex on; whatever is unacknowledged goes once more, for ever. */
-export function heartbeat(turn: Turn, options: Options): void {
+export function sendHeartbeats(turn: Turn, options: Options): void {
   report(turn, HEARTBEAT);
   emit(turn, SET_HEARTBEAT_TIMER);
   if (options.leases === true || turn.server.volatile.reads !== undefined) beginRound(turn, options);
@@ -53,26 +53,26 @@ export function replicate(turn: Turn, sentBefore: Index, options: Options): void
       request = requestFrom(turn.server, role, nextIndex[server]!, options);
       if (request.entries.length > 0) report(turn, SENT);
     }
-    sendTerm(turn, server, request, options);
+    sendAfterTermWrite(turn, server, request, options);
     const last = request.prevLogIndex + request.entries.length;
     if (last !== sentIndex[server]) (sent ??= sentIndex.slice())[server] = last;
   }
-  if (sent !== null) changeRole(turn, leaderOf(nextIndex, matchIndex, sent, pending, extras));
-  behind?.forEach((server) => sendPart(turn, turn.server.volatile.role as Leader, server, options));
+  if (sent !== null) changeRole(turn, leaderRoleOf(nextIndex, matchIndex, sent, pending, extras));
+  behind?.forEach((server) => sendSnapshotChunk(turn, turn.server.volatile.role as Leader, server, options));
 }
 
 /** One AppendEntries to one server, from its nextIndex on; a part of the snapshot where that entry is gone (SN-3). */
-export function appendEntries(turn: Turn, leader: Leader, to: ServerId, options: Options): void {
+export function sendAppendEntries(turn: Turn, leader: Leader, to: ServerId, options: Options): void {
   const { nextIndex, matchIndex, sentIndex, pending, extras } = leader;
   if (options.rules.needsSnapshot(nextIndex[to]!, turn.server.persistent.log.base.index)) {
-    sendPart(turn, leader, to, options);
+    sendSnapshotChunk(turn, leader, to, options);
     return;
   }
   const request = requestFrom(turn.server, leader, nextIndex[to]!, options);
   if (request.entries.length > 0) report(turn, SENT);
-  sendTerm(turn, to, request, options);
+  sendAfterTermWrite(turn, to, request, options);
   const last = request.prevLogIndex + request.entries.length;
-  changeRole(turn, leaderOf(nextIndex, matchIndex, withSlot(sentIndex, to, last), pending, extras));
+  changeRole(turn, leaderRoleOf(nextIndex, matchIndex, withSlot(sentIndex, to, last), pending, extras));
 }
 
 function requestFrom(server: Server, leader: Leader, nextIndex: Index, options: Options): AppendEntriesRequest {
@@ -91,15 +91,15 @@ export function handleAppendEntriesResponse(
   response: AppendEntriesResponse,
   options: Options,
 ): void {
-  const leader = hearAnswer(turn, from, response.term, options);
+  const leader = acceptResponse(turn, from, response.term, options);
   if (leader === null) return;
-  if (response.success) acknowledged(turn, leader, from, response.matchIndex, options);
+  if (response.success) recordMatch(turn, leader, from, response.matchIndex, options);
   else backtrack(turn, leader, from, response, options);
-  if (response.round !== undefined) noteRound(turn, from, response.round, options);
+  if (response.round !== undefined) recordRoundResponse(turn, from, response.round, options);
 }
 
 /** What this leader was when an answer to its term came; null where nobody waits for it any more (TM-3, MC-8). */
-export function hearAnswer(turn: Turn, from: ServerId, term: Term, options: Options): Leader | null {
+export function acceptResponse(turn: Turn, from: ServerId, term: Term, options: Options): Leader | null {
   const { persistent, volatile } = turn.server;
   if (options.rules.staleReply(term, persistent.currentTerm) || volatile.role.name !== 'leader') {
     dropStaleResponse(turn, term);
@@ -109,11 +109,11 @@ export function hearAnswer(turn: Turn, from: ServerId, term: Term, options: Opti
     report(turn, refused('MC-8', { server: from }));
     return null;
   }
-  return options.checkQuorum === true ? noteAnswer(turn, volatile.role, from) : volatile.role;
+  return options.checkQuorum === true ? recordResponse(turn, volatile.role, from) : volatile.role;
 }
 
 /** LR-4: this follower's log agrees with the leader's up to `verified`, which its answer names (AE-7). */
-export function acknowledged(turn: Turn, leader: Leader, from: ServerId, verified: Index, options: Options): void {
+export function recordMatch(turn: Turn, leader: Leader, from: ServerId, verified: Index, options: Options): void {
   const last = lastIndex(turn.server.persistent.log);
   const before = leader.matchIndex[from]!;
   const match = options.rules.matchAfterSuccess(before, verified, last);
@@ -122,17 +122,17 @@ export function acknowledged(turn: Turn, leader: Leader, from: ServerId, verifie
     const nextIndex = withSlot(leader.nextIndex, from, match + 1);
     const matchIndex = withSlot(leader.matchIndex, from, match);
     const sentIndex = leader.sentIndex[from]! < match ? withSlot(leader.sentIndex, from, match) : leader.sentIndex;
-    const extras = withoutNeedless(extrasIn(leader), from, match);
-    changeRole(turn, leaderOf(nextIndex, matchIndex, sentIndex, leader.pending, extras));
+    const extras = withoutObsoleteSnapshot(extrasIn(leader), from, match);
+    changeRole(turn, leaderRoleOf(nextIndex, matchIndex, sentIndex, leader.pending, extras));
   }
   if (match > before) advanceCommitIndex(turn, before, match, options);
-  if (options.rules.isLevel(match, last)) handOver(turn, from, options);
+  if (options.rules.isLevel(match, last)) sendTimeoutNow(turn, from, options);
   // What was sent already is on its way, or the next heartbeat repeats it; only a rest that no message carries goes
   // now, and only when all before it has arrived. Without this every answer would set off the same entries once more,
   // and every heartbeat to a server that is far behind one more train of them.
   const { role } = turn.server.volatile;
   if (role.name === 'leader' && role.sentIndex[from] === match && last > match)
-    appendEntries(turn, role, from, options);
+    sendAppendEntries(turn, role, from, options);
 }
 
 /**
@@ -153,5 +153,5 @@ function backtrack(turn: Turn, leader: Leader, from: ServerId, refusal: AppendEn
   report(turn, refusal.conflictIndex === 0 ? ONE_BACK : TERM_BACK);
   const nextIndex = withSlot(leader.nextIndex, from, next);
   const { matchIndex, sentIndex, pending, extras } = leader;
-  appendEntries(turn, leaderOf(nextIndex, matchIndex, sentIndex, pending, extras), from, options);
+  sendAppendEntries(turn, leaderRoleOf(nextIndex, matchIndex, sentIndex, pending, extras), from, options);
 }

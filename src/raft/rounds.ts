@@ -4,7 +4,7 @@
  */
 import { configurationOf } from './configuration.ts';
 import { acted, actedOn } from './fired.ts';
-import { type Count, countOf, isEnough } from './quorum.ts';
+import { type QuorumCount, countQuorum, hasQuorum } from './quorum.ts';
 import { extrasIn, withExtras, withSlots } from './state.ts';
 import { changeRole, report, type Turn, turnOf } from './turn.ts';
 import type { Leader, Options, Rounds, Server, ServerId } from './types.ts';
@@ -29,28 +29,34 @@ export function beginRound(turn: Turn, options: Options): void {
   const before = roundsOf(server);
   const round = before.round + 1;
   changeRounds(turn, { round });
-  if (clock !== undefined && usesLeases(options) && !hasHandedOver(server)) {
+  if (clock !== undefined && usesLeases(options) && !hasSentTimeoutNow(server)) {
     const useful = before.renewals.filter(({ until }) => until > clock.now);
     changeRounds(turn, { renewals: [...useful, { round, until: clock.now + clock.leaseDuration }] });
   }
-  noteRound(turn, server.id, round, options);
+  recordRoundResponse(turn, server.id, round, options);
 }
 
 /** A refusal for the log counts as well: it accepts the leader's term. */
-export function noteRound(turn: Turn, from: ServerId, round: number, options: Options): void {
+export function recordRoundResponse(turn: Turn, from: ServerId, round: number, options: Options): void {
   const { answered, renewals } = roundsOf(turn.server);
   if (round <= (answered[from] ?? 0)) return;
   changeRounds(turn, { answered: withSlots(answered, [from], round) });
-  const renewal = renewals.findLast((one) => isEnough(countRound(turn.server, one.round, options)));
+  const renewal = renewals.findLast((one) => hasQuorum(countRound(turn.server, one.round, options)));
   if (renewal === undefined) return;
   report(turn, actedOn('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
   changeRounds(turn, { leaseUntil: renewal.until, renewals: renewals.filter((one) => one.round > renewal.round) });
 }
 
 /** How many have answered this round or a later one, and how many must. */
-export function countRound(server: Server, round: number, options: Options): Count {
+export function countRound(server: Server, round: number, options: Options): QuorumCount {
   const { rules } = options;
-  return countOf(roundsOf(server).answered, round, rules.groups(configurationOf(server, options)), server.id, rules);
+  return countQuorum(
+    roundsOf(server).answered,
+    round,
+    rules.groups(configurationOf(server, options)),
+    server.id,
+    rules,
+  );
 }
 
 /**
@@ -58,7 +64,7 @@ export function countRound(server: Server, round: number, options: Options): Cou
  * lease for the rest of the term. That is noted without leases too, since they may be switched on later.
  */
 export function giveUpLease(turn: Turn, leader: Leader, options: Options): void {
-  if (hasHandedOver(turn.server)) return;
+  if (hasSentTimeoutNow(turn.server)) return;
   changeRole(turn, withExtras(leader, { hasHandedOver: true }));
   if (options.leases === true) report(turn, LEASE_GIVEN_UP);
   if (extrasIn(leader).rounds !== undefined) changeRounds(turn, { renewals: [], leaseUntil: 0 });
@@ -73,7 +79,7 @@ export function withoutLease(server: Server, now: number): Server {
   return turn.server;
 }
 
-export const hasHandedOver = ({ volatile: { role } }: Server): boolean =>
+export const hasSentTimeoutNow = ({ volatile: { role } }: Server): boolean =>
   role.name === 'leader' && extrasIn(role).hasHandedOver === true;
 
 function changeRounds(turn: Turn, changed: Partial<Rounds>): void {

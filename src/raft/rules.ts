@@ -3,10 +3,10 @@
  * `options.rules` and decides nothing itself, so that a lesson or a mutant breaks Raft by replacing exactly one of
  * these. They are pure, see only numbers and logs, and are named by what they answer.
  */
-import { nextAfterRefusal } from './backtracking.ts';
-import { differing, groupsIn, isDecider, majorityOf } from './configuration.ts';
+import { nextIndexAfterRejection } from './backtracking.ts';
+import { countDifferences, quorumGroupsIn, isVoterIn, majorityOf } from './configuration.ts';
 import { firstOfTerm, lastIndex, type Log, termAt } from './log.ts';
-import { agreedIndex, type Slots } from './quorum.ts';
+import { agreedIndex, type ServerSlots } from './quorum.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, Message } from './messages.ts';
 import {
   NOBODY,
@@ -162,7 +162,12 @@ export interface Rules {
   /** LR-5, LR-6: nextIndex after a refusal: lower than before, never below matchIndex + 1. */
   readonly nextAfterRefusal: (log: Log, nextIndex: Index, matchIndex: Index, refusal: AppendEntriesResponse) => Index;
   /** CM-1, counting: the highest index that `needed` voters hold, if above `commitIndex`; else `commitIndex`. */
-  readonly agreedIndex: (matchIndex: Slots, voters: readonly ServerId[], needed: number, commitIndex: Index) => Index;
+  readonly agreedIndex: (
+    matchIndex: ServerSlots,
+    voters: readonly ServerId[],
+    needed: number,
+    commitIndex: Index,
+  ) => Index;
   /** CM-1, current term: whether a leader may commit the entry at `index` because a majority holds it (§5.4.2). */
   readonly mayCommit: (log: Log, index: Index, currentTerm: Term, commitIndex: Index) => boolean;
   /** LR-2: whether the client that waits for `index` is answered now: once the entry is applied. */
@@ -221,15 +226,15 @@ export const rules: Rules = {
   isLevel: (matchIndex, last) => matchIndex === last,
   leadsOnRequest: (role) => role === 'follower',
 
-  groups: groupsIn,
+  groups: quorumGroupsIn,
   counted: (group) => group,
-  needsBoth: (before, after) => differing(before, after) > 1,
+  needsBoth: (before, after) => countDifferences(before, after) > 1,
   mayChangeAfter: (changeIndex, commitIndex) => changeIndex <= commitIndex,
   mayChangeIn: (currentTerm, committedTerm) => committedTerm === currentTerm,
   mustCatchUp: () => true,
   extendsRound: (wasLagging) => wasLagging,
   leadsOnRemoved: (changeIndex, commitIndex) => changeIndex > commitIndex,
-  mayCampaign: (id, now, before) => isDecider(now, id) || isDecider(before, id),
+  mayCampaign: (id, now, before) => isVoterIn(now, id) || isVoterIn(before, id),
 
   mayCompact: (index, lastApplied) => index <= lastApplied,
   needsSnapshot: (nextIndex, baseIndex) => nextIndex <= baseIndex,
@@ -258,7 +263,7 @@ export const rules: Rules = {
   takesCommand: (role) => role === 'leader',
   matchAfterSuccess: (matchIndex, verified) => Math.max(matchIndex, verified),
   staleRefusal: (prevLogIndex, nextIndex) => prevLogIndex !== nextIndex - 1,
-  nextAfterRefusal,
+  nextAfterRefusal: nextIndexAfterRejection,
   agreedIndex,
   mayCommit: (log, index, currentTerm) => termAt(log, index) === currentTerm,
   mayAnswer: (index, lastApplied) => index <= lastApplied,

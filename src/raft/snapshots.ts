@@ -1,7 +1,7 @@
 /** What the answers to InstallSnapshot teach the leader (§7). */
-import { sendingTo, sendPart, withSending } from './chunks.ts';
+import { snapshotInFlightTo, sendSnapshotChunk, withSnapshotInFlight } from './chunks.ts';
 import { refused } from './fired.ts';
-import { acknowledged, hearAnswer } from './replication.ts';
+import { recordMatch, acceptResponse } from './replication.ts';
 import { extrasIn, withExtras } from './state.ts';
 import { report, type Turn } from './turn.ts';
 import type { InstallSnapshotResponse } from './messages.ts';
@@ -17,15 +17,15 @@ export function handleInstallSnapshotResponse(
   response: InstallSnapshotResponse,
   options: Options,
 ): void {
-  const leader = hearAnswer(turn, from, response.term, options);
+  const leader = acceptResponse(turn, from, response.term, options);
   if (leader === null) return;
   const { lastIncludedIndex, offset, received, installed } = response;
-  const sending = sendingTo(extrasIn(leader), from);
+  const sending = snapshotInFlightTo(extrasIn(leader), from);
   if (installed) {
-    acknowledged(turn, leader, from, lastIncludedIndex, options);
+    recordMatch(turn, leader, from, lastIncludedIndex, options);
   } else if (sending?.snapshot.index === lastIncludedIndex && sending.offset === offset) {
-    const next = withSending(extrasIn(leader), { ...sending, offset: received });
-    sendPart(turn, withExtras(leader, { sending: next.sending }), from, options);
+    const next = withSnapshotInFlight(extrasIn(leader), { ...sending, offset: received });
+    sendSnapshotChunk(turn, withExtras(leader, { sending: next.sending }), from, options);
   } else {
     report(turn, refused('SN-5', { offset, lastIncludedIndex }));
   }

@@ -77,7 +77,7 @@ export function candidateOf(votes: readonly number[]): Candidate {
   return { name: 'candidate', votes };
 }
 
-export function leaderOf(
+export function leaderRoleOf(
   nextIndex: readonly Index[],
   matchIndex: readonly Index[],
   sentIndex: readonly Index[],
@@ -92,7 +92,7 @@ export const extrasIn = ({ extras }: Leader): LeaderExtras => extras ?? NO_EXTRA
 
 /** The same leader with some of its extras changed. */
 export const withExtras = (leader: Leader, changed: Partial<LeaderExtras>): Leader =>
-  leaderOf(
+  leaderRoleOf(
     leader.nextIndex,
     leader.matchIndex,
     leader.sentIndex,

@@ -1,27 +1,27 @@
 /** The door: an input goes to the concept it concerns. No rule stands here. */
 import { handleAppendEntriesRequest } from './appending.ts';
-import { clientRequest } from './clients.ts';
+import { handleClientRequest } from './clients.ts';
 import { compact } from './compaction.ts';
-import { finish } from './durability.ts';
+import { finishTurn } from './durability.ts';
 import { handleRequestVoteResponse } from './elections.ts';
 import { handleReadIndexRequest, handleReadIndexResponse } from './follower-reads.ts';
 import { handleInstallSnapshotRequest } from './installing.ts';
-import { ignoresRequest } from './loyalty.ts';
-import { changeMembers, continueChange } from './membership.ts';
+import { ignoresVoteRequest } from './loyalty.ts';
+import { changeMembership, continueChange } from './membership.ts';
 import { handlePreVoteRequest, handlePreVoteResponse } from './prevote.ts';
 import { continueReads } from './read-index.ts';
-import { read } from './reads.ts';
+import { handleRead } from './reads.ts';
 import { restart, start } from './recovery.ts';
 import { handleAppendEntriesResponse } from './replication.ts';
 import { handleInstallSnapshotResponse } from './snapshots.ts';
 import { updateTerm } from './terms.ts';
-import { timeout } from './timeouts.ts';
-import { handleTimeoutNowRequest, transfer } from './transfer.ts';
+import { handleTimeout } from './timeouts.ts';
+import { handleTimeoutNowRequest, transferLeadership } from './transfer.ts';
 import { type Turn, turnOf } from './turn.ts';
 import type { Message } from './messages.ts';
 import type { Clock, Input, Options, Server, ServerId, Step } from './types.ts';
 import { handleRequestVoteRequest } from './voting.ts';
-import { written } from './written.ts';
+import { handleWriteCompleted } from './written.ts';
 
 /** One input at one server. Pure: the same arguments give the same result, and nothing given is changed. */
 export function step(server: Server, input: Input, options: Options, clock?: Clock): Step {
@@ -31,25 +31,25 @@ export function step(server: Server, input: Input, options: Options, clock?: Clo
       receive(turn, input.from, input.message, options);
       break;
     case 'timeout':
-      timeout(turn, input.timer, options);
+      handleTimeout(turn, input.timer, options);
       break;
     case 'clientRequest':
-      clientRequest(turn, input.request, input.command, options);
+      handleClientRequest(turn, input.request, input.command, options);
       break;
     case 'read':
-      read(turn, input.request, input.way, input.seen ?? 0, options);
+      handleRead(turn, input.request, input.way, input.seen ?? 0, options);
       break;
     case 'compact':
       compact(turn, input.index, input.data, options);
       break;
     case 'transfer':
-      transfer(turn, input.to, options);
+      transferLeadership(turn, input.to, options);
       break;
     case 'changeMembers':
-      changeMembers(turn, input.voters, input.learners, options);
+      changeMembership(turn, input.voters, input.learners, options);
       break;
     case 'written':
-      written(turn, input.write, input.lastIndex, options);
+      handleWriteCompleted(turn, input.write, input.lastIndex, options);
       break;
     case 'start':
       start(turn, options);
@@ -60,12 +60,12 @@ export function step(server: Server, input: Input, options: Options, clock?: Clo
   }
   if (turn.server.volatile.role.name === 'leader') continueChange(turn, options);
   if (turn.server.volatile.reads !== undefined) continueReads(turn, options);
-  return finish(turn);
+  return finishTurn(turn);
 }
 
 /** Every message first goes through its term (TM-1), then to its handler; a loyal server hears out no candidate. */
 function receive(turn: Turn, from: ServerId, message: Message, options: Options): void {
-  if (options.stickiness === true && ignoresRequest(turn, message, options)) return;
+  if (options.stickiness === true && ignoresVoteRequest(turn, message, options)) return;
   updateTerm(turn, message, options);
   switch (message.type) {
     case 'RequestVoteRequest':

@@ -1,9 +1,9 @@
 /** Terms (§5.1): a logical clock that every message carries, refusals too (TM-2), and every server follows. */
-import { answerUnknown } from './answers.ts';
+import { respondUnknown } from './answers.ts';
 import { changeTerm } from './durability.ts';
 import { restartElectionTimer } from './election-timer.ts';
 import { acted, refused } from './fired.ts';
-import { forgetHeard, honourLease } from './loyalty.ts';
+import { clearLeaderContact, honorLease } from './loyalty.ts';
 import type { Message } from './messages.ts';
 import { extrasIn, FOLLOWER } from './state.ts';
 import { CLEAR_HEARTBEAT_TIMER, CLEAR_SILENCE_TIMER } from './timers.ts';
@@ -22,7 +22,7 @@ export function updateTerm(turn: Turn, message: Message, options: Options): void
   followTerm(turn, message.term, options);
   // A late answer can bring a new term to a loyal voter, and its leader would not know that the lease has lost a voter.
   const wasLoyal = volatile.role.name === 'follower' && volatile.role.hearsLeader === true;
-  if (wasLoyal && !('leaderId' in message)) honourLease(turn, options);
+  if (wasLoyal && !('leaderId' in message)) honorLease(turn, options);
 }
 
 /** PV-3: the question whether one would vote in a term, and a yes to it, name a term that nobody has begun. */
@@ -43,7 +43,7 @@ export function followTerm(turn: Turn, term: Term, options: Options): void {
 }
 
 /** CQ-1, MC-9: a leader gives up its term, which goes on without one. */
-export function resign(turn: Turn, options: Options): void {
+export function stepDown(turn: Turn, options: Options): void {
   changeLeaderId(turn, NOBODY);
   becomeFollower(turn, options);
 }
@@ -51,7 +51,7 @@ export function resign(turn: Turn, options: Options): void {
 /** EL-8: a leader known from an earlier term must not be named to clients in this one. */
 export function forgetLeader(turn: Turn, options: Options): void {
   const { leaderId } = turn.server.volatile;
-  forgetHeard(turn);
+  clearLeaderContact(turn);
   const known = options.rules.leaderOfNewTerm(leaderId);
   if (known === leaderId) return;
   report(turn, LEADER_FORGOTTEN);
@@ -70,7 +70,7 @@ function becomeFollower(turn: Turn, options: Options): void {
   emit(turn, CLEAR_HEARTBEAT_TIMER);
   if (extrasIn(role).catchUp !== null) emit(turn, CLEAR_SILENCE_TIMER);
   restartElectionTimer(turn, options);
-  answerUnknown(turn, role.pending);
+  respondUnknown(turn, role.pending);
 }
 
 /** TM-3: an answer to a question of an earlier term or role says nothing about this one. */

@@ -1,12 +1,12 @@
 /** What it means to each role that a timer ran out. */
-import { timeRound } from './catching-up.ts';
+import { handleCatchUpTimeout } from './catching-up.ts';
 import { checkQuorum } from './check-quorum.ts';
-import { standsForElection } from './election-timer.ts';
+import { canCampaign } from './election-timer.ts';
 import { campaign } from './elections.ts';
 import { refused } from './fired.ts';
-import { silence } from './loyalty.ts';
+import { handleSilenceTimeout } from './loyalty.ts';
 import { preCampaign } from './prevote.ts';
-import { heartbeat } from './replication.ts';
+import { sendHeartbeats } from './replication.ts';
 import { extrasIn } from './state.ts';
 import { abortTransfer } from './transfer.ts';
 import { report, type Turn } from './turn.ts';
@@ -14,20 +14,20 @@ import { type Leader, NOBODY, type Options, type TimerKind } from './types.ts';
 
 const NO_CANDIDATE = refused('LN-1', {});
 
-export function timeout(turn: Turn, timer: TimerKind, options: Options): void {
+export function handleTimeout(turn: Turn, timer: TimerKind, options: Options): void {
   const { role } = turn.server.volatile;
   switch (timer) {
     case 'heartbeat':
-      if (role.name === 'leader') heartbeat(turn, options);
+      if (role.name === 'leader') sendHeartbeats(turn, options);
       break;
     case 'silence':
-      if (role.name === 'leader') timeRound(turn, role, options);
-      else silence(turn, options);
+      if (role.name === 'leader') handleCatchUpTimeout(turn, role, options);
+      else handleSilenceTimeout(turn, options);
       break;
     case 'election':
       if (role.name === 'leader') leaderTimeout(turn, role, options);
       if (!options.rules.campaigns(role.name)) return;
-      if (!standsForElection(turn.server, options)) report(turn, NO_CANDIDATE);
+      if (!canCampaign(turn.server, options)) report(turn, NO_CANDIDATE);
       else if (options.preVote === true) preCampaign(turn, options);
       else campaign(turn, options, false);
   }

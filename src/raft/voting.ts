@@ -2,7 +2,7 @@
  * RequestVote at the receiver (Figure 2, §5.2, §5.4.1). It never asks who the candidate is to it, nor what it is itself (RV-6,
  * MC-11): a learner votes as well (LN-2), because the others may count it as a voter before it knows.
  */
-import { changeTerm, sendTerm, sendVote } from './durability.ts';
+import { changeTerm, sendAfterTermWrite, sendVote } from './durability.ts';
 import { restartElectionTimer } from './election-timer.ts';
 import { acted, refused } from './fired.ts';
 import { lastIndex, lastTerm } from './log.ts';
@@ -35,7 +35,7 @@ export function handleRequestVoteRequest(
   }
   const response = requestVoteResponse(currentTerm, granted);
   if (granted) sendVote(turn, from, response, options);
-  else sendTerm(turn, from, response, options);
+  else sendAfterTermWrite(turn, from, response, options);
 }
 
 /** The three questions of Figure 2 in their order; the first "no" is the reason. */

@@ -6,7 +6,7 @@ import { changeVolatile, type Turn } from './turn.ts';
 import type { Index, Options, WriteId } from './types.ts';
 
 /** `write` and all before it are durable; the log was `lastIndex` long when it was issued. */
-export function written(turn: Turn, write: WriteId, lastIndex: Index, options: Options): void {
+export function handleWriteCompleted(turn: Turn, write: WriteId, lastIndex: Index, options: Options): void {
   const { commitIndex, lastApplied, leaderId, role, writes, reads } = turn.server.volatile;
   if (write <= writes.written) return;
   const reached = writesOf(writes.issued, write, writes.term, writes.log);

@@ -1,5 +1,5 @@
 /** What a scenario says of itself, whoever asks: a card of the library or whoever plays it. */
-export interface About {
+export interface ScenarioMetadata {
   readonly title: string;
   /** What whoever goes through it will have seen. */
   readonly goal: string;
@@ -19,9 +19,9 @@ export interface About {
 }
 
 /** In a file all but the title may be left out. */
-export type FileAbout = Pick<About, 'title'> & Partial<About>;
+export type FileMetadata = Pick<ScenarioMetadata, 'title'> & Partial<ScenarioMetadata>;
 
-export const aboutOf = (file: FileAbout): About => ({
+export const readMetadata = (file: FileMetadata): ScenarioMetadata => ({
   title: file.title,
   goal: file.goal ?? '',
   misconception: file.misconception ?? '',

@@ -1,17 +1,17 @@
 /** Figure 8 breaks the commit rule at (c), and State Machine Safety only at (d). */
 import { describe, expect, test } from 'vitest';
 import { commitmentAt, mainViolation, toArray, violationSentence } from '../sim/index.ts';
-import { entryNamed } from './library/index.ts';
-import { rehearse } from './playing/perform.ts';
+import { findLibraryScenario } from './library/index.ts';
+import { runScenarioWithHistory } from './playing/perform.ts';
 import { scenarioOf } from './testing/scenarios.ts';
 
-const figure8 = JSON.parse(entryNamed('figure-8')!.text) as { cluster: object; steps: { label?: string }[] };
+const figure8 = JSON.parse(findLibraryScenario('figure-8')!.text) as { cluster: object; steps: { label?: string }[] };
 
 /** Plays Figure 8 up to and including the step with this label, then the further steps. */
 function playTo(label: string, ...more: readonly object[]) {
   const steps = figure8.steps.slice(0, figure8.steps.findIndex((step) => step.label === label) + 1);
   const file = { raftarium: 1, title: 'Figure 8', cluster: figure8.cluster, steps: [...steps, ...more] };
-  const { history, performance } = rehearse(scenarioOf(JSON.stringify(file)));
+  const { history, performance } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
   return {
     world: history.world,
     violations: toArray(history.world.violations),
@@ -58,7 +58,7 @@ test('an entry that is committed after the election of a later leader is reporte
     ...removals,
   ];
   const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['changesAgainAtOnce'] }, steps };
-  const { history } = rehearse(scenarioOf(JSON.stringify(file)));
+  const { history } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
   expect(violationSentence(mainViolation(toArray(history.world.violations))!)).toMatch(
     /^Entry \d is now committed in term 1, but S\d was already elected leader of term 2 without it\.$/,
   );

@@ -1,13 +1,13 @@
 /** A server that comes later: it starts with an empty disk, and belongs to no cluster before a leader adds it (MC-13). */
 import { bootNewcomer } from '../raft/recovery.ts';
 import type { ServerId } from '../raft/types.ts';
-import { widenGhost } from './checks/ghost.ts';
+import { addServerToGhost } from './checks/ghost.ts';
 import { createNode } from './node.ts';
-import { Due, push } from './queue.ts';
-import { linkOf, type World } from './world.ts';
+import { DueKind, enqueue } from './queue.ts';
+import { linkIndex, type World } from './world.ts';
 
 /** It stands beside `beside`: where that one's links are cut, those of the new server are, too. */
-export function addNode(world: World, beside: ServerId): ServerId {
+export function addServerNode(world: World, beside: ServerId): ServerId {
   const before = { ...world, nodes: world.nodes.slice() };
   const id = before.nodes.length + 1;
   const node = createNode(bootNewcomer(id));
@@ -17,13 +17,13 @@ export function addNode(world: World, beside: ServerId): ServerId {
   world.sentOn = new Int32Array((id + 1) * (id + 1));
   for (let from = 0; from < id; from++) {
     for (let to = 0; to < id; to++) {
-      world.cut[linkOf(world, from, to)] = before.cut[linkOf(before, from, to)]!;
-      world.sentOn[linkOf(world, from, to)] = before.sentOn[linkOf(before, from, to)]!;
+      world.cut[linkIndex(world, from, to)] = before.cut[linkIndex(before, from, to)]!;
+      world.sentOn[linkIndex(world, from, to)] = before.sentOn[linkIndex(before, from, to)]!;
     }
-    world.cut[linkOf(world, from, id)] = before.cut[linkOf(before, from, beside)]!;
-    world.cut[linkOf(world, id, from)] = before.cut[linkOf(before, beside, from)]!;
+    world.cut[linkIndex(world, from, id)] = before.cut[linkIndex(before, from, beside)]!;
+    world.cut[linkIndex(world, id, from)] = before.cut[linkIndex(before, beside, from)]!;
   }
-  if (world.ghost !== null) widenGhost(world.ghost);
-  push(world.queue, world.now, world.seq++, Due.boot, id, null);
+  if (world.ghost !== null) addServerToGhost(world.ghost);
+  enqueue(world.queue, world.now, world.seq++, DueKind.boot, id, null);
   return id;
 }

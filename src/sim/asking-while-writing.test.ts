@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
-  digest,
+  stateHash,
   messagesInFlight,
   parseRun,
   takeEvent,
@@ -24,7 +24,7 @@ function slow(seed: number, options: Partial<Run['options']>): Run {
 function candidacy(run: Run) {
   const world = createWorld(run, { checks: false });
   for (let boots = 0; boots < 5; boots++) takeEvent(world);
-  act(world, 'timeout', { server: 1 });
+  executeCommand(world, 'timeout', { server: 1 });
   return world;
 }
 
@@ -56,7 +56,7 @@ test('they do not leave before the log that they name is on disk, whatever a run
     messagesInFlight(world).filter(({ from, body }) => from === node.id && body.type === 'RequestVoteRequest');
   write(world, 'x', '1', leaderOf(world));
   while (node.server.persistent.log.length < 2) takeEvent(world);
-  act(world, 'timeout', { server: node.id });
+  executeCommand(world, 'timeout', { server: node.id });
   expect([node.durable.log.length, requests().length]).toEqual([1, 0]);
   while (node.durable.log.length < 2) takeEvent(world);
   advanceTo(world, world.now + MS / 2);
@@ -86,7 +86,7 @@ test('without a slow disk there is nothing to overlap: a run is the same with th
     const run = defaultRun(7);
     const world = createWorld({ ...run, options: { ...run.options, ...options } });
     for (let events = 0; events < 500; events++) takeEvent(world);
-    return digest(world);
+    return stateHash(world);
   });
   expect(lives[1]).toBe(lives[0]);
 });

@@ -2,4 +2,4 @@
 import type { Micros } from './types.ts';
 
 /** What every choice takes: choices then stand apart on the timeline. */
-export const CHOICE_TIME: Micros = 1000;
+export const MANUAL_STEP_TIME: Micros = 1000;

@@ -1,6 +1,6 @@
 /** What an event can mean to a client, and to the server that serves it. A `value` of null: the key has none. */
 import type { Index, ServerId, WaitingRead } from '../raft/types.ts';
-import type { WayId } from './clients/ways.ts';
+import type { ReadModeId } from './clients/ways.ts';
 import type { Micros } from './types.ts';
 
 export type ClientHappening = { readonly client: number } & (
@@ -9,7 +9,7 @@ export type ClientHappening = { readonly client: number } & (
       readonly what: 'clientReads';
       readonly to: ServerId;
       readonly key: string;
-      readonly way: WayId;
+      readonly way: ReadModeId;
       readonly attempt: number;
     }
   /** CL-2: it asks for a session, in which it will send `command`. */
@@ -73,7 +73,7 @@ export type ServingHappening =
       readonly key: string;
       readonly value: string | null;
       readonly index: Index;
-      readonly by: WayId | 'applying';
+      readonly by: ReadModeId | 'applying';
     }
   | {
       readonly what: 'refusesRead';
@@ -87,7 +87,7 @@ export type ServingHappening =
       readonly client: number;
       readonly leader: ServerId;
       /** It was to go by lease. */
-      readonly noLease: NoLease | null;
+      readonly noLease: NoLeaseReason | null;
     } & Omit<WaitingRead, 'request'>)
   /** RI-3: an answer that does not suffice for the oldest read. `isOld`: it is of an earlier round. */
   | {
@@ -116,4 +116,10 @@ export type ServingHappening =
     };
 
 /** Why a leader could not answer a read from its lease. */
-export type NoLease = 'leasesOff' | 'stickinessOff' | 'noCommitInTerm' | 'sentTimeoutNow' | 'notConfirmed' | 'expired';
+export type NoLeaseReason =
+  | 'leasesOff'
+  | 'stickinessOff'
+  | 'noCommitInTerm'
+  | 'sentTimeoutNow'
+  | 'notConfirmed'
+  | 'expired';

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_DIALS } from './dials.ts';
+import { DEFAULT_SETTINGS } from './dials.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   createWorld,
-  digest,
+  stateHash,
   forkWorld,
   messagesInFlight,
   nextEventTime,
   takeEvent,
   defaultRun,
-  refusalSentence,
+  commandRejectionText,
   toArray,
   type World,
 } from './index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from './testing/lives.ts';
 
-const take = (world: World) => act(world, 'setClock', { clock: 'manual' });
-const letRun = (world: World) => act(world, 'setClock', { clock: 'auto' });
+const take = (world: World) => executeCommand(world, 'setClock', { clock: 'manual' });
+const letRun = (world: World) => executeCommand(world, 'setClock', { clock: 'auto' });
 
 /** In the middle of replication: messages both ways, timers set, a client waiting. */
 function midway(diskLatency = 0): World {
@@ -49,12 +49,12 @@ describe('the user takes the clock', () => {
 
   test('what was fated to be lost waits as well', () => {
     const world = settledWorld();
-    act(world, 'setDial', { dial: 'loss', value: 1000 });
-    act(world, 'heartbeat', { server: leaderOf(world) });
+    executeCommand(world, 'setDial', { dial: 'loss', value: 1000 });
+    executeCommand(world, 'heartbeat', { server: leaderOf(world) });
     expect(messagesInFlight(world).every(({ fate }) => fate === 'lose')).toBe(true);
     take(world);
     const [message] = messagesInFlight(world);
-    expect(act(world, 'deliver', { message: message!.id }).lost).toBeNull();
+    expect(executeCommand(world, 'deliver', { message: message!.id }).lost).toBeNull();
   });
 
   test('a client that paused before its next attempt makes it at once', () => {
@@ -89,12 +89,12 @@ describe('the clock runs again', () => {
   test('timers whose time has passed run out at once, in the order in which they were due; the others when they are due', () => {
     const world = settledWorld();
     take(world);
-    for (const message of messagesInFlight(world)) act(world, 'drop', { message: message.id });
+    for (const message of messagesInFlight(world)) executeCommand(world, 'drop', { message: message.id });
     const followers = world.nodes.filter(({ id }) => id !== leaderOf(world));
     const byDeadline = [...followers].sort((a, b) => a.election.deadline - b.election.deadline);
     const [first, second, third, last] = byDeadline.map(({ id, election }) => ({ id, deadline: election.deadline }));
     const now = third!.deadline;
-    act(world, 'crash', { server: leaderOf(world) });
+    executeCommand(world, 'crash', { server: leaderOf(world) });
     advanceTo(world, now);
     letRun(world);
     expect(last!.deadline).toBeGreaterThan(now);
@@ -112,7 +112,7 @@ describe('the clock runs again', () => {
     const [oldest] = node.writes;
     take(world);
     write(world, 'y', '2', node.id);
-    act(world, 'deliver', { message: messagesInFlight(world).at(-1)!.id });
+    executeCommand(world, 'deliver', { message: messagesInFlight(world).at(-1)!.id });
     const issued = node.writes.map((issue) => issue.write);
     expect(issued.length).toBeGreaterThan(1);
     advanceTo(world, oldest!.dueAt + MS);
@@ -130,14 +130,14 @@ describe('the clock runs again', () => {
     const world = settledWorld(runWith({ loss: 1000 }));
     write(world, 'x', '1', 1);
     take(world);
-    advanceTo(world, world.now + 10 * DEFAULT_DIALS.clientTimeout);
+    advanceTo(world, world.now + 10 * DEFAULT_SETTINGS.clientTimeout);
     expect(world.clients.open[0]!.outcome).toBe('pending');
-    act(world, 'drop', { message: messagesInFlight(world).find(({ from }) => from === 0)!.id });
+    executeCommand(world, 'drop', { message: messagesInFlight(world).find(({ from }) => from === 0)!.id });
     const { now } = world;
     letRun(world);
-    advanceTo(world, now + DEFAULT_DIALS.clientTimeout - 1);
+    advanceTo(world, now + DEFAULT_SETTINGS.clientTimeout - 1);
     expect(world.clients.open.length).toBe(1);
-    advanceTo(world, now + DEFAULT_DIALS.clientTimeout);
+    advanceTo(world, now + DEFAULT_SETTINGS.clientTimeout);
     expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['unknown']);
   });
 
@@ -146,18 +146,18 @@ describe('the clock runs again', () => {
     const server = followerOf(world);
     take(world);
     advanceTo(world, world.now + 1000 * MS);
-    act(world, 'pause', { server });
+    executeCommand(world, 'pause', { server });
     letRun(world);
-    act(world, 'resume', { server });
+    executeCommand(world, 'resume', { server });
     expect(world.nodes[server - 1]!.election.deadline).toBe(world.now);
   });
 });
 
 test('it is as it is: refused in a sentence', () => {
   const world = settledWorld();
-  expect(refusalSentence(letRun(world).refusal!)).toBe('The clock runs already.');
+  expect(commandRejectionText(letRun(world).refusal!)).toBe('The clock runs already.');
   take(world);
-  expect(refusalSentence(take(world).refusal!)).toBe('The clock is in your hands already.');
+  expect(commandRejectionText(take(world).refusal!)).toBe('The clock is in your hands already.');
 });
 
 test('who holds the clock belongs to the state: forks have it, and the digest tells', () => {
@@ -165,7 +165,7 @@ test('who holds the clock belongs to the state: forks have it, and the digest te
   expect(messagesInFlight(world)).toEqual([]);
   const fork = forkWorld(world);
   fork.manual = true;
-  expect(digest(fork)).not.toBe(digest(world));
+  expect(stateHash(fork)).not.toBe(stateHash(world));
   take(world);
   expect(forkWorld(world).manual).toBe(true);
 });
@@ -181,7 +181,7 @@ test('the digest of a run whose clock changes hands', () => {
   const world = createWorld({ ...runWith({ diskLatency: 3 * MS }), commands });
   advanceTo(world, 3000 * MS);
   expect(leaderOf(world)).toBeGreaterThan(0);
-  expect({ events: world.events, digest: digest(world) }).toMatchInlineSnapshot(`
+  expect({ events: world.events, digest: stateHash(world) }).toMatchInlineSnapshot(`
     {
       "digest": 1819315954,
       "events": 405,

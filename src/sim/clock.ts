@@ -2,35 +2,42 @@
  * Who lets things happen: the world by itself (auto), or the user, one choice at a time (manual). The clock can change
  * hands in the middle of a run, so that a class runs to the interesting moment and goes on by hand.
  */
-import { awaitAnswer, retryNow } from './clients/client.ts';
-import { keepAllWorking } from './clients/workload.ts';
+import { startRequestTimer, retryAllNow } from './clients/client.ts';
+import { ensureAllWorkloads } from './clients/workload.ts';
 import { resumeWrites } from './disk.ts';
-import { holdAll, sendAllHeld } from './network.ts';
-import { Due, removeWhere } from './queue.ts';
+import { holdAllMessages, sendAllHeld } from './network.ts';
+import { DueKind, removeWhere } from './queue.ts';
 import { restartTimer, timerOf, TIMERS } from './timers.ts';
 import type { Micros } from './types.ts';
 import type { World } from './world.ts';
 
 /** What happens by itself when its time comes, and under the manual clock never does. */
-const BY_ITSELF: readonly number[] = [Due.election, Due.heartbeat, Due.silence, Due.write, Due.clientTimeout, Due.work];
+const BY_ITSELF: readonly number[] = [
+  DueKind.election,
+  DueKind.heartbeat,
+  DueKind.silence,
+  DueKind.write,
+  DueKind.clientTimeout,
+  DueKind.work,
+];
 
 /**
  * auto to manual: what is on its way waits, lost or not; timers and writes keep the times at which they would be due,
  * which show their order. A client has no patience to lose, and one that paused before its next attempt makes it now.
  */
-export function takeClock(world: World): void {
+export function switchToManualClock(world: World): void {
   world.manual = true;
-  holdAll(world);
+  holdAllMessages(world);
   removeWhere(world.queue, (slot) => BY_ITSELF.includes(world.queue.kind[slot]!));
   for (const node of world.nodes) for (const kind of TIMERS) node[kind].queuedSeq = -1;
-  retryNow(world);
+  retryAllNow(world);
 }
 
 /**
  * manual to auto: what was held sets out now; timers and writes whose time has passed meanwhile are due at once, in
  * the order in which they would have been.
  */
-export function letClockRun(world: World): void {
+export function switchToAutoClock(world: World): void {
   world.manual = false;
   sendAllHeld(world);
   const due: { readonly at: Micros; readonly seq: number; readonly start: () => void }[] = [];
@@ -48,6 +55,6 @@ export function letClockRun(world: World): void {
     }
   }
   due.sort((a, b) => a.at - b.at || a.seq - b.seq).forEach(({ start }) => start());
-  for (const operation of world.clients.open) awaitAnswer(world, operation);
-  keepAllWorking(world, world.events);
+  for (const operation of world.clients.open) startRequestTimer(world, operation);
+  ensureAllWorkloads(world, world.events);
 }

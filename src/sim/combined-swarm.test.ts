@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../raft/rules.ts';
 import { cases } from '../testing/cases.ts';
-import { type CombinedResult, combinedSwarm } from './combined-swarm.ts';
-import { commandNamed, createWorld, newestLeader, takeEvent } from './index.ts';
-import { problemsIn } from './logs/possible.ts';
+import { type CombinedRunResult, simulateCombinedRun } from './combined-swarm.ts';
+import { findCommand, createWorld, newestLeader, takeEvent } from './index.ts';
+import { findLogProblems } from './logs/possible.ts';
 
 const BATCH = 20;
 const seedsFrom = (first: number) => Array.from({ length: BATCH }, (_, i) => first + i);
@@ -12,7 +12,7 @@ test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * BATCH))(
   'combined runs are safe, linearizable and live: seeds from %i',
   (first) => {
     for (const seed of seedsFrom(first)) {
-      const { violations, missing, pausedActivity, verdict } = combinedSwarm(seed);
+      const { violations, missing, pausedActivity, verdict } = simulateCombinedRun(seed);
       // `npm run raftarium -- swarm --only combined --seeds <seed>` prints a link to the run.
       expect([seed, violations, missing, pausedActivity, verdict.kind]).toEqual([seed, [], '', null, 'linearizable']);
     }
@@ -20,7 +20,7 @@ test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * BATCH))(
 );
 
 test('one run can combine starting logs, clients, switched options and several new servers', () => {
-  const combinesAll = ({ run, events, operations }: CombinedResult) => {
+  const combinesAll = ({ run, events, operations }: CombinedRunResult) => {
     const world = createWorld(run, { checks: false });
     const seen = new Set<string>();
     while (world.events < events) {
@@ -30,15 +30,15 @@ test('one run can combine starting logs, clients, switched options and several n
       if (world.nodes.length > servers + 1) seen.add('several servers');
     }
     const hasLogs = run.initial?.some(({ log }) => log.length > 0) === true;
-    if (hasLogs) expect(problemsIn(run.initial!)).toEqual([]);
+    if (hasLogs) expect(findLogProblems(run.initial!)).toEqual([]);
     return hasLogs && seen.size === 2 && operations.some(({ outcome }) => outcome === 'done');
   };
-  expect(seedsFrom(1).some((seed) => combinesAll(combinedSwarm(seed)))).toBe(true);
+  expect(seedsFrom(1).some((seed) => combinesAll(simulateCombinedRun(seed)))).toBe(true);
 });
 
 describe('combined runs find a bug that is put in', () => {
-  const finds = (isFailure: (result: CombinedResult) => boolean) =>
-    seedsFrom(1).some((seed) => isFailure(combinedSwarm(seed)));
+  const finds = (isFailure: (result: CombinedRunResult) => boolean) =>
+    seedsFrom(1).some((seed) => isFailure(simulateCombinedRun(seed)));
 
   test('a catch-up phase that continues as long as any new server makes progress', () => {
     vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
@@ -46,7 +46,7 @@ describe('combined runs find a bug that is put in', () => {
   });
 
   test('a paused leader that accepts a membership change', () => {
-    const addServer = commandNamed('addServer')!;
+    const addServer = findCommand('addServer')!;
     const { possible } = addServer;
     vi.spyOn(addServer, 'possible').mockImplementation((world, args) =>
       args['leader'] === 0 && newestLeader(world) !== null ? null : possible(world, args),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
   commitmentAt,
   createWorld,
@@ -11,9 +11,9 @@ import {
 } from './index.ts';
 import { cases } from '../testing/cases.ts';
 import { entryAt } from '../raft/log.ts';
-import { isDoomed } from './commitment.ts';
-import { swarm } from './swarm.ts';
-import { followerOf, heirs, leaderOf, MS, settledWorld, write } from './testing/lives.ts';
+import { willBeOverwritten } from './commitment.ts';
+import { simulateFaultRun } from './swarm.ts';
+import { followerOf, simulateLeaderChurn, leaderOf, MS, settledWorld, write } from './testing/lives.ts';
 
 test('the four facts come one after the other', () => {
   const world = settledWorld();
@@ -50,10 +50,10 @@ test('an entry that lies on a majority need not be committed', () => {
   const world = createWorld({ ...run, options: { ...run.options, noop: false }, clock: 'manual', initial });
   const deliver = (from: number, to: number) => {
     const found = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
-    act(world, 'deliver', { message: found.id });
+    executeCommand(world, 'deliver', { message: found.id });
   };
   advanceTo(world, MS);
-  act(world, 'timeout', { server: 1 });
+  executeCommand(world, 'timeout', { server: 1 });
   for (const voter of [2, 3]) deliver(1, voter);
   for (const voter of [2, 3]) deliver(voter, 1);
   expect(leaderOf(world)).toBe(1);
@@ -77,7 +77,7 @@ function doomedIn(world: World): number {
   const { items, length } = world.ghost!.ledger;
   const doomed = world.nodes.flatMap(({ server: { persistent } }) => {
     const { entries, length: end } = persistent.log;
-    return entries.slice(0, end).filter(({ index }) => isDoomed(world, persistent.log, index));
+    return entries.slice(0, end).filter(({ index }) => willBeOverwritten(world, persistent.log, index));
   });
   for (const { status, server } of world.nodes) {
     const { currentTerm, log } = server.persistent;
@@ -94,8 +94,8 @@ test('what is said to go is never what stays, whatever a disk loses and whicheve
     doomed += doomedIn(world);
   };
   for (let seed = 1; seed <= cases(30); seed++) {
-    for (const unsafe of [[], ['votesTwice']] as const) swarm(seed, { servers: 3, unsafe, watch });
-    heirs(seed, ({ world }) => watch(world), 40, 'all');
+    for (const unsafe of [[], ['votesTwice']] as const) simulateFaultRun(seed, { servers: 3, unsafe, watch });
+    simulateLeaderChurn(seed, ({ world }) => watch(world), 40, 'all');
   }
   expect(doomed).toBeGreaterThan(10);
 });

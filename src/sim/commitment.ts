@@ -2,10 +2,10 @@
 import { isMajority } from '../raft/configuration.ts';
 import { type Entry, entryAt, type Log, sameEntry } from '../raft/log.ts';
 import type { Index, ServerId } from '../raft/types.ts';
-import type { Row } from './checks/ghost.ts';
-import { configurationNow } from './members.ts';
-import type { Node } from './node.ts';
-import { at } from './tail.ts';
+import type { CommittedRecord } from './checks/ghost.ts';
+import { currentConfiguration } from './members.ts';
+import type { SimNode } from './node.ts';
+import { itemAt } from './tail.ts';
 import { nodeOf, type World } from './world.ts';
 
 export interface Commitment {
@@ -22,10 +22,10 @@ export interface Commitment {
 /** Of the entry that `server` holds at `index`; null when it holds none. */
 export function commitmentAt(world: World, server: ServerId, index: Index): Commitment | null {
   const { persistent, volatile } = nodeOf(world, server).server;
-  const entry = heldAt(world, persistent.log, index);
+  const entry = entryHeldAt(world, persistent.log, index);
   if (entry === undefined) return null;
   return {
-    majority: onMajority(world, entry),
+    majority: isOnMajority(world, entry),
     committed: isCommitted(world, entry),
     known: volatile.commitIndex >= index,
     applied: volatile.lastApplied >= index,
@@ -33,13 +33,13 @@ export function commitmentAt(world: World, server: ServerId, index: Index): Comm
 }
 
 /** Whether a server has stored the entry: it is on its disk, and nothing else is about to take its place there. */
-export function hasStored(world: World, { status, durable, server }: Node, entry: Entry): boolean {
-  return isIn(world, durable.log, entry) && (status === 'down' || isIn(world, server.persistent.log, entry));
+export function hasStored(world: World, { status, durable, server }: SimNode, entry: Entry): boolean {
+  return isInLog(world, durable.log, entry) && (status === 'down' || isInLog(world, server.persistent.log, entry));
 }
 
 /** Index and term alone name an entry only as long as no term has two leaders. */
-export function isIn(world: World, log: Log, entry: Entry): boolean {
-  const own = heldAt(world, log, entry.index);
+export function isInLog(world: World, log: Log, entry: Entry): boolean {
+  const own = entryHeldAt(world, log, entry.index);
   return own !== undefined && sameEntry(own, entry);
 }
 
@@ -47,9 +47,9 @@ export function isIn(world: World, log: Log, entry: Entry): boolean {
  * What a log has at `index`, as an entry or within its snapshot (SN-10). A snapshot stands for what is committed; that is
  * not known where servers have applied different entries.
  */
-export function heldAt({ ghost, violations }: World, log: Log, index: Index): Entry | undefined {
+export function entryHeldAt({ ghost, violations }: World, log: Log, index: Index): Entry | undefined {
   if (index > log.base.index) return entryAt(log, index);
-  return ghost === null || violations.length > 0 ? undefined : at(ghost.ledger, index - 1)?.entry;
+  return ghost === null || violations.length > 0 ? undefined : itemAt(ghost.ledger, index - 1)?.entry;
 }
 
 /** Members or not. */
@@ -57,15 +57,15 @@ export const holdersOf = (world: World, entry: Entry): readonly ServerId[] =>
   world.nodes.filter((node) => hasStored(world, node, entry)).map(({ id }) => id);
 
 /** JC-1: of the members, and while they change, of the old ones as well. */
-export const onMajority = (world: World, entry: Entry): boolean =>
-  isMajority(configurationNow(world), (id) => hasStored(world, nodeOf(world, id), entry));
+export const isOnMajority = (world: World, entry: Entry): boolean =>
+  isMajority(currentConfiguration(world), (id) => hasStored(world, nodeOf(world, id), entry));
 
 export function isCommitted({ ghost }: World, entry: Entry): boolean {
-  let row = ghost === null ? undefined : at(ghost.ledger, entry.index - 1);
+  let row = ghost === null ? undefined : itemAt(ghost.ledger, entry.index - 1);
   if (row === undefined || !sameEntry(row.entry, entry)) return false;
   // An entry that was only treated as committed becomes committed with a later entry of the same log (§5.3).
   while (row.claimed) {
-    const next: Row | undefined = at(ghost!.ledger, row.entry.index);
+    const next: CommittedRecord | undefined = itemAt(ghost!.ledger, row.entry.index);
     if (next?.entry.prevTerm !== row.entry.term) return false;
     row = next;
   }
@@ -77,12 +77,12 @@ export const isFromStartingLogs = ({ run }: World, { index, term }: Pick<Entry, 
   run.initial?.some(({ log }) => log[index - 1] === term) === true;
 
 /** At `index` of a log, or else last before it: where another entry is committed, or was taken for that; 0 for nowhere. */
-export function conflictIn({ ghost }: World, log: Log, index: Index): Index {
+export function committedConflictIn({ ghost }: World, log: Log, index: Index): Index {
   const last = Math.min(index, ghost?.ledger.length ?? 0);
   const entry = entryAt(log, last);
-  return entry === undefined || sameEntry(at(ghost!.ledger, last - 1)!.entry, entry) ? 0 : last;
+  return entry === undefined || sameEntry(itemAt(ghost!.ledger, last - 1)!.entry, entry) ? 0 : last;
 }
 
 /** Every later leader holds the other entry that is committed, and removes this one with all that follow (AE-3). */
-export const isDoomed = (world: World, log: Log, index: Index): boolean =>
-  !world.astray && conflictIn(world, log, index) > 0;
+export const willBeOverwritten = (world: World, log: Log, index: Index): boolean =>
+  !world.astray && committedConflictIn(world, log, index) > 0;

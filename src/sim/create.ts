@@ -2,18 +2,18 @@
 import { append, bootServer, defaultOptions, emptyLog, type Log, type Server } from '../raft/index.ts';
 import type { Rules } from '../raft/rules.ts';
 import { type Configuration, NOBODY, type ServerId } from '../raft/types.ts';
-import { inOrder, type MutantId, rulesWith } from '../raft/mutants.ts';
+import { sortMutants, type MutantId, rulesWith } from '../raft/mutants.ts';
 import { createGhost } from './checks/ghost.ts';
-import { watchStart } from './checks/watch.ts';
+import { checkStartingLogs } from './checks/watch.ts';
 import { createClients } from './clients/state.ts';
-import { keepAllWorking } from './clients/workload.ts';
-import { DEFAULT_DIALS, runDials } from './dials.ts';
-import { createDraft } from './draft.ts';
-import { createMemo } from './machine.ts';
+import { ensureAllWorkloads } from './clients/workload.ts';
+import { DEFAULT_SETTINGS, toRunSettings } from './dials.ts';
+import { createEventDraft } from './draft.ts';
+import { createApplyCache } from './machine.ts';
 import { createNode } from './node.ts';
-import { PRESET_OPTIONS, type PresetId, presetNamed, runSwitches } from './options.ts';
-import { createQueue, Due, push } from './queue.ts';
-import { emptyTail } from './tail.ts';
+import { PRESET_OPTIONS, type PresetId, presetNamed, toRunOptions } from './options.ts';
+import { createQueue, DueKind, enqueue } from './queue.ts';
+import { emptyList } from './tail.ts';
 import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERSION } from './types.ts';
 import type { World } from './world.ts';
 
@@ -31,7 +31,7 @@ export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'
   return {
     simulatorVersion: SIMULATOR_VERSION,
     seed: seed >>> 0,
-    options: { servers, ...runSwitches(on), maxEntries: 64, dials: runDials({}) },
+    options: { servers, ...toRunOptions(on), maxEntries: 64, dials: toRunSettings({}) },
     clock: 'auto',
     commands: [],
   };
@@ -42,8 +42,8 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
   const { servers, dials } = run.options;
   const ids = defaultOptions(servers).voters;
   const queue = createQueue();
-  ids.forEach((id, position) => push(queue, 0, position, Due.boot, id, null));
-  const unsafe = inOrder([...(run.options.unsafe ?? []), ...more]);
+  ids.forEach((id, position) => enqueue(queue, 0, position, DueKind.boot, id, null));
+  const unsafe = sortMutants([...(run.options.unsafe ?? []), ...more]);
   const links = (servers + 1) * (servers + 1);
   const members: Configuration = { voters: ids, outgoing: [], learners: [] };
   const options = optionsOf(run.options, ids, rulesWith(unsafe));
@@ -54,7 +54,7 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
     unsafe,
     astray: unsafe.length > 0,
     manual: run.clock === 'manual',
-    dials: { ...DEFAULT_DIALS, ...dials },
+    dials: { ...DEFAULT_SETTINGS, ...dials },
     now: 0,
     takenNow: 0,
     events: 0,
@@ -68,16 +68,16 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
     sentOn: new Int32Array(links),
     held: [],
     clients: createClients(run.options.reads),
-    memo: createMemo(),
+    memo: createApplyCache(),
     ghost: checks ? createGhost(servers) : null,
-    violations: emptyTail(),
+    violations: emptyList(),
     trail: 0,
-    draft: createDraft(0, 0, 1, options),
+    draft: createEventDraft(0, 0, 1, options),
     firstResult: 0,
     results: [],
   };
-  keepAllWorking(world, NO_EVENT);
-  if (world.ghost !== null) watchStart(world, world.ghost);
+  ensureAllWorkloads(world, NO_EVENT);
+  if (world.ghost !== null) checkStartingLogs(world, world.ghost);
   return world;
 }
 

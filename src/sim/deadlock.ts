@@ -2,18 +2,18 @@
  * The election deadlock that `membersAtApply` allows. A server that has applied its own removal never starts an election,
  * but the others may still need its vote, and it rejects them if its log is more up to date than theirs.
  */
-import { configurationOf, decidersIn, isMajority } from '../raft/configuration.ts';
-import { standsForElection } from '../raft/election-timer.ts';
+import { configurationOf, allVotersIn, isMajority } from '../raft/configuration.ts';
+import { canCampaign } from '../raft/election-timer.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import { rules } from '../raft/rules.ts';
 import type { Configuration, ServerId } from '../raft/types.ts';
 import type { Envelope } from './envelope.ts';
 import { newestLeader } from './members.ts';
 import { pendingMessages } from './network.ts';
-import type { Node } from './node.ts';
+import type { SimNode } from './node.ts';
 import { nodeOf, type World } from './world.ts';
 
-export interface Deadlock {
+export interface ElectionDeadlock {
   /** Of the servers that start elections, one with the most up-to-date log. */
   readonly candidate: ServerId;
   /** The last configuration that the candidate has applied. */
@@ -23,30 +23,30 @@ export interface Deadlock {
 }
 
 /** Null unless no server can ever be elected, even with all servers running and all links working. */
-export function deadlockOf(world: World): Deadlock | null {
+export function findElectionDeadlock(world: World): ElectionDeadlock | null {
   const { options, nodes } = world;
   if (options.membersAtApply !== true || world.astray || newestLeader(world) !== null || logsMayChange(world))
     return null;
-  const candidates = nodes.filter(({ server }) => standsForElection(server, options));
+  const candidates = nodes.filter(({ server }) => canCampaign(server, options));
   const best = candidates.find((one) => candidates.every((other) => isUpToDate(one, other)));
   if (best === undefined || candidates.some((candidate) => canWin(world, candidate))) return null;
   const configuration = configurationOf(best.server, options);
-  const blockers = decidersIn(configuration).filter((id) => !isUpToDate(best, nodeOf(world, id)));
+  const blockers = allVotersIn(configuration).filter((id) => !isUpToDate(best, nodeOf(world, id)));
   return { candidate: best.id, configuration, blockers };
 }
 
 /** A late message from an earlier leader can still extend a log, and a crash can still shorten one. */
 function logsMayChange(world: World): boolean {
-  const isUnwritten = ({ server, durable }: Node): boolean => server.persistent.log !== durable.log;
+  const isUnwritten = ({ server, durable }: SimNode): boolean => server.persistent.log !== durable.log;
   const carriesLog = ({ body }: Pick<Envelope, 'body'>): boolean =>
     body.type === 'AppendEntriesRequest' || body.type === 'InstallSnapshotRequest';
   return world.nodes.some(isUnwritten) || pendingMessages(world).some(carriesLog);
 }
 
-const canWin = (world: World, candidate: Node): boolean =>
+const canWin = (world: World, candidate: SimNode): boolean =>
   isMajority(configurationOf(candidate.server, world.options), (id) => isUpToDate(candidate, nodeOf(world, id)));
 
-function isUpToDate(candidate: Node, voter: Node): boolean {
+function isUpToDate(candidate: SimNode, voter: SimNode): boolean {
   const [log, voterLog] = [candidate.server.persistent.log, voter.server.persistent.log];
   return rules.upToDate(lastTerm(log), lastIndex(log), lastTerm(voterLog), lastIndex(voterLog));
 }

@@ -5,7 +5,7 @@ import { withSlot } from '../raft/state.ts';
 import type { Configuration, Index, ServerId, Term } from '../raft/types.ts';
 import type { EventId, SimEvent } from './types.ts';
 
-export interface Decision {
+export interface QuorumDecision {
   readonly kind: 'election' | 'commit';
   readonly event: EventId;
   /** The one that was elected, or that leads. */
@@ -20,29 +20,35 @@ export interface Decision {
 }
 
 /** What the event decided; null where it decided nothing. */
-export function decisionIn(event: SimEvent): Decision | null {
+export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
   const { id, server, before, after } = event;
   if (before === null || after === null) return null;
   const decided = { event: id, server, term: after.persistent.currentTerm };
   if (before.volatile.role.name !== 'leader') {
     if (after.volatile.role.name !== 'leader') return null;
-    return { ...decided, kind: 'election', index: 0, configuration: membersFor(event), agreed: votersIn(event) };
+    return {
+      ...decided,
+      kind: 'election',
+      index: 0,
+      configuration: configurationUsedFor(event),
+      agreed: votersIn(event),
+    };
   }
-  if (!commits(event)) return null;
+  if (!leaderAdvancesCommit(event)) return null;
   const index = after.volatile.commitIndex;
-  const agreed = copiesIn(event).flatMap((match, other) => (other > 0 && match >= index ? [other] : []));
-  return { ...decided, kind: 'commit', index, configuration: membersFor(event, index), agreed };
+  const agreed = matchIndexesIn(event).flatMap((match, other) => (other > 0 && match >= index ? [other] : []));
+  return { ...decided, kind: 'commit', index, configuration: configurationUsedFor(event, index), agreed };
 }
 
 /** CM-1: whether a leader has committed something here, and was not told so. */
-export const commits = ({ fired }: Pick<SimEvent, 'fired'>): boolean =>
+export const leaderAdvancesCommit = ({ fired }: Pick<SimEvent, 'fired'>): boolean =>
   fired.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'acted');
 
 /**
  * By server id: how far a leader knows that logs agree with its own. One that steps down with the very commit that ends its
  * time (MC-9) keeps nothing of its last news, which is in the event.
  */
-export function copiesIn({
+export function matchIndexesIn({
   before,
   after,
   envelope,
@@ -60,15 +66,18 @@ export function copiesIn({
  * By which members the server judged its entry `index`, or with 0 a vote. A change that this very event has brought is
  * judged by its own, since it counts from the log on (MC-3); not so where changes count once applied.
  */
-export function membersFor({ before, after, options, fired }: Judged, index: Index = 0): Configuration {
+export function configurationUsedFor(
+  { before, after, options, fired }: ServerTransition,
+  index: Index = 0,
+): Configuration {
   // With a voter less, the copies of older entries may be enough at once.
   const changesFirst =
-    fired.find(({ rule }) => rule === 'MC-1' || rule === 'CM-1')?.rule === 'MC-1' && commits({ fired });
+    fired.find(({ rule }) => rule === 'MC-1' || rule === 'CM-1')?.rule === 'MC-1' && leaderAdvancesCommit({ fired });
   const own =
     index > 0 && options.membersAtApply !== true && (changesFirst || changeIndexOf(after!.persistent.log) <= index);
   return configurationOf(own ? after! : before!, options);
 }
-export type Judged = Pick<SimEvent, 'before' | 'after' | 'options' | 'fired'>;
+export type ServerTransition = Pick<SimEvent, 'before' | 'after' | 'options' | 'fired'>;
 
 /** The vote that won is no longer among those that the leader keeps: it is the message's, or the server's own. */
 function votersIn({ server, before, after, envelope }: SimEvent): readonly ServerId[] {

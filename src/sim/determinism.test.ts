@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advance,
   advanceTo,
   createWorld,
   defaultRun,
-  digest,
+  stateHash,
   forkWorld,
   messagesInFlight,
   parseRun,
@@ -27,7 +27,7 @@ describe('a run is the same for ever', () => {
     if (!parsed.ok) throw new Error(parsed.problem);
     const again = createWorld(parsed.run);
     advanceTo(again, world.now);
-    expect(digest(again)).toBe(digest(world));
+    expect(stateHash(again)).toBe(stateHash(world));
     expect(again.events).toBe(world.events);
   });
 
@@ -36,12 +36,12 @@ describe('a run is the same for ever', () => {
     advance(history, history.world.now + 90_000 * MS);
     expect(history.checkpoints.length).toBeGreaterThan(1);
     for (const checkpoint of history.checkpoints) {
-      expect(digest(checkpoint.world)).toBe(checkpoint.digest);
+      expect(stateHash(checkpoint.world)).toBe(checkpoint.digest);
       const world = forkWorld(checkpoint.world);
       // A checkpoint knows the commands of its time; the later ones are the history's.
       world.run = history.world.run;
       advanceTo(world, history.world.now);
-      expect(digest(world)).toBe(digest(history.world));
+      expect(stateHash(world)).toBe(stateHash(history.world));
     }
   });
 
@@ -52,21 +52,21 @@ describe('a run is the same for ever', () => {
     for (let time = 0; time <= 20_000 * MS; time += 777) advanceTo(pieces, time);
     advanceTo(pieces, 20_000 * MS);
     advanceTo(bare, 20_000 * MS);
-    expect([digest(pieces), digest(bare)]).toEqual([digest(whole), digest(whole)]);
+    expect([stateHash(pieces), stateHash(bare)]).toEqual([stateHash(whole), stateHash(whole)]);
   });
 
   test('a fork goes its own way and leaves the other alone', () => {
     const world = createWorld(defaultRun(3));
     advanceTo(world, 1000 * MS);
     const fork = forkWorld(world);
-    const before = digest(world);
-    act(fork, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
+    const before = stateHash(world);
+    executeCommand(fork, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
     advanceTo(fork, 3000 * MS);
-    expect(digest(world)).toBe(before);
+    expect(stateHash(world)).toBe(before);
     const untouched = createWorld(defaultRun(3));
     advanceTo(untouched, 5000 * MS);
     advanceTo(world, 5000 * MS);
-    expect(digest(world)).toBe(digest(untouched));
+    expect(stateHash(world)).toBe(stateHash(untouched));
   });
 });
 
@@ -106,7 +106,7 @@ test('the digest of simulator version 1', () => {
   ];
   const world = createWorld({ ...runWith({ duplication: 50, timerJitter: MS }), commands });
   advanceTo(world, 10_000 * MS);
-  expect({ events: world.events, digest: digest(world) }).toMatchInlineSnapshot(`
+  expect({ events: world.events, digest: stateHash(world) }).toMatchInlineSnapshot(`
     {
       "digest": 3290122144,
       "events": 1385,
@@ -117,5 +117,5 @@ test('the digest of simulator version 1', () => {
 test('the digest of a run in which snapshots are sent', () => {
   const world = createWorld(runWith({ compactAfter: 5, loss: 150, writeRate: 20 }, 5, 3));
   while (world.now < 20_000 * MS) takeEvent(world);
-  expect([world.events, digest(world)]).toEqual([5974, 3834091255]);
+  expect([world.events, stateHash(world)]).toEqual([5974, 3834091255]);
 });

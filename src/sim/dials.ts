@@ -1,5 +1,5 @@
 /** The dials: ranges, units and words of everything about the world that can be turned while it runs. */
-import type { Dials, RunDials } from './types.ts';
+import type { Settings, RunSettings } from './types.ts';
 
 interface Definition {
   readonly id: string;
@@ -23,12 +23,12 @@ interface Definition {
 }
 type DialUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';
 
-export const MOST_CLIENTS = 20;
+export const MAX_CLIENTS = 20;
 
 const MS = 1000;
 
 /** In the order in which they are shown. */
-export const DIALS = [
+export const SETTINGS = [
   {
     id: 'latency',
     label: 'Latency',
@@ -148,7 +148,7 @@ export const DIALS = [
     label: 'Clients',
     unit: 'count',
     min: 1,
-    max: MOST_CLIENTS,
+    max: MAX_CLIENTS,
     step: 1,
     default: 1,
     words: 'So many clients work with the cluster.',
@@ -218,24 +218,24 @@ export const DIALS = [
   },
 ] as const satisfies readonly Definition[];
 
-export type DialId = (typeof DIALS)[number]['id'];
-export type LaterDialId = Extract<(typeof DIALS)[number], { readonly later: true }>['id'];
+export type SettingId = (typeof SETTINGS)[number]['id'];
+export type OptionalSettingId = Extract<(typeof SETTINGS)[number], { readonly later: true }>['id'];
 
-export type ClientDialId = Extract<(typeof DIALS)[number], { readonly of: 'eachClient' }>['id'];
+export type ClientSettingId = Extract<(typeof SETTINGS)[number], { readonly of: 'eachClient' }>['id'];
 
-export interface Dial extends Definition {
-  readonly id: DialId;
+export interface SettingDefinition extends Definition {
+  readonly id: SettingId;
 }
 
-const BY_ID: ReadonlyMap<string, Dial> = new Map(DIALS.map((dial) => [dial.id, dial]));
+const BY_ID: ReadonlyMap<string, SettingDefinition> = new Map(SETTINGS.map((dial) => [dial.id, dial]));
 
-export function dialOf(id: string): Dial | undefined {
+export function findSetting(id: string): SettingDefinition | undefined {
   return BY_ID.get(id);
 }
 
-export const DEFAULT_DIALS: Dials = Object.fromEntries(
-  DIALS.map((dial) => [dial.id, dial.default]),
-) as unknown as Dials;
+export const DEFAULT_SETTINGS: Settings = Object.fromEntries(
+  SETTINGS.map((dial) => [dial.id, dial.default]),
+) as unknown as Settings;
 
 const SHOWN: Readonly<Record<DialUnit, (value: number) => string>> = {
   ms: (value) => `${value / MS} ms`,
@@ -246,23 +246,23 @@ const SHOWN: Readonly<Record<DialUnit, (value: number) => string>> = {
 };
 
 /** A value as people read it: `5 ms`, `2.5 %`, `100 entries`. */
-export const dialText = (dial: Dial, value: number): string => SHOWN[dial.unit](value);
+export const formatSetting = (dial: SettingDefinition, value: number): string => SHOWN[dial.unit](value);
 
 /** What is wrong with a value of a dial, as a sentence; null when nothing is. */
-export function dialProblem(dial: Dial, value: unknown): string | null {
+export function settingProblem(dial: SettingDefinition, value: unknown): string | null {
   if (typeof value === 'number' && Number.isInteger(value) && value >= dial.min && value <= dial.max) return null;
-  return `${dial.label} must lie between ${dialText(dial, dial.min)} and ${dialText(dial, dial.max)}.`;
+  return `${dial.label} must lie between ${formatSetting(dial, dial.min)} and ${formatSetting(dial, dial.max)}.`;
 }
 
 /** The dials of a run that starts with these: what is not said stands at its default. */
-export function runDials(dials: Partial<Dials>): RunDials {
-  const given = DIALS.map((dial: Dial) => [dial, dials[dial.id] ?? dial.default] as const);
+export function toRunSettings(dials: Partial<Settings>): RunSettings {
+  const given = SETTINGS.map((dial: SettingDefinition) => [dial, dials[dial.id] ?? dial.default] as const);
   const told = given.filter(([dial, value]) => dial.later !== true || value !== dial.default);
-  return Object.fromEntries(told.map(([{ id }, value]) => [id, value])) as unknown as RunDials;
+  return Object.fromEntries(told.map(([{ id }, value]) => [id, value])) as unknown as RunSettings;
 }
 
 /** What is wrong with the dials as a whole; null when nothing is. */
-export function dialsProblem(dials: Pick<Dials, 'electionTimeoutMin' | 'electionTimeoutMax'>): string | null {
+export function settingsProblem(dials: Pick<Settings, 'electionTimeoutMin' | 'electionTimeoutMax'>): string | null {
   const { electionTimeoutMin, electionTimeoutMax } = dials;
   if (electionTimeoutMin <= electionTimeoutMax) return null;
   return (

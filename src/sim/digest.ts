@@ -5,19 +5,19 @@
 import { lastIndex, lastTerm, snapshotOf } from '../raft/log.ts';
 import { isIdle } from '../raft/state.ts';
 import type { Persistent, Role, Server } from '../raft/types.ts';
-import type { Operation } from './clients/operation.ts';
-import type { Client } from './clients/state.ts';
-import { DEFAULT_WAY } from './clients/ways.ts';
-import { type Dial, DIALS } from './dials.ts';
+import type { SimOperation } from './clients/operation.ts';
+import type { SimClient } from './clients/state.ts';
+import { DEFAULT_READ_MODE } from './clients/ways.ts';
+import { type SettingDefinition, SETTINGS } from './dials.ts';
 import type { Envelope } from './envelope.ts';
 import { messageTerm } from './message-kind.ts';
 import { messagesInFlight } from './network.ts';
 import { OPTIONS } from './options.ts';
-import { type Node, RIGHT_CLOCK, type Timer } from './node.ts';
-import { mix } from './random.ts';
+import { type SimNode, ACCURATE_CLOCK, type ServerTimer } from './node.ts';
+import { mixBits } from './random.ts';
 import type { World } from './world.ts';
 
-export function digest(world: World): number {
+export function stateHash(world: World): number {
   let hash = world.trail;
   const add = (value: number | string): void => {
     hash = fold(hash, value);
@@ -40,18 +40,18 @@ export function digest(world: World): number {
   messagesInFlight(world).forEach((envelope) => addEnvelope(add, envelope));
   world.poorLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
   const { all, reads, open, closed, nextRequest } = world.clients;
-  if (reads !== DEFAULT_WAY) add(reads);
+  if (reads !== DEFAULT_READ_MODE) add(reads);
   for (const value of [closed.length, nextRequest]) add(value);
   all.forEach((client) => addClient(add, client));
   open.forEach((operation) => addOperation(add, operation));
   return hash >>> 0;
 }
 
-const DIAL_LIST: readonly Dial[] = DIALS;
+const DIAL_LIST: readonly SettingDefinition[] = SETTINGS;
 
 type Add = (value: number | string) => void;
 
-function addNode(add: Add, node: Node): void {
+function addNode(add: Add, node: SimNode): void {
   add(node.status);
   addServer(add, node.server);
   addPersistent(add, node.durable);
@@ -71,7 +71,7 @@ function addNode(add: Add, node: Node): void {
   node.machine.keys.forEach(add);
   node.machine.values.forEach(add);
   node.machine.sessions.forEach(({ clientId, firstUnanswered }) => [clientId, firstUnanswered].forEach(add));
-  if (node.clock.rate !== RIGHT_CLOCK.rate) add(node.clock.rate);
+  if (node.clock.rate !== ACCURATE_CLOCK.rate) add(node.clock.rate);
   if (node.stalled) add('stalled');
 }
 
@@ -109,7 +109,7 @@ function addRole(add: Add, role: Role): void {
   if (rounds !== undefined) [rounds.round, rounds.leaseUntil, ...rounds.answered].forEach(add);
 }
 
-function addTimer(add: Add, { deadline, seq, setAt, remaining }: Timer): void {
+function addTimer(add: Add, { deadline, seq, setAt, remaining }: ServerTimer): void {
   for (const value of [deadline, deadline === Infinity ? 0 : seq, setAt, remaining]) add(value);
 }
 
@@ -117,12 +117,12 @@ function addEnvelope(add: Add, envelope: Envelope): void {
   for (const value of [envelope.id, envelope.from, envelope.to, envelope.deliverAt, messageTerm(envelope)]) add(value);
 }
 
-function addClient(add: Add, { leader, draws, cutFrom, dials, clientId, sequenceNum }: Client): void {
+function addClient(add: Add, { leader, draws, cutFrom, dials, clientId, sequenceNum }: SimClient): void {
   [leader, draws, ...cutFrom, ...Object.entries(dials).flat()].forEach(add);
   if (clientId !== 0) [clientId, sequenceNum].forEach(add);
 }
 
-function addOperation(add: Add, { id, asked, request, attempts }: Operation): void {
+function addOperation(add: Add, { id, asked, request, attempts }: SimOperation): void {
   for (const value of [id, asked, request, attempts]) add(value);
 }
 
@@ -130,9 +130,9 @@ function addOperation(add: Add, { id, asked, request, attempts }: Operation): vo
 function fold(hash: number, value: number | string): number {
   if (typeof value === 'string') {
     let folded = fold(hash, value.length);
-    for (let i = 0; i < value.length; i++) folded = mix(folded ^ value.charCodeAt(i));
+    for (let i = 0; i < value.length; i++) folded = mixBits(folded ^ value.charCodeAt(i));
     return folded;
   }
-  if (!Number.isFinite(value)) return mix(hash ^ 0x7fffffff);
-  return mix(mix(hash ^ (value | 0)) ^ Math.floor(value / 0x1_0000_0000));
+  if (!Number.isFinite(value)) return mixBits(hash ^ 0x7fffffff);
+  return mixBits(mixBits(hash ^ (value | 0)) ^ Math.floor(value / 0x1_0000_0000));
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo } from './index.ts';
+import { executeCommand, advanceTo } from './index.ts';
 import { leaderOf, MS, runWith, settledWorld } from './testing/lives.ts';
 
 test('writes complete in order, each one latency after it was issued, also when the latency changes', () => {
   const world = settledWorld(runWith({}, 1));
   const node = world.nodes[0]!;
   for (const value of [80 * MS, 30 * MS, 0]) {
-    act(world, 'setDial', { dial: 'diskLatency', value });
-    act(world, 'write', { op: 'increment', key: 'x', value: '', target: 1 });
+    executeCommand(world, 'setDial', { dial: 'diskLatency', value });
+    executeCommand(world, 'write', { op: 'increment', key: 'x', value: '', target: 1 });
     advanceTo(world, world.now + 20 * MS);
   }
   const [first, second, third] = node.writes;
@@ -20,11 +20,11 @@ test('writes complete in order, each one latency after it was issued, also when 
 
 test('a disk that was too slow for elections leaves no work behind when it is fast again', () => {
   const world = settledWorld();
-  act(world, 'setDial', { dial: 'diskLatency', value: 1000 * MS });
-  act(world, 'crash', { server: leaderOf(world) });
+  executeCommand(world, 'setDial', { dial: 'diskLatency', value: 1000 * MS });
+  executeCommand(world, 'crash', { server: leaderOf(world) });
   advanceTo(world, 60_000 * MS);
   expect(leaderOf(world)).toBe(0);
-  act(world, 'setDial', { dial: 'diskLatency', value: 0 });
+  executeCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
   advanceTo(world, 65_000 * MS);
   expect(leaderOf(world)).toBeGreaterThan(0);
 });

@@ -7,16 +7,16 @@ import type { Message } from '../raft/messages.ts';
 import type { Effect, ServerId, WriteId } from '../raft/types.ts';
 import { noteAcknowledgement } from './checks/watch.ts';
 import { transmit } from './network.ts';
-import type { DiskWrite, Node } from './node.ts';
-import { Due, push } from './queue.ts';
-import { draw, Purpose, spread, streamOf } from './random.ts';
+import type { DiskWrite, SimNode } from './node.ts';
+import { DueKind, enqueue } from './queue.ts';
+import { drawRandom, RandomPurpose, scaleRandom, streamOf } from './random.ts';
 import { CLIENT, type Micros } from './types.ts';
 import type { World } from './world.ts';
 
 type Persist = Extract<Effect, { type: 'persist' }>;
 
 /** Starts a write. Returns it when it is durable already, because the disk is idle and takes no time. */
-export function issueWrite(world: World, node: Node, { write, persistent, lastIndex }: Persist): DiskWrite | null {
+export function issueWrite(world: World, node: SimNode, { write, persistent, lastIndex }: Persist): DiskWrite | null {
   const { diskLatency } = world.dials;
   const idle = node.writes.length === 0;
   const before = idle ? 0 : node.writes[node.writes.length - 1]!.dueAt;
@@ -31,15 +31,15 @@ export function issueWrite(world: World, node: Node, { write, persistent, lastIn
   return null;
 }
 
-function writeJitter({ run, dials }: World, { id }: Node, write: WriteId): Micros {
+function writeJitter({ run, dials }: World, { id }: SimNode, write: WriteId): Micros {
   if (dials.diskLatency === 0) return 0;
   const { writeJitter = 0 } = run.options;
   if (writeJitter === 0) return 0;
-  return spread(draw(run.seed, streamOf(Purpose.write, id, 0), write), writeJitter);
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.write, id, 0), write), writeJitter);
 }
 
 /** Takes the oldest write off the list and on to the disk. */
-export function completeOldest(world: World, node: Node): DiskWrite {
+export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
   const write = node.writes.shift()!;
   node.writeSeq = -1;
   makeDurable(world, node, write);
@@ -48,7 +48,7 @@ export function completeOldest(world: World, node: Node): DiskWrite {
 }
 
 /** Sends what waited for a write that is durable now. */
-export function releaseHeld(world: World, node: Node): void {
+export function releaseHeldMessages(world: World, node: SimNode): void {
   if (node.held.length === 0) return;
   const ready = node.held.filter((send) => send.after <= node.durableWrite);
   if (ready.length === 0) return;
@@ -59,7 +59,7 @@ export function releaseHeld(world: World, node: Node): void {
   }
 }
 
-export function sendMessage(world: World, node: Node, to: ServerId, message: Message): void {
+export function sendMessage(world: World, node: SimNode, to: ServerId, message: Message): void {
   transmit(world, node.id, to, message);
   if (world.ghost !== null && message.type === 'AppendEntriesResponse' && message.success) {
     noteAcknowledgement(world.ghost, node, to, message);
@@ -67,17 +67,17 @@ export function sendMessage(world: World, node: Node, to: ServerId, message: Mes
 }
 
 /** The clock runs again: what should have been written by now is written at once. */
-export function resumeWrites(world: World, node: Node): void {
+export function resumeWrites(world: World, node: SimNode): void {
   node.writes = node.writes.map((write) => ({ ...write, dueAt: Math.max(world.now, write.dueAt) }));
   scheduleOldest(world, node);
 }
 
-function makeDurable(world: World, node: Node, write: DiskWrite): void {
+function makeDurable(world: World, node: SimNode, write: DiskWrite): void {
   node.durable = write.persistent;
   node.durableWrite = write.write;
 }
 
-function scheduleOldest(world: World, node: Node): void {
+function scheduleOldest(world: World, node: SimNode): void {
   node.writeSeq = world.seq++;
-  if (!world.manual) push(world.queue, node.writes[0]!.dueAt, node.writeSeq, Due.write, node.id, null);
+  if (!world.manual) enqueue(world.queue, node.writes[0]!.dueAt, node.writeSeq, DueKind.write, node.id, null);
 }

@@ -3,21 +3,21 @@
  * its own that mostly dies at once, which is cheaper than to write into one that has grown old.
  */
 import type { Options } from '../raft/types.ts';
-import type { Node } from './node.ts';
+import type { SimNode } from './node.ts';
 import { CLIENT, NO_EVENT, type SimEvent } from './types.ts';
 import type { World } from './world.ts';
 
-export type Draft = { -readonly [Field in keyof SimEvent]: SimEvent[Field] };
+export type EventDraft = { -readonly [Field in keyof SimEvent]: SimEvent[Field] };
 
 const NONE: readonly never[] = [];
 
 /** Starts the next event. What its end alone can know is filled in then: `conclude`. */
-export function begin(world: World): Draft {
+export function beginEvent(world: World): EventDraft {
   if (world.results.length > 0) world.results = [];
-  return (world.draft = createDraft(world.events, world.now, world.nextMessage, world.options));
+  return (world.draft = createEventDraft(world.events, world.now, world.nextMessage, world.options));
 }
 
-export function createDraft(id: number, at: number, firstSent: number, options: Options): Draft {
+export function createEventDraft(id: number, at: number, firstSent: number, options: Options): EventDraft {
   return {
     id,
     at,
@@ -46,7 +46,7 @@ export function createDraft(id: number, at: number, firstSent: number, options: 
 }
 
 /** Says where it happens; to be called before anything changes there. */
-export function happensAt(world: World, node: Node): void {
+export function setEventServer(world: World, node: SimNode): void {
   world.draft.server = node.id;
   world.draft.before = node.server;
 }

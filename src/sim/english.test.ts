@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
-import { counted, listed } from './english.ts';
+import { pluralize, formatList } from './english.ts';
 
 test('one thing, and several', () => {
-  expect([0, 1, 2].map((n) => counted(n, 'entry', 'entries'))).toEqual(['0 entries', '1 entry', '2 entries']);
+  expect([0, 1, 2].map((n) => pluralize(n, 'entry', 'entries'))).toEqual(['0 entries', '1 entry', '2 entries']);
 });
 
 test('a list ends with its word, and needs none for one thing', () => {
   const names = ['S1', 'S2', 'S3'];
-  expect([0, 1, 2, 3].map((n) => listed(names.slice(0, n), 'and'))).toEqual(['', 'S1', 'S1 and S2', 'S1, S2 and S3']);
+  expect([0, 1, 2, 3].map((n) => formatList(names.slice(0, n), 'and'))).toEqual([
+    '',
+    'S1',
+    'S1 and S2',
+    'S1, S2 and S3',
+  ]);
 });

@@ -3,15 +3,15 @@
 export const plural = (n: number, one: string, many: string): string => (n === 1 ? one : many);
 
 /** "1 entry", "3 entries" */
-export const counted = (n: number, one: string, many: string): string => `${n} ${plural(n, one, many)}`;
+export const pluralize = (n: number, one: string, many: string): string => `${n} ${plural(n, one, many)}`;
 
 /** "a", "a and b", "a, b and c" */
-export const listed = (items: readonly string[], word: 'and' | 'or'): string =>
+export const formatList = (items: readonly string[], word: 'and' | 'or'): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1)}`;
 
 /** "S1, S2 and S4" */
 export const serverNames = (ids: readonly number[], word: 'and' | 'or' = 'and'): string =>
-  listed(
+  formatList(
     ids.map((id) => `S${id}`),
     word,
   );

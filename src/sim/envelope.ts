@@ -1,7 +1,7 @@
 /** A message on its way: Raft's message with both ends and the fate that was drawn when it was sent. */
 import type { Message } from '../raft/messages.ts';
 import type { Command, Index, ReadWay, RequestId, ServerId, Answer } from '../raft/types.ts';
-import type { Remark } from './machine.ts';
+import type { ResultRemark } from './machine.ts';
 import type { EventId, MessageId, Micros } from './types.ts';
 
 export interface Envelope {
@@ -13,13 +13,13 @@ export interface Envelope {
   readonly deliverAt: Micros;
   /** The event that sent it. */
   readonly sentBy: EventId;
-  readonly fate: Fate;
+  readonly fate: MessageFate;
   /** 0, or the id of the message that this one duplicates. */
   readonly duplicateOf: MessageId;
-  readonly body: Message | ClientRequest | ClientAnswer;
+  readonly body: Message | ClientRequest | ClientResponse;
 }
 /** lose: it dies on the way, half-way to the eye; held: waits for the user's release. */
-export type Fate = 'arrive' | 'lose' | 'held';
+export type MessageFate = 'arrive' | 'lose' | 'held';
 
 export interface ClientRequest {
   readonly type: 'ClientRequest';
@@ -31,7 +31,7 @@ export interface ClientRequest {
   /** RI-6: the highest index that the client has seen; only with monotonic reads. */
   readonly seen?: Index;
 }
-export interface ClientAnswer {
+export interface ClientResponse {
   readonly type: 'ClientAnswer';
   readonly client: number;
   readonly request: RequestId;
@@ -39,14 +39,14 @@ export interface ClientAnswer {
   /** What the state machine returned, '' when nothing. */
   readonly result: string;
   /** Absent where the result says all. */
-  readonly remark?: Remark;
+  readonly remark?: ResultRemark;
 }
 
 /** The number of the client at one end of a message; 0 between servers. */
-export const clientOn = ({ body }: Pick<Envelope, 'body'>): number => ('client' in body ? body.client : 0);
+export const clientOfEnvelope = ({ body }: Pick<Envelope, 'body'>): number => ('client' in body ? body.client : 0);
 
 /** A request with the answer that a server has given to it. */
-export interface Served {
+export interface ServedRequest {
   readonly asked: ClientRequest;
-  readonly told: ClientAnswer;
+  readonly told: ClientResponse;
 }

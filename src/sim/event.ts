@@ -2,15 +2,15 @@
 import type { Fired } from '../raft/fired.ts';
 import { lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../raft/types.ts';
-import { watch } from './checks/watch.ts';
-import { heldAt } from './commitment.ts';
-import type { Draft } from './draft.ts';
-import { mix } from './random.ts';
-import { CLIENT, type EventKind, Mark } from './types.ts';
+import { checkServer } from './checks/watch.ts';
+import { entryHeldAt } from './commitment.ts';
+import type { EventDraft } from './draft.ts';
+import { mixBits } from './random.ts';
+import { CLIENT, type EventKind, EventMark } from './types.ts';
 import { nodeOf, type World } from './world.ts';
 
 /** Ends the event that `begin` started. */
-export function conclude(world: World, kind: EventKind): void {
+export function finishEvent(world: World, kind: EventKind): void {
   const { draft } = world;
   const { server } = draft;
   draft.kind = kind;
@@ -21,19 +21,19 @@ export function conclude(world: World, kind: EventKind): void {
     draft.previous = node.previous;
     node.previous = draft.id;
     if (world.ghost !== null) {
-      watch(world, world.ghost, node);
+      checkServer(world, world.ghost, node);
       world.ghost.watched = null;
     }
   }
   draft.marks |= marksOf(world, draft);
   const message = draft.envelope === null ? 0 : draft.envelope.id;
-  world.trail = mix(world.trail ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(message, 0x85ebca6b));
+  world.trail = mixBits(world.trail ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(message, 0x85ebca6b));
   world.events++;
   world.takenNow++;
 }
 
-function marksOf(world: World, { fired, before, uncompacted, after }: Draft): number {
-  const marks = fired.length > 0 && isRefusal(fired) ? Mark.refusal : 0;
+function marksOf(world: World, { fired, before, uncompacted, after }: EventDraft): number {
+  const marks = fired.length > 0 && isRefusal(fired) ? EventMark.refusal : 0;
   if (before === after || before === null || after === null) return marks;
   // Giving way to a snapshot is no change that anybody would look for in a log.
   return marks | changes(world, before, uncompacted ?? after);
@@ -48,28 +48,28 @@ function changes(world: World, before: Server, after: Server): number {
 
 function durableChanges(world: World, before: Persistent, after: Persistent): number {
   const newTerm = before.currentTerm !== after.currentTerm;
-  let marks = newTerm ? Mark.term : 0;
-  if (after.votedFor !== NOBODY && (newTerm || before.votedFor !== after.votedFor)) marks |= Mark.vote;
+  let marks = newTerm ? EventMark.term : 0;
+  if (after.votedFor !== NOBODY && (newTerm || before.votedFor !== after.votedFor)) marks |= EventMark.vote;
   if (before.log === after.log) return marks;
   // A log never loses an entry and gains another of the same term at its place, so one look tells.
   const last = lastIndex(before.log);
   const term = lastTerm(before.log);
-  if (lastIndex(after.log) > last || lastTerm(after.log) !== term) marks |= Mark.append;
+  if (lastIndex(after.log) > last || lastTerm(after.log) !== term) marks |= EventMark.append;
   // What an installed snapshot covers is no loss where it is what this log held.
   const covered = last < after.log.base.index;
-  const termNow = covered ? (heldAt(world, after.log, last)?.term ?? term) : termAt(after.log, last);
-  if (lastIndex(after.log) < last || termNow !== term) marks |= Mark.truncate;
+  const termNow = covered ? (entryHeldAt(world, after.log, last)?.term ?? term) : termAt(after.log, last);
+  if (lastIndex(after.log) < last || termNow !== term) marks |= EventMark.truncate;
   return marks;
 }
 
 function volatileChanges(before: Volatile, after: Volatile): number {
   let marks = 0;
   if (before.role !== after.role) {
-    if (before.role.name !== after.role.name) marks |= Mark.role;
-    else if (after.role.name === 'candidate') marks |= Mark.vote;
+    if (before.role.name !== after.role.name) marks |= EventMark.role;
+    else if (after.role.name === 'candidate') marks |= EventMark.vote;
   }
-  if (after.commitIndex > before.commitIndex) marks |= Mark.commit;
-  if (after.lastApplied > before.lastApplied) marks |= Mark.apply;
+  if (after.commitIndex > before.commitIndex) marks |= EventMark.commit;
+  if (after.lastApplied > before.lastApplied) marks |= EventMark.apply;
   return marks;
 }
 

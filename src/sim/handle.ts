@@ -2,24 +2,24 @@
 import type { Fired } from '../raft/fired.ts';
 import { step } from '../raft/index.ts';
 import type { Effect, Input } from '../raft/types.ts';
-import { watch } from './checks/watch.ts';
+import { checkServer } from './checks/watch.ts';
 import { closeRequest } from './clients/connections.ts';
 import { issueWrite, sendMessage } from './disk.ts';
-import { applyShared, type Machine, machineFrom, machineText } from './machine.ts';
+import { applyCached, type StateMachine, restoreStateMachine, serializeStateMachine } from './machine.ts';
 import { transmit } from './network.ts';
-import type { DiskWrite, Node } from './node.ts';
+import type { DiskWrite, SimNode } from './node.ts';
 import { leaseClock } from './own-clock.ts';
-import { askDelay, clearTimer, setTimer } from './timers.ts';
+import { voteRequestDelay, clearTimer, setTimer } from './timers.ts';
 import { CLIENT } from './types.ts';
 import type { World } from './world.ts';
 
 /** For so many entries of one event it is told what sessions made of them. */
 const MOST_REPORTED = 16;
 
-export function handle(world: World, node: Node, input: Input): void {
+export function stepServer(world: World, node: SimNode, input: Input): void {
   const { server, effects, fired } = step(node.server, input, world.options, leaseClock(world, node));
   node.server = server;
-  if (world.ghost !== null && server.persistent.log.change) watch(world, world.ghost, node);
+  if (world.ghost !== null && server.persistent.log.change) checkServer(world, world.ghost, node);
   report(world, fired);
   const { applied } = node.machine;
   let durable: DiskWrite | null = null;
@@ -28,8 +28,9 @@ export function handle(world: World, node: Node, input: Input): void {
     else perform(world, node, effect);
   }
   // A disk without latency: the write is durable within the event, and Raft hears of it at once.
-  if (durable !== null) handle(world, node, { type: 'written', write: durable.write, lastIndex: durable.lastIndex });
-  if (node.machine.applied !== applied && isLong(world, node)) compact(world, node, node.machine);
+  if (durable !== null)
+    stepServer(world, node, { type: 'written', write: durable.write, lastIndex: durable.lastIndex });
+  if (node.machine.applied !== applied && isLong(world, node)) compactServerLog(world, node, node.machine);
 }
 
 function report({ draft }: World, fired: readonly Fired[]): void {
@@ -37,26 +38,26 @@ function report({ draft }: World, fired: readonly Fired[]): void {
 }
 
 /** The state machine keeps the log short (diss. §5.1.2): it takes a snapshot whenever so many entries have been applied. */
-const isLong = ({ dials: { compactAfter } }: World, { machine, server }: Node): boolean =>
+const isLong = ({ dials: { compactAfter } }: World, { machine, server }: SimNode): boolean =>
   compactAfter > 0 && machine.applied - server.persistent.log.base.index >= compactAfter;
 
 /** What has happened to entries since the event began, or since a snapshot within it, is to be seen before they go. */
-export function compact(world: World, node: Node, machine: Machine): void {
+export function compactServerLog(world: World, node: SimNode, machine: StateMachine): void {
   const { draft, ghost } = world;
-  if (ghost !== null) watch(world, ghost, node);
+  if (ghost !== null) checkServer(world, ghost, node);
   draft.uncompacted = node.server;
-  handle(world, node, { type: 'compact', index: machine.applied, data: machineText(machine) });
+  stepServer(world, node, { type: 'compact', index: machine.applied, data: serializeStateMachine(machine) });
 }
 
 /** Everything but writing, which comes first among a step's effects. */
-function perform(world: World, node: Node, effect: Exclude<Effect, { type: 'persist' }>): void {
+function perform(world: World, node: SimNode, effect: Exclude<Effect, { type: 'persist' }>): void {
   switch (effect.type) {
     case 'send': {
       const { to, message, after } = effect;
       if (after <= node.durableWrite) return sendMessage(world, node, to, message);
       const { askWithin } = world.run.options;
       if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
-        transmit(world, node.id, to, message, askDelay(world, node, askWithin));
+        transmit(world, node.id, to, message, voteRequestDelay(world, node, askWithin));
       else node.held.push({ after, to, message, answer: null });
       return;
     }
@@ -66,7 +67,7 @@ function perform(world: World, node: Node, effect: Exclude<Effect, { type: 'pers
       return clearTimer(node, effect.timer);
     case 'apply': {
       const expected = node.machine.applied + 1;
-      node.machine = applyShared(world.memo, node.machine, effect.entry);
+      node.machine = applyCached(world.memo, node.machine, effect.entry);
       world.ghost?.applications.push({ entry: effect.entry, content: node.machine.content, expected });
       if (world.results.length === 0) world.firstResult = effect.index;
       world.results.push(node.machine);
@@ -75,7 +76,7 @@ function perform(world: World, node: Node, effect: Exclude<Effect, { type: 'pers
       return;
     }
     case 'restore':
-      node.machine = machineFrom(effect.snapshot);
+      node.machine = restoreStateMachine(effect.snapshot);
       return;
     case 'answer': {
       const answer = closeRequest(world, node, effect.request, effect.answer);
@@ -89,4 +90,4 @@ function perform(world: World, node: Node, effect: Exclude<Effect, { type: 'pers
  * Votes are given to the log that a request names (§5.4.1). If a crash could still take that log, they would elect a
  * server that has less than it said.
  */
-const hasWrittenLog = ({ server, durableWrite }: Node): boolean => server.volatile.writes.log <= durableWrite;
+const hasWrittenLog = ({ server, durableWrite }: SimNode): boolean => server.volatile.writes.log <= durableWrite;

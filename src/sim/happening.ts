@@ -3,7 +3,15 @@ import type { Facts } from '../raft/fired.ts';
 import type { RuleId } from '../raft/rule-ids.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../raft/types.ts';
 import type { ClientHappening, ServingHappening } from './client-happening.ts';
-import type { CommandArgs, LostWhy, MessageKind, MessageSort, Micros, Refusal, Violation } from './types.ts';
+import type {
+  CommandArgs,
+  LossReason,
+  MessageKind,
+  MessageSummary,
+  Micros,
+  CommandRejection,
+  Violation,
+} from './types.ts';
 
 /** JC-1: while old and new members must both agree, whose majority is meant; absent at all other times. */
 interface OfGroup {
@@ -207,7 +215,7 @@ export type Happening =
       readonly from: ServerId;
       readonly to: ServerId;
       readonly message: MessageKind;
-      readonly why: LostWhy;
+      readonly why: LossReason;
       readonly client?: number;
     }
   /** It reached a server that is paused, which will handle it on resume. */
@@ -221,9 +229,9 @@ export type Happening =
       readonly what: 'commanded';
       readonly name: string;
       readonly args: CommandArgs;
-      readonly refusal: Refusal | null;
+      readonly refusal: CommandRejection | null;
       /** What it was done to, where that is a message. */
-      readonly message?: MessageSort;
+      readonly message?: MessageSummary;
     }
   | { readonly what: 'violates'; readonly violation: Violation };
 

@@ -1,7 +1,7 @@
 /** An entry as it is drawn: what it says, and how safe it is. */
 import type { Entry, Index, Log, Term } from '../raft/index.ts';
 import { type Serial, serialOf } from '../raft/sessions.ts';
-import { heldAt, isCommitted, isDoomed, isFromStartingLogs, onMajority } from './commitment.ts';
+import { entryHeldAt, isCommitted, willBeOverwritten, isFromStartingLogs, isOnMajority } from './commitment.ts';
 import { entryText } from './members.ts';
 import type { World } from './world.ts';
 
@@ -34,8 +34,8 @@ export function logCell(entry: Entry, log: Log, world: World): LogCell {
     kind: payload.kind,
     committed,
     ...(!committed && isFromStartingLogs(world, entry) && { historyUnknown: true }),
-    majority: onMajority(world, entry),
-    doomed: isDoomed(world, log, index),
+    majority: isOnMajority(world, entry),
+    doomed: willBeOverwritten(world, log, index),
     ...(repeats > 0 && { repeats }),
   };
 }
@@ -51,7 +51,7 @@ function firstCopy(entry: Entry, log: Log, world: World): number {
   const serial = serialIn(entry);
   if (serial === null) return 0;
   for (let index = Math.max(serial.clientId, entry.index - SEARCHED); index < entry.index; index++) {
-    const other = serialIn(heldAt(world, log, index));
+    const other = serialIn(entryHeldAt(world, log, index));
     if (other?.clientId === serial.clientId && other.sequenceNum === serial.sequenceNum) return index;
   }
   return 0;

@@ -1,12 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../raft/types.ts';
-import { applyEntry, applyShared, commandText, createMemo, EMPTY_MACHINE, type Machine } from './machine.ts';
+import {
+  applyEntry,
+  applyCached,
+  clientCommandText,
+  createApplyCache,
+  EMPTY_STATE_MACHINE,
+  type StateMachine,
+} from './machine.ts';
 
 const entry = (index: number, command: Command) =>
   ({ index, term: 1, prevTerm: 1, payload: { kind: 'command', command } }) as const;
 
-function after(...commands: Command[]): Machine {
-  return commands.reduce<Machine>((machine, command, i) => applyEntry(machine, entry(i + 1, command)), EMPTY_MACHINE);
+function after(...commands: Command[]): StateMachine {
+  return commands.reduce<StateMachine>(
+    (machine, command, i) => applyEntry(machine, entry(i + 1, command)),
+    EMPTY_STATE_MACHINE,
+  );
 }
 const set = (key: string, value: string): Command => ({ op: 'set', key, value });
 
@@ -35,18 +45,18 @@ describe('the key-value store', () => {
   });
 
   test('whoever applies the same entry to the same value shares the outcome, also after a detour', () => {
-    const memo = createMemo();
+    const memo = createApplyCache();
     const [first, second] = [entry(1, set('x', '1')), entry(2, set('y', '2'))];
-    const ahead = applyShared(memo, applyShared(memo, EMPTY_MACHINE, first), second);
-    const alone = applyEntry(EMPTY_MACHINE, first);
-    expect(applyShared(memo, alone, second)).toBe(ahead);
+    const ahead = applyCached(memo, applyCached(memo, EMPTY_STATE_MACHINE, first), second);
+    const alone = applyEntry(EMPTY_STATE_MACHINE, first);
+    expect(applyCached(memo, alone, second)).toBe(ahead);
   });
 });
 
 test('commands as people write them', () => {
   expect(
     [set('x', '1'), { op: 'delete', key: 'x' }, { op: 'increment', key: 'x' }, {}].map((command) =>
-      commandText(command as Command),
+      clientCommandText(command as Command),
     ),
   ).toEqual(['x=1', 'del x', 'x+1', '']);
 });

@@ -7,10 +7,10 @@ import type { Fired } from '../raft/fired.ts';
 import { type Entry, entryAt, type Log, type Snapshot, snapshotOf } from '../raft/log.ts';
 import { executeOnce, registerClient, serialOf, type Sessions, type SessionStep } from '../raft/sessions.ts';
 import type { Command, Index } from '../raft/types.ts';
-import { mix, textHash } from './random.ts';
-import { alike } from './tail.ts';
+import { mixBits, textHash } from './random.ts';
+import { deepEqual } from './tail.ts';
 
-export interface Machine {
+export interface StateMachine {
   /** Index of the last entry applied. */
   readonly applied: Index;
   /** In ascending order; `values[i]` belongs to `keys[i]`. */
@@ -20,19 +20,19 @@ export interface Machine {
   readonly content: number;
   /** What the last entry returned to its client. */
   readonly result: string;
-  readonly remark: Remark;
+  readonly remark: ResultRemark;
   /** The rules of sessions that the last entry met. */
   readonly fired: readonly Fired[];
   readonly sessions: Sessions;
 }
 
 /** What a result does not say: the key had no value, it is a stored answer (CL-3), or nothing was executed (CL-4). */
-export type Remark = '' | 'noValue' | 'repeated' | 'expired';
-export type Reply = Pick<Machine, 'result' | 'remark'>;
+export type ResultRemark = '' | 'noValue' | 'repeated' | 'expired';
+export type ApplyResult = Pick<StateMachine, 'result' | 'remark'>;
 
 const NO_FIRED: readonly Fired[] = [];
 
-export const EMPTY_MACHINE: Machine = machineOf(0, [], [], 0, '', []);
+export const EMPTY_STATE_MACHINE: StateMachine = machineOf(0, [], [], 0, '', []);
 
 /** One shape for the engine. */
 function machineOf(
@@ -42,20 +42,20 @@ function machineOf(
   content: number,
   result: string,
   sessions: Sessions,
-): Machine {
+): StateMachine {
   return { applied, keys, values, content, result, remark: '', fired: NO_FIRED, sessions };
 }
 
 type Pairs = [key: string, value: string][];
 
 /** SN-1, CL-6: the store as text, with the sessions if there are any. */
-export function machineText({ keys, values, sessions }: Machine): string {
+export function serializeStateMachine({ keys, values, sessions }: StateMachine): string {
   const store = keys.map((key, i) => [key, values[i]]);
   return JSON.stringify(sessions.length === 0 ? store : { store, sessions });
 }
 
 /** SN-8: the store that a snapshot describes. */
-export function machineFrom({ index, data }: Snapshot): Machine {
+export function restoreStateMachine({ index, data }: Snapshot): StateMachine {
   const parsed = JSON.parse(data) as Pairs | { store: Pairs; sessions: Sessions };
   const { store, sessions } = Array.isArray(parsed) ? { store: parsed, sessions: [] } : parsed;
   const keys = store.map(([key]) => key);
@@ -66,12 +66,12 @@ export function machineFrom({ index, data }: Snapshot): Machine {
 
 /** Of 30 bits, which the engine keeps without a box. */
 const pairHash = (key: string, value: string): number =>
-  mix(Math.imul(textHash(key), 31) ^ textHash(value)) & 0x3fffffff;
+  mixBits(Math.imul(textHash(key), 31) ^ textHash(value)) & 0x3fffffff;
 
 /** What the store was after entry `index` of a log that still holds all that came after its snapshot. */
-export function machineAt(log: Log, index: Index): Machine {
+export function stateMachineAt(log: Log, index: Index): StateMachine {
   const snapshot = snapshotOf(log);
-  let machine = snapshot === null ? EMPTY_MACHINE : machineFrom(snapshot);
+  let machine = snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot);
   for (let next = log.base.index + 1; next <= index; next++) {
     const entry = entryAt(log, next);
     // Only a broken rule leaves a gap.
@@ -81,15 +81,19 @@ export function machineAt(log: Log, index: Index): Machine {
 }
 
 /** The last application made anywhere: whoever is next in line to do the same takes its outcome. */
-export interface Memo {
-  before: Machine;
+export interface ApplyCache {
+  before: StateMachine;
   entry: Entry | null;
-  after: Machine;
+  after: StateMachine;
 }
-export const createMemo = (): Memo => ({ before: EMPTY_MACHINE, entry: null, after: EMPTY_MACHINE });
+export const createApplyCache = (): ApplyCache => ({
+  before: EMPTY_STATE_MACHINE,
+  entry: null,
+  after: EMPTY_STATE_MACHINE,
+});
 
 /** Applies `entry` through the memo. A server that has rebuilt its state alone comes back to the shared value here. */
-export function applyShared(memo: Memo, machine: Machine, entry: Entry): Machine {
+export function applyCached(memo: ApplyCache, machine: StateMachine, entry: Entry): StateMachine {
   if (memo.entry === entry && memo.before === machine) return memo.after;
   const computed = applyEntry(machine, entry);
   const after = memo.entry === entry && sameContent(memo.after, computed) ? memo.after : computed;
@@ -99,7 +103,7 @@ export function applyShared(memo: Memo, machine: Machine, entry: Entry): Machine
   return after;
 }
 
-export function applyEntry(machine: Machine, { payload, index }: Entry): Machine {
+export function applyEntry(machine: StateMachine, { payload, index }: Entry): StateMachine {
   if (payload.kind !== 'command') return unchanged(machine, index, '');
   const { command } = payload;
   const serial = serialOf(command);
@@ -113,12 +117,12 @@ export function applyEntry(machine: Machine, { payload, index }: Entry): Machine
 }
 
 /** What a read of this key returns. */
-export function valueIn({ keys, values }: Machine, key: string): Reply {
+export function readKey({ keys, values }: StateMachine, key: string): ApplyResult {
   const value = values[keys.indexOf(key)];
   return { result: value ?? '', remark: value === undefined ? 'noValue' : '' };
 }
 
-function execute(machine: Machine, applied: Index, command: Command): Machine {
+function execute(machine: StateMachine, applied: Index, command: Command): StateMachine {
   const { keys, values, content, sessions } = machine;
   const { op, key, value } = command;
   const position = keys.indexOf(String(key));
@@ -137,7 +141,7 @@ function execute(machine: Machine, applied: Index, command: Command): Machine {
       return machineOf(applied, without(keys, position), without(values, position), rest, current, sessions);
     }
     case 'get':
-      return { ...unchanged(machine, applied, ''), ...valueIn(machine, String(key)) };
+      return { ...unchanged(machine, applied, ''), ...readKey(machine, String(key)) };
     case 'register':
       return withSessions(unchanged(machine, applied, ''), registerClient(sessions, applied, Number(command['most'])));
     default:
@@ -145,15 +149,15 @@ function execute(machine: Machine, applied: Index, command: Command): Machine {
   }
 }
 
-const unchanged = ({ keys, values, content, sessions }: Machine, applied: Index, result: string): Machine =>
+const unchanged = ({ keys, values, content, sessions }: StateMachine, applied: Index, result: string): StateMachine =>
   machineOf(applied, keys, values, content, result, sessions);
 
-function withSessions(machine: Machine, { sessions, outcome, response, fired }: SessionStep): Machine {
+function withSessions(machine: StateMachine, { sessions, outcome, response, fired }: SessionStep): StateMachine {
   return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, fired, sessions };
 }
 
 /** A command as people write it: `x=1`, `del x`, `x+1`, `get x`; '' for what is no command of this store. */
-export function commandText(command: Command): string {
+export function clientCommandText(command: Command): string {
   const { op, key, value } = command;
   switch (op) {
     case 'set':
@@ -171,7 +175,7 @@ export function commandText(command: Command): string {
   }
 }
 
-function withValue(machine: Machine, applied: Index, position: number, key: string, value: string): Machine {
+function withValue(machine: StateMachine, applied: Index, position: number, key: string, value: string): StateMachine {
   if (position >= 0) {
     const values = machine.values.slice();
     const content = machine.content ^ pairHash(key, values[position]!) ^ pairHash(key, value);
@@ -187,9 +191,9 @@ function withValue(machine: Machine, applied: Index, position: number, key: stri
 
 const without = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);
 
-function sameContent(a: Machine, b: Machine): boolean {
+function sameContent(a: StateMachine, b: StateMachine): boolean {
   if (a.applied !== b.applied || a.result !== b.result || a.remark !== b.remark) return false;
-  return sameList(a.keys, b.keys) && sameList(a.values, b.values) && alike(a.sessions, b.sessions);
+  return sameList(a.keys, b.keys) && sameList(a.values, b.values) && deepEqual(a.sessions, b.sessions);
 }
 const sameList = (a: readonly string[], b: readonly string[]): boolean =>
   a === b || (a.length === b.length && a.every((item, i) => item === b[i]));

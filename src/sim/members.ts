@@ -2,15 +2,15 @@
 import { configurationOf, latestConfiguration } from '../raft/configuration.ts';
 import type { Entry } from '../raft/log.ts';
 import type { Configuration, ServerId } from '../raft/types.ts';
-import { commandText } from './machine.ts';
-import type { Node } from './node.ts';
+import { clientCommandText } from './machine.ts';
+import type { SimNode } from './node.ts';
 import type { World } from './world.ts';
 
 /**
  * Who decides next: whom the leader of the newest term goes by. While nobody leads, the newest configuration in any log.
  * Others may go by an older one, so this is for what is said of the cluster as a whole.
  */
-export function configurationNow(world: World): Configuration {
+export function currentConfiguration(world: World): Configuration {
   const { nodes, options } = world;
   const leader = newestLeader(world);
   if (leader !== null) return configurationOf(leader.server, options);
@@ -20,8 +20,8 @@ export function configurationNow(world: World): Configuration {
 }
 
 /** The leader of the highest term among servers that have not crashed. It may be paused. Null if there is none. */
-export function newestLeader({ nodes }: World): Node | null {
-  let newest: Node | null = null;
+export function newestLeader({ nodes }: World): SimNode | null {
+  let newest: SimNode | null = null;
   for (const node of nodes) {
     const { persistent, volatile } = node.server;
     if (node.status === 'down' || volatile.role.name !== 'leader') continue;
@@ -31,15 +31,15 @@ export function newestLeader({ nodes }: World): Node | null {
 }
 
 type Change = Pick<Entry, 'index' | 'term'>;
-const changeOf = ({ server: { persistent } }: Node): Change =>
+const changeOf = ({ server: { persistent } }: SimNode): Change =>
   persistent.log.change ?? (persistent.log.base.lastConfig === undefined ? NO_CHANGE : persistent.log.base);
 const NO_CHANGE: Change = { index: 0, term: 0 };
 const isNewer = (a: Change, b: Change): boolean => a.term > b.term || (a.term === b.term && a.index > b.index);
 
 /** An old member, while old and new ones both decide, is `outgoing`; who does not belong to the cluster is `none`. */
-export type Standing = 'voter' | 'outgoing' | 'learner' | 'none';
+export type MemberStatus = 'voter' | 'outgoing' | 'learner' | 'none';
 
-export function standingIn({ voters, outgoing, learners }: Configuration, id: ServerId): Standing {
+export function memberStatusIn({ voters, outgoing, learners }: Configuration, id: ServerId): MemberStatus {
   if (voters.includes(id)) return 'voter';
   if (outgoing.includes(id)) return 'outgoing';
   return learners.includes(id) ? 'learner' : 'none';
@@ -71,5 +71,5 @@ export function configurationText({ voters, outgoing, learners }: Configuration)
 /** What an entry says: a command, or who the members are; '' for a no-op. */
 export function entryText({ payload }: Entry): string {
   if (payload.kind === 'noop') return '';
-  return payload.kind === 'command' ? commandText(payload.command) : configurationText(payload.configuration);
+  return payload.kind === 'command' ? clientCommandText(payload.command) : configurationText(payload.configuration);
 }

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo, createWorld, defaultRun, messageKind, messagesInFlight, type World } from './index.ts';
+import {
+  executeCommand,
+  advanceTo,
+  createWorld,
+  defaultRun,
+  messageKind,
+  messagesInFlight,
+  type World,
+} from './index.ts';
 import { MS } from './testing/lives.ts';
 
 /** S1 leads term 1 and has spoken to S2 and S3. Every message waits. */
@@ -9,7 +17,7 @@ function led(logs: readonly number[][], diskLatency = 0): World {
   const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log }));
   const world = createWorld({ ...run, clock: 'manual', options, initial });
   advanceTo(world, MS);
-  act(world, 'timeout', { server: 1 });
+  executeCommand(world, 'timeout', { server: 1 });
   deliver(world, 1, 2);
   deliver(world, 2, 1);
   return world;
@@ -17,8 +25,8 @@ function led(logs: readonly number[][], diskLatency = 0): World {
 
 /** The newest on this way, once the disk of its sender has written. */
 function deliver(world: World, from: number, to: number): void {
-  while (world.nodes[from - 1]!.writes.length > 0) act(world, 'completeWrite', { server: from });
-  act(world, 'deliver', { message: newest(world, from, to).id });
+  while (world.nodes[from - 1]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: from });
+  executeCommand(world, 'deliver', { message: newest(world, from, to).id });
 }
 
 const newest = (world: World, from: number, to: number) =>
@@ -32,10 +40,10 @@ test('a refused append is called by the rule that refused it: AE-2 for the log',
 
 test.each([0, 5 * MS])('and AE-1 for the old term, whatever the log holds, with a disk that takes %i µs', (latency) => {
   const world = led([[1, 1], [1], [1]], latency);
-  act(world, 'timeout', { server: 3 });
-  act(world, 'timeout', { server: 3 });
+  executeCommand(world, 'timeout', { server: 3 });
+  executeCommand(world, 'timeout', { server: 3 });
   deliver(world, 1, 3);
-  while (world.nodes[2]!.writes.length > 0) act(world, 'completeWrite', { server: 3 });
+  while (world.nodes[2]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: 3 });
   expect(messageKind(newest(world, 3, 1))).toBe('oldTerm');
 });
 

@@ -1,6 +1,6 @@
 import type { Term } from '../raft/types.ts';
 import type { Envelope } from './envelope.ts';
-import type { MessageKind, MessageSort } from './types.ts';
+import type { MessageKind, MessageSummary } from './types.ts';
 
 /** What a message is to the eye. Of a refused AppendEntries the rule that refused it decides: AE-1 or AE-2. */
 export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
@@ -36,11 +36,11 @@ export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
   }
 }
 
-export function messageSort(envelope: Envelope): MessageSort {
+export function summarizeMessage(envelope: Envelope): MessageSummary {
   return { kind: messageKind(envelope), from: envelope.from, to: envelope.to, ...clientOfMessage(envelope) };
 }
 
-export const clientOfMessage = ({ body }: Envelope): Pick<MessageSort, 'client'> =>
+export const clientOfMessage = ({ body }: Envelope): Pick<MessageSummary, 'client'> =>
   'client' in body ? { client: body.client } : {};
 
 /** The term that a message carries; 0 for the clients'. */

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
   createHistory,
   advance,
   createWorld,
-  events,
+  listEvents,
   type EventRow,
-  linkOf,
+  linkIndex,
   messageInFlight,
   messagesInFlight,
-  sidesOf,
+  partitionSides,
   takeEvent,
   type World,
 } from './index.ts';
@@ -19,7 +19,7 @@ import { followerOf, leaderOf, MS, runWith, settledWorld } from './testing/lives
 /** A world with the four requests of an election under way. */
 function election(): World {
   const world = settledWorld();
-  act(world, 'timeout', { server: followerOf(world) });
+  executeCommand(world, 'timeout', { server: followerOf(world) });
   return world;
 }
 const requests = (world: World) => messagesInFlight(world).filter(({ body }) => body.type === 'RequestVoteRequest');
@@ -46,7 +46,7 @@ describe('dials', () => {
   test.each([0, 250, 1000])('a loss of %i in a thousand loses about so many', (loss) => {
     const history = createHistory(runWith({ loss }));
     advance(history, 30_000 * MS);
-    const rows = events(history, { filter: 'all', limit: 1e6 }).rows.filter(({ message }) => message > 0);
+    const rows = listEvents(history, { filter: 'all', limit: 1e6 }).rows.filter(({ message }) => message > 0);
     const share = rows.filter(({ kind }) => kind === 'lost').length / rows.length;
     expect(share).toBeGreaterThanOrEqual(loss / 1000 - 0.04);
     expect(share).toBeLessThanOrEqual(loss / 1000 + 0.04);
@@ -70,54 +70,54 @@ describe('links', () => {
     const world = election();
     const first = requests(world).find((message) => message.to !== leaderOf(world));
     const { from, to } = first!;
-    act(world, 'cutOneWay', { from, to });
+    executeCommand(world, 'cutOneWay', { from, to });
     expect(messageInFlight(world, first!.id)).toBeNull();
     const lost = takeEvent(world)!;
     expect([lost.kind, lost.lost, lost.envelope!.id]).toEqual(['lost', 'cut', first!.id]);
-    expect(act(world, 'timeout', { server: from }).sent).toBe(4);
+    expect(executeCommand(world, 'timeout', { server: from }).sent).toBe(4);
     expect(requests(world).some((message) => message.to === to)).toBe(false);
-    expect(act(world, 'timeout', { server: to }).sent).toBe(4);
+    expect(executeCommand(world, 'timeout', { server: to }).sent).toBe(4);
     expect(requests(world).some((message) => message.from === to && message.to === from)).toBe(true);
-    act(world, 'healLink', { a: from, b: to });
-    act(world, 'timeout', { server: from });
+    executeCommand(world, 'healLink', { a: from, b: to });
+    executeCommand(world, 'timeout', { server: from });
     expect(requests(world).some((message) => message.from === from && message.to === to)).toBe(true);
   });
 
   test('a link that is cut both ways is healed one way, and the way back stays cut', () => {
     const world = settledWorld();
-    act(world, 'cut', { a: 1, b: 2 });
-    expect(act(world, 'healOneWay', { from: 1, to: 2 }).refusal).toBeNull();
-    expect([world.cut[linkOf(world, 1, 2)], world.cut[linkOf(world, 2, 1)]]).toEqual([0, 1]);
-    expect(act(world, 'healOneWay', { from: 1, to: 2 }).refusal?.reason).toBe('wayIsOpen');
+    executeCommand(world, 'cut', { a: 1, b: 2 });
+    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal).toBeNull();
+    expect([world.cut[linkIndex(world, 1, 2)], world.cut[linkIndex(world, 2, 1)]]).toEqual([0, 1]);
+    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal?.reason).toBe('wayIsOpen');
   });
 
   test('a partition replaces the one before; whoever is not named is on one more side', () => {
     const world = settledWorld();
-    expect(sidesOf(world)).toEqual([]);
-    act(world, 'partition', { sides: [[1, 2]] });
-    expect(sidesOf(world)).toEqual([
+    expect(partitionSides(world)).toEqual([]);
+    executeCommand(world, 'partition', { sides: [[1, 2]] });
+    expect(partitionSides(world)).toEqual([
       [1, 2],
       [3, 4, 5],
     ]);
     expect(
-      act(world, 'partition', {
+      executeCommand(world, 'partition', {
         sides: [
           [4, 3, 5],
           [2, 1],
         ],
       }).refusal?.reason,
     ).toBe('sidesAsTheyAre');
-    act(world, 'partition', { sides: [[1], [2, 3], [4]] });
-    expect(sidesOf(world)).toEqual([[1], [2, 3], [4], [5]]);
-    expect(act(world, 'partition', { sides: [[1, 2, 3, 4, 5]] }).refusal?.reason).toBe('oneSide');
-    act(world, 'healAll', {});
-    expect([sidesOf(world), world.cut.includes(1)]).toEqual([[], false]);
+    executeCommand(world, 'partition', { sides: [[1], [2, 3], [4]] });
+    expect(partitionSides(world)).toEqual([[1], [2, 3], [4], [5]]);
+    expect(executeCommand(world, 'partition', { sides: [[1, 2, 3, 4, 5]] }).refusal?.reason).toBe('oneSide');
+    executeCommand(world, 'healAll', {});
+    expect([partitionSides(world), world.cut.includes(1)]).toEqual([[], false]);
   });
 
   test('a message to a server that is down is lost when it arrives', () => {
     const world = election();
     const [first] = requests(world);
-    act(world, 'crash', { server: first!.to });
+    executeCommand(world, 'crash', { server: first!.to });
     const kinds: EventRow['kind'][] = [];
     for (let event = takeEvent(world)!; kinds.at(-1) !== 'lost'; event = takeEvent(world)!) {
       kinds.push(event.kind);
@@ -130,33 +130,33 @@ describe('a message in flight', () => {
   test('is dropped', () => {
     const world = election();
     const [first] = requests(world);
-    const event = act(world, 'drop', { message: first!.id });
+    const event = executeCommand(world, 'drop', { message: first!.id });
     expect([event.lost, event.envelope!.id]).toEqual(['dropped', first!.id]);
-    expect(act(world, 'drop', { message: first!.id }).refusal!.reason).toBe('messageGone');
+    expect(executeCommand(world, 'drop', { message: first!.id }).refusal!.reason).toBe('messageGone');
   });
 
   test('is delayed', () => {
     const world = election();
     const [first] = requests(world);
-    act(world, 'delay', { message: first!.id, by: 80 * MS });
+    executeCommand(world, 'delay', { message: first!.id, by: 80 * MS });
     expect(messageInFlight(world, first!.id)!.deliverAt).toBe(first!.deliverAt + 80 * MS);
   });
 
   test('is held, and goes on when released', () => {
     const world = election();
     const [first] = requests(world);
-    act(world, 'hold', { message: first!.id });
+    executeCommand(world, 'hold', { message: first!.id });
     expect(messageInFlight(world, first!.id)).toMatchObject({ fate: 'held', deliverAt: Infinity });
-    expect(act(world, 'delay', { message: first!.id, by: MS }).refusal!.reason).toBe('messageIsHeld');
+    expect(executeCommand(world, 'delay', { message: first!.id, by: MS }).refusal!.reason).toBe('messageIsHeld');
     advanceTo(world, world.now + 1000 * MS);
-    act(world, 'release', { message: first!.id });
+    executeCommand(world, 'release', { message: first!.id });
     expect(messageInFlight(world, first!.id)!.deliverAt).toBe(world.now + 5 * MS);
   });
 
   test('is delivered now', () => {
     const world = election();
     const [first] = requests(world);
-    const event = act(world, 'deliver', { message: first!.id });
+    const event = executeCommand(world, 'deliver', { message: first!.id });
     expect([event.server, event.envelope!.id, event.sent]).toEqual([first!.to, first!.id, 1]);
     expect(event.fired.map(({ rule }) => rule)).toContain('TM-1');
   });
@@ -164,7 +164,7 @@ describe('a message in flight', () => {
   test('is duplicated', () => {
     const world = election();
     const [first] = requests(world);
-    act(world, 'duplicate', { message: first!.id });
+    executeCommand(world, 'duplicate', { message: first!.id });
     expect(messagesInFlight(world).find(({ duplicateOf }) => duplicateOf === first!.id)).toMatchObject({
       body: first!.body,
     });

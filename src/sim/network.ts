@@ -1,13 +1,13 @@
 /** The network: draws a message's fate when it is sent, and carries it. */
 import type { ServerId } from '../raft/types.ts';
-import type { Client } from './clients/state.ts';
-import { clientOn, type Envelope, type Fate } from './envelope.ts';
-import type { Node } from './node.ts';
-import { changeLink, poorLink } from './poor-links.ts';
-import { Due, FROM_INBOX, push, type Queue, removeWhere } from './queue.ts';
-import { draw, Purpose, spread, streamOf } from './random.ts';
+import type { SimClient } from './clients/state.ts';
+import { clientOfEnvelope, type Envelope, type MessageFate } from './envelope.ts';
+import type { SimNode } from './node.ts';
+import { degradeLink, findDegradedLink } from './poor-links.ts';
+import { DueKind, FROM_INBOX, enqueue, type EventQueue, removeWhere } from './queue.ts';
+import { drawRandom, RandomPurpose, scaleRandom, streamOf } from './random.ts';
 import { CLIENT, type MessageId, type Micros } from './types.ts';
-import { linkOf, type World } from './world.ts';
+import { linkIndex, type World } from './world.ts';
 
 /**
  * Sends `body` now. One counter per directed link serves all its streams, so moving one dial changes what that dial
@@ -15,11 +15,11 @@ import { linkOf, type World } from './world.ts';
  * `later`: what its sender takes before it is on its way.
  */
 export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], later = 0): void {
-  const link = linkOf(world, from, to);
+  const link = linkIndex(world, from, to);
   const counter = world.sentOn[link]!++;
   if (world.cut[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
     const envelope = createEnvelope(world, from, to, world.now, 'lose', 0, body);
-    push(world.queue, world.now, world.seq++, Due.cut, world.events, envelope);
+    enqueue(world.queue, world.now, world.seq++, DueKind.cut, world.events, envelope);
     return;
   }
   if (world.manual) {
@@ -27,12 +27,12 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     return;
   }
   const { duplication } = world.dials;
-  const fate: Fate = isLost(world, from, to, counter) ? 'lose' : 'arrive';
+  const fate: MessageFate = isLost(world, from, to, counter) ? 'lose' : 'arrive';
   const envelope = createEnvelope(
     world,
     from,
     to,
-    world.now + later + latency(world, Purpose.latency, from, to, counter),
+    world.now + later + latency(world, RandomPurpose.latency, from, to, counter),
     fate,
     0,
     body,
@@ -42,32 +42,32 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     duplication > 0 &&
     from !== CLIENT &&
     to !== CLIENT &&
-    chance(world, Purpose.duplication, from, to, counter, duplication)
+    chance(world, RandomPurpose.duplication, from, to, counter, duplication)
   ) {
-    const arrival = world.now + later + latency(world, Purpose.duplicateLatency, from, to, counter);
+    const arrival = world.now + later + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
     carry(world, createEnvelope(world, from, to, arrival, 'arrive', envelope.id, body));
   }
 }
 
 function isLost(world: World, from: ServerId, to: ServerId, counter: number): boolean {
   const { loss } = world.dials;
-  if (loss > 0 && chance(world, Purpose.loss, from, to, counter, loss)) return true;
-  const poor = poorLink(world, from, to);
-  return poor !== undefined && chance(world, Purpose.flakyLink, from, to, counter, poor.loss * 10);
+  if (loss > 0 && chance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
+  const poor = findDegradedLink(world, from, to);
+  return poor !== undefined && chance(world, RandomPurpose.flakyLink, from, to, counter, poor.loss * 10);
 }
 
 function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' | 'body'>): boolean {
   const server = envelope.from === CLIENT ? envelope.to : envelope.from;
-  return clients.all[clientOn(envelope) - 1]?.cutFrom.includes(server) === true;
+  return clients.all[clientOfEnvelope(envelope) - 1]?.cutFrom.includes(server) === true;
 }
 
 function carry(world: World, envelope: Envelope): void {
-  push(world.queue, envelope.deliverAt, world.seq++, Due.message, 0, envelope);
+  enqueue(world.queue, envelope.deliverAt, world.seq++, DueKind.message, 0, envelope);
 }
 
 /** Gives a message in flight another arrival; Infinity holds it. */
-export function redate(world: World, envelope: Envelope, deliverAt: Micros): void {
-  takeFromFlight(world, envelope.id);
+export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: Micros): void {
+  removeFromFlight(world, envelope.id);
   const held = deliverAt === Infinity;
   const changed: Envelope = {
     ...envelope,
@@ -79,7 +79,7 @@ export function redate(world: World, envelope: Envelope, deliverAt: Micros): voi
 }
 
 /** The user takes the clock: everything in flight waits, whatever its fate was. */
-export function holdAll(world: World): void {
+export function holdAllMessages(world: World): void {
   const { queue } = world;
   world.held = messagesInFlight(world).map((envelope) => ({ ...envelope, deliverAt: Infinity, fate: 'held' }));
   removeWhere(queue, (slot) => isInFlight(queue, slot));
@@ -91,17 +91,19 @@ export function sendAllHeld(world: World): void {
   world.held = [];
   for (const envelope of held) {
     const { from, to } = envelope;
-    const counter = world.sentOn[linkOf(world, from, to)]!++;
-    const deliverAt = world.now + latency(world, Purpose.latency, from, to, counter);
+    const counter = world.sentOn[linkIndex(world, from, to)]!++;
+    const deliverAt = world.now + latency(world, RandomPurpose.latency, from, to, counter);
     carry(world, { ...envelope, deliverAt, fate: 'arrive' });
   }
 }
 
 /** Sends a copy on its own way from now on: the user's duplicate. */
-export function sendCopy(world: World, original: Envelope): void {
+export function sendDuplicate(world: World, original: Envelope): void {
   const { from, to, body, id } = original;
-  const counter = world.sentOn[linkOf(world, from, to)]!++;
-  const arrival = world.manual ? Infinity : world.now + latency(world, Purpose.duplicateLatency, from, to, counter);
+  const counter = world.sentOn[linkIndex(world, from, to)]!++;
+  const arrival = world.manual
+    ? Infinity
+    : world.now + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
   const copy = createEnvelope(world, from, to, arrival, world.manual ? 'held' : 'arrive', id, body);
   if (world.manual) world.held.push(copy);
   else carry(world, copy);
@@ -109,31 +111,31 @@ export function sendCopy(world: World, original: Envelope): void {
 
 /** Cuts a directed link: what is under way on it stops now, each message as an event of its own. */
 export function cutLink(world: World, from: ServerId, to: ServerId): void {
-  world.cut[linkOf(world, from, to)] = 1;
+  world.cut[linkIndex(world, from, to)] = 1;
   stopMessages(world, (envelope) => envelope.from === from && envelope.to === to);
 }
 
 /** Cuts a client's links to these servers, both ways, and opens its others. */
-export function cutClientFrom(world: World, client: Client, servers: readonly ServerId[]): void {
+export function cutClientFrom(world: World, client: SimClient, servers: readonly ServerId[]): void {
   client.cutFrom = servers;
   stopMessages(world, (envelope) => isClientCut(world, envelope));
 }
 
 function stopMessages(world: World, isStopped: (envelope: Envelope) => boolean): void {
   for (const envelope of messagesInFlight(world).filter(isStopped)) {
-    takeFromFlight(world, envelope.id);
-    push(world.queue, world.now, world.seq++, Due.cut, world.events, envelope);
+    removeFromFlight(world, envelope.id);
+    enqueue(world.queue, world.now, world.seq++, DueKind.cut, world.events, envelope);
   }
 }
 
 export function openLink(world: World, from: ServerId, to: ServerId): void {
-  world.cut[linkOf(world, from, to)] = 0;
+  world.cut[linkIndex(world, from, to)] = 0;
 }
 
 /** Open, and neither flaky nor slow. */
-export function mendLink(world: World, from: ServerId, to: ServerId): void {
+export function restoreLink(world: World, from: ServerId, to: ServerId): void {
   openLink(world, from, to);
-  changeLink(world, from, to, { loss: 0, delay: 0 });
+  degradeLink(world, from, to, { loss: 0, delay: 0 });
 }
 
 /** What is on its way or held, by id. A message that waits at a paused server has arrived and is not among them. */
@@ -148,11 +150,11 @@ export function messagesInFlight(world: World): Envelope[] {
 }
 
 /** What has arrived at a server that is paused, or was until just now, and has not been handled. */
-export function messagesWaiting({ queue }: World, { id, inbox }: Node): Envelope[] {
+export function messagesWaiting({ queue }: World, { id, inbox }: SimNode): Envelope[] {
   const found = inbox.flatMap(({ envelope }) => envelope ?? []);
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;
-    const isBack = queue.kind[slot] === Due.message && queue.data[slot] === FROM_INBOX;
+    const isBack = queue.kind[slot] === DueKind.message && queue.data[slot] === FROM_INBOX;
     if (isBack && queue.envelope[slot]!.to === id) found.push(queue.envelope[slot]!);
   }
   return found;
@@ -176,11 +178,11 @@ export function messageInFlight({ queue, held }: World, id: MessageId): Envelope
 }
 
 /** Whether a slot in use is a message that has not arrived; one that a resume has put back had. */
-function isInFlight({ kind, data }: Queue, slot: number): boolean {
-  return kind[slot] === Due.message && data[slot] !== FROM_INBOX;
+function isInFlight({ kind, data }: EventQueue, slot: number): boolean {
+  return kind[slot] === DueKind.message && data[slot] !== FROM_INBOX;
 }
 
-export function takeFromFlight(world: World, id: MessageId): void {
+export function removeFromFlight(world: World, id: MessageId): void {
   const { queue } = world;
   world.held = world.held.filter((envelope) => envelope.id !== id);
   removeWhere(queue, (slot) => isInFlight(queue, slot) && queue.envelope[slot]!.id === id);
@@ -191,7 +193,7 @@ function createEnvelope(
   from: ServerId,
   to: ServerId,
   deliverAt: Micros,
-  fate: Fate,
+  fate: MessageFate,
   duplicateOf: MessageId,
   body: Envelope['body'],
 ): Envelope {
@@ -208,33 +210,33 @@ function createEnvelope(
   };
 }
 
-function latency(world: World, purpose: Purpose, from: ServerId, to: ServerId, counter: number): Micros {
+function latency(world: World, purpose: RandomPurpose, from: ServerId, to: ServerId, counter: number): Micros {
   const { latency, jitter } = world.dials;
-  const least = latency + (poorLink(world, from, to)?.delay ?? 0);
+  const least = latency + (findDegradedLink(world, from, to)?.delay ?? 0);
   if (jitter === 0) return least;
-  return least + spread(draw(world.run.seed, streamOf(purpose, from, to), counter), jitter);
+  return least + scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), jitter);
 }
 
 /** True in `perMille` of a thousand draws. */
 function chance(
   world: World,
-  purpose: Purpose,
+  purpose: RandomPurpose,
   from: ServerId,
   to: ServerId,
   counter: number,
   perMille: number,
 ): boolean {
-  return spread(draw(world.run.seed, streamOf(purpose, from, to), counter), 999) < perMille;
+  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), 999) < perMille;
 }
 
 /**
  * The groups of servers that can still reach each other, directly or through others and be it one way only; empty
  * when that is all of them, so that there is no partition.
  */
-export function sidesOf(world: World): readonly (readonly ServerId[])[] {
+export function partitionSides(world: World): readonly (readonly ServerId[])[] {
   const ids = world.nodes.map(({ id }) => id);
   const joined = (a: ServerId, b: ServerId) =>
-    world.cut[linkOf(world, a, b)] === 0 || world.cut[linkOf(world, b, a)] === 0;
+    world.cut[linkIndex(world, a, b)] === 0 || world.cut[linkIndex(world, b, a)] === 0;
   const sides: ServerId[][] = [];
   for (const id of ids) {
     const reached = sides.filter((side) => side.some((other) => joined(id, other)));

@@ -1,17 +1,17 @@
 /** A server's place in the world: Raft's own state plus everything around it that the protocol cannot see. */
 import type { Message } from '../raft/messages.ts';
 import type { Index, Persistent, Server, ServerId, WriteId } from '../raft/types.ts';
-import type { ClientAnswer, ClientRequest, Envelope } from './envelope.ts';
-import { EMPTY_MACHINE, type Machine } from './machine.ts';
+import type { ClientResponse, ClientRequest, Envelope } from './envelope.ts';
+import { EMPTY_STATE_MACHINE, type StateMachine } from './machine.ts';
 import { type EventId, type Micros, NO_EVENT } from './types.ts';
 
-export type Status = 'up' | 'paused' | 'down';
+export type ServerStatus = 'up' | 'paused' | 'down';
 
-export interface Node {
+export interface SimNode {
   readonly id: ServerId;
   /** While down: what it knew when it crashed. */
   server: Server;
-  status: Status;
+  status: ServerStatus;
   /** Time of the last change of status. */
   since: Micros;
   /** What the disk holds: a restart begins from here. */
@@ -25,22 +25,22 @@ export interface Node {
   /** Messages and answers that wait for a write (PS-1, PS-3, RV-4). */
   held: HeldSend[];
   /** What arrived while it was paused, in order of arrival. */
-  inbox: Waiting[];
+  inbox: InboxItem[];
   /** Finished writes that a resume has put back into the queue. */
   reports: Report[];
   /** What clients have asked and not been answered, oldest first: its open connections. */
   requests: ClientRequest[];
-  clock: OwnClock;
+  clock: ServerClock;
   /** While paused: only the process stands still, and its clock runs on. */
   stalled: boolean;
-  readonly election: Timer;
-  readonly heartbeat: Timer;
-  readonly silence: Timer;
+  readonly election: ServerTimer;
+  readonly heartbeat: ServerTimer;
+  readonly silence: ServerTimer;
   /** Draws made so far from the streams of each timer. */
   electionDraws: number;
   heartbeatDraws: number;
   silenceDraws: number;
-  machine: Machine;
+  machine: StateMachine;
   /** False until its first boot, which is an event at time 0. */
   booted: boolean;
   /** Last event here. */
@@ -48,14 +48,14 @@ export interface Node {
 }
 
 /** A server's own clock: it showed `showed` at the time `at`, and runs at `rate` per cent of the right speed. */
-export interface OwnClock {
+export interface ServerClock {
   readonly rate: number;
   readonly at: Micros;
   readonly showed: Micros;
 }
-export const RIGHT_CLOCK: OwnClock = { rate: 100, at: 0, showed: 0 };
+export const ACCURATE_CLOCK: ServerClock = { rate: 100, at: 0, showed: 0 };
 
-export interface Timer {
+export interface ServerTimer {
   /** Infinity while it does not run. */
   deadline: Micros;
   /** Its place among what is due at the same time. */
@@ -83,11 +83,11 @@ interface HeldSend {
   readonly after: WriteId;
   readonly to: ServerId;
   readonly message: Message | null;
-  readonly answer: ClientAnswer | null;
+  readonly answer: ClientResponse | null;
 }
 
 /** A message or a finished write: exactly one is set. */
-export interface Waiting {
+export interface InboxItem {
   readonly envelope: Envelope | null;
   readonly write: DiskWrite | null;
 }
@@ -97,7 +97,7 @@ interface Report {
   readonly write: DiskWrite;
 }
 
-export function createNode(server: Server): Node {
+export function createNode(server: Server): SimNode {
   return {
     id: server.id,
     server,
@@ -111,7 +111,7 @@ export function createNode(server: Server): Node {
     inbox: [],
     reports: [],
     requests: [],
-    clock: RIGHT_CLOCK,
+    clock: ACCURATE_CLOCK,
     stalled: false,
     election: createTimer(),
     heartbeat: createTimer(),
@@ -119,13 +119,13 @@ export function createNode(server: Server): Node {
     electionDraws: 0,
     heartbeatDraws: 0,
     silenceDraws: 0,
-    machine: EMPTY_MACHINE,
+    machine: EMPTY_STATE_MACHINE,
     booted: false,
     previous: NO_EVENT,
   };
 }
 
-function createTimer(): Timer {
+function createTimer(): ServerTimer {
   return {
     deadline: Infinity,
     seq: -1,
@@ -137,7 +137,7 @@ function createTimer(): Timer {
   };
 }
 
-export function forkNode(node: Node): Node {
+export function forkNode(node: SimNode): SimNode {
   return {
     ...node,
     writes: node.writes.slice(),

@@ -1,13 +1,14 @@
 /** Options that are switched while a cluster runs. */
 import { describe, expect, test } from 'vitest';
-import { act, advanceTo, takeEvent, type World } from './index.ts';
+import { executeCommand, advanceTo, takeEvent, type World } from './index.ts';
 import { followerOf, leaderOf, MS, settledWorld } from './testing/lives.ts';
 
-const turn = (world: World, option: string, state: 'on' | 'off') => act(world, 'setOption', { option, state });
+const turn = (world: World, option: string, state: 'on' | 'off') =>
+  executeCommand(world, 'setOption', { option, state });
 const leading = (world: World) => world.nodes[leaderOf(world) - 1]!;
 /** Nobody answers the leader any more, though all hear it. */
 function deafen(world: World, leader: number): void {
-  for (const { id } of world.nodes) if (id !== leader) act(world, 'cutOneWay', { from: id, to: leader });
+  for (const { id } of world.nodes) if (id !== leader) executeCommand(world, 'cutOneWay', { from: id, to: leader });
 }
 
 describe('CheckQuorum holds for whoever leads already', () => {
@@ -26,10 +27,10 @@ describe('CheckQuorum holds for whoever leads already', () => {
   test('and for a leader that stands still, once it goes on', () => {
     const world = settledWorld();
     const leader = leading(world);
-    act(world, 'pause', { server: leader.id });
+    executeCommand(world, 'pause', { server: leader.id });
     turn(world, 'checkQuorum', 'on');
     expect(leader.election.deadline).toBe(Infinity);
-    act(world, 'resume', { server: leader.id });
+    executeCommand(world, 'resume', { server: leader.id });
     expect(leader.election.deadline).toBeLessThanOrEqual(world.now + world.dials.electionTimeoutMax);
   });
 
@@ -48,8 +49,8 @@ describe('CheckQuorum holds for whoever leads already', () => {
     const world = settledWorld();
     const { id, election } = leading(world);
     const to = followerOf(world);
-    act(world, 'pause', { server: to });
-    act(world, 'transfer', { server: id, to });
+    executeCommand(world, 'pause', { server: to });
+    executeCommand(world, 'transfer', { server: id, to });
     const { deadline } = election;
     for (const state of ['on', 'off'] as const) {
       turn(world, 'checkQuorum', state);
@@ -74,7 +75,7 @@ test('who hears a leader remembers it for the shortest election timeout, and a l
   };
   advanceTo(world, world.now + 100 * MS);
   expect(silences()).toEqual([150 * MS]);
-  act(world, 'setDial', { dial: 'timerJitter', value: 10 * MS });
+  executeCommand(world, 'setDial', { dial: 'timerJitter', value: 10 * MS });
   advanceTo(world, world.now + 200 * MS);
   const late = silences();
   expect(late.length).toBeGreaterThan(3);

@@ -90,38 +90,40 @@ export type OptionId = (typeof OPTIONS)[number]['id'];
 export const OPTION_IDS: readonly OptionId[] = OPTIONS.map(({ id }) => id);
 export const isOptionId = (id: unknown): id is OptionId => OPTION_IDS.some((option) => option === id);
 
-export interface Option extends Definition {
+export interface OptionDefinition extends Definition {
   readonly id: OptionId;
 }
 
 /** What is on, of all options. */
-export type Switches = Readonly<Record<OptionId, boolean>>;
+export type OptionValues = Readonly<Record<OptionId, boolean>>;
 
 type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly of: 'clients' }>;
-type PresetSwitches = Pick<Switches, PresetOption['id']>;
+type PresetSwitches = Pick<OptionValues, PresetOption['id']>;
 
 /** Those that presets set: what servers do among themselves. */
 export const PRESET_OPTIONS = OPTIONS.filter((option): option is PresetOption => !('of' in option));
 
 /** In a new cluster. */
-export const DEFAULT_OPTIONS = Object.fromEntries(OPTIONS.map((option) => [option.id, option.default])) as Switches;
+export const DEFAULT_OPTIONS = Object.fromEntries(OPTIONS.map((option) => [option.id, option.default])) as OptionValues;
 
 /** Of a world or of a run as it begins. */
-export const switchesOf = ({ options }: { readonly options: Partial<Switches> }): Switches =>
-  Object.fromEntries(OPTION_IDS.map((id) => [id, options[id] === true])) as Switches;
+export const optionValuesOf = ({ options }: { readonly options: Partial<OptionValues> }): OptionValues =>
+  Object.fromEntries(OPTION_IDS.map((id) => [id, options[id] === true])) as OptionValues;
 
 /** The options of a run with these on: what came later than the first runs is absent where it is off. */
-export function runSwitches(on: readonly OptionId[]): Pick<RunOptions, OptionId> {
+export function toRunOptions(on: readonly OptionId[]): Pick<RunOptions, OptionId> {
   const given = OPTIONS.map(({ id, default: usual }) => [id, on.includes(id), usual] as const);
   const told = given.filter(([, isOn, usual]) => isOn || usual);
   return Object.fromEntries(told) as unknown as Pick<RunOptions, OptionId>;
 }
 
 /** Whoever hears a leader turns other candidates down: then no server that was cut off or removed deposes it (MC-12). */
-export const protectsLeader = ({ preVote, stickiness }: Partial<Pick<Switches, 'preVote' | 'stickiness'>>): boolean =>
-  preVote === true || stickiness === true;
+export const protectsLeader = ({
+  preVote,
+  stickiness,
+}: Partial<Pick<OptionValues, 'preVote' | 'stickiness'>>): boolean => preVote === true || stickiness === true;
 
-export const optionOf = (id: OptionId): Option => OPTIONS.find((option) => option.id === id)!;
+export const optionOf = (id: OptionId): OptionDefinition => OPTIONS.find((option) => option.id === id)!;
 
 /** Combinations of options that resemble a known system. The Options panel lists the remaining differences. */
 export const PRESETS = [
@@ -170,18 +172,18 @@ export const PRESETS = [
 }[];
 
 export type PresetId = (typeof PRESETS)[number]['id'];
-export type Preset = (typeof PRESETS)[number];
+export type OptionPreset = (typeof PRESETS)[number];
 
-export const presetNamed = (id: PresetId): Preset => PRESETS.find((preset) => preset.id === id)!;
+export const presetNamed = (id: PresetId): OptionPreset => PRESETS.find((preset) => preset.id === id)!;
 
-export const isSetTo = (switches: PresetSwitches, preset: Preset): boolean =>
+export const matchesPreset = (switches: PresetSwitches, preset: OptionPreset): boolean =>
   PRESET_OPTIONS.every(({ id }) => preset.switches[id] === switches[id]);
 
 /**
  * The preset that a choice is; undefined for one's own. No-op and fast back-off are options in the paper, too: without
  * them it is as in the paper all the same.
  */
-export const presetOf = (switches: PresetSwitches): Preset | undefined =>
+export const presetOf = (switches: PresetSwitches): OptionPreset | undefined =>
   PRESET_OPTIONS.some((option) => !option.default && switches[option.id])
-    ? PRESETS.find((preset) => isSetTo(switches, preset))
+    ? PRESETS.find((preset) => matchesPreset(switches, preset))
     : PRESETS[0];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createWorld, defaultRun, parseRun, type Run, takeEvent } from './index.ts';
-import { swarm } from './swarm.ts';
+import { simulateFaultRun } from './swarm.ts';
 import { busyHistory } from './testing/lives.ts';
 
 const plain = (run: Run): Record<string, unknown> => JSON.parse(JSON.stringify(run)) as Record<string, unknown>;
@@ -14,7 +14,7 @@ const withOptions = (change: object): unknown => changed({ options: { ...default
 
 test('what was stored comes back', () => {
   for (const seed of [1, 2, 3]) {
-    for (const run of [busyHistory(seed).world.run, swarm(seed, { steps: 20 }).run]) {
+    for (const run of [busyHistory(seed).world.run, simulateFaultRun(seed, { steps: 20 }).run]) {
       expect(parseRun(plain(run))).toStrictEqual({ ok: true, run });
     }
   }

@@ -1,19 +1,19 @@
 /** A stored run, from anywhere, becomes a valid `Run`, or a sentence that says what is wrong with it. */
-import { DEFAULT_WAY, isWayId, WAY_IDS } from './clients/ways.ts';
-import { LAST_SERVER } from './commands/define.ts';
-import { isInteger, isRecord, parseCommand, type Parsed, show } from './commands/parse.ts';
-import { inOrder, isMutantId, MUTANT_IDS, type MutantId, rivalOf } from '../raft/mutants.ts';
-import { DIALS, dialProblem, dialsProblem, runDials } from './dials.ts';
-import { LATEST } from './history/moment.ts';
-import { mismatchOf } from './logs/possible.ts';
+import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './clients/ways.ts';
+import { MAX_SERVER_ID } from './commands/define.ts';
+import { isInteger, isRecord, parseCommand, type ParseResult, showValue } from './commands/parse.ts';
+import { sortMutants, isMutantId, MUTANT_IDS, type MutantId, conflictingMutant } from '../raft/mutants.ts';
+import { SETTINGS, settingProblem, settingsProblem, toRunSettings } from './dials.ts';
+import { MAX_RUN_TIME } from './history/moment.ts';
+import { findLogMatchingViolation } from './logs/possible.ts';
 import { OPTION_IDS } from './options.ts';
-import { allowedFor } from './spelling.ts';
+import { describeAllowed } from './spelling.ts';
 import {
-  type Dials,
+  type Settings,
   type InitialServer,
   type Run,
   type RunCommand,
-  type RunDials,
+  type RunSettings,
   type RunOptions,
   SIMULATOR_VERSION,
 } from './types.ts';
@@ -33,7 +33,7 @@ const NUMBERS = [
 /** Thrown and caught in this file only: carries the sentence out of nested lists. */
 class Problem extends Error {}
 
-export function parseRun(raw: unknown): Parsed<{ run: Run }> {
+export function parseRun(raw: unknown): ParseResult<{ run: Run }> {
   try {
     return { ok: true, run: readRun(raw) };
   } catch (problem) {
@@ -53,7 +53,7 @@ function readRun(raw: unknown): Run {
   }
   if (!isInteger(seed, 0, 0xffff_ffff)) throw new Problem('The seed must be a whole number from 0 to 4294967295.');
   if (clock !== 'auto' && clock !== 'manual')
-    throw new Problem(`The clock “${show(clock)}” is not known. It may be auto or manual.`);
+    throw new Problem(`The clock “${showValue(clock)}” is not known. It may be auto or manual.`);
   const options = readOptions(raw['options']);
   const commands = readCommands(raw['commands']);
   const run = { simulatorVersion, seed, options, clock, commands } as const;
@@ -64,8 +64,8 @@ function readRun(raw: unknown): Run {
 function readOptions(raw: unknown): RunOptions {
   if (!isRecord(raw)) throw new Problem('The options of the run must be an object.');
   const { servers, noop, fastBacktrack, maxEntries } = raw;
-  if (!isInteger(servers, 1, LAST_SERVER))
-    throw new Problem(`A cluster has 1 to ${LAST_SERVER} servers, not “${show(servers)}”.`);
+  if (!isInteger(servers, 1, MAX_SERVER_ID))
+    throw new Problem(`A cluster has 1 to ${MAX_SERVER_ID} servers, not “${showValue(servers)}”.`);
   if (typeof noop !== 'boolean') throw new Problem('The option noop must be true or false.');
   if (typeof fastBacktrack !== 'boolean') throw new Problem('The option fastBacktrack must be true or false.');
   if (!isInteger(maxEntries, 1, 10_000))
@@ -86,10 +86,12 @@ function readOptions(raw: unknown): RunOptions {
     if (typeof value !== 'boolean') throw new Problem(`The option ${name} must be true or false.`);
     if (value) options[name] = value;
   }
-  const reads = raw['reads'] ?? DEFAULT_WAY;
-  if (!isWayId(reads))
-    throw new Problem(`The option reads does not know “${show(reads)}”. It may be ${allowedFor(reads, WAY_IDS)}.`);
-  if (reads !== DEFAULT_WAY) options.reads = reads;
+  const reads = raw['reads'] ?? DEFAULT_READ_MODE;
+  if (!isReadModeId(reads))
+    throw new Problem(
+      `The option reads does not know “${showValue(reads)}”. It may be ${describeAllowed(reads, READ_MODE_IDS)}.`,
+    );
+  if (reads !== DEFAULT_READ_MODE) options.reads = reads;
   const unsafe = readUnsafe(raw['unsafe'] ?? []);
   return unsafe.length === 0 ? options : { ...options, unsafe };
 }
@@ -98,28 +100,30 @@ function readUnsafe(raw: unknown): readonly MutantId[] {
   if (!Array.isArray(raw)) throw new Problem('The option unsafe must be a list of rules that are off.');
   const ids = raw.map((id: unknown) => {
     if (isMutantId(id)) return id;
-    throw new Problem(`The option unsafe does not know “${show(id)}”. It may list ${allowedFor(id, MUTANT_IDS)}.`);
+    throw new Problem(
+      `The option unsafe does not know “${showValue(id)}”. It may list ${describeAllowed(id, MUTANT_IDS)}.`,
+    );
   });
   for (const id of ids) {
-    const rival = rivalOf(id, ids);
+    const rival = conflictingMutant(id, ids);
     if (rival !== undefined)
       throw new Problem(`The option unsafe may not list both ${id} and ${rival}: they change the same decision.`);
   }
-  return inOrder(ids);
+  return sortMutants(ids);
 }
 
-function readDials(raw: unknown): RunDials {
+function readDials(raw: unknown): RunSettings {
   if (!isRecord(raw)) throw new Problem('The dials of the run must be an object.');
   const dials: Record<string, number> = {};
-  for (const dial of DIALS) {
+  for (const dial of SETTINGS) {
     const value = raw[dial.id] ?? dial.default;
-    const problem = dialProblem(dial, value);
+    const problem = settingProblem(dial, value);
     if (problem !== null) throw new Problem(problem);
     dials[dial.id] = value as number;
   }
-  const problem = dialsProblem(dials as unknown as Dials);
+  const problem = settingsProblem(dials as unknown as Settings);
   if (problem !== null) throw new Problem(problem);
-  return runDials(dials);
+  return toRunSettings(dials);
 }
 
 /** In the order of their positions, as a world takes them. */
@@ -132,7 +136,7 @@ function readCommands(raw: unknown): RunCommand[] {
     const where = `Command ${i + 1}`;
     if (!isRecord(item)) throw new Problem(`${where} must be an object.`);
     const { at, after, name, args } = item;
-    if (!isInteger(at, 0, LATEST))
+    if (!isInteger(at, 0, MAX_RUN_TIME))
       throw new Problem(`${where}: its time must be a whole number of microseconds, within a year.`);
     if (!isInteger(after, 0, Number.MAX_SAFE_INTEGER))
       throw new Problem(`${where}: its place among the events of its instant must be a whole number.`);
@@ -152,7 +156,7 @@ function readInitial(raw: unknown, servers: number): InitialServer[] {
     if (!isRecord(item)) throw new Problem('An initial server must be an object.');
     const { id, currentTerm, votedFor, log } = item;
     if (!isInteger(id, 1, servers))
-      throw new Problem(`There is no S${show(id)} to start with a history: the run has S1 to S${servers}.`);
+      throw new Problem(`There is no S${showValue(id)} to start with a history: the run has S1 to S${servers}.`);
     if (seen.has(id)) throw new Problem(`S${id} is given two histories to start with.`);
     seen.add(id);
     if (!isInteger(currentTerm, 0, HIGHEST_TERM))
@@ -183,7 +187,7 @@ function readLog(id: number, currentTerm: number, raw: unknown): number[] {
 function agree(initial: readonly InitialServer[]): void {
   for (const a of initial) {
     for (const b of initial) {
-      const mismatch = mismatchOf(a.log, b.log);
+      const mismatch = findLogMatchingViolation(a.log, b.log);
       if (mismatch === null) continue;
       throw new Problem(
         `The logs of S${a.id} and S${b.id} agree at index ${mismatch.index} but not at index ${mismatch.differs}, which no run of Raft can bring about.`,

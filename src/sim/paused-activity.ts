@@ -3,7 +3,7 @@ import type { ServerId } from '../raft/types.ts';
 import { createWorld } from './create.ts';
 import { takeEvent } from './take.ts';
 import { CLIENT, type EventId, type Run } from './types.ts';
-import { linkOf, type World } from './world.ts';
+import { linkIndex, type World } from './world.ts';
 
 export interface PausedActivity {
   readonly event: EventId;
@@ -33,6 +33,6 @@ export function pausedActivityIn(run: Run, events: number): PausedActivity | nul
 
 const messagesSentBy = (world: World, from: ServerId): number =>
   world.nodes.reduce(
-    (sum, { id }) => sum + world.sentOn[linkOf(world, from, id)]!,
-    world.sentOn[linkOf(world, from, CLIENT)]!,
+    (sum, { id }) => sum + world.sentOn[linkIndex(world, from, id)]!,
+    world.sentOn[linkIndex(world, from, CLIENT)]!,
   );

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createQueue, Due, forkQueue, pop, push, removeWhere, top } from './queue.ts';
+import { createQueue, DueKind, forkQueue, dequeue, enqueue, removeWhere, firstSlot } from './queue.ts';
 
 const actions = fc.array(
   fc.oneof(
@@ -20,11 +20,11 @@ test('gives out in the order of time, then of sequence, whatever was added and r
       for (const action of list) {
         if (action === 'pop') {
           if (model.length === 0) continue;
-          const slot = top(queue);
+          const slot = firstSlot(queue);
           expect({ time: queue.time[slot], seq: queue.seq[slot] }).toEqual(model.shift());
-          pop(queue);
+          dequeue(queue);
         } else if ('push' in action) {
-          push(queue, action.push, seq, Due.election, 1, null);
+          enqueue(queue, action.push, seq, DueKind.election, 1, null);
           model.push({ time: action.push, seq: seq++ });
           model.sort((a, b) => a.time - b.time || a.seq - b.seq);
         } else {
@@ -34,7 +34,7 @@ test('gives out in the order of time, then of sequence, whatever was added and r
       }
       const fork = forkQueue(queue);
       const left: number[] = [];
-      for (; fork.size > 0; pop(fork)) left.push(fork.seq[top(fork)]!);
+      for (; fork.size > 0; dequeue(fork)) left.push(fork.seq[firstSlot(fork)]!);
       expect(left).toEqual(model.map((item) => item.seq));
       expect(queue.size).toBe(model.length);
     }),

@@ -5,7 +5,7 @@
 import type { Envelope } from './envelope.ts';
 import type { Micros } from './types.ts';
 
-export const Due = {
+export const DueKind = {
   /** An envelope reaches its end; data: `FROM_INBOX` when it had done so before, at a server that was paused. */
   message: 0,
   /** A server starts for the first time; data: server. */
@@ -28,12 +28,12 @@ export const Due = {
   /** A client that works by itself has its next operation; data: client. */
   work: 10,
 } as const;
-export type Due = (typeof Due)[keyof typeof Due];
+export type DueKind = (typeof DueKind)[keyof typeof DueKind];
 
 /** Marks a message that has left the network already. */
 export const FROM_INBOX = 1;
 
-export interface Queue {
+export interface EventQueue {
   size: number;
   heap: Int32Array;
   /** By position in the heap: the time of its slot, so that most comparisons need not look there. */
@@ -45,7 +45,7 @@ export interface Queue {
   envelope: (Envelope | null)[];
 }
 
-export function createQueue(capacity = 64): Queue {
+export function createQueue(capacity = 64): EventQueue {
   return {
     size: 0,
     heap: Int32Array.from({ length: capacity }, (_, slot) => slot),
@@ -59,7 +59,7 @@ export function createQueue(capacity = 64): Queue {
 }
 
 /** A copy no larger than it must be: a checkpoint may be kept for hours. What is due keeps its order, not its slots. */
-export function forkQueue(queue: Queue): Queue {
+export function forkQueue(queue: EventQueue): EventQueue {
   const { size, heap } = queue;
   let capacity = 16;
   while (capacity <= size) capacity *= 2;
@@ -77,11 +77,11 @@ export function forkQueue(queue: Queue): Queue {
   return copy;
 }
 
-export function push(
-  queue: Queue,
+export function enqueue(
+  queue: EventQueue,
   time: Micros,
   seq: number,
-  kind: Due,
+  kind: DueKind,
   data: number,
   envelope: Envelope | null,
 ): void {
@@ -96,12 +96,12 @@ export function push(
 }
 
 /** The slot that is due first; the queue must not be empty. */
-export function top(queue: Queue): number {
+export function firstSlot(queue: EventQueue): number {
   return queue.heap[0]!;
 }
 
 /** Removes the first slot; read it before. */
-export function pop(queue: Queue): void {
+export function dequeue(queue: EventQueue): void {
   const { heap } = queue;
   const first = heap[0]!;
   const last = heap[--queue.size]!;
@@ -111,7 +111,7 @@ export function pop(queue: Queue): void {
 }
 
 /** Removes every slot that `matches`, in any order; for commands, never in the hot path. */
-export function removeWhere(queue: Queue, matches: (slot: number) => boolean): void {
+export function removeWhere(queue: EventQueue, matches: (slot: number) => boolean): void {
   const { heap } = queue;
   let kept = 0;
   for (let i = 0; i < queue.size; i++) {
@@ -128,7 +128,7 @@ export function removeWhere(queue: Queue, matches: (slot: number) => boolean): v
   for (let i = (kept >> 1) - 1; i >= 0; i--) sink(queue, i, heap[i]!);
 }
 
-function rise(queue: Queue, from: number, slot: number): void {
+function rise(queue: EventQueue, from: number, slot: number): void {
   const { heap, keys, time, seq } = queue;
   const key = time[slot]!;
   let at = from;
@@ -144,7 +144,7 @@ function rise(queue: Queue, from: number, slot: number): void {
   keys[at] = key;
 }
 
-function sink(queue: Queue, from: number, slot: number): void {
+function sink(queue: EventQueue, from: number, slot: number): void {
   const { heap, keys, time, seq, size } = queue;
   const key = time[slot]!;
   let at = from;
@@ -168,7 +168,7 @@ function sink(queue: Queue, from: number, slot: number): void {
   keys[at] = key;
 }
 
-function grow(queue: Queue): void {
+function grow(queue: EventQueue): void {
   const larger = createQueue(queue.heap.length * 2);
   larger.heap.set(queue.heap);
   larger.keys.set(queue.keys);

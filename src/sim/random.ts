@@ -4,7 +4,7 @@
  */
 
 /** What a draw is for; each purpose at each server or directed link is a stream of its own. */
-export const Purpose = {
+export const RandomPurpose = {
   electionTimeout: 1,
   electionJitter: 2,
   heartbeatJitter: 3,
@@ -20,12 +20,12 @@ export const Purpose = {
   silenceJitter: 12,
   flakyLink: 13,
 } as const;
-export type Purpose = (typeof Purpose)[keyof typeof Purpose];
+export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose];
 
 /** A 32-bit hash of a text. */
 export function textHash(text: string): number {
   let hash = text.length;
-  for (let i = 0; i < text.length; i++) hash = mix(hash ^ text.charCodeAt(i));
+  for (let i = 0; i < text.length; i++) hash = mixBits(hash ^ text.charCodeAt(i));
   return hash >>> 0;
 }
 
@@ -33,24 +33,24 @@ export function textHash(text: string): number {
 const ENDS = 64;
 
 /** The stream of `purpose` on the directed link from `from` to `to`; a server's own streams have `to` 0. */
-export function streamOf(purpose: Purpose, from: number, to: number): number {
+export function streamOf(purpose: RandomPurpose, from: number, to: number): number {
   return (purpose * ENDS + from) * ENDS + to;
 }
 
 const TWO_TO_32 = 0x1_0000_0000;
 
 /** A uniform 32-bit unsigned integer. */
-export function draw(seed: number, stream: number, counter: number): number {
-  return mix(mix(seed ^ Math.imul(stream, 0x9e3779b1)) ^ Math.imul(counter, 0x85ebca6b)) >>> 0;
+export function drawRandom(seed: number, stream: number, counter: number): number {
+  return mixBits(mixBits(seed ^ Math.imul(stream, 0x9e3779b1)) ^ Math.imul(counter, 0x85ebca6b)) >>> 0;
 }
 
 /** `bits` (32-bit unsigned) spread evenly over the integers from 0 to `max`. */
-export function spread(bits: number, max: number): number {
+export function scaleRandom(bits: number, max: number): number {
   return Math.floor((bits / TWO_TO_32) * (max + 1));
 }
 
 /** A bijection of 32-bit integers in which every input bit moves every output bit (after MurmurHash3's finalizer). */
-export function mix(value: number): number {
+export function mixBits(value: number): number {
   let h = value;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);

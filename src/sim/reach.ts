@@ -5,7 +5,7 @@
 import type { ServerId, Term } from '../raft/types.ts';
 
 /** What is looked at, in a world or in what a page knows of one. */
-export interface Network {
+export interface Connectivity {
   readonly servers: readonly {
     readonly id: ServerId;
     readonly status: 'up' | 'paused' | 'down';
@@ -17,16 +17,16 @@ export interface Network {
 }
 
 /** Running servers, the one itself included: whom its messages reach, and of those whose answers reach it. */
-export interface Reach {
+export interface Reachability {
   readonly there: readonly ServerId[];
   readonly back: readonly ServerId[];
 }
 
 /** Whether any running server can exchange messages with a majority of its own configuration. */
-export const hasMajority = (network: Network): boolean =>
-  network.servers.some(({ id, status }) => status === 'up' && network.isEnough(id, reachOf(network, id).back));
+export const hasMajority = (network: Connectivity): boolean =>
+  network.servers.some(({ id, status }) => status === 'up' && network.isEnough(id, reachabilityOf(network, id).back));
 
-export function reachOf({ servers, isCut }: Network, id: ServerId): Reach {
+export function reachabilityOf({ servers, isCut }: Connectivity, id: ServerId): Reachability {
   const up = servers.filter(({ status }) => status === 'up').map((server) => server.id);
   const there = up.filter((other) => other === id || !isCut(id, other));
   return { there, back: there.filter((other) => other === id || !isCut(other, id)) };
@@ -36,10 +36,13 @@ export function reachOf({ servers, isCut }: Network, id: ServerId): Reach {
  * What keeps a leader from committing new entries: its messages reach too few, too few answers reach it, or too few are
  * still in its term. '' when nothing does.
  */
-export type Alone = 'unreached' | 'unheard' | 'overtaken' | '';
+export type IsolationReason = 'unreached' | 'unheard' | 'overtaken' | '';
 
-export function whyAlone(network: Network, leader: { readonly id: ServerId; readonly currentTerm: Term }): Alone {
-  const { there, back } = reachOf(network, leader.id);
+export function isolationReason(
+  network: Connectivity,
+  leader: { readonly id: ServerId; readonly currentTerm: Term },
+): IsolationReason {
+  const { there, back } = reachabilityOf(network, leader.id);
   if (!network.isEnough(leader.id, there)) return 'unreached';
   if (!network.isEnough(leader.id, back)) return 'unheard';
   const isNewer = (id: ServerId) =>

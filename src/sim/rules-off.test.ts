@@ -3,21 +3,21 @@ import { describe, expect, test } from 'vitest';
 import { rulesWith } from '../raft/mutants.ts';
 import { rules } from '../raft/rules.ts';
 import {
-  act,
-  actNow,
+  executeCommand,
+  issueOnBranch,
   advance,
   advanceTo,
   createBranches,
   createHistory,
   createWorld,
   defaultRun,
-  digest,
+  stateHash,
   type History,
-  issue,
-  Mark,
+  issueCommand,
+  EventMark,
   parseRun,
-  present,
-  refusalSentence,
+  shownHistory,
+  commandRejectionText,
   type Run,
   seekTime,
   showBranch,
@@ -25,7 +25,7 @@ import {
   type World,
 } from './index.ts';
 import { MS, settledWorld } from './testing/lives.ts';
-import { swarm } from './swarm.ts';
+import { simulateFaultRun } from './swarm.ts';
 
 const withUnsafe = (unsafe: unknown): unknown => ({
   ...defaultRun(1),
@@ -76,7 +76,7 @@ describe('a run says which rules are off', () => {
 
   test('the same run breaks with the rule off and not with it on', () => {
     for (let seed = 1; seed <= 400; seed++) {
-      const { run } = swarm(seed, { unsafe: ['votesTwice'] });
+      const { run } = simulateFaultRun(seed, { unsafe: ['votesTwice'] });
       if (broken(run) === 0) continue;
       const { unsafe: _, ...published } = run.options;
       expect(broken({ ...run, options: published })).toBe(0);
@@ -93,22 +93,22 @@ describe('a rule is switched during the run', () => {
   test('off is a fault, on an act; what is so already is refused', () => {
     const world = settledWorld();
     const said = (args: typeof off) => {
-      const { refusal, marks } = act(world, 'setRule', args);
-      return refusal === null ? marks & (Mark.act | Mark.fault) : refusalSentence(refusal);
+      const { refusal, marks } = executeCommand(world, 'setRule', args);
+      return refusal === null ? marks & (EventMark.act | EventMark.fault) : commandRejectionText(refusal);
     };
     expect(said(on)).toBe('Rule CM-1 is on already.');
-    expect(said(off)).toBe(Mark.act | Mark.fault);
+    expect(said(off)).toBe(EventMark.act | EventMark.fault);
     expect(said(off)).toBe('Rule CM-1 is off already.');
     expect(world.options.rules).toEqual(rulesWith(['commitsByCount']));
-    expect(said(on)).toBe(Mark.act);
+    expect(said(on)).toBe(EventMark.act);
     expect(world.options.rules).toBe(rules);
   });
 
   test('two that would change one decision are not off at once', () => {
     const world = settledWorld();
-    act(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
-    const { refusal } = act(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
-    expect(refusalSentence(refusal!)).toBe(
+    executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
+    const { refusal } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
+    expect(commandRejectionText(refusal!)).toBe(
       'Rule RV-3 is off (compares term) and concerns the same decision. Switch it on first.',
     );
     expect(world.unsafe).toEqual(['comparesTerm']);
@@ -116,17 +116,17 @@ describe('a rule is switched during the run', () => {
 
   test('the digest tells whether it is off', () => {
     const [a, b] = [settledWorld(), settledWorld()];
-    expect(digest(a)).toBe(digest(b));
+    expect(stateHash(a)).toBe(stateHash(b));
     b.unsafe = ['commitsByCount'];
-    expect(digest(a)).not.toBe(digest(b));
+    expect(stateHash(a)).not.toBe(stateHash(b));
   });
 
   /** Off from 2 s to 40 s, with work to do and several checkpoints in between. */
   function lived(): History {
     const history = createHistory(defaultRun(3));
-    const at = (ms: number, name: string, args: Parameters<typeof issue>[2]) => {
+    const at = (ms: number, name: string, args: Parameters<typeof issueCommand>[2]) => {
       advance(history, ms * MS);
-      issue(history, name, args);
+      issueCommand(history, name, args);
     };
     at(2000, 'setRule', { rule: 'halfIsEnough', state: 'off' });
     for (let ms = 3000; ms < 40_000; ms += 1000) at(ms, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
@@ -143,7 +143,7 @@ describe('a rule is switched during the run', () => {
   test('every moment that is sought knows the rules in force then, and replays to the same state', () => {
     const history = lived();
     expect(history.checkpoints.length).toBeGreaterThan(3);
-    const end = digest(history.world);
+    const end = stateHash(history.world);
     expect([1999, 2001, 20_000, 39_999, 40_001].map((ms) => unsafeAt(history, ms))).toEqual([
       [],
       ['halfIsEnough'],
@@ -151,23 +151,23 @@ describe('a rule is switched during the run', () => {
       ['halfIsEnough'],
       [],
     ]);
-    for (const { world, digest: proof } of history.checkpoints) expect(digest(world)).toBe(proof);
+    for (const { world, digest: proof } of history.checkpoints) expect(stateHash(world)).toBe(proof);
     seekTime(history, 60_000 * MS);
-    expect(digest(history.world)).toBe(end);
+    expect(stateHash(history.world)).toBe(end);
     const again = createWorld(history.world.run);
     advanceTo(again, 60_000 * MS);
-    expect(digest(again)).toBe(end);
+    expect(stateHash(again)).toBe(end);
   });
 
   test('a branch has the rules of the moment at which it forks', () => {
     const branches = createBranches(lived());
-    seekTime(present(branches), 20_000 * MS);
-    actNow(branches, 'crash', { server: 1 });
-    expect(present(branches).world.unsafe).toEqual(['halfIsEnough']);
-    actNow(branches, 'setRule', { rule: 'halfIsEnough', state: 'on' });
-    expect(present(branches).world.unsafe).toEqual([]);
+    seekTime(shownHistory(branches), 20_000 * MS);
+    issueOnBranch(branches, 'crash', { server: 1 });
+    expect(shownHistory(branches).world.unsafe).toEqual(['halfIsEnough']);
+    issueOnBranch(branches, 'setRule', { rule: 'halfIsEnough', state: 'on' });
+    expect(shownHistory(branches).world.unsafe).toEqual([]);
     showBranch(branches, 1);
-    expect(present(branches).world.unsafe).toEqual(['halfIsEnough']);
+    expect(shownHistory(branches).world.unsafe).toEqual(['halfIsEnough']);
   });
 
   test('what breaks after it is explained by a step that only the broken rule makes', async () => {
@@ -176,15 +176,15 @@ describe('a rule is switched during the run', () => {
     advance(history, 0);
     const deliver = (from: number, to: number) => {
       const { id } = history.world.held.find((one) => one.from === from && one.to === to)!;
-      return issue(history, 'deliver', { message: id }).id;
+      return issueCommand(history, 'deliver', { message: id }).id;
     };
-    issue(history, 'timeout', { server: 1 });
-    issue(history, 'timeout', { server: 3 });
+    issueCommand(history, 'timeout', { server: 1 });
+    issueCommand(history, 'timeout', { server: 3 });
     deliver(1, 2);
     deliver(2, 1);
-    issue(history, 'setRule', { rule: 'votesTwice', state: 'off' });
+    issueCommand(history, 'setRule', { rule: 'votesTwice', state: 'off' });
     const second = deliver(3, 2);
-    issue(history, 'setRule', { rule: 'votesTwice', state: 'on' });
+    issueCommand(history, 'setRule', { rule: 'votesTwice', state: 'on' });
     const event = deliver(2, 3);
     expect(toArray(history.world.violations)).toMatchObject([{ check: 'electionSafety', event }]);
     const { causes } = explain(history, { about: 'event', event });

@@ -1,8 +1,8 @@
 /** Words that are not known, and those that may have been meant, for every room that reads what people type. */
-import { listed } from './english.ts';
+import { formatList } from './english.ts';
 
 /** Letters to add, remove or replace, and neighbours to swap. */
-export function changes(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   const rows: number[][] = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
     const above = rows[i - 1]!;
@@ -22,8 +22,8 @@ const MOST_NAMED = 16;
 const NEAREST = 5;
 
 /** "a, b or c": what may stand there. Of many words the nearest to `word`, and how many there are besides. */
-export function allowedFor(word: unknown, known: readonly string[]): string {
-  if (known.length <= MOST_NAMED) return listed(known, 'or');
+export function describeAllowed(word: unknown, known: readonly string[]): string {
+  if (known.length <= MOST_NAMED) return formatList(known, 'or');
   const typed = typeof word === 'string' ? word.toLowerCase().slice(0, 40) : '';
   const ranked = known
     .map((candidate) => ({ candidate, distance: distance(typed, candidate.toLowerCase()) }))
@@ -35,5 +35,5 @@ export function allowedFor(word: unknown, known: readonly string[]): string {
 /** A word that is the beginning or a part of another is near to it, however much follows. */
 function distance(typed: string, candidate: string): number {
   const isPart = typed.length > 2 && candidate.includes(typed);
-  return isPart ? candidate.indexOf(typed) - candidate.length : changes(typed, candidate);
+  return isPart ? candidate.indexOf(typed) - candidate.length : editDistance(typed, candidate);
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { isJoint } from '../raft/configuration.ts';
 import { MUTANT_IDS, type MutantId } from '../raft/mutants.ts';
-import { CLIENTS } from '../raft/mutants/clients.ts';
+import { CLIENT_MUTANTS } from '../raft/mutants/clients.ts';
 import { cases } from '../testing/cases.ts';
-import type { Row } from './checks/ghost.ts';
+import type { CommittedRecord } from './checks/ghost.ts';
 import { toArray } from './index.ts';
-import { swarm } from './swarm.ts';
+import { simulateFaultRun } from './swarm.ts';
 
 /** Seeds of one test: a failure names them together. */
 const BATCH = 100;
@@ -14,7 +14,7 @@ describe('whatever happens, nothing is broken, and a majority that is mended has
   const batches = Array.from({ length: cases(3) }, (_, i) => 1 + i * BATCH);
   test.each(batches)('seeds from %i', (from) => {
     for (let seed = from; seed < from + BATCH; seed++) {
-      const { violations, missing } = swarm(seed);
+      const { violations, missing } = simulateFaultRun(seed);
       const failed = violations.length > 0 || missing !== '';
       // `npm run raftarium -- swarm --seeds <seed>` gives a link that opens the run.
       expect(failed ? JSON.stringify({ seed, violations, missing }) : '').toBe('');
@@ -25,8 +25,8 @@ describe('whatever happens, nothing is broken, and a majority that is mended has
 test('the members change in these lives, also by way of both majorities, and some changes end under another leader', () => {
   const seen = { changes: 0, joint: 0, inherited: 0 };
   for (let seed = 1; seed <= 100; seed++) {
-    let rows: readonly Row[] = [];
-    swarm(seed, { watch: ({ ghost }) => void (rows = toArray(ghost!.ledger)) });
+    let rows: readonly CommittedRecord[] = [];
+    simulateFaultRun(seed, { watch: ({ ghost }) => void (rows = toArray(ghost!.ledger)) });
     for (const { entry, committedIn } of rows) {
       if (entry.payload.kind !== 'configuration') continue;
       seen.changes++;
@@ -71,7 +71,7 @@ const SHOWN_BY: Partial<Record<MutantId, number>> = {
 function caught(off: MutantId): boolean {
   const first = SHOWN_BY[off] ?? 1;
   for (let seed = first; seed < first + 2000; seed++) {
-    const { violations, missing } = swarm(seed, { unsafe: [off] });
+    const { violations, missing } = simulateFaultRun(seed, { unsafe: [off] });
     if (violations.length > 0 || missing !== '') return true;
   }
   return false;
@@ -79,7 +79,7 @@ function caught(off: MutantId): boolean {
 
 describe('a broken rule is caught', () => {
   // What only a client notices is for `client-swarm.test.ts`.
-  test.each(MUTANT_IDS.filter((name) => !RARE.includes(name) && !(name in CLIENTS)))('%s', (name) => {
+  test.each(MUTANT_IDS.filter((name) => !RARE.includes(name) && !(name in CLIENT_MUTANTS)))('%s', (name) => {
     expect(caught(name)).toBe(true);
   });
 });

@@ -6,41 +6,41 @@ import { membersIn } from '../raft/configuration.ts';
 import type { MutantId } from '../raft/mutants.ts';
 import type { ServerId } from '../raft/types.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   type CommandArgs,
-  commandNamed,
+  findCommand,
   COMMANDS,
   type CommandDefinition,
   createWorld,
-  DEFAULT_DIALS,
+  DEFAULT_SETTINGS,
   defaultRun,
-  DIALS,
-  dialOf,
+  SETTINGS,
+  findSetting,
   FIRST_CLIENT,
   type Micros,
   type OptionId,
-  type Param,
+  type CommandParam,
   type Run,
   type Violation,
   type World,
   messagesInFlight,
   randomChoice,
-  runDials,
+  toRunSettings,
   toArray,
 } from './index.ts';
-import { deadlockOf } from './deadlock.ts';
-import { configurationNow, newestLeader } from './members.ts';
-import { RIGHT_CLOCK } from './node.ts';
-import { OPTION_IDS, runSwitches } from './options.ts';
-import { draw, spread } from './random.ts';
-import { belonging, isDisturbed, isSettled, spared } from './whole.ts';
+import { findElectionDeadlock } from './deadlock.ts';
+import { currentConfiguration, newestLeader } from './members.ts';
+import { ACCURATE_CLOCK } from './node.ts';
+import { OPTION_IDS, toRunOptions } from './options.ts';
+import { drawRandom, scaleRandom } from './random.ts';
+import { requiredServers, hasDisruptiveServer, isMembershipSettled, dispensableServers } from './whole.ts';
 import { nodeOf } from './world.ts';
 
-export interface Swarmed {
+export interface RandomRunResult {
   readonly run: Run;
   readonly violations: readonly Violation[];
-  readonly missing: Missing;
+  readonly missing: LivenessFailure;
   readonly events: number;
   /** Where it ended. */
   readonly now: Micros;
@@ -51,9 +51,9 @@ export interface Swarmed {
  * not every member within its reach has applied what is committed; members: a change of them has not come to its end;
  * read: one was not answered.
  */
-export type Missing = '' | 'leader' | 'commit' | 'stability' | 'copies' | 'members' | 'read';
+export type LivenessFailure = '' | 'leader' | 'commit' | 'stability' | 'copies' | 'members' | 'read';
 
-export interface SwarmOptions {
+export interface RandomRunOptions {
   /** Faults and writes, one after the other. */
   readonly steps?: number;
   /** Without it a size of 1 to 7 is drawn. */
@@ -67,14 +67,14 @@ export interface SwarmOptions {
 }
 
 /** Uniform integers from 0 to `max`, the same for the same seed. */
-export type Dice = (max: number) => number;
-export function createDice(seed: number): Dice {
+export type RandomSource = (max: number) => number;
+export function createRandomSource(seed: number): RandomSource {
   let counter = 0;
-  return (max) => spread(draw(seed, 0xd1ce, counter++), max);
+  return (max) => scaleRandom(drawRandom(seed, 0xd1ce, counter++), max);
 }
 
 /** L1 allows twenty election timeouts. */
-export const TIME_TO_ELECT = 20 * DEFAULT_DIALS.electionTimeoutMax;
+export const TIME_TO_ELECT = 20 * DEFAULT_SETTINGS.electionTimeoutMax;
 export const SECOND = 1_000_000;
 const TIME_TO_COMMIT = 5 * SECOND;
 /** Long enough to probe and then send a log of thousands of entries, one per round trip. */
@@ -82,35 +82,38 @@ const TIME_TO_REPLICATE = 120 * SECOND;
 /** A broken rule can cause an endless flood of messages. */
 const EVENTS_TO_REPLICATE = 200_000;
 
-export function swarm(seed: number, { steps = 60, servers, unsafe = [], on, watch }: SwarmOptions = {}): Swarmed {
-  const dice = createDice(seed);
+export function simulateFaultRun(
+  seed: number,
+  { steps = 60, servers, unsafe = [], on, watch }: RandomRunOptions = {},
+): RandomRunResult {
+  const dice = createRandomSource(seed);
   const run = randomRun(seed, dice, servers, on);
   const world = createWorld(unsafe.length === 0 ? run : { ...run, options: { ...run.options, unsafe } });
   const possible = on === undefined ? FAULTS : FAULTS.filter(({ id }) => id !== 'setOption' && id !== 'setReads');
   const changesMembers = dice(1) === 0;
   for (let step = 0; step < steps; step++) {
     advanceTo(world, world.now + dice(1 << dice(18)));
-    if (changesMembers && dice(3) === 0) changeSomeMembers(world, dice);
+    if (changesMembers && dice(3) === 0) changeMembershipRandomly(world, dice);
     else randomAct(world, dice, possible);
-    goOn(world, dice, (name, args) => {
-      act(world, name, args);
+    maybeResumeClock(world, dice, (name, args) => {
+      executeCommand(world, name, args);
     });
     watch?.(world);
   }
-  heal(world, (name, args) => {
-    act(world, name, args);
+  healAllFaults(world, (name, args) => {
+    executeCommand(world, name, args);
   });
-  const missing = missingProgress(world, dice, changesMembers);
+  const missing = checkLiveness(world, dice, changesMembers);
   return { run: world.run, violations: toArray(world.violations), missing, events: world.events, now: world.now };
 }
 
 /** Checks liveness after `heal`: a leader is elected, stays, commits a write and finishes every membership change. */
-export function missingProgress(world: World, dice: Dice, changesMembers: boolean): Missing {
+export function checkLiveness(world: World, dice: RandomSource, changesMembers: boolean): LivenessFailure {
   const members = changesMembers ? settle(world, dice) : world.nodes.map(({ id }) => id);
   const whole = partAgain(world, dice, members);
   advanceTo(world, world.now + TIME_TO_ELECT);
   if (changesMembers) endChanges(world);
-  return isDisturbed(world) ? '' : progress(world, whole);
+  return hasDisruptiveServer(world) ? '' : progress(world, whole);
 }
 
 /**
@@ -118,15 +121,15 @@ export function missingProgress(world: World, dice: Dice, changesMembers: boolea
  * listening to it, it is shut down, as it would be by whoever removed it. Changes that are under way come to their end.
  * Returns the members.
  */
-function settle(world: World, dice: Dice): readonly ServerId[] {
+function settle(world: World, dice: RandomSource): readonly ServerId[] {
   const { preVote, stickiness } = world.options;
   const leavesOthers = (preVote === true || stickiness === true) && dice(1) === 0;
   const partWithOthers = (): readonly ServerId[] => {
-    const members = belonging(world);
+    const members = requiredServers(world);
     if (leavesOthers) return members;
     for (const { id, status } of world.nodes) {
       const belongs = members.includes(id);
-      if (belongs !== (status === 'up')) act(world, belongs ? 'restart' : 'crash', { server: id });
+      if (belongs !== (status === 'up')) executeCommand(world, belongs ? 'restart' : 'crash', { server: id });
     }
     return members;
   };
@@ -141,8 +144,8 @@ function settle(world: World, dice: Dice): readonly ServerId[] {
  * one after the other (MC-10).
  */
 function endChanges(world: World): void {
-  for (let i = 0; i < world.nodes.length && !isSettled(world); i++) {
-    act(world, 'write', { op: 'set', key: 'now', value: 'settled', target: newestLeader(world)?.id ?? 0 });
+  for (let i = 0; i < world.nodes.length && !isMembershipSettled(world); i++) {
+    executeCommand(world, 'write', { op: 'set', key: 'now', value: 'settled', target: newestLeader(world)?.id ?? 0 });
     advanceTo(world, world.now + TIME_TO_COMMIT);
   }
 }
@@ -157,41 +160,41 @@ function endChanges(world: World): void {
  *   after the other; without the second, a leader that hears too few keeps its voters from electing another (CQ-4).
  * Returns the members that are whole among themselves.
  */
-function partAgain(world: World, dice: Dice, members: readonly ServerId[]): readonly ServerId[] {
+function partAgain(world: World, dice: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
   const first = dice(members.length - 1);
   const inTurn = members.map((_, i) => members[(first + i) % members.length]!);
-  const outsiders = spared(world, members, inTurn.slice(0, dice((members.length - 1) >> 1)));
+  const outsiders = dispensableServers(world, members, inTurn.slice(0, dice((members.length - 1) >> 1)));
   const { preVote, checkQuorum } = world.options;
   const leaks = dice(1) === 0 && preVote === true && checkQuorum === true;
   if (outsiders.length === 0 || dice(1) === 0) return members;
-  if (!leaks) act(world, 'partition', { sides: [outsiders] });
+  if (!leaks) executeCommand(world, 'partition', { sides: [outsiders] });
   for (const from of leaks ? members : []) {
     for (const to of members) {
       const crosses = from !== to && (outsiders.includes(from) || outsiders.includes(to));
-      if (crosses && dice(1) === 0) act(world, 'cutOneWay', { from, to });
+      if (crosses && dice(1) === 0) executeCommand(world, 'cutOneWay', { from, to });
     }
   }
   return members.filter((id) => !outsiders.includes(id));
 }
 
 /** L1 to L3 and LR-3: somebody leads, stays, answers a write, and brings every server of `whole` level. */
-function progress(world: World, whole: readonly ServerId[]): Missing {
+function progress(world: World, whole: readonly ServerId[]): LivenessFailure {
   const leader = newestLeader(world);
   // The only accepted reason for having no leader is the documented deadlock of `membersAtApply`.
-  if (leader === null) return deadlockOf(world) === null ? 'leader' : '';
+  if (leader === null) return findElectionDeadlock(world) === null ? 'leader' : '';
   const operation = world.clients.nextOperation;
   // Where nothing is cut, the client finds it by itself.
   const target = whole.length === world.nodes.length ? 0 : leader.id;
-  act(world, 'write', { op: 'set', key: 'last', value: 'word', target });
+  executeCommand(world, 'write', { op: 'set', key: 'last', value: 'word', target });
   const { currentTerm } = leader.server.persistent;
   advanceTo(world, world.now + TIME_TO_COMMIT);
   const done = toArray(world.clients.closed).some(({ id, outcome }) => id === operation && outcome === 'done');
   if (!done) return 'commit';
   if (newestLeader(world) !== leader || leader.server.persistent.currentTerm !== currentTerm) return 'stability';
-  if (!isSettled(world)) return 'members';
+  if (!isMembershipSettled(world)) return 'members';
   // A leader outside `whole` may not reach every member.
   if (!whole.includes(leader.id)) return '';
-  const reachable = membersIn(configurationNow(world)).filter((id) => whole.includes(id));
+  const reachable = membersIn(currentConfiguration(world)).filter((id) => whole.includes(id));
   const isUpToDate = (id: ServerId): boolean => nodeOf(world, id).machine.applied === leader.machine.applied;
   return awaitReplication(world, () => reachable.every(isUpToDate)) ? '' : 'copies';
 }
@@ -208,23 +211,27 @@ export function awaitReplication(world: World, isDone: () => boolean): boolean {
  * Undoes everything that a fault can do; what is not broken is refused, which does no harm. Snapshots are none, and whoever
  * was away is to be brought level by them.
  */
-export function heal(world: World, doNow: (name: string, args: CommandArgs) => void): void {
-  const turned = DIALS.filter(({ id }) => id !== 'compactAfter');
+export function healAllFaults(world: World, doNow: (name: string, args: CommandArgs) => void): void {
+  const turned = SETTINGS.filter(({ id }) => id !== 'compactAfter');
   // Twice, since the shortest timeout may not pass the longest one on the way.
-  for (const { id } of [...turned, ...turned]) doNow('setDial', { dial: id, value: DEFAULT_DIALS[id] });
+  for (const { id } of [...turned, ...turned]) doNow('setDial', { dial: id, value: DEFAULT_SETTINGS[id] });
   // What the manual clock held sets out.
   doNow('setClock', { clock: 'auto' });
   doNow('healAll', {});
   for (const { id, status, clock } of world.nodes) {
     if (status === 'down') doNow('restart', { server: id });
     if (status === 'paused') doNow('resume', { server: id });
-    if (clock.rate !== RIGHT_CLOCK.rate) doNow('drift', { server: id, rate: RIGHT_CLOCK.rate });
+    if (clock.rate !== ACCURATE_CLOCK.rate) doNow('drift', { server: id, rate: ACCURATE_CLOCK.rate });
   }
   for (const { id, fate } of messagesInFlight(world)) if (fate === 'held') doNow('release', { message: id });
 }
 
 /** Under the manual clock most of what a life is made of never comes, so nobody keeps it in hand for long. */
-export function goOn(world: World, dice: Dice, doNow: (name: string, args: CommandArgs) => void): void {
+export function maybeResumeClock(
+  world: World,
+  dice: RandomSource,
+  doNow: (name: string, args: CommandArgs) => void,
+): void {
   if (!world.manual) return;
   for (let choices = dice(8); choices > 0; choices--) {
     const choice = randomChoice(world);
@@ -234,11 +241,12 @@ export function goOn(world: World, dice: Dice, doNow: (name: string, args: Comma
 }
 
 /** Each option by a throw of its own, so that all combinations occur. */
-const randomOptions = (dice: Dice): readonly OptionId[] => OPTION_IDS.filter((id) => dice(id === 'noop' ? 3 : 1) > 0);
+const randomOptions = (dice: RandomSource): readonly OptionId[] =>
+  OPTION_IDS.filter((id) => dice(id === 'noop' ? 3 : 1) > 0);
 
-export function randomRun(seed: number, dice: Dice, servers = 1 + dice(6), on = randomOptions(dice)): Run {
+export function randomRun(seed: number, dice: RandomSource, servers = 1 + dice(6), on = randomOptions(dice)): Run {
   const run = defaultRun(seed, servers);
-  const dials = runDials({
+  const dials = toRunSettings({
     jitter: dice(1) * dice(30_000),
     loss: dice(2) === 0 ? dice(200) : 0,
     duplication: dice(2) === 0 ? dice(200) : 0,
@@ -248,76 +256,77 @@ export function randomRun(seed: number, dice: Dice, servers = 1 + dice(6), on = 
   });
   return {
     ...run,
-    options: { ...run.options, ...runSwitches(on), maxEntries: 1 + dice(9), snapshotParts: 1 + dice(3), dials },
+    options: { ...run.options, ...toRunOptions(on), maxEntries: 1 + dice(9), snapshotParts: 1 + dice(3), dials },
   };
 }
 
-function randomAct(world: World, dice: Dice, possible: readonly CommandDefinition[]): void {
+function randomAct(world: World, dice: RandomSource, possible: readonly CommandDefinition[]): void {
   const server = 1 + dice(world.nodes.length - 1);
   // Half of what happens is work, or there would be nothing to lose; elections need a little help.
   switch (dice(11)) {
     case 0:
     case 1:
     case 2:
-      return actRandomly(world, 'write', dice);
+      return executeWithRandomArgs(world, 'write', dice);
     case 3:
     case 4:
-      return actRandomly(world, 'timeout', dice);
+      return executeWithRandomArgs(world, 'timeout', dice);
     case 5:
       // So short a crash that what was said before meets what is said after.
-      act(world, 'crash', { server });
-      act(world, 'restart', { server });
+      executeCommand(world, 'crash', { server });
+      executeCommand(world, 'restart', { server });
       return;
     case 6: {
       // More than fits into one message, at a leader that may be one no more.
       const target = dice(1) * server;
-      for (let i = dice(12); i >= 0; i--) act(world, 'write', { op: 'set', key: 'k', value: String(i), target });
+      for (let i = dice(12); i >= 0; i--)
+        executeCommand(world, 'write', { op: 'set', key: 'k', value: String(i), target });
       return;
     }
     case 7:
-      return actRandomly(world, 'compact', dice);
+      return executeWithRandomArgs(world, 'compact', dice);
     case 8:
-      act(world, 'transfer', { server: newestLeader(world)?.id ?? server, to: server });
+      executeCommand(world, 'transfer', { server: newestLeader(world)?.id ?? server, to: server });
       return;
     default:
-      return actRandomly(world, possible[dice(possible.length - 1)]!.id, dice);
+      return executeWithRandomArgs(world, possible[dice(possible.length - 1)]!.id, dice);
   }
 }
 
 /** How large a cluster may grow by chance. */
-export const MOST_SERVERS = 9;
+export const MAX_RANDOM_SERVERS = 9;
 
 /** Two leaders that do not hear of each other, and each removes the other: what MC-5 is there for. */
-function removeEachOther(world: World, dice: Dice): void {
+function removeEachOther(world: World, dice: RandomSource): void {
   const first = newestLeader(world)?.id;
   const second = 1 + dice(world.nodes.length - 1);
   if (first === undefined || first === second) return;
-  act(world, 'partition', { sides: [[first]] });
-  act(world, 'removeServer', { server: second, leader: first });
-  act(world, 'timeout', { server: second });
+  executeCommand(world, 'partition', { sides: [[first]] });
+  executeCommand(world, 'removeServer', { server: second, leader: first });
+  executeCommand(world, 'timeout', { server: second });
   advanceTo(world, world.now + dice(100_000));
-  act(world, 'removeServer', { server: first, leader: second });
+  executeCommand(world, 'removeServer', { server: first, leader: second });
   const sides = [[first], [second]];
   for (const { id } of world.nodes) if (id !== first && id !== second) sides[dice(1)]!.push(id);
-  act(world, 'partition', { sides });
+  executeCommand(world, 'partition', { sides });
   for (let i = dice(2); i >= 0; i--) {
     advanceTo(world, world.now + dice(200_000));
-    act(world, 'timeout', { server: first });
+    executeCommand(world, 'timeout', { server: first });
   }
 }
 
 /** Asked of whoever leads: also of a leader that is cut off and does not know that there is another. */
-export function changeSomeMembers(world: World, dice: Dice, mayForceTimeouts = true): void {
+export function changeMembershipRandomly(world: World, dice: RandomSource, mayForceTimeouts = true): void {
   if (mayForceTimeouts && dice(7) === 0) return removeEachOther(world, dice);
   const name = MEMBERSHIP[dice(MEMBERSHIP.length - 1)]!;
-  const args = randomArgs(world, commandNamed(name)!, dice);
+  const args = randomArgs(world, findCommand(name)!, dice);
   const leading = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
   const leader = leading.length === 0 ? 0 : leading[dice(leading.length - 1)]!.id;
-  act(world, name, { ...args, leader });
+  executeCommand(world, name, { ...args, leader });
 }
 
-export function actRandomly(world: World, name: string, dice: Dice): void {
-  act(world, name, randomArgs(world, commandNamed(name)!, dice));
+export function executeWithRandomArgs(world: World, name: string, dice: RandomSource): void {
+  executeCommand(world, name, randomArgs(world, findCommand(name)!, dice));
 }
 
 /**
@@ -328,13 +337,13 @@ const SAFE = COMMANDS.filter(({ subject, id }) => subject !== 'rule' && id !== '
 const MEMBERSHIP = ['addServer', 'removeServer', 'promote', 'demote', 'replaceServer', 'changeMembers'] as const;
 const FAULTS = SAFE.filter(({ id }) => !MEMBERSHIP.some((name) => name === id));
 
-export const anyCommand = (dice: Dice): CommandDefinition => SAFE[dice(SAFE.length - 1)]!;
+export const randomCommand = (dice: RandomSource): CommandDefinition => SAFE[dice(SAFE.length - 1)]!;
 
 /** Valid arguments of any command or condition, made from the declaration of its parameters. */
 export function randomArgs(
   world: World,
   definition: Pick<CommandDefinition, 'id' | 'params'>,
-  dice: Dice,
+  dice: RandomSource,
 ): CommandArgs {
   const args = Object.fromEntries(definition.params.map((param) => [param.name, randomValue(world, param, dice)]));
   if (args['client'] === FIRST_CLIENT) delete args['client'];
@@ -346,22 +355,22 @@ export function randomArgs(
   if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, dice) };
   if (!('dial' in args)) return args;
   // The range of a dial is its own; extremes that let nothing happen for minutes are left to their tests.
-  const dial = dialOf(String(args['dial']))!;
+  const dial = findSetting(String(args['dial']))!;
   const most = Math.min(dial.max, dial.min + 4 * Math.max(dial.default, dial.step));
   return { ...args, value: dial.min + dice(most - dial.min) };
 }
 
 /** Perhaps with a server that is to be started for it. */
-function randomMembers({ nodes }: World, dice: Dice): CommandArgs {
+function randomMembers({ nodes }: World, dice: RandomSource): CommandArgs {
   const known = nodes.map(({ id }) => id);
-  const ids = dice(2) === 0 && nodes.length < MOST_SERVERS ? [...known, nodes.length + 1] : known;
+  const ids = dice(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...known, nodes.length + 1] : known;
   const places = ids.map((id) => ({ id, place: dice(5) }));
   const voters = places.filter(({ place }) => place > 1).map(({ id }) => id);
   const learners = places.filter(({ place }) => place === 1).map(({ id }) => id);
   return voters.length === 0 ? { voters: [known[0]!], learners: [] } : { voters, learners };
 }
 
-function randomValue(world: World, param: Param, dice: Dice): CommandArgs[string] {
+function randomValue(world: World, param: CommandParam, dice: RandomSource): CommandArgs[string] {
   const servers = world.nodes.length;
   switch (param.type) {
     case 'server':

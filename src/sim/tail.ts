@@ -3,17 +3,17 @@
  * where the array ends, so a fork costs nothing and two forks never disturb each other. Where the like already follows
  * in the array, a replay is doing again what was done first, and shares it.
  */
-export interface Tail<T> {
+export interface AppendOnlyList<T> {
   readonly items: readonly T[];
   readonly length: number;
 }
 
-export function emptyTail<T>(): Tail<T> {
+export function emptyList<T>(): AppendOnlyList<T> {
   return { items: [], length: 0 };
 }
 
-export function append<T>(tail: Tail<T>, item: T): Tail<T> {
-  if (tail.length < tail.items.length && alike(tail.items[tail.length], item)) {
+export function appendItem<T>(tail: AppendOnlyList<T>, item: T): AppendOnlyList<T> {
+  if (tail.length < tail.items.length && deepEqual(tail.items[tail.length], item)) {
     return { items: tail.items, length: tail.length + 1 };
   }
   const items = (tail.length === tail.items.length ? tail.items : tail.items.slice(0, tail.length)) as T[];
@@ -22,18 +22,18 @@ export function append<T>(tail: Tail<T>, item: T): Tail<T> {
 }
 
 /** The element at `position`, counted from 0; undefined beyond the end. */
-export function at<T>(tail: Tail<T>, position: number): T | undefined {
+export function itemAt<T>(tail: AppendOnlyList<T>, position: number): T | undefined {
   return position < tail.length ? tail.items[position] : undefined;
 }
 
-export function toArray<T>(tail: Tail<T>): T[] {
+export function toArray<T>(tail: AppendOnlyList<T>): T[] {
   return tail.items.slice(0, tail.length);
 }
 
 /** Equal plain data, numbers in typed arrays included. */
-export function alike(a: unknown, b: unknown): boolean {
+export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   const keys = Object.keys(a) as (keyof typeof a)[];
-  return keys.length === Object.keys(b).length && keys.every((key) => alike(a[key], b[key]));
+  return keys.length === Object.keys(b).length && keys.every((key) => deepEqual(a[key], b[key]));
 }

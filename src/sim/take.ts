@@ -1,17 +1,21 @@
 /** Takes the next event: the clock jumps to it, somebody handles it, and what happened is returned as data. */
-import { losePatience, openRequest, retry, work } from './clients/client.ts';
+import { timeOutRequest, findOpenOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
 import { clientOf } from './clients/state.ts';
 import { takeCommand } from './commands/take-command.ts';
-import { begin } from './draft.ts';
+import { beginEvent } from './draft.ts';
 import type { Envelope } from './envelope.ts';
-import { conclude } from './event.ts';
-import { arrive, boot, finishWrite, fireTimer, lose, reportWrite } from './occur.ts';
-import { Due, pop, top } from './queue.ts';
-import { isDue, requeueTimer, takeFromQueue } from './timers.ts';
+import { finishEvent } from './event.ts';
+import { deliverMessage, bootNode, finishWrite, fireTimer, loseMessage, reportWrite } from './occur.ts';
+import { DueKind, dequeue, firstSlot } from './queue.ts';
+import { isTimerDue, requeueTimer, markTimerDequeued } from './timers.ts';
 import type { EventId, EventKind, Micros, SimEvent } from './types.ts';
 import { nodeOf, type World } from './world.ts';
 
-const TIMER_OF = { [Due.election]: 'election', [Due.heartbeat]: 'heartbeat', [Due.silence]: 'silence' } as const;
+const TIMER_OF = {
+  [DueKind.election]: 'election',
+  [DueKind.heartbeat]: 'heartbeat',
+  [DueKind.silence]: 'silence',
+} as const;
 
 /** When the next event is due, a command of the run included; Infinity when nothing is. */
 export function nextEventTime(world: World): Micros {
@@ -21,68 +25,68 @@ export function nextEventTime(world: World): Micros {
 
 /** Takes the next event in (time, sequence) order, commands at their position; null when nothing is due. */
 export function takeEvent(world: World): SimEvent | null {
-  return takeUntil(world, Infinity) ? world.draft : null;
+  return takeEventDueBy(world, Infinity) ? world.draft : null;
 }
 
 /** Takes the next event if it is due up to `time`, and leaves it in the draft; false when there is none. */
-export function takeUntil(world: World, time: Micros): boolean {
+export function takeEventDueBy(world: World, time: Micros): boolean {
   dropStale(world);
   const { queue } = world;
   const due = nextDue(world);
   if (commandTime(world) <= due && commandIsNext(world, due)) {
     if (commandTime(world) > time) return false;
-    passTo(world, commandTime(world));
+    passTimeTo(world, commandTime(world));
     takeCommand(world);
     return true;
   }
   if (due > time || queue.size === 0) return false;
-  const slot = top(queue);
-  const kind = queue.kind[slot]! as Due;
+  const slot = firstSlot(queue);
+  const kind = queue.kind[slot]! as DueKind;
   const data = queue.data[slot]!;
   const envelope = queue.envelope[slot]!;
-  passTo(world, due);
-  pop(queue);
-  begin(world);
-  conclude(world, occur(world, kind, data, envelope));
+  passTimeTo(world, due);
+  dequeue(queue);
+  beginEvent(world);
+  finishEvent(world, occur(world, kind, data, envelope));
   return true;
 }
 
 /** Lets what was due happen, and names its kind. `envelope` is there when the kind has one. */
-function occur(world: World, kind: Due, data: number, envelope: Envelope): EventKind {
+function occur(world: World, kind: DueKind, data: number, envelope: Envelope): EventKind {
   switch (kind) {
-    case Due.message:
-      if (envelope.fate === 'lose') lose(world, envelope, 'loss');
-      else arrive(world, envelope);
+    case DueKind.message:
+      if (envelope.fate === 'lose') loseMessage(world, envelope, 'loss');
+      else deliverMessage(world, envelope);
       return world.draft.lost === null ? 'deliver' : 'lost';
-    case Due.cut:
-      lose(world, envelope, 'cut');
+    case DueKind.cut:
+      loseMessage(world, envelope, 'cut');
       world.draft.cause = data;
       return 'lost';
-    case Due.election:
-    case Due.heartbeat:
-    case Due.silence: {
+    case DueKind.election:
+    case DueKind.heartbeat:
+    case DueKind.silence: {
       const timer = TIMER_OF[kind];
-      takeFromQueue(nodeOf(world, data), timer);
+      markTimerDequeued(nodeOf(world, data), timer);
       fireTimer(world, nodeOf(world, data), timer);
       return 'timeout';
     }
-    case Due.write:
+    case DueKind.write:
       finishWrite(world, nodeOf(world, data));
       return 'written';
-    case Due.report:
+    case DueKind.report:
       reportWrite(world, nodeOf(world, data));
       return 'written';
-    case Due.boot:
-      boot(world, nodeOf(world, data));
+    case DueKind.boot:
+      bootNode(world, nodeOf(world, data));
       return 'boot';
-    case Due.clientTimeout:
-      losePatience(world, openRequest(world, data)!);
+    case DueKind.clientTimeout:
+      timeOutRequest(world, findOpenOperation(world, data)!);
       return 'client';
-    case Due.clientRetry:
-      retry(world, openRequest(world, data)!);
+    case DueKind.clientRetry:
+      retryOperation(world, findOpenOperation(world, data)!);
       return 'client';
-    case Due.work:
-      work(world, clientOf(world.clients, data));
+    case DueKind.work:
+      startWorkloadOperation(world, clientOf(world.clients, data));
       return 'client';
   }
 }
@@ -90,27 +94,27 @@ function occur(world: World, kind: Due, data: number, envelope: Envelope): Event
 /** Takes every event up to and including `time`, at most `budget` of them; the clock then stands at `time`. */
 export function advanceTo(world: World, time: Micros, budget = Infinity): number {
   let taken = 0;
-  while (taken < budget && takeUntil(world, time)) taken++;
-  if (taken < budget || nextEventTime(world) > time) passTo(world, time);
+  while (taken < budget && takeEventDueBy(world, time)) taken++;
+  if (taken < budget || nextEventTime(world) > time) passTimeTo(world, time);
   return taken;
 }
 
 /** Whether what comes next is a message that the event `id` stopped by cutting its link. */
 export function nextIsConsequenceOf({ queue, now }: World, id: EventId): boolean {
   if (queue.size === 0) return false;
-  const slot = top(queue);
-  return queue.kind[slot] === Due.cut && queue.data[slot] === id && queue.time[slot] === now;
+  const slot = firstSlot(queue);
+  return queue.kind[slot] === DueKind.cut && queue.data[slot] === id && queue.time[slot] === now;
 }
 
 /** Lets time pass; it never goes back. */
-export function passTo(world: World, time: Micros): void {
+export function passTimeTo(world: World, time: Micros): void {
   if (time <= world.now) return;
   world.now = time;
   world.takenNow = 0;
 }
 
 function nextDue({ queue }: World): Micros {
-  return queue.size === 0 ? Infinity : queue.time[top(queue)]!;
+  return queue.size === 0 ? Infinity : queue.time[firstSlot(queue)]!;
 }
 
 /** When the next command of the run is to be carried out; Infinity when there is none. */
@@ -129,40 +133,40 @@ function commandIsNext({ run, nextCommand, now, takenNow }: World, due: Micros):
 function dropStale(world: World): void {
   const { queue } = world;
   while (queue.size > 0) {
-    const slot = top(queue);
-    const kind = queue.kind[slot]! as Due;
-    if (kind === Due.message) return;
+    const slot = firstSlot(queue);
+    const kind = queue.kind[slot]! as DueKind;
+    if (kind === DueKind.message) return;
     const data = queue.data[slot]!;
     const seq = queue.seq[slot]!;
     switch (kind) {
-      case Due.election:
-      case Due.heartbeat:
-      case Due.silence: {
+      case DueKind.election:
+      case DueKind.heartbeat:
+      case DueKind.silence: {
         const timer = TIMER_OF[kind];
-        if (isDue(nodeOf(world, data), timer, seq)) return;
-        pop(queue);
+        if (isTimerDue(nodeOf(world, data), timer, seq)) return;
+        dequeue(queue);
         requeueTimer(world, nodeOf(world, data), timer, seq);
         continue;
       }
-      case Due.write:
+      case DueKind.write:
         if (nodeOf(world, data).writeSeq === seq) return;
         break;
-      case Due.boot:
+      case DueKind.boot:
         if (!nodeOf(world, data).booted) return;
         break;
-      case Due.report:
+      case DueKind.report:
         if (nodeOf(world, data).reports[0]?.seq === seq) return;
         break;
-      case Due.clientTimeout:
-      case Due.clientRetry:
-        if (openRequest(world, data) !== undefined) return;
+      case DueKind.clientTimeout:
+      case DueKind.clientRetry:
+        if (findOpenOperation(world, data) !== undefined) return;
         break;
-      case Due.work:
+      case DueKind.work:
         if (clientOf(world.clients, data).nextWork === seq) return;
         break;
-      case Due.cut:
+      case DueKind.cut:
         return;
     }
-    pop(queue);
+    dequeue(queue);
   }
 }

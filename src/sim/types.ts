@@ -2,11 +2,11 @@
  * The words of the simulated world: the run (the one object everything else is derived from), what happens in it,
  * and what is told about it. Times are integer microseconds of simulated time since the start of the run.
  */
-import type { Operation } from './clients/operation.ts';
-import type { WayId } from './clients/ways.ts';
+import type { SimOperation } from './clients/operation.ts';
+import type { ReadModeId } from './clients/ways.ts';
 import type { CheckId } from './checks/index.ts';
-import type { DialId, LaterDialId } from './dials.ts';
-import type { Envelope, Served } from './envelope.ts';
+import type { SettingId, OptionalSettingId } from './dials.ts';
+import type { Envelope, ServedRequest } from './envelope.ts';
 import type { Happening } from './happening.ts';
 import type { Facts, Fired } from '../raft/fired.ts';
 import type { MutantId } from '../raft/mutants.ts';
@@ -54,11 +54,11 @@ export interface RunOptions {
   readonly leases?: boolean;
   readonly monotonicReads?: boolean;
   /** How clients read; absent for ReadIndex. */
-  readonly reads?: WayId;
+  readonly reads?: ReadModeId;
   /** A snapshot travels in so many parts; absent for as many as Raft's own default. */
   readonly snapshotParts?: number;
   /** Where the dials stand at the start; later moves are commands. */
-  readonly dials: RunDials;
+  readonly dials: RunSettings;
   /** The rules that are off from the start; absent for none, which is Raft as published. */
   readonly unsafe?: readonly MutantId[];
   /** Added to each disk write that takes time, drawn uniformly from [0, writeJitter]; absent for none. */
@@ -73,11 +73,11 @@ export interface RunOptions {
 }
 
 /** Where each dial of the registry stands. */
-export type Dials = Readonly<Record<DialId, number>>;
+export type Settings = Readonly<Record<SettingId, number>>;
 /** Of a run: those that came later than the first runs are absent where they stand at their default. */
-export type RunDials = Omit<Dials, LaterDialId> & Partial<Pick<Dials, LaterDialId>>;
-export type { DialId };
-export type { Switches } from './options.ts';
+export type RunSettings = Omit<Settings, OptionalSettingId> & Partial<Pick<Settings, OptionalSettingId>>;
+export type { SettingId };
+export type { OptionValues } from './options.ts';
 
 export interface InitialServer {
   readonly id: ServerId;
@@ -101,7 +101,7 @@ export type CommandArgs = Readonly<Record<string, ArgValue>>;
 export type ArgValue = number | string | boolean | readonly ServerId[] | readonly (readonly ServerId[])[];
 
 /** Why a command cannot be carried out, as data: `sim/commands` and the words files turn it into a sentence. */
-export interface Refusal {
+export interface CommandRejection {
   /** A key of the words, such as `unknownServer`, `serverIsDown`, `messageGone`, `outOfRange`. */
   readonly reason: string;
   readonly facts: Readonly<Record<string, number | string>>;
@@ -125,13 +125,13 @@ export interface SimEvent {
   readonly envelope: Envelope | null;
   readonly timer: TimerKind | null;
   readonly command: RunCommand | null;
-  readonly refusal: Refusal | null;
+  readonly refusal: CommandRejection | null;
   /** Why `envelope` was lost here; null when nothing was lost. */
-  readonly lost: LostWhy | null;
+  readonly lost: LossReason | null;
   /** The client's operation as it stands after what the client did or heard here; null when no client took part. */
-  readonly operation: Operation | null;
+  readonly operation: SimOperation | null;
   /** The clients' requests that the server has answered here. */
-  readonly served: readonly Served[];
+  readonly served: readonly ServedRequest[];
   /** Where a disk write was finished: the last index of the log on disk; else 0. */
   readonly written: Index;
   readonly before: Server | null;
@@ -149,7 +149,7 @@ export interface SimEvent {
 }
 
 /** What makes an event worth a look; a bit each. */
-export const Mark = {
+export const EventMark = {
   role: 1,
   term: 2,
   vote: 4,
@@ -169,8 +169,15 @@ export const Mark = {
   act: 8192,
 } as const;
 /** Marks of a key event: what the Events list shows first and `next key event` stops at. */
-export const KEY_MARKS =
-  Mark.role | Mark.vote | Mark.refusal | Mark.commit | Mark.truncate | Mark.act | Mark.client | Mark.violation;
+export const KEY_EVENT_MARKS =
+  EventMark.role |
+  EventMark.vote |
+  EventMark.refusal |
+  EventMark.commit |
+  EventMark.truncate |
+  EventMark.act |
+  EventMark.client |
+  EventMark.violation;
 
 export type { CheckId };
 
@@ -187,7 +194,7 @@ export interface Violation {
 }
 
 /** One direction of a link that is flaky, slow, or both. */
-export interface PoorLink {
+export interface DegradedLink {
   readonly from: ServerId;
   readonly to: ServerId;
   /** Per cent of its messages, on top of what the whole network loses. */
@@ -195,10 +202,10 @@ export interface PoorLink {
   readonly delay: Micros;
 }
 
-export type LostWhy = 'loss' | 'cut' | 'down' | 'dropped';
+export type LossReason = 'loss' | 'cut' | 'down' | 'dropped';
 
 /** What kind of message, and between whom. */
-export interface MessageSort {
+export interface MessageSummary {
   readonly kind: MessageKind;
   readonly from: ServerId;
   readonly to: ServerId;
@@ -231,7 +238,7 @@ export type MessageKind =
   | 'clientAnswer';
 
 /** A rule's report as it is told. */
-export interface Told extends Fired {
+export interface RuleReport extends Fired {
   /** The published rule would have decided otherwise: it is off, and the facts are those that speak against this. */
   readonly off?: true;
 }
@@ -247,5 +254,5 @@ export interface EventRow {
   readonly message: MessageId;
   readonly marks: number;
   readonly happenings: readonly Happening[];
-  readonly fired: readonly Told[];
+  readonly fired: readonly RuleReport[];
 }

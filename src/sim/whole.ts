@@ -2,16 +2,16 @@
 import {
   changeIndexOf,
   configurationOf,
-  isDecider,
+  isVoterIn,
   isJoint,
   latestConfiguration,
   isMajority,
   membersIn,
 } from '../raft/configuration.ts';
-import { sameMembers } from '../raft/log.ts';
+import { sameConfiguration } from '../raft/log.ts';
 import type { Configuration, ServerId } from '../raft/types.ts';
-import { configurationNow, newestLeader } from './members.ts';
-import type { Node } from './node.ts';
+import { currentConfiguration, newestLeader } from './members.ts';
+import type { SimNode } from './node.ts';
 import { protectsLeader } from './options.ts';
 import { nodeOf, type World } from './world.ts';
 
@@ -19,23 +19,27 @@ import { nodeOf, type World } from './world.ts';
  * The members, and those that the leader has been asked to add. While no majority of the members goes by that, any server
  * may be needed: the last change may be known to the one that it removes, and to nobody else.
  */
-export function belonging(world: World): readonly ServerId[] {
+export function requiredServers(world: World): readonly ServerId[] {
   const leader = newestLeader(world);
   const now =
-    leader === null ? configurationNow(world) : latestConfiguration(leader.server.persistent.log, world.options);
+    leader === null ? currentConfiguration(world) : latestConfiguration(leader.server.persistent.log, world.options);
   const goesByIt = (id: ServerId): boolean =>
-    sameMembers(configurationOf(nodeOf(world, id).server, world.options), now);
+    sameConfiguration(configurationOf(nodeOf(world, id).server, world.options), now);
   if (!isMajority(now, goesByIt)) return world.nodes.map(({ id }) => id);
   return [...new Set([now, ...asked(leader)].flatMap(membersIn))].sort((a, b) => a - b);
 }
 
-function asked(leader: Node | null): readonly Configuration[] {
+function asked(leader: SimNode | null): readonly Configuration[] {
   const role = leader?.server.volatile.role;
   return role?.name === 'leader' ? role.extras.changes : [];
 }
 
 /** Those of `some` that can all be missing, and every majority is there all the same. */
-export function spared(world: World, members: readonly ServerId[], some: readonly ServerId[]): readonly ServerId[] {
+export function dispensableServers(
+  world: World,
+  members: readonly ServerId[],
+  some: readonly ServerId[],
+): readonly ServerId[] {
   const configurations = members.flatMap((member) => believedBy(world, member));
   return some.reduce<readonly ServerId[]>((missing, id) => {
     const more = [...missing, id];
@@ -45,20 +49,20 @@ export function spared(world: World, members: readonly ServerId[], some: readonl
 }
 
 /** A member leads, the last change of the members is through, and no other one is wanted. */
-export function isSettled(world: World): boolean {
+export function isMembershipSettled(world: World): boolean {
   const leader = newestLeader(world);
   if (leader === null) return false;
   const { persistent, volatile } = leader.server;
   if (asked(leader).length > 0) return false;
   const now = latestConfiguration(persistent.log, world.options);
-  return isDecider(now, leader.id) && !isJoint(now) && changeIndexOf(persistent.log) <= volatile.commitIndex;
+  return isVoterIn(now, leader.id) && !isJoint(now) && changeIndexOf(persistent.log) <= volatile.commitIndex;
 }
 
 /** MC-12: whether somebody that is no member stands for election, and nothing keeps the members from listening. */
-export function isDisturbed(world: World): boolean {
+export function hasDisruptiveServer(world: World): boolean {
   const { nodes, options } = world;
   if (protectsLeader(options)) return false;
-  const members = membersIn(configurationNow(world));
+  const members = membersIn(currentConfiguration(world));
   return nodes.some(({ id, election }) => !members.includes(id) && election.deadline !== Infinity);
 }
 

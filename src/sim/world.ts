@@ -5,27 +5,27 @@
 import type { MutantId } from '../raft/mutants.ts';
 import type { Options, ServerId } from '../raft/types.ts';
 import { forkGhost, type Ghost } from './checks/ghost.ts';
-import { type Clients, forkClients } from './clients/state.ts';
-import { createDraft, type Draft } from './draft.ts';
+import { type ClientPool, forkClients } from './clients/state.ts';
+import { createEventDraft, type EventDraft } from './draft.ts';
 import type { Envelope } from './envelope.ts';
-import type { Memo, Reply } from './machine.ts';
-import { forkNode, type Node } from './node.ts';
-import { forkQueue, type Queue } from './queue.ts';
-import type { Tail } from './tail.ts';
-import type { Dials, MessageId, Micros, PoorLink, Run, Switches, Violation } from './types.ts';
+import type { ApplyCache, ApplyResult } from './machine.ts';
+import { forkNode, type SimNode } from './node.ts';
+import { forkQueue, type EventQueue } from './queue.ts';
+import type { AppendOnlyList } from './tail.ts';
+import type { Settings, MessageId, Micros, DegradedLink, Run, OptionValues, Violation } from './types.ts';
 
 export interface World {
   /** The run so far; its commands from `nextCommand` on are still to come. */
   run: Run;
   nextCommand: number;
-  options: Options & Partial<Switches>;
+  options: Options & Partial<OptionValues>;
   /** The rules that are off, in the order of their registry; `options.rules` follows from them. */
   unsafe: readonly MutantId[];
   /** A rule has been off, or a disk has lost something: from then on nothing is sure that Raft promises. */
   astray: boolean;
   /** Nothing happens unless chosen; see `clock.ts`. */
   manual: boolean;
-  dials: Dials;
+  dials: Settings;
   now: Micros;
   /** Events taken at exactly `now`. */
   takenNow: number;
@@ -36,38 +36,38 @@ export interface World {
   nextMessage: MessageId;
   /** The next sequence number: orders what is due at the same time. */
   seq: number;
-  readonly queue: Queue;
+  readonly queue: EventQueue;
   /** Server i at position i - 1. */
-  readonly nodes: Node[];
+  readonly nodes: SimNode[];
   /** By directed link (`linkOf`): 1 where it is cut. */
   cut: Uint8Array;
   /** Links that lose or delay more than the dials say. */
-  poorLinks: readonly PoorLink[];
+  poorLinks: readonly DegradedLink[];
   /** By directed link: messages sent so far, the counter of its random streams. */
   sentOn: Int32Array;
   /** Messages that wait for the user. */
   held: Envelope[];
-  readonly clients: Clients;
-  readonly memo: Memo;
+  readonly clients: ClientPool;
+  readonly memo: ApplyCache;
   /** What the checks know and no server does; null when the world is not watched. */
   readonly ghost: Ghost | null;
   /** Broken safety properties, oldest first. */
-  violations: Tail<Violation>;
+  violations: AppendOnlyList<Violation>;
   /** Every event leaves its trace in this 32-bit number: two worlds with the same history have the same trail. */
   trail: number;
   /** The event that is being taken. */
-  draft: Draft;
+  draft: EventDraft;
   /** Results of the entries applied in it, from index `firstResult` on. */
   firstResult: number;
-  results: Reply[];
+  results: ApplyResult[];
 }
 
-export function nodeOf(world: World, server: ServerId): Node {
+export function nodeOf(world: World, server: ServerId): SimNode {
   return world.nodes[server - 1]!;
 }
 
 /** The place of a directed link in the world's tables; end 0 is the clients. */
-export function linkOf(world: World, from: ServerId, to: ServerId): number {
+export function linkIndex(world: World, from: ServerId, to: ServerId): number {
   return from * (world.nodes.length + 1) + to;
 }
 
@@ -82,7 +82,7 @@ export function forkWorld(world: World): World {
     clients: forkClients(world.clients),
     memo: { ...world.memo },
     ghost: world.ghost === null ? null : forkGhost(world.ghost),
-    draft: createDraft(world.events, world.now, world.nextMessage, world.options),
+    draft: createEventDraft(world.events, world.now, world.nextMessage, world.options),
     results: [],
   };
 }

@@ -1,9 +1,9 @@
 /** The environment of a page. */
-import { startWorker } from './firstWorker.ts';
-import type { Environment } from './environment.ts';
+import { takeSimulationWorker } from './firstWorker.ts';
+import type { StoreEnvironment } from './environment.ts';
 
-export const browser: Environment = {
-  startWorker,
+export const browserEnvironment: StoreEnvironment = {
+  startWorker: takeSimulationWorker,
   storage: () => window.localStorage,
   onNextPicture: (callback) => void requestAnimationFrame(callback),
   after(milliseconds, callback) {

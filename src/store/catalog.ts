@@ -4,21 +4,21 @@ import {
   CHECKS,
   COMMANDS,
   type CommandDefinition,
-  type Dial,
-  DIALS,
-  type Option,
+  type SettingDefinition,
+  SETTINGS,
+  type OptionDefinition,
   OPTIONS,
-  type Preset,
+  type OptionPreset,
   PRESETS,
-  type Way,
-  WAYS,
+  type ReadModeDefinition,
+  READ_MODES,
 } from '../sim/index.ts';
 
 /** A command as the views need it. */
 export type CatalogCommand = Omit<CommandDefinition, 'possible' | 'apply' | 'problem'>;
 
 /** A safety property or an early check: its name and what must hold. */
-export interface CatalogCheck {
+export interface CatalogSafetyCheck {
   readonly id: CheckId;
   readonly label: string;
   readonly section: string;
@@ -27,25 +27,25 @@ export interface CatalogCheck {
 
 export interface Catalog {
   readonly commands: readonly CatalogCommand[];
-  readonly dials: readonly Dial[];
+  readonly dials: readonly SettingDefinition[];
   /** What servers do beyond Figure 2, and what is known together. */
-  readonly options: readonly Option[];
-  readonly presets: readonly Preset[];
+  readonly options: readonly OptionDefinition[];
+  readonly presets: readonly OptionPreset[];
   /** How clients can read. */
-  readonly ways: readonly Way[];
+  readonly ways: readonly ReadModeDefinition[];
   /** In the order of the safety strip. */
-  readonly checks: readonly CatalogCheck[];
+  readonly checks: readonly CatalogSafetyCheck[];
 }
 
-export { LAST_SERVER } from '../sim/commands/define.ts';
-export { MOST_CLIENTS } from '../sim/dials.ts';
+export { MAX_SERVER_ID } from '../sim/commands/define.ts';
+export { MAX_CLIENTS } from '../sim/dials.ts';
 export { isEarlyCheck, isFault, mainViolation, presetOf, protectsLeader } from '../sim/index.ts';
 
 export const catalog: Catalog = {
   commands: COMMANDS,
-  dials: DIALS,
+  dials: SETTINGS,
   options: OPTIONS,
   presets: PRESETS,
-  ways: WAYS,
+  ways: READ_MODES,
   checks: CHECKS,
 };

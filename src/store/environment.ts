@@ -7,7 +7,7 @@ export interface StorageLike {
   removeItem(key: string): void;
 }
 
-export interface Environment {
+export interface StoreEnvironment {
   startWorker(): WorkerLike;
   /** Throws where storage is forbidden, as the browser does. */
   storage(): StorageLike;

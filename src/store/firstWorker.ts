@@ -1,17 +1,17 @@
 /** The simulation's first worker may be started before the page itself is run, so that both get ready side by side. */
 import type { WorkerLike } from './run/connection.ts';
-import { startSimulation } from './workers.ts';
+import { startSimulationWorker } from './workers.ts';
 
 let ready: WorkerLike | null = null;
 
-export function startEarly(): void {
-  ready = startSimulation();
+export function prestartSimulationWorker(): void {
+  ready = startSimulationWorker();
   // Whoever asks for it then starts another one, and hears what is wrong with that.
   ready.addEventListener('error', () => (ready = null));
 }
 
-export function startWorker(): WorkerLike {
-  const worker = ready ?? startSimulation();
+export function takeSimulationWorker(): WorkerLike {
+  const worker = ready ?? startSimulationWorker();
   ready = null;
   return worker;
 }

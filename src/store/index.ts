@@ -1,78 +1,86 @@
 /** The door of the store: one zustand store, the live values of the animation loop, the actions, the catalog for the views. */
-import { assemble } from './assemble.ts';
-import { browser } from './browser.ts';
+import { createAppStore } from './assemble.ts';
+import { browserEnvironment } from './browser.ts';
 import type { Parts } from './parts.ts';
 
-export { whyNoAct } from './lessons/refusing.ts';
+export { whyNoCommand } from './lessons/refusing.ts';
 export type * from './lessons/state.ts';
 export type { Syllabus } from './lessons/lessons.ts';
 export type { Actions } from './parts.ts';
 export type * from './run/state.ts';
 export type * from './scenarios/state.ts';
 export {
-  hasLeft,
-  isTold,
-  ownActs,
-  presentStep,
-  sameAsToldUntil,
+  hasLeftScenario,
+  isStepOnBranch,
+  countUserCommands,
+  getCurrentStep,
+  countEventsSharedWithScenario,
   type StoryStep,
-  toldBranch,
+  getScenarioBranch,
 } from './scenarios/story.ts';
-export { whyNotAsked } from './scenarios/telling.ts';
-export { isLocal, type OpensAt, type ShareLink } from './sharing/sharing.ts';
-export { asksHere } from './sharing/story.ts';
+export { whyQuestionIncomplete } from './scenarios/telling.ts';
+export { isLocalUrl, type LinkStart, type ShareLink } from './sharing/sharing.ts';
+export { hasShareableQuestion } from './sharing/story.ts';
 export type { State } from './state.ts';
 export type { SavedScenario } from './storage/scenarios.ts';
-export { isStill } from './time/playing.ts';
-export { HAND_PACES, type Interest, INTERESTS, type Live, type Pace, type Search, SPEEDS } from './time/state.ts';
+export { isManualClockIdle } from './time/playing.ts';
+export {
+  MANUAL_SPEEDS,
+  type KeyEventKind,
+  KEY_EVENT_KINDS,
+  type LiveState,
+  type SpeedMode,
+  type TimeSearch,
+  SPEEDS,
+} from './time/state.ts';
 export type * from './view/state.ts';
 export {
   type Catalog,
   catalog,
-  type CatalogCheck,
+  type CatalogSafetyCheck,
   type CatalogCommand,
   isEarlyCheck,
   mainViolation,
   isFault,
-  LAST_SERVER,
-  MOST_CLIENTS,
+  MAX_SERVER_ID,
+  MAX_CLIENTS,
   presetOf,
   protectsLeader,
 } from './catalog.ts';
 export type { TextProblem } from '../scenarios/index.ts';
 export type {
-  ClientOperation,
+  ClientOperationState,
   EventDetail,
   FiringsQuery,
   LogCell,
   LogWindow,
   MessageField,
-  MessageState,
+  MessageInFlight,
   NetworkState,
-  Preview,
+  ScenarioPreview,
   ServerState,
 } from '../worker/protocol.ts';
 export type {
   BranchId,
   BranchInfo,
-  Choice,
-  Comparison,
-  Difference,
-  Dot,
+  NextEventChoice,
+  BranchComparison,
+  BranchDifference,
+  TimelineEvent,
   Explanation,
-  Knowledge,
-  Link,
+  ServerKnowledge,
+  CausalLink,
   Moment,
-  Question,
+  ExplanationQuery,
   RuleCount,
-  Stroke,
-  Timeline,
+  TimelineMessage,
+  TimelineData,
   TimelineCommit,
   TimelineMark,
-  TimelineMembers,
+  TimelineConfiguration,
 } from '../sim/index.ts';
 
-const assembled = assemble(browser);
+const assembled = createAppStore(browserEnvironment);
 
 /** For the parts of the store that are loaded with their page, never for views. */
 export const parts: Parts = assembled;

@@ -1,19 +1,19 @@
 /** What the page is looking at. Views read it through selectors and change it through the actions only. */
-import { initialLessons, type LessonState } from './lessons/state.ts';
-import { initialPresentation, type PresentationState } from './presenting/state.ts';
-import { initialRun, type RunState } from './run/state.ts';
-import { initialScenario, type ScenarioState } from './scenarios/state.ts';
-import { initialTime, type TimeState } from './time/state.ts';
-import { initialView, type ViewState } from './view/state.ts';
+import { initialLessonState, type LessonState } from './lessons/state.ts';
+import { initialPresentationState, type PresentationState } from './presenting/state.ts';
+import { initialRunState, type RunState } from './run/state.ts';
+import { initialScenarioState, type ScenarioState } from './scenarios/state.ts';
+import { initialPlaybackState, type PlaybackState } from './time/state.ts';
+import { initialViewState, type ViewState } from './view/state.ts';
 
-export interface State extends RunState, TimeState, ViewState, ScenarioState, LessonState, PresentationState {}
+export interface State extends RunState, PlaybackState, ViewState, ScenarioState, LessonState, PresentationState {}
 
 /** At load, before anything that is stored is read. */
 export const initialState: State = {
-  ...initialRun,
-  ...initialTime,
-  ...initialView,
-  ...initialScenario,
-  ...initialLessons,
-  ...initialPresentation,
+  ...initialRunState,
+  ...initialPlaybackState,
+  ...initialViewState,
+  ...initialScenarioState,
+  ...initialLessonState,
+  ...initialPresentationState,
 };

@@ -1,15 +1,15 @@
 import { describe, expect, test, vi } from 'vitest';
-import { leaderOf, startScene } from './testing/scene.ts';
-import { FakeStorage, settled } from './testing/environment.ts';
+import { findLeader, startTestStore } from './testing/scene.ts';
+import { FakeStorage, flushPromises } from './testing/environment.ts';
 
 // The store as the page has it, with the real handler behind it, on a clock that the test drives.
 
 describe('the first ten seconds', () => {
   test('it runs at once under Follow, asks for votes after about two seconds and has a leader after about four', async () => {
-    const { state, until } = await startScene();
+    const { state, until } = await startTestStore();
     expect(state()).toMatchObject({ phase: 'ready', playing: true, pace: { kind: 'follow' }, size: 5 });
     const asks = await until(({ servers }) => servers.some((server) => server?.role === 'candidate'));
-    const leads = asks + (await until((now) => leaderOf(now) !== null));
+    const leads = asks + (await until((now) => findLeader(now) !== null));
     expect(asks).toBeGreaterThan(1000);
     expect(asks).toBeLessThan(3000);
     expect(leads).toBeGreaterThan(2500);
@@ -18,19 +18,19 @@ describe('the first ten seconds', () => {
 
   test('the only hint comes some seconds later, and never again once anything was clicked', async () => {
     const storage = new FakeStorage();
-    const { state, until, environment, actions } = await startScene((s) => (s.store = storage));
+    const { state, until, environment, actions } = await startTestStore((s) => (s.store = storage));
     await until(({ hint }) => hint === 'crashLeader');
     expect(environment.now).toBeGreaterThanOrEqual(8000);
     actions.dismissHint();
     await environment.pass(2000);
     expect(state().hint).toBe('none');
-    const later = await startScene((s) => (s.store = storage));
+    const later = await startTestStore((s) => (s.store = storage));
     await later.environment.pass(12_000);
     expect(later.state().hint).toBe('none');
   });
 
   test('with reduced motion it starts paused, and playing steps at most twice a second', async () => {
-    const { state, actions, environment, store } = await startScene((s) => (s.reducedMotion = true));
+    const { state, actions, environment, store } = await startTestStore((s) => (s.reducedMotion = true));
     await environment.pass(1000);
     expect(state()).toMatchObject({ phase: 'ready', playing: false, clock: 0 });
     let changes = 0;
@@ -44,8 +44,8 @@ describe('the first ten seconds', () => {
 
 describe('pace', () => {
   test('at 100x no slice of the state changes more than about twelve times a second', async () => {
-    const { store, actions, environment, until } = await startScene();
-    await until((now) => leaderOf(now) !== null);
+    const { store, actions, environment, until } = await startTestStore();
+    await until((now) => findLeader(now) !== null);
     actions.setSpeed(100);
     const changes = { servers: 0, messages: 0, logs: 0, clock: 0 };
     store.subscribe((now, before) => {
@@ -58,7 +58,7 @@ describe('pace', () => {
   });
 
   test('a chosen number is the speed; + and - walk the named steps; Follow comes back', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     actions.setSpeed(1);
     const before = state().clock;
     await environment.pass(1000);
@@ -77,7 +77,7 @@ describe('pace', () => {
   });
 
   test('a machine that is too slow tells the speed it reaches', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     actions.setSpeed(100);
     const answer = environment.worker.serve!;
     environment.worker.serve = (request) => {
@@ -101,9 +101,9 @@ describe('pace', () => {
 
 describe('acting', () => {
   test('a command is carried out, and undone with its name on the button', async () => {
-    const { state, actions, until } = await startScene();
-    await until((now) => leaderOf(now) !== null);
-    const { id } = leaderOf(state())!;
+    const { state, actions, until } = await startTestStore();
+    await until((now) => findLeader(now) !== null);
+    const { id } = findLeader(state())!;
     expect(await actions.command('crash', { server: id })).toBe('');
     actions.pause();
     expect(state().servers[id]).toMatchObject({ status: 'down' });
@@ -111,33 +111,33 @@ describe('acting', () => {
     expect(state().canUndo).toBe(`Undo crash S${id}`);
     const { at } = state().run!.commands[0]!;
     actions.undo();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ playing: false, clock: at, canUndo: '', canRedo: `Redo crash S${id}` });
     expect(state().servers[id]).toMatchObject({ status: 'up', role: 'leader' });
     expect(state().run!.commands).toHaveLength(0);
     actions.redo();
-    await settled();
+    await flushPromises();
     expect(state().servers[id]).toMatchObject({ status: 'down' });
     expect(state()).toMatchObject({ canRedo: '', clock: at });
   });
 
   test('of the selected server all is told, also while time stands still', async () => {
-    const { state, until, actions } = await startScene();
+    const { state, until, actions } = await startTestStore();
     // The no-op of a new leader is all that there is to pack.
     await until(({ servers }) => servers.some((server) => (server?.lastApplied ?? 0) > 0));
-    const { id } = leaderOf(state())!;
+    const { id } = findLeader(state())!;
     expect(await actions.command('compact', { server: id, upTo: 1 })).toBe('');
     actions.pause();
-    await settled();
+    await flushPromises();
     expect(state().servers[id]).toMatchObject({ snapshotIndex: 1 });
     expect(state().servers[id]!.snapshot).toBeUndefined();
     actions.select({ kind: 'server', server: id });
-    await settled();
+    await flushPromises();
     expect(state().servers[id]!.snapshot).toMatchObject({ members: { voters: [1, 2, 3, 4, 5] }, keys: 0 });
   });
 
   test('what cannot be done is answered with a sentence, and the run goes on as it was', async () => {
-    const { state, actions } = await startScene();
+    const { state, actions } = await startTestStore();
     for (const sentence of [
       await actions.command('restart', { server: 1 }),
       await actions.command('crash', { server: 77 }),
@@ -151,7 +151,7 @@ describe('acting', () => {
   });
 
   test('a dial that is let go where it stands has done nothing', async () => {
-    const { state, actions } = await startScene();
+    const { state, actions } = await startTestStore();
     expect(await actions.setDial('latency', state().network.dials.latency)).toBe('');
     expect(state().run!.commands).toHaveLength(0);
     expect(await actions.setDial('latency', 20_000)).toBe('');
@@ -160,10 +160,10 @@ describe('acting', () => {
   });
 
   test('a step takes one event and says it whole', async () => {
-    const { state, actions } = await startScene((s) => (s.reducedMotion = true));
+    const { state, actions } = await startTestStore((s) => (s.reducedMotion = true));
     const { events } = state();
     actions.step();
-    await settled();
+    await flushPromises();
     expect(state().events).toBe(events + 1);
     await vi.waitFor(() => expect(state().narration.polite).not.toBe(''));
   });
@@ -171,12 +171,12 @@ describe('acting', () => {
 
 describe('runs', () => {
   test('another size starts a new run, says why, and can be undone', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     await environment.pass(3000);
     const { seed } = state().run!;
     const { clock } = state();
     actions.newRun({ servers: 3 });
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ size: 3, playing: true });
     expect(state().run).toMatchObject({ seed: 4242, commands: [] });
     expect(
@@ -187,27 +187,27 @@ describe('runs', () => {
     await environment.pass(500);
     expect(state().canUndo).toBe('Undo new run');
     actions.undo();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ size: 5, playing: false, clock });
     expect(state().run!.seed).toBe(seed);
   });
 
   test.each([0, 10, 2.5, NaN])('a size of %d is refused with a sentence and the run goes on', async (servers) => {
-    const { state, actions } = await startScene();
+    const { state, actions } = await startTestStore();
     actions.newRun({ servers });
-    await settled();
+    await flushPromises();
     expect(state().size).toBe(5);
     expect(state().notices.at(-1)).toMatchObject({ tone: 'problem', at: 'newRun' });
   });
 
   test('the same seed again begins as it began, a new seed keeps dials and options', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     const { seed, options } = state().run!;
     await actions.setDial('latency', 20_000);
     await actions.command('setOption', { option: 'preVote', state: 'on' });
     await environment.pass(500);
     actions.newSeed();
-    await settled();
+    await flushPromises();
     expect(state().run).toMatchObject({ seed: 4242, commands: [] });
     expect(state().network).toMatchObject({
       dials: { latency: 20_000 },
@@ -216,7 +216,7 @@ describe('runs', () => {
     // What is off leaves no trace, so links say no more than they must.
     expect(state().run!.options).not.toHaveProperty('stickiness');
     actions.sameSeedAgain();
-    await settled();
+    await flushPromises();
     expect(state().run!.seed).toBe(4242);
     expect(state().run!.seed).not.toBe(seed);
     expect(state().clock).toBe(0);
@@ -226,14 +226,14 @@ describe('runs', () => {
   test.each(['#nonsense', '#cluster?servers=99', '#1broken'])(
     'the address %s is explained while the default run is shown',
     async (hash) => {
-      const { state } = await startScene((s) => (s.hash = hash.slice(1)));
+      const { state } = await startTestStore((s) => (s.hash = hash.slice(1)));
       expect(state().notices[0]).toMatchObject({ tone: 'problem' });
       expect(state()).toMatchObject({ phase: 'ready', size: 5 });
     },
   );
 
   test('an address that is typed while the page is open is followed, or explained', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     const { seed } = state().run!;
     environment.visit('servers=none');
     await vi.waitFor(() => expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' }));
@@ -244,12 +244,12 @@ describe('runs', () => {
     await vi.waitFor(() => expect(state()).toMatchObject({ size: 3, run: { seed: 7 } }));
     await environment.pass(500);
     actions.undo();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ size: 5, run: { seed } });
   });
 
   test('an address may ask for a seed and a size', async () => {
-    const { state } = await startScene((s) => (s.hash = 'cluster?seed=7&servers=9'));
+    const { state } = await startTestStore((s) => (s.hash = 'cluster?seed=7&servers=9'));
     expect(state()).toMatchObject({ size: 9, run: { seed: 7 }, notices: [] });
   });
 });

@@ -1,5 +1,5 @@
 /** All words of the store: notices and what stands on the undo button. Another language is another such file. */
-export const words = {
+export const storeText = {
   storageFails: 'This browser keeps nothing for the page. The run lasts until you close it.',
   storedStateBroken: (key: string) =>
     `What was stored here cannot be read. It is kept under “${key}”, and the page goes on without it.`,

@@ -5,7 +5,7 @@ import Searches from '../questions/worker/entry.ts?worker&inline';
 import Simulation from '../worker/entry.ts?worker&inline';
 import type { WorkerLike } from './run/connection.ts';
 
-export const startSimulation = (): WorkerLike => new Simulation();
-export const startExperiments = (): WorkerLike => new Experiments();
-export const startSearches = (): WorkerLike => new Searches();
+export const startSimulationWorker = (): WorkerLike => new Simulation();
+export const startExperimentWorker = (): WorkerLike => new Experiments();
+export const startModelCheckerWorker = (): WorkerLike => new Searches();
 export const startHistoryWorker = (): WorkerLike => new HistoryWorker();

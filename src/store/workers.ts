@@ -1,14 +1,14 @@
 /** The workers of the page, each out of a file of its own beside it. */
 import type { WorkerLike } from './run/connection.ts';
 
-export const startSimulation = (): WorkerLike =>
+export const startSimulationWorker = (): WorkerLike =>
   new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
 
 /** It is stopped by ending it, and the run's own is not disturbed. */
-export const startExperiments = (): WorkerLike =>
+export const startExperimentWorker = (): WorkerLike =>
   new Worker(new URL('../experiments/entry.ts', import.meta.url), { type: 'module' });
 
-export const startSearches = (): WorkerLike =>
+export const startModelCheckerWorker = (): WorkerLike =>
   new Worker(new URL('../questions/worker/entry.ts', import.meta.url), { type: 'module' });
 
 export const startHistoryWorker = (): WorkerLike =>

@@ -1,8 +1,8 @@
 /** What the browser starts as a service worker. The build puts in what it is made of. */
-import { TAKE_OVER } from './messages.ts';
-import { type Build, createPrecache } from './precache.ts';
+import { SKIP_WAITING_MESSAGE } from './messages.ts';
+import { type PrecacheManifest, createPrecache } from './precache.ts';
 
-declare const BUILD: Build;
+declare const BUILD: PrecacheManifest;
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const precache = createPrecache(BUILD, {
@@ -19,5 +19,5 @@ worker.addEventListener('fetch', (event) => {
   if (answer !== null) event.respondWith(answer);
 });
 worker.addEventListener('message', ({ data }) => {
-  if (data === TAKE_OVER) void worker.skipWaiting();
+  if (data === SKIP_WAITING_MESSAGE) void worker.skipWaiting();
 });

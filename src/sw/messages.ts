@@ -1,2 +1,2 @@
 /** What the page tells a newer version that waits: take over, the reader wants it. */
-export const TAKE_OVER = 'take over';
+export const SKIP_WAITING_MESSAGE = 'take over';

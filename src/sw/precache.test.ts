@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from 'vitest';
-import { createPrecache, type Build } from './precache.ts';
+import { createPrecache, type PrecacheManifest } from './precache.ts';
 
 // The browser's caches and a host, both in memory: what is asked for, what is kept, and for whom.
 
 const SCOPE = 'http://host/raft/';
-const build = (version: string): Build => ({
+const build = (version: string): PrecacheManifest => ({
   version,
   files: [
     ['', `of the page of ${version}`],

@@ -1,7 +1,7 @@
 /** The files of one build, kept by the browser: with them the page needs no server any more. */
 
 /** What the build knows of itself. */
-export interface Build {
+export interface PrecacheManifest {
   /** Another one for any change in any file. */
   readonly version: string;
   /** Addresses relative to the service worker, '' for the page itself, each with the hash of its content. */
@@ -9,7 +9,7 @@ export interface Build {
 }
 
 /** What of the browser it works with. */
-export interface Browser {
+export interface PrecacheEnvironment {
   /** Where the build lies, with a slash at its end. */
   readonly scope: string;
   readonly caches: CacheStorage;
@@ -29,7 +29,10 @@ const ASSETS = 'assets/';
 /** Some hosts refuse fonts or the manifest, whose endings they do not know: the page works without them. */
 const isNeeded = (path: string): boolean => path === '' || /\.(js|css)$/.test(path);
 
-export function createPrecache({ version, files }: Build, { scope, caches, fetch }: Browser): Precache {
+export function createPrecache(
+  { version, files }: PrecacheManifest,
+  { scope, caches, fetch }: PrecacheEnvironment,
+): Precache {
   // Two copies of the page on one host share its caches: the name tells them apart.
   const ours = `raftarium ${scope} `;
   const name = ours + version;

@@ -8,7 +8,7 @@ interface Text {
  * Classes that code names and no style sheet has, and those that a sheet has and no code names. A sheet that code looks up
  * by a value (`styles[kind]`) or hands on as a whole may have more than is named.
  */
-export function strayClasses(sources: readonly Text[], sheets: readonly Text[]): string[] {
+export function findMismatchedClasses(sources: readonly Text[], sheets: readonly Text[]): string[] {
   const named = new Map(sheets.map(({ path }) => [path, new Set<string>()]));
   const whole = new Set<string>();
   const missing = sources.flatMap(({ path, text }) =>

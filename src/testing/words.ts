@@ -13,7 +13,7 @@ const colours =
   /(?<!url\()#([0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(rgba?|hsla?|hwb|lab|lch|oklab|oklch)\(/i;
 
 /** What breaks the promise of `raft` and `sim` that a run is the same in every engine, for ever. */
-export function impurities(path: string, source: ts.SourceFile): string[] {
+export function findNondeterminism(path: string, source: ts.SourceFile): string[] {
   return everyNode(source, (node) => {
     if (ts.isPropertyAccessExpression(node)) {
       const name = node.name.text;
@@ -40,7 +40,7 @@ function isPowerOfVariables(node: ts.Node): boolean {
 }
 
 /** Colours belong to the tokens of `design`: TypeScript says what a thing is, the style sheet how it looks. */
-export function colourLiterals(path: string, source: ts.SourceFile): string[] {
+export function findColorLiterals(path: string, source: ts.SourceFile): string[] {
   return everyNode(source, (node) => {
     if (ts.isJsxAttribute(node)) {
       const value = node.initializer && ts.isStringLiteral(node.initializer) ? node.initializer.text : undefined;
@@ -53,7 +53,7 @@ export function colourLiterals(path: string, source: ts.SourceFile): string[] {
 }
 
 /** The same for the style sheets of other rooms: they take their colours from the tokens. */
-export function styleColours(path: string, css: string): string[] {
+export function findStyleColors(path: string, css: string): string[] {
   const withoutComments = css.replace(/\/\*[^]*?\*\//g, '');
   const values = withoutComments.match(/(?<=:)[^:;{}]+(?=[;}])/g) ?? [];
   return values.flatMap((value) => {
@@ -63,18 +63,18 @@ export function styleColours(path: string, css: string): string[] {
 }
 
 /** Words that say a text is unfinished, and places that exist on one machine alone. */
-export function forbiddenWords(path: string, text: string): string[] {
+export function findLeftovers(path: string, text: string): string[] {
   // Written so that this line does not find itself.
   const words = [...text.matchAll(/\bFIX[M]E\b|\bXX[X]\b|(?<![\w.])\/(?:work|root|tmp|home|Users)\//g)];
   return words.map(([word]) => `${path}: '${word}' does not belong here`);
 }
 
 /** A file beyond this many lines holds more than one idea. */
-export const longestFile = 400;
+export const MAX_LINES = 400;
 
-export function overlong(path: string, text: string): string[] {
+export function findLongFile(path: string, text: string): string[] {
   const lines = text.trimEnd().split('\n').length;
-  return lines > longestFile ? [`${path}: ${lines} lines; over ${longestFile}, split it by concept`] : [];
+  return lines > MAX_LINES ? [`${path}: ${lines} lines; over ${MAX_LINES}, split it by concept`] : [];
 }
 
 function everyNode(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {

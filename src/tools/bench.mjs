@@ -42,7 +42,7 @@ for (const [name, file] of Object.entries(parts)) {
   console.log('');
 }
 
-/** @param {import('./bench/row.d.ts').Row[]} rows */
+/** @param {import('./bench/row.d.ts').BenchRow[]} rows */
 function printTable(rows) {
   const cells = rows.map(({ figure, value, reference, bound, met }) => [
     figure,

@@ -8,7 +8,7 @@ import { root } from './install.mjs';
  * @param {string} folder is emptied
  * @param {string} name of the program in it
  */
-export async function buildCode(entry, folder, name) {
+export async function bundleForNode(entry, folder, name) {
   await build({
     configFile: false,
     root,

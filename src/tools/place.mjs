@@ -8,7 +8,7 @@ import util from 'node:util';
  * @param {readonly string[]} given
  * @returns {{ host: string | true | undefined, port: number }}
  */
-export function readPlace(given) {
+export function readListenOptions(given) {
   const args = [...given];
   // `--host` alone means every address of this machine.
   const bareHost = args.findIndex((arg, i) => arg === '--host' && !/^[^-]/.test(args[i + 1] ?? ''));
@@ -43,7 +43,7 @@ function readPort(text) {
  * @param {readonly string[]} given
  * @param {Readonly<Record<string, string | undefined>>} variables
  */
-export function asTyped(given, variables) {
+export function restoreNpmArguments(given, variables) {
   const args = [...given];
   for (const { option, value } of [
     { option: 'port', value: /^\d+$/ },

@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { asTyped, readPlace } from './place.mjs';
+import { restoreNpmArguments, readListenOptions } from './place.mjs';
 
 test.each([
   [[], { host: undefined, port: 5173 }],
   [['--host'], { host: true, port: 5173 }],
   [['--host', '--port', '8080'], { host: true, port: 8080 }],
   [['--port=8080', '--host', '0.0.0.0'], { host: '0.0.0.0', port: 8080 }],
-])('%j', (args, place) => expect(readPlace(args)).toEqual(place));
+])('%j', (args, place) => expect(readListenOptions(args)).toEqual(place));
 
 test.each([
   [['--port', '0'], 'from 1 to 65535, not “0”.'],
@@ -21,7 +21,7 @@ test.each([
   [['--port='], 'from 1 to 65535.'],
   [['--hots'], 'Unexpected argument “--hots”'],
   [['8080'], 'Unexpected argument “8080”'],
-])('%j is rejected', (args, message) => expect(() => readPlace(args)).toThrow(message));
+])('%j is rejected', (args, message) => expect(() => readListenOptions(args)).toThrow(message));
 
 test('npm start exits with 2 for a bad port and escapes it', () => {
   const script = fileURLToPath(new URL('./start.mjs', import.meta.url));
@@ -37,5 +37,5 @@ test.each([
   ['--host=0.0.0.0 --port=8080', [], { host: '0.0.0.0', port: '8080' }, { host: '0.0.0.0', port: 8080 }],
 ])('%s, kept by npm', (_, left, kept, place) => {
   const variables = Object.fromEntries(Object.entries(kept).map(([name, value]) => [`npm_config_${name}`, value]));
-  expect(readPlace(asTyped(left, variables))).toEqual(place);
+  expect(readListenOptions(restoreNpmArguments(left, variables))).toEqual(place);
 });

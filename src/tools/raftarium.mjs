@@ -47,7 +47,7 @@ async function make() {
     console.error('Packages are missing. `npm ci` installs them; then run the same command again.');
     process.exit(2);
   }
-  const { buildCode } = await import('./build-code.mjs');
+  const { bundleForNode: buildCode } = await import('./build-code.mjs');
   const made = `${cache}.${process.pid}`;
   try {
     await buildCode('./cli/main.ts', made, 'main.js');

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { folder, scenario } from './cli/testing/session.ts';
+import { createTempFolder, scenario } from './cli/testing/session.ts';
 
 // The command line as it is called, in a process of its own: bundling, exit codes, and what goes where.
 
-const files = folder();
+const files = createTempFolder();
 afterAll(() => {
   files.remove();
 });

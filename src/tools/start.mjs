@@ -1,7 +1,7 @@
 // npm start: from a fresh clone to a running page.
 import { errorLine } from './escape-controls.mjs';
 import { install, requireNode, root } from './install.mjs';
-import { asTyped, readPlace } from './place.mjs';
+import { restoreNpmArguments, readListenOptions } from './place.mjs';
 
 requireNode();
 const { host, port } = readArguments();
@@ -25,7 +25,7 @@ try {
 
 function readArguments() {
   try {
-    return readPlace(asTyped(process.argv.slice(2), process.env));
+    return readListenOptions(restoreNpmArguments(process.argv.slice(2), process.env));
   } catch (error) {
     console.error(errorLine(error));
     console.error('Use: npm start [-- [--host [ADDRESS]] [--port NUMBER]]');

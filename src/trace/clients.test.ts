@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readsOf } from '../raft/read-index.ts';
+import { waitingReadsOf } from '../raft/read-index.ts';
 import { roundsOf } from '../raft/rounds.ts';
-import { advance, createHistory, type History, issue, toArray } from '../sim/index.ts';
-import { clientLife } from '../sim/testing/client-lives.ts';
+import { advance, createHistory, type History, issueCommand, toArray } from '../sim/index.ts';
+import { randomClientHistory } from '../sim/testing/client-lives.ts';
 import { MS, runWith } from '../sim/testing/lives.ts';
 import { traceLines } from './index.ts';
 import type { TraceLine } from './types.ts';
@@ -10,7 +10,7 @@ import type { TraceLine } from './types.ts';
 const linesOf = (history: History) => [...traceLines(history, 1)].map((line) => JSON.parse(line) as TraceLine);
 
 test.each([3, 4, 5])('the lines give every operation, and how each server stands to its clients (seed %i)', (seed) => {
-  const history = clientLife(seed);
+  const history = randomClientHistory(seed);
   const lines = linesOf(history);
   const { clients, nodes } = history.end;
   const ends = lines.filter(({ operation }) => operation !== undefined && operation.outcome !== 'pending');
@@ -24,7 +24,11 @@ test.each([3, 4, 5])('the lines give every operation, and how each server stands
   for (const { id, server, clock, stalled } of nodes) {
     const { round, leaseUntil } = roundsOf(server);
     const serving = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
-    expect(serving ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({ reads: readsOf(server), round, leaseUntil });
+    expect(serving ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
+      reads: waitingReadsOf(server),
+      round,
+      leaseUntil,
+    });
     const told = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
     expect([told.clockRate ?? 100, told.stalled ?? false]).toEqual([clock.rate, stalled]);
   }
@@ -34,9 +38,9 @@ test('sessions stand in fields of their own, and a snapshot’s data stays the s
   const run = runWith({}, 1);
   const history = createHistory({ ...run, options: { ...run.options, noop: false, sessions: true } });
   advance(history, 500 * MS);
-  issue(history, 'write', { op: 'set', key: 'x', value: '4', target: 1 });
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '4', target: 1 });
   advance(history, 600 * MS);
-  issue(history, 'compact', { server: 1, upTo: 0 });
+  issueCommand(history, 'compact', { server: 1, upTo: 0 });
   const states = linesOf(history).flatMap(({ changed }) => changed['S1'] ?? []);
   expect(states.at(-2)!.log).toEqual([
     { index: 1, term: 1, command: 'register', mostSessions: 50 },

@@ -1,16 +1,16 @@
 /** Clients as a trace tells them: their operations, and what a server holds for them. */
-import { readsOf } from '../raft/read-index.ts';
+import { waitingReadsOf } from '../raft/read-index.ts';
 import { roundsOf } from '../raft/rounds.ts';
 import { serialOf } from '../raft/sessions.ts';
 import type { Command, Server } from '../raft/types.ts';
-import { commandText, type Operation, type SimEvent } from '../sim/index.ts';
-import { alike } from '../sim/tail.ts';
+import { clientCommandText, type SimOperation, type SimEvent } from '../sim/index.ts';
+import { deepEqual } from '../sim/tail.ts';
 import type { TraceCommand, TraceLine, TraceOperation, TraceServing } from './types.ts';
 
-export function commandOf(command: Command): TraceCommand {
+export function toTraceCommand(command: Command): TraceCommand {
   const session = serialOf(command);
   return {
-    command: commandText(command),
+    command: clientCommandText(command),
     ...(session !== null && { session }),
     ...(command['op'] === 'register' && { mostSessions: Number(command['most']) }),
   };
@@ -21,7 +21,7 @@ export function clientFields({ id, operation, before, after }: SimEvent): Pick<T
   const serving = after && servingOf(after);
   return {
     ...(isNews && { operation: operationOf(operation) }),
-    ...(before !== null && serving !== null && !alike(servingOf(before), serving) && { serving }),
+    ...(before !== null && serving !== null && !deepEqual(servingOf(before), serving) && { serving }),
   };
 }
 
@@ -36,9 +36,9 @@ function operationOf({
   result,
   remark,
   index,
-}: Operation): TraceOperation {
+}: SimOperation): TraceOperation {
   return {
-    ...{ id, client, command: commandText(command), ...(way !== null && { way }), attempts, retries, outcome },
+    ...{ id, client, command: clientCommandText(command), ...(way !== null && { way }), attempts, retries, outcome },
     ...(outcome === 'done' && { result, index }),
     ...(remark !== '' && { remark }),
   };
@@ -46,5 +46,5 @@ function operationOf({
 
 function servingOf(server: Server): TraceServing {
   const { round, leaseUntil } = roundsOf(server);
-  return { reads: readsOf(server), round, leaseUntil };
+  return { reads: waitingReadsOf(server), round, leaseUntil };
 }

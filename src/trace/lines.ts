@@ -1,7 +1,7 @@
 /** A history as the lines of its trace, any stretch of it at a time. */
 import {
   CLIENT,
-  endOf,
+  endMoment,
   type History,
   momentAfter,
   type SimEvent,
@@ -10,9 +10,9 @@ import {
   type World,
 } from '../sim/index.ts';
 import { clientFields } from './clients.ts';
-import { messageOf } from './messages.ts';
-import { changesOf, statesOf } from './servers.ts';
-import type { TraceHead, TraceLine } from './types.ts';
+import { toTraceMessage } from './messages.ts';
+import { changedServers, serverStatesOf } from './servers.ts';
+import type { TraceHeader, TraceLine } from './types.ts';
 
 /** Lines from number `from` on, each a JSON text without its end of line: 0 is the run, 1 the start, then one an event. */
 export function* traceLines(history: History, from = 0): Generator<string> {
@@ -22,10 +22,10 @@ export function* traceLines(history: History, from = 0): Generator<string> {
   const world = worldAt(history, momentAfter(history, next - 3));
   if (from <= 1) yield JSON.stringify(startOf(world));
   while (world.events < history.end.events) {
-    const before = statesOf(world);
+    const before = serverStatesOf(world);
     const event = takeEvent(world);
     if (event === null) return;
-    yield JSON.stringify(lineOf(event, changesOf(before, world)));
+    yield JSON.stringify(lineOf(event, changedServers(before, world)));
   }
 }
 
@@ -48,12 +48,12 @@ export function traceSlice(history: History, from: number, limit: number): Trace
   return { lines, next: next < history.end.events + 2 ? next : null };
 }
 
-function headOf(history: History): TraceHead {
-  return { raftarium: 'trace', version: 1, run: history.end.run, end: endOf(history) };
+function headOf(history: History): TraceHeader {
+  return { raftarium: 'trace', version: 1, run: history.end.run, end: endMoment(history) };
 }
 
 function startOf(world: World): TraceLine {
-  return { n: 0, t: 0, kind: 'start', server: '', rules: [], changed: changesOf(null, world) };
+  return { n: 0, t: 0, kind: 'start', server: '', rules: [], changed: changedServers(null, world) };
 }
 
 function lineOf(event: SimEvent, changed: TraceLine['changed']): TraceLine {
@@ -64,7 +64,7 @@ function lineOf(event: SimEvent, changed: TraceLine['changed']): TraceLine {
     t: at,
     kind,
     server: server === CLIENT ? (operation === null ? '' : 'client') : `S${server}`,
-    ...(envelope === null ? {} : { message: messageOf(envelope, lost) }),
+    ...(envelope === null ? {} : { message: toTraceMessage(envelope, lost) }),
     ...(command === null ? {} : { command: { name: command.name, args: command.args, ...refused } }),
     ...clientFields(event),
     rules: [...new Set(fired.map(({ rule }) => rule))],

@@ -1,9 +1,12 @@
 /** Messages as a trace tells them: who to whom, and the fields of Figure 2. */
-import { CLIENT, type Envelope, type LostWhy } from '../sim/index.ts';
-import { commandOf } from './clients.ts';
-import { entriesOf, membersAsOf } from './servers.ts';
+import { CLIENT, type Envelope, type LossReason } from '../sim/index.ts';
+import { toTraceCommand } from './clients.ts';
+import { toTraceEntries, toTraceConfiguration } from './servers.ts';
 
-export function messageOf({ id, from, to, sentAt, body }: Envelope, lost: LostWhy | null): Record<string, unknown> {
+export function toTraceMessage(
+  { id, from, to, sentAt, body }: Envelope,
+  lost: LossReason | null,
+): Record<string, unknown> {
   return { id, from: end(from), to: end(to), sentAt, ...fieldsOf(body), ...(lost === null ? {} : { lost }) };
 }
 
@@ -12,11 +15,11 @@ const end = (id: number): string => (id === CLIENT ? 'client' : `S${id}`);
 function fieldsOf(body: Envelope['body']): object {
   switch (body.type) {
     case 'AppendEntriesRequest':
-      return { ...body, entries: entriesOf(body.entries) };
+      return { ...body, entries: toTraceEntries(body.entries) };
     case 'InstallSnapshotRequest':
-      return { ...body, ...membersAsOf(body) };
+      return { ...body, ...toTraceConfiguration(body) };
     case 'ClientRequest':
-      return { ...body, ...commandOf(body.command) };
+      return { ...body, ...toTraceCommand(body.command) };
     default:
       return body;
   }

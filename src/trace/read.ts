@@ -4,19 +4,19 @@ import {
   createHistory,
   type History,
   type Moment,
-  type Parsed,
+  type ParseResult,
   parseMoment,
   parseRun,
   type Run,
 } from '../sim/index.ts';
-import type { TraceHead } from './types.ts';
+import type { TraceHeader } from './types.ts';
 
 /** Whether a text is meant to be a trace: what is wrong with it is for `readTraceHead` to say. */
 export const looksLikeTrace = (text: string): boolean => /^\s*\{\s*"raftarium"\s*:\s*"trace"/.test(text);
 
 /** `line`: the first one. */
-export function readTraceHead(line: string): Parsed<{ head: TraceHead }> {
-  let raw: Partial<Record<keyof TraceHead, unknown>> | null;
+export function readTraceHeader(line: string): ParseResult<{ head: TraceHeader }> {
+  let raw: Partial<Record<keyof TraceHeader, unknown>> | null;
   try {
     raw = JSON.parse(line) as typeof raw;
   } catch {

@@ -1,19 +1,19 @@
 /** Servers as a trace tells them: the state of Figure 2 that a reader can follow, and whether they run. */
 import { type Log, type Snapshot, snapshotOf } from '../raft/log.ts';
-import type { Node, World } from '../sim/index.ts';
-import { machineFrom, machineText } from '../sim/machine.ts';
-import { RIGHT_CLOCK } from '../sim/node.ts';
-import { commandOf } from './clients.ts';
+import type { SimNode, World } from '../sim/index.ts';
+import { restoreStateMachine, serializeStateMachine } from '../sim/machine.ts';
+import { ACCURATE_CLOCK } from '../sim/node.ts';
+import { toTraceCommand } from './clients.ts';
 import type { TraceServer, TraceSnapshot } from './types.ts';
 
-type State = Pick<Node, 'server' | 'status' | 'stalled' | 'clock'>;
+type State = Pick<SimNode, 'server' | 'status' | 'stalled' | 'clock'>;
 
 /** By position; cheap, since servers are immutable. */
-export const statesOf = (world: World): readonly State[] =>
+export const serverStatesOf = (world: World): readonly State[] =>
   world.nodes.map(({ server, status, stalled, clock }) => ({ server, status, stalled, clock }));
 
 /** Those of which a trace has something new to say; all of them without a `before`, and each that has come since. */
-export function changesOf(before: readonly State[] | null, world: World): Readonly<Record<string, TraceServer>> {
+export function changedServers(before: readonly State[] | null, world: World): Readonly<Record<string, TraceServer>> {
   const changed = world.nodes.filter((node, i) => differs(before?.[i], node));
   return Object.fromEntries(changed.map((node) => [`S${node.id}`, told(node)]));
 }
@@ -37,14 +37,14 @@ function told({ server, status, stalled, clock }: State): TraceServer {
     up: status !== 'down',
     paused: status === 'paused',
     ...(stalled && { stalled }),
-    ...(clock.rate !== RIGHT_CLOCK.rate && { clockRate: clock.rate }),
+    ...(clock.rate !== ACCURATE_CLOCK.rate && { clockRate: clock.rate }),
     role: role.name,
     currentTerm,
     votedFor,
     commitIndex,
     lastApplied,
     ...snapshotIn(log),
-    log: entriesOf(log.entries.slice(0, log.length)),
+    log: toTraceEntries(log.entries.slice(0, log.length)),
   };
 }
 
@@ -53,13 +53,13 @@ function snapshotIn(log: Log): Pick<TraceServer, 'snapshot'> {
   if (snapshot === null) return {};
   const { index: lastIncludedIndex, term: lastIncludedTerm } = snapshot;
   // `data` was the store alone before there were sessions, and stays so.
-  const { sessions, ...store } = machineFrom(snapshot);
-  const data = machineText({ ...store, sessions: [] });
+  const { sessions, ...store } = restoreStateMachine(snapshot);
+  const data = serializeStateMachine({ ...store, sessions: [] });
   return {
     snapshot: {
       lastIncludedIndex,
       lastIncludedTerm,
-      ...membersAsOf(snapshot),
+      ...toTraceConfiguration(snapshot),
       data,
       ...(sessions.length > 0 && { sessions }),
     },
@@ -67,17 +67,17 @@ function snapshotIn(log: Log): Pick<TraceServer, 'snapshot'> {
 }
 
 /** `lastConfig` was a list before members could change, and stays one. */
-export const membersAsOf = ({ lastConfig }: Pick<Snapshot, 'lastConfig'>): MembersAsOf => ({
+export const toTraceConfiguration = ({ lastConfig }: Pick<Snapshot, 'lastConfig'>): MembersAsOf => ({
   lastConfig: lastConfig.voters,
   members: lastConfig,
 });
 type MembersAsOf = Pick<TraceSnapshot, 'lastConfig' | 'members'>;
 
 /** Only a client's entry has a command, only a change of the members says who they are; a no-op says nothing. */
-export const entriesOf = (entries: Log['entries']): TraceServer['log'] =>
+export const toTraceEntries = (entries: Log['entries']): TraceServer['log'] =>
   entries.map(({ index, term, payload }) => ({
     index,
     term,
-    ...(payload.kind === 'command' ? commandOf(payload.command) : { command: '' }),
+    ...(payload.kind === 'command' ? toTraceCommand(payload.command) : { command: '' }),
     ...(payload.kind === 'configuration' && { members: payload.configuration }),
   }));

@@ -1,9 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../raft/index.ts';
-import { advance, createHistory, defaultRun, digest, type History, issue, momentOf, seekTime } from '../sim/index.ts';
+import {
+  advance,
+  createHistory,
+  defaultRun,
+  stateHash,
+  type History,
+  issueCommand,
+  currentMoment,
+  seekTime,
+} from '../sim/index.ts';
 import { busyHistory, MS } from '../sim/testing/lives.ts';
-import { looksLikeTrace, playTrace, readTraceHead, traceLines, traceSlice } from './index.ts';
-import type { TraceHead, TraceLine, TraceServer } from './types.ts';
+import { looksLikeTrace, playTrace, readTraceHeader, traceLines, traceSlice } from './index.ts';
+import type { TraceHeader, TraceLine, TraceServer } from './types.ts';
 
 const all = (history: History) => [...traceLines(history)];
 const parsed = (history: History) =>
@@ -11,8 +20,8 @@ const parsed = (history: History) =>
     .slice(1)
     .map((line) => JSON.parse(line) as TraceLine);
 
-function headOf(line: string): TraceHead {
-  const read = readTraceHead(line);
+function headOf(line: string): TraceHeader {
+  const read = readTraceHeader(line);
   if (!read.ok) throw new Error(read.problem);
   return read.head;
 }
@@ -53,10 +62,10 @@ test('one line an event, numbered from 1, behind the start with all servers', ()
 describe('a write and a crash', () => {
   const history = createHistory(defaultRun(1));
   advance(history, 1000 * MS);
-  issue(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
   advance(history, 1100 * MS);
-  issue(history, 'crash', { server: 2 });
-  issue(history, 'crash', { server: 2 });
+  issueCommand(history, 'crash', { server: 2 });
+  issueCommand(history, 'crash', { server: 2 });
   const lines = parsed(history);
 
   test('the command, the request, and the entry in every log', () => {
@@ -87,9 +96,9 @@ test('a log that begins behind a snapshot can be made again from the snapshot an
   const options = { ...run.options, dials: { ...run.options.dials, writeRate: 50, compactAfter: 8 } };
   const history = createHistory({ ...run, options });
   advance(history, 1000 * MS);
-  issue(history, 'partition', { sides: [[1, 2], [3]] });
+  issueCommand(history, 'partition', { sides: [[1, 2], [3]] });
   advance(history, 2000 * MS);
-  issue(history, 'healAll', {});
+  issueCommand(history, 'healAll', {});
   advance(history, 3000 * MS);
   const state: Record<string, TraceServer> = {};
   for (const { changed } of parsed(history)) Object.assign(state, changed);
@@ -115,9 +124,9 @@ test('a server that is added appears in the line that adds it, and entries and s
   const run = defaultRun(1, 3);
   const history = createHistory(run);
   advance(history, 1000 * MS);
-  issue(history, 'addServer', { as: 'learner', leader: 0 });
+  issueCommand(history, 'addServer', { as: 'learner', leader: 0 });
   advance(history, 2000 * MS);
-  issue(history, 'compact', { server: 1, upTo: 0 });
+  issueCommand(history, 'compact', { server: 1, upTo: 0 });
   advance(history, 2100 * MS);
   const lines = parsed(history);
   const added = lines.find(({ command }) => command?.['name'] === 'addServer')!;
@@ -138,7 +147,7 @@ test('slices of any size, put together, are the whole, and leave the present whe
     .map((line) => `${line}\n`)
     .join('');
   seekTime(history, history.end.now / 2);
-  const [moment, state] = [momentOf(history), digest(history.world)];
+  const [moment, state] = [currentMoment(history), stateHash(history.world)];
   for (const limit of [1, 5000, 1e9]) {
     let text = '';
     for (let from: number | null = 0; from !== null;) {
@@ -149,7 +158,7 @@ test('slices of any size, put together, are the whole, and leave the present whe
     expect(text === whole).toBe(true);
   }
   expect(traceSlice(history, 1e6, 1000)).toEqual({ lines: '', next: null });
-  expect([momentOf(history), digest(history.world)]).toEqual([moment, state]);
+  expect([currentMoment(history), stateHash(history.world)]).toEqual([moment, state]);
 });
 
 const headWith = (end: object) => JSON.stringify({ raftarium: 'trace', version: 1, run: defaultRun(1), end });
@@ -168,7 +177,7 @@ test.each([
   // It would play for ever.
   [headWith({ events: 1e15, now: 1e15 }), 'within a year'],
 ])('%s is answered with a sentence', (line, part) => {
-  expect(readTraceHead(line)).toMatchObject({ ok: false, problem: expect.stringContaining(part) as string });
+  expect(readTraceHeader(line)).toMatchObject({ ok: false, problem: expect.stringContaining(part) as string });
 });
 
 test('a trace is told from other files by its beginning', () => {

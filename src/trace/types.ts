@@ -4,9 +4,9 @@
  */
 import type { Serial, Sessions } from '../raft/sessions.ts';
 import type { Configuration, Role, ServerId, WaitingRead } from '../raft/types.ts';
-import type { EventKind, Micros, Moment, Operation, Run, WayId } from '../sim/index.ts';
+import type { EventKind, Micros, Moment, SimOperation, Run, ReadModeId } from '../sim/index.ts';
 
-export interface TraceHead {
+export interface TraceHeader {
   readonly raftarium: 'trace';
   readonly version: 1;
   readonly run: Run;
@@ -83,11 +83,11 @@ export interface TraceCommand {
 
 export interface TraceOperation
   extends
-    Pick<Operation, 'id' | 'client' | 'attempts' | 'retries' | 'outcome'>,
-    Partial<Pick<Operation, 'result' | 'index' | 'remark'>> {
+    Pick<SimOperation, 'id' | 'client' | 'attempts' | 'retries' | 'outcome'>,
+    Partial<Pick<SimOperation, 'result' | 'index' | 'remark'>> {
   readonly command: string;
   /** Absent for a write. */
-  readonly way?: WayId;
+  readonly way?: ReadModeId;
 }
 
 export interface TraceServing {

@@ -4,33 +4,41 @@
  */
 import { expect, test } from 'vitest';
 import { speakState } from '../narration/aloud.ts';
-import { absenceText, explanationTitle, holdersOf, isLed, plain, reachOf, headlineOf } from '../narration/index.ts';
+import {
+  absenceText,
+  explanationTitle,
+  holdersOf,
+  hasWorkingLeader,
+  plainText,
+  reachOf,
+  headlineOf,
+} from '../narration/index.ts';
 import { explain } from '../sim/explain/index.ts';
 import {
-  type Absence,
+  type Diagnosis,
   eventsFrom,
   type Explanation,
   type History,
   messagesInFlight,
   type World,
 } from '../sim/index.ts';
-import { swarm } from '../sim/swarm.ts';
-import { heirs } from '../sim/testing/lives.ts';
+import { simulateFaultRun } from '../sim/swarm.ts';
+import { simulateLeaderChurn } from '../sim/testing/lives.ts';
 import * as plainly from '../sim/testing/plainly.ts';
 import { cases } from '../testing/cases.ts';
-import { type PageView, viewOf } from '../worker/testing/view.ts';
-import { serverLines, sideLine } from './stage/statusLines.ts';
+import { type PageView, pageViewOf } from '../worker/testing/view.ts';
+import { serverStatusLines, partitionSideLine } from './stage/statusLines.ts';
 
-type Of<Kind extends Absence['kind']> = Extract<Absence, { kind: Kind }>;
+type Of<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
 function expectCopies({ logs, ...view }: PageView, world: World): void {
   for (const { id, status, durable, server } of world.nodes) {
     const { entries, length } = (status === 'down' ? durable : server.persistent).log;
     for (const entry of entries.slice(0, length)) {
       const place = logs.rows[id]![entry.index - logs.first]!;
-      const holders = plainly.having(world, entry);
+      const holders = plainly.serversStoring(world, entry);
       expect(holdersOf({ ...view, logs }, place)).toEqual(holders);
-      expect(logs.entries[place]!.majority).toBe(plainly.isMajority(plainly.membersNow(world), holders));
+      expect(logs.entries[place]!.majority).toBe(plainly.isMajority(plainly.clusterConfiguration(world), holders));
     }
   }
 }
@@ -52,18 +60,18 @@ const isQuiet = (world: World): boolean =>
 function expectReach(view: PageView, world: World): void {
   const up = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
   for (const { id } of world.nodes) {
-    const there = up.filter((other) => plainly.passes(world, id, other));
-    expect(reachOf(view, id)).toEqual({ there, back: there.filter((other) => plainly.passes(world, other, id)) });
+    const there = up.filter((other) => plainly.isLinkOpen(world, id, other));
+    expect(reachOf(view, id)).toEqual({ there, back: there.filter((other) => plainly.isLinkOpen(world, other, id)) });
   }
 }
 
 function expectSides(view: PageView, world: World): void {
   const { sides } = view.network;
   for (const side of sides.length > 1 ? sides : []) {
-    const text = sideLine(side, view);
+    const text = partitionSideLine(side, view);
     const able = side.filter((id) => {
-      const talks = plainly.talksWith(world, id).map((node) => node.id);
-      return plainly.isMajority(plainly.membersOf(world, world.nodes[id - 1]!), talks);
+      const talks = plainly.connectedServers(world, id).map((node) => node.id);
+      return plainly.isMajority(plainly.configurationAt(world, world.nodes[id - 1]!), talks);
     });
     if (/^can |and can commit$/.test(text)) expect(able, text).not.toEqual([]);
   }
@@ -78,16 +86,16 @@ function saidToNeed(text: string): string {
 
 function expectLeaders(view: PageView, history: History): void {
   const { world } = history;
-  const leaders = plainly.leading(world);
+  const leaders = plainly.runningLeaders(world);
   const able = leaders.filter((leader) => plainly.canCommit(world, leader));
   const answer = explain(history, { about: 'leader' });
-  expect([isLed(view), answer.absence === null]).toEqual([able.length > 0, able.length > 0]);
+  expect([hasWorkingLeader(view), answer.absence === null]).toEqual([able.length > 0, able.length > 0]);
   const saysNobody = /Nobody leads/;
-  if (answer.absence !== null) expect(saysNobody.test(plain(explanationTitle(answer)))).toBe(leaders.length === 0);
+  if (answer.absence !== null) expect(saysNobody.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
   if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNobody);
   for (const leader of leaders.filter(({ status }) => status === 'up')) {
-    const [[label = '']] = serverLines(view.servers[leader.id]!, view);
-    const { needs, own, copies, needed } = plainly.needOf(world, leader);
+    const [[label = '']] = serverStatusLines(view.servers[leader.id]!, view);
+    const { needs, own, copies, needed } = plainly.commitRequirement(world, leader);
     expect(/no new commits/.test(label), label).toBe(!able.includes(leader));
     if (!able.includes(leader)) continue;
     expect(saidToNeed(label), label).toBe(needs === 'nothing' ? '' : needs);
@@ -103,8 +111,8 @@ function expectHeadline(view: PageView, world: World, leader: World['nodes'][num
   if (!headline.includes(`S${leader.id} leads term ${plainly.termOf(leader)}`) || saidToNeed(headline) === '') return;
   expect(saidToNeed(headline), headline).toBe(needs);
   for (const [, index, , on] of headline.matchAll(/Entry (\d+)( of term \d+)? is on (?:the disks of )?(\d+) of/g)) {
-    const entry = plainly.allOf(world, leader.server.persistent.log)[Number(index) - 1]!;
-    const { agreed } = plainly.countIn(plainly.membersOf(world, leader), plainly.having(world, entry));
+    const entry = plainly.allEntries(world, leader.server.persistent.log)[Number(index) - 1]!;
+    const { agreed } = plainly.countIn(plainly.configurationAt(world, leader), plainly.serversStoring(world, entry));
     expect(agreed, headline).toBe(Number(on));
   }
 }
@@ -113,7 +121,7 @@ function expectHeadline(view: PageView, world: World, leader: World['nodes'][num
 function expectFollowers(view: PageView, world: World, leader: World['nodes'][number]): void {
   const { text, support } = headlineOf(view);
   if (text !== `S${leader.id} leads term ${plainly.termOf(leader)}`) return;
-  const stands = world.nodes.map((node) => plainly.besides(world, leader, node));
+  const stands = world.nodes.map((node) => plainly.compareWithLeader(world, leader, node));
   if (/Everyone has/.test(support)) expect(new Set(stands)).toEqual(new Set(['stored']));
   const said = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(support);
   if (said === null) return;
@@ -128,43 +136,46 @@ function expectFollowers(view: PageView, world: World, leader: World['nodes'][nu
 function expectWaiting(
   absence: Of<'notCommitted' | 'notKnown'>,
   world: World,
-  sent: readonly plainly.Sent[],
+  sent: readonly plainly.SentAppend[],
   known: ReadonlySet<string>,
 ): void {
   const { index, term, leader: id, blocked, own, missing } = absence;
   const entry = plainly.entryOf(world, index, term);
   expect([0, term]).toContain(plainly.committedAt(world, index));
-  const leader = plainly.leading(world).find((node) => node.id === id);
-  const holds = leader !== undefined && plainly.allOf(world, leader.server.persistent.log)[index - 1]?.term === term;
+  const leader = plainly.runningLeaders(world).find((node) => node.id === id);
+  const holds =
+    leader !== undefined && plainly.allEntries(world, leader.server.persistent.log)[index - 1]?.term === term;
   if (absence.kind === 'notCommitted') {
-    const holders = plainly.having(world, entry).length;
-    expect(absence.copies).toBe(plainly.countIn(plainly.membersNow(world), plainly.having(world, entry)).agreed);
+    const holders = plainly.serversStoring(world, entry).length;
+    expect(absence.copies).toBe(
+      plainly.countIn(plainly.clusterConfiguration(world), plainly.serversStoring(world, entry)).agreed,
+    );
     // Where nothing is under way, nothing can take it away; elsewhere it may be so.
     const { everywhere } = absence;
     if (everywhere || isQuiet(world)) expect(everywhere).toBe(holders === world.nodes.length);
   }
   if (absence.kind === 'notKnown') {
-    const tellers = plainly.tellers(world, absence.server, index);
+    const tellers = plainly.leadersKnowingCommit(world, absence.server, index);
     expect(blocked === '' ? tellers : []).toEqual(tellers);
     // What is on its way arrives, whether or not it can be answered.
-    if (blocked === '') expect(plainly.passes(world, id, absence.server)).toBe(true);
+    if (blocked === '') expect(plainly.isLinkOpen(world, id, absence.server)).toBe(true);
   }
   expect(blocked === 'noLeader').toBe(leader === undefined);
   expect(blocked === 'leaderLacksIt').toBe(leader !== undefined && !holds);
   const waits = leader !== undefined && holds && leader.server.volatile.commitIndex < index;
   if (waits && plainly.canCommit(world, leader)) {
     expect(blocked === 'olderTerm', JSON.stringify(absence)).toBe(term < plainly.termOf(leader));
-    if (blocked === 'olderTerm') expect(own).toBe(plainly.needOf(world, leader).own);
+    if (blocked === 'olderTerm') expect(own).toBe(plainly.commitRequirement(world, leader).own);
   }
   for (const { server, because } of missing) {
     const coming = messagesInFlight(world).map((envelope) => ({ envelope, lost: false }));
     const came = [...sent, ...coming].filter((one) => one.envelope.to === server && plainly.carries(one, index, term));
     const said = `S${server} ${because} ${JSON.stringify(absence)}`;
-    if (leader !== undefined && holds) expect(plainly.isSo(world, because, server, id), said).toBe(true);
+    if (leader !== undefined && holds) expect(plainly.reasonHolds(world, because, server, id), said).toBe(true);
     else if (because === 'notSent') expect(came, said).toEqual([]);
     else if (['lost', 'refused', 'gone'].includes(because)) expect(came, said).not.toEqual([]);
     if (!['untold', 'newsLost', 'forgotten'].includes(because)) continue;
-    expect(plainly.having(world, entry), said).toContain(server);
+    expect(plainly.serversStoring(world, entry), said).toContain(server);
     expect(because === 'forgotten', said).toBe(known.has(`${server} ${index} ${term}`));
   }
 }
@@ -183,7 +194,9 @@ function expectVotes(absence: Of<'noLeader'>, view: PageView, world: World): voi
   if (next !== 0) expect(plainly.hearsLeader(world, next)).toBe(false);
   for (const { server: candidate, missing } of candidates)
     for (const { server, because, votedFor } of missing) {
-      expect(plainly.isSo(world, because, server, candidate), `S${server} ${because}, S${candidate} asks`).toBe(true);
+      expect(plainly.reasonHolds(world, because, server, candidate), `S${server} ${because}, S${candidate} asks`).toBe(
+        true,
+      );
       if (because === 'votedFor') expect(votedFor).toBe(world.nodes[server - 1]!.server.persistent.votedFor);
     }
 }
@@ -193,7 +206,7 @@ function expectHope(view: PageView, absence: Of<'noLeader'>): void {
   // Whoever has resumed at this very instant may be about to read a vote, so of the first one the headline claims nothing.
   if (view.clock === 0) return;
   const { text, support } = headlineOf({ ...view, manual: false });
-  const why = absenceText(absence, 0).sentences.map(plain).join(' ');
+  const why = absenceText(absence, 0).sentences.map(plainText).join(' ');
   const said = `${text}. ${support} ${why}`;
   expect(text, said).not.toMatch(/Nobody can win/.test(why) ? /^Election: S. needs/ : /^No majority/);
 }
@@ -203,9 +216,9 @@ function expectWords(explanation: Explanation, world: World): void {
   expect(now).toBe(world.now);
   if (absence === null) return;
   const { sentences, lines } = absenceText(absence, now);
-  const texts = lines.map(({ text }) => plain(text));
+  const texts = lines.map(({ text }) => plainText(text));
   expect(new Set(texts).size).toBe(texts.length);
-  for (const text of [plain(explanationTitle(explanation)), ...sentences.map(plain), ...texts])
+  for (const text of [plainText(explanationTitle(explanation)), ...sentences.map(plainText), ...texts])
     expect(text).not.toMatch(/-\d|undefined|NaN|Infinity|S0/);
 }
 
@@ -213,14 +226,14 @@ test('what is said of random moments is so, in every place', { timeout: 60_000 }
   const met = new Set<string>();
   for (let seed = 1; seed <= cases(12); seed++) {
     let read = 0;
-    const sent: plainly.Sent[] = [];
+    const sent: plainly.SentAppend[] = [];
     const known = new Set<string>();
-    heirs(seed, (history) => {
+    simulateLeaderChurn(seed, (history) => {
       const { world } = history;
-      sent.push(...plainly.ended(eventsFrom(history, read)));
-      for (const entry of plainly.known(eventsFrom(history, read))) known.add(entry);
+      sent.push(...plainly.endedAppends(eventsFrom(history, read)));
+      for (const entry of plainly.knownCommits(eventsFrom(history, read))) known.add(entry);
       read = world.events;
-      const view = viewOf(world);
+      const view = pageViewOf(world);
       expectLogs(view, world);
       expectReach(view, world);
       expectSides(view, world);
@@ -276,11 +289,11 @@ test('what is said of random moments is so, in every place', { timeout: 60_000 }
 test('where a term has two leaders, copies of one entry are not taken for copies of another', () => {
   let others = 0;
   for (let seed = 1; seed <= cases(20); seed++)
-    swarm(seed, {
+    simulateFaultRun(seed, {
       servers: 3,
       unsafe: ['votesTwice'],
       watch: (world) => {
-        const view = viewOf(world);
+        const view = pageViewOf(world);
         expectCopies(view, world);
         others +=
           view.logs.entries.length - new Set(view.logs.entries.map(({ index, term }) => `${index} ${term}`)).size;
@@ -291,13 +304,13 @@ test('where a term has two leaders, copies of one entry are not taken for copies
 
 test('what the headline and the logs say is so where leaders commit much', { timeout: 60_000 }, () => {
   for (let seed = 1; seed <= cases(30); seed++)
-    swarm(seed, {
+    simulateFaultRun(seed, {
       watch: (world) => {
-        const view = viewOf(world);
+        const view = pageViewOf(world);
         expectLogs(view, world);
-        for (const leader of plainly.leading(world).filter((one) => plainly.canCommit(world, one))) {
-          expectHeadline(view, world, leader, plainly.needOf(world, leader).needs);
-          for (const seen of [view, viewOf(world, 8)]) expectFollowers(seen, world, leader);
+        for (const leader of plainly.runningLeaders(world).filter((one) => plainly.canCommit(world, one))) {
+          expectHeadline(view, world, leader, plainly.commitRequirement(world, leader).needs);
+          for (const seen of [view, pageViewOf(world, 8)]) expectFollowers(seen, world, leader);
         }
       },
     });

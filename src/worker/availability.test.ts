@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { defaultRun } from '../sim/index.ts';
-import { type Line, openLine, VIEW } from './testing/line.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/line.ts';
 
 // What the page is told of a leader that checks its quorum, or hands over.
 
 const SECOND = 1_000_000;
-let line: Line;
-beforeEach(() => (line = openLine()));
+let line: TestClient;
+beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());
 
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: VIEW });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: VIEW });
+const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
 const heardIn = ({ servers }: Awaited<ReturnType<typeof until>>) =>
   servers.find(({ role }) => role === 'leader')?.heard ?? null;
 

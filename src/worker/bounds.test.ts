@@ -1,9 +1,9 @@
 import { serialize } from 'node:v8';
 import { describe, expect, test } from 'vitest';
 import { type CommandArgs, defaultRun } from '../sim/index.ts';
-import { createHandler } from './handler.ts';
-import type { Response } from './protocol.ts';
-import { VIEW } from './testing/line.ts';
+import { createSimulationService } from './handler.ts';
+import type { SimulationResponse } from './protocol.ts';
+import { TEST_VIEWPORT } from './testing/line.ts';
 
 // What a frame may weigh at most, through structured cloning, while everything happens at once.
 
@@ -27,9 +27,9 @@ describe.each(cases)('a frame of $servers servers is at most $bytes bytes', ({ s
     [3, 20],
   ])('at %dx with %d clients, under writes and faults', (speed, clients) => {
     let n = 0;
-    const handle = createHandler(() => 0);
+    const handle = createSimulationService(() => 0);
     let largest = { bytes: 0, what: '' };
-    const weigh = (what: string, response: Response) => {
+    const weigh = (what: string, response: SimulationResponse) => {
       const size = weightOf(response);
       if (size > largest.bytes) {
         const parts = 'frame' in response ? response.frame : 'timeline' in response ? response.timeline : response;
@@ -39,7 +39,7 @@ describe.each(cases)('a frame of $servers servers is at most $bytes bytes', ({ s
     };
     handle({ type: 'open', n: n++, run: defaultRun(7, servers), at: 0 });
     const command = (name: string, args: CommandArgs) =>
-      weigh(name, handle({ type: 'command', n: n++, name, args, view: VIEW }));
+      weigh(name, handle({ type: 'command', n: n++, name, args, view: TEST_VIEWPORT }));
     if (clients > 1) {
       for (const [dial, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
         command('setDial', { dial, value });
@@ -47,7 +47,7 @@ describe.each(cases)('a frame of $servers servers is at most $bytes bytes', ({ s
       command('setReads', { way: 'follower' });
     }
     let now = 0;
-    const view = { ...VIEW, inspected: 1 };
+    const view = { ...TEST_VIEWPORT, inspected: 1 };
     for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
       now += Math.floor((speed * 1_000_000) / 60);
       const frame = handle({ type: 'frame', n: n++, to: now, budgetMs: 1, stopOnKey: false, view });
@@ -81,7 +81,7 @@ describe.each(cases)('a frame of $servers servers is at most $bytes bytes', ({ s
 
 test('a stretch of the space-time diagram is at most 220 kB, however much is asked for', () => {
   let n = 0;
-  const handle = createHandler(() => 0);
+  const handle = createSimulationService(() => 0);
   const run = defaultRun(7, 9);
   const dials = { ...run.options.dials, latency: 100_000, heartbeatInterval: 20_000 };
   // Hours into the run the numbers of messages and events have grown.

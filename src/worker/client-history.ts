@@ -1,29 +1,33 @@
 /** Questions about what the clients saw. Loaded with the checker, when the first run needs it. */
-import { writeHistory } from '../linearizability/write.ts';
-import { barsIn, orderEnd } from '../sim/answers/bars.ts';
-import { findingIn, findingOf } from '../sim/answers/finding.ts';
-import { sixWays } from '../sim/answers/six-ways.ts';
+import { serializeHistory } from '../linearizability/write.ts';
+import { operationBarsIn, linearizationTail } from '../sim/answers/bars.ts';
+import { checkLinearizabilityIn, checkLinearizability } from '../sim/answers/finding.ts';
+import { compareReadModes } from '../sim/answers/six-ways.ts';
 import { clientHistory } from '../sim/clients/history.ts';
-import type { HistoryInquiry, Response } from './protocol.ts';
-import { presentOf, type Showing } from './showing.ts';
-import { newVerdict } from './verdict.ts';
+import type { ClientHistoryRequest, SimulationResponse } from './protocol.ts';
+import { currentHistory, type SimulationSession } from './showing.ts';
+import { takeChangedVerdict } from './verdict.ts';
 
-export function answerAboutClients(showing: Showing, request: HistoryInquiry, exhausted: () => boolean): Response {
-  const history = presentOf(showing);
+export function answerAboutClients(
+  showing: SimulationSession,
+  request: ClientHistoryRequest,
+  exhausted: () => boolean,
+): SimulationResponse {
+  const history = currentHistory(showing);
   const { n } = request;
   switch (request.type) {
     case 'verdict':
-      showing.check = findingOf;
-      return { type: 'verdict', n, verdict: newVerdict(showing) };
+      showing.check = checkLinearizability;
+      return { type: 'verdict', n, verdict: takeChangedVerdict(showing) };
     case 'bars':
-      return { type: 'bars', n, bars: barsIn(history, request.stretch, request.clients) };
+      return { type: 'bars', n, bars: operationBarsIn(history, request.stretch, request.clients) };
     case 'order':
-      return { type: 'order', n, order: orderEnd(history) };
+      return { type: 'order', n, order: linearizationTail(history) };
     case 'finding':
-      return { type: 'finding', n, finding: findingIn(history, request.stretch) };
+      return { type: 'finding', n, finding: checkLinearizabilityIn(history, request.stretch) };
     case 'sixWays':
-      return { type: 'sixWays', n, compared: sixWays(history, exhausted) };
+      return { type: 'sixWays', n, compared: compareReadModes(history, exhausted) };
     case 'historyFile':
-      return { type: 'historyFile', n, text: writeHistory(clientHistory(history.world).recorded) };
+      return { type: 'historyFile', n, text: serializeHistory(clientHistory(history.world).recorded) };
   }
 }

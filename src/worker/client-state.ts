@@ -1,14 +1,14 @@
 /** The clients' operations as the page sees them: the newest, those without an outcome among them. */
 import { isStale } from '../sim/clients/staleness.ts';
-import { knowledgeOf, type Operation, type World } from '../sim/index.ts';
-import type { ClientOperation } from './protocol.ts';
+import { clientStatusOf, type SimOperation, type World } from '../sim/index.ts';
+import type { ClientOperationState } from './protocol.ts';
 
 const NEWEST = 8;
 /** A client's last outcome is looked for among so many: a frame must not cost more as the run grows. */
 const SEARCHED = 400;
 
 /** The last one of each client, and the newest others as far as there is room; oldest first. */
-export function newestOperations({ clients }: World): readonly Operation[] {
+export function newestOperations({ clients }: World): readonly SimOperation[] {
   const { open, closed, all } = clients;
   const last = new Map(open.map((operation) => [operation.client, operation]));
   for (let i = closed.length - 1; i >= Math.max(0, closed.length - SEARCHED) && last.size < all.length; i--) {
@@ -21,12 +21,12 @@ export function newestOperations({ clients }: World): readonly Operation[] {
   return [...told].sort(byAge);
 }
 
-const byAge = (a: Operation, b: Operation): number => a.id - b.id;
+const byAge = (a: SimOperation, b: SimOperation): number => a.id - b.id;
 
-export function clientOperation(world: World, operation: Operation): ClientOperation {
+export function clientOperation(world: World, operation: SimOperation): ClientOperationState {
   const { client, id, invokedAt, askedAt, returnedAt, outcome, result, attempts, way, remark, registers } = operation;
   return {
-    ...knowledgeOf(operation),
+    ...clientStatusOf(operation),
     client,
     request: id,
     invokedAt,

@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { defaultRun } from '../sim/index.ts';
 import type { Frame } from './protocol.ts';
-import { type Line, openLine, VIEW } from './testing/line.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/line.ts';
 
 // What the page is told of clients, and of the servers that serve them. With this seed S1 leads.
 
 const MS = 1000;
-const view = { ...VIEW, inspected: 1 };
-let line: Line;
+const view = { ...TEST_VIEWPORT, inspected: 1 };
+let line: TestClient;
 const until = (ms: number) =>
   line.frame({ type: 'frame', to: Math.round(ms * MS), budgetMs: 1e9, stopOnKey: false, view });
 const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view });
 const leaderIn = ({ servers }: Frame) => servers.find(({ id }) => id === 1)!;
 
 beforeEach(async () => {
-  line = openLine();
+  line = openTestClient();
   await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
   await until(500);
   // Every message takes 5 ms.

@@ -2,23 +2,23 @@
 import { lastIndex, type Log, type Term } from '../raft/index.ts';
 import {
   CLIENT,
-  describeEvent,
+  describeRecordedEvent,
   type EventId,
-  eventNumbered,
-  heldAt,
+  eventById,
+  entryHeldAt,
   type History,
   type Micros,
   momentAfter,
   momentBefore,
   nodeOf,
-  type Node,
+  type SimNode,
   type World,
   worldAt,
 } from '../sim/index.ts';
-import { membersTold } from './members-state.ts';
+import { displayedConfiguration } from './members-state.ts';
 import type { EventDetail } from './protocol.ts';
-import { persistentOf, serverState } from './server-state.ts';
-import { storesOf } from './stores.ts';
+import { persistentStateOf, serverState } from './server-state.ts';
+import { createStoreSampler } from './stores.ts';
 
 /** Entries of the two logs that are told, the newest. */
 const MOST_ENTRIES = 24;
@@ -26,14 +26,14 @@ const NOWHERE = { before: null, after: null, timerBefore: Infinity, timerAfter: 
 
 /** Null when there is no such event. */
 export function eventDetail(history: History, id: EventId): EventDetail | null {
-  const event = eventNumbered(history, id);
+  const event = eventById(history, id);
   if (event === undefined) return null;
-  const row = describeEvent(history, event);
+  const row = describeRecordedEvent(history, event);
   if (event.server === CLIENT) return { row, ...NOWHERE, logFirst: 1, logBefore: [], logAfter: [] };
   const before = worldAt(history, momentBefore(history, id));
   const after = worldAt(history, momentAfter(history, id));
   const [was, is] = [nodeOf(before, event.server), nodeOf(after, event.server)];
-  const logs = [persistentOf(was).log, persistentOf(is).log] as const;
+  const logs = [persistentStateOf(was).log, persistentStateOf(is).log] as const;
   const logFirst = Math.max(1, Math.max(...logs.map(lastIndex)) - MOST_ENTRIES + 1);
   return {
     row,
@@ -47,10 +47,10 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   };
 }
 
-const stateOf = (world: World, node: Node) =>
-  serverState(node, world.options, membersTold(world), 0, storesOf([node], node.id)(node));
+const stateOf = (world: World, node: SimNode) =>
+  serverState(node, world.options, displayedConfiguration(world), 0, createStoreSampler([node], node.id)(node));
 
-function timerLeft({ now }: World, { status, election: { remaining, deadline } }: Node): Micros {
+function timerLeft({ now }: World, { status, election: { remaining, deadline } }: SimNode): Micros {
   if (status === 'down') return Infinity;
   return Math.max(0, status === 'paused' ? remaining : deadline - now);
 }
@@ -58,6 +58,6 @@ function timerLeft({ now }: World, { status, election: { remaining, deadline } }
 /** What a snapshot covers is still had. */
 function termsFrom(world: World, log: Log, first: number): readonly Term[] {
   const terms: Term[] = [];
-  for (let index = first; index <= lastIndex(log); index++) terms.push(heldAt(world, log, index)?.term ?? 0);
+  for (let index = first; index <= lastIndex(log); index++) terms.push(entryHeldAt(world, log, index)?.term ?? 0);
   return terms;
 }

@@ -1,22 +1,22 @@
 /** Messages in flight as the page sees them, the most interesting ones when there are too many. */
-import { readsOf } from '../raft/read-index.ts';
+import { waitingReadsOf } from '../raft/read-index.ts';
 import { roundsOf } from '../raft/rounds.ts';
 import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../sim/index.ts';
-import type { MessageState, ViewPort } from './protocol.ts';
+import type { MessageInFlight, FrameViewport } from './protocol.ts';
 
-export interface Flights {
-  readonly messages: readonly MessageState[];
+export interface MessagesInFlight {
+  readonly messages: readonly MessageInFlight[];
   readonly leftOut: number;
 }
 
-export function flightsOf(world: World, { selected, maxMessages }: ViewPort): Flights {
+export function selectMessagesInFlight(world: World, { selected, maxMessages }: FrameViewport): MessagesInFlight {
   const all = messagesInFlight(world);
   const wanted = selected === 0 ? all : all.filter(({ from, to }) => from === selected || to === selected);
   const shown = wanted.length <= maxMessages ? wanted : mostInteresting(wanted, maxMessages);
   return { messages: shown.map((envelope) => messageState(world, envelope)), leftOut: all.length - shown.length };
 }
 
-function messageState(world: World, envelope: Envelope): MessageState {
+function messageState(world: World, envelope: Envelope): MessageInFlight {
   const { id, from, to, sentAt, deliverAt, fate, duplicateOf, body } = envelope;
   return {
     id,
@@ -35,7 +35,7 @@ function messageState(world: World, envelope: Envelope): MessageState {
   };
 }
 
-const ASKS: Readonly<Record<string, Pick<MessageState, 'asks'>>> = {
+const ASKS: Readonly<Record<string, Pick<MessageInFlight, 'asks'>>> = {
   get: { asks: 'read' },
   register: { asks: 'session' },
 };
@@ -44,7 +44,9 @@ function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
   const { server } = nodes[from - 1]!;
   const [answered = 0, sent] = [roundsOf(server).answered[to], body.round];
-  return readsOf(server).some(({ waitsFor, round }) => waitsFor === 'round' && answered < round && round <= sent);
+  return waitingReadsOf(server).some(
+    ({ waitsFor, round }) => waitsFor === 'round' && answered < round && round <= sent,
+  );
 }
 
 /** Entries that it carries, or the index that it acknowledges. */
@@ -54,7 +56,7 @@ function countOf(body: Envelope['body']): number {
 }
 
 /** Heartbeats and the answers to appends: what flows all the time. */
-export function isRoutine(envelope: Envelope): boolean {
+export function isRoutineMessage(envelope: Envelope): boolean {
   const kind = messageKind(envelope);
   return kind === 'heartbeat' || kind === 'stored';
 }
@@ -62,7 +64,9 @@ export function isRoutine(envelope: Envelope): boolean {
 /** The routine gives way first, then what arrives last. */
 function mostInteresting(envelopes: readonly Envelope[], most: number): Envelope[] {
   return [...envelopes]
-    .sort((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)) || a.deliverAt - b.deliverAt || a.id - b.id)
+    .sort(
+      (a, b) => Number(isRoutineMessage(a)) - Number(isRoutineMessage(b)) || a.deliverAt - b.deliverAt || a.id - b.id,
+    )
     .slice(0, most)
     .sort((a, b) => a.id - b.id);
 }

@@ -3,42 +3,42 @@ import type { Log } from '../raft/index.ts';
 import {
   type BranchId,
   type BranchInfo,
-  describeEvent,
-  endOf,
+  describeRecordedEvent,
+  endMoment,
   type EventFilter,
   type EventId,
-  eventNumbered,
+  eventById,
   type EventRow,
-  events,
+  listEvents,
   eventsFrom,
   type History,
-  KEY_MARKS,
+  KEY_EVENT_MARKS,
   type Micros,
   nextEventTime,
-  type Refusal,
+  type CommandRejection,
   toArray,
   type Undoable,
   type World,
 } from '../sim/index.ts';
 import { clientOperation, newestOperations } from './client-state.ts';
-import { flightsOf } from './flights.ts';
+import { selectMessagesInFlight } from './flights.ts';
 import { logWindow } from './log-window.ts';
-import { membersParts, membersState, membersTold } from './members-state.ts';
-import { networkParts, networkState } from './network-state.ts';
-import type { Frame, ViewPort } from './protocol.ts';
-import { persistentOf, serverState, snapshotAt } from './server-state.ts';
-import { servingState, sessionsAt } from './serving-state.ts';
-import { storesOf } from './stores.ts';
-import { changedNodes, sameList, type Told } from './told.ts';
+import { membershipDependencies, membershipState, displayedConfiguration } from './members-state.ts';
+import { networkDependencies, networkState } from './network-state.ts';
+import type { Frame, FrameViewport } from './protocol.ts';
+import { persistentStateOf, serverState, inspectedSnapshot } from './server-state.ts';
+import { readsAndSessionsState, sessionsAt } from './serving-state.ts';
+import { createStoreSampler } from './stores.ts';
+import { takeChangedNodes, sameList, type SentState } from './told.ts';
 
-interface Occasion {
+interface FrameContext {
   readonly epoch: number;
   readonly branch: BranchId;
-  readonly view: ViewPort;
+  readonly view: FrameViewport;
   /** Which events are news. */
   readonly news: EventFilter;
   readonly stoppedOn: number;
-  readonly refusal: Refusal | null;
+  readonly refusal: CommandRejection | null;
   readonly search: Frame['search'];
   readonly came: boolean;
   readonly verdict: Frame['verdict'];
@@ -47,10 +47,15 @@ interface Occasion {
 }
 
 /** Changes `told`, since the page knows what the frame says once it is sent. */
-export function buildFrame(history: History, branches: readonly BranchInfo[], told: Told, occasion: Occasion): Frame {
+export function buildFrame(
+  history: History,
+  branches: readonly BranchInfo[],
+  told: SentState,
+  occasion: FrameContext,
+): Frame {
   const { world } = history;
   const { view, news, ...rest } = occasion;
-  const { messages, leftOut } = flightsOf(world, view);
+  const { messages, leftOut } = selectMessagesInFlight(world, view);
   const { keyframe } = told;
   told.keyframe = false;
   const revision = ++told.revision;
@@ -66,8 +71,8 @@ export function buildFrame(history: History, branches: readonly BranchInfo[], to
     manual: world.manual,
     nextAt: nextAt(history),
     takenNow: world.takenNow,
-    end: endOf(history),
-    hold: history.closed ? endOf(history) : null,
+    end: endMoment(history),
+    hold: history.closed ? endMoment(history) : null,
     branches: newBranches(told, branches),
     run: null,
     lost: [],
@@ -94,20 +99,25 @@ function nextAt({ world, end, closed }: History): Micros {
 const MOST_NEWS = 4;
 
 /** What has happened since the page was told; of a moment that it comes to anew, the event that made it. */
-function newsOf(told: Told, history: History, filter: EventFilter, keyframe: boolean): Pick<Frame, 'news' | 'skipped'> {
+function newsOf(
+  told: SentState,
+  history: History,
+  filter: EventFilter,
+  keyframe: boolean,
+): Pick<Frame, 'news' | 'skipped'> {
   const { events: now } = history.world;
   const before = told.events;
   told.events = now;
   if (keyframe) return filter === 'all' ? { news: lastEvent(history), skipped: 0 } : NO_NEWS;
   const happened = filter === 'all' ? now - before : keyEventsBetween(history, before, now);
   if (happened === 0) return NO_NEWS;
-  const { rows } = events(history, { filter, after: before - 1, limit: MOST_NEWS });
+  const { rows } = listEvents(history, { filter, after: before - 1, limit: MOST_NEWS });
   return { news: rows, skipped: Math.max(0, happened - rows.length) };
 }
 
 function lastEvent(history: History): readonly EventRow[] {
-  const event = eventNumbered(history, history.world.events - 1);
-  return event === undefined ? [] : [describeEvent(history, event)];
+  const event = eventById(history, history.world.events - 1);
+  return event === undefined ? [] : [describeRecordedEvent(history, event)];
 }
 
 /** Counted where they are: of a moment in the past the count since the start would take a replay. */
@@ -116,32 +126,35 @@ function keyEventsBetween(history: History, from: EventId, before: EventId): num
   if (from >= before) return count;
   for (const { id, marks } of eventsFrom(history, from)) {
     if (id >= before) break;
-    if ((marks & KEY_MARKS) !== 0) count++;
+    if ((marks & KEY_EVENT_MARKS) !== 0) count++;
   }
   return count;
 }
 const NO_NEWS: Pick<Frame, 'news' | 'skipped'> = { news: [], skipped: 0 };
 
-function newBranches(told: Told, branches: readonly BranchInfo[]): Frame['branches'] {
+function newBranches(told: SentState, branches: readonly BranchInfo[]): Frame['branches'] {
   if (told.branches === branches) return null;
   told.branches = branches;
   return branches;
 }
 
-function newServers(told: Told, world: World, { inspected }: ViewPort, revision: number): Frame['servers'] {
+function newServers(told: SentState, world: World, { inspected }: FrameViewport, revision: number): Frame['servers'] {
   // Whoever is inspected now may have been told with a part of its store.
   if (told.inspected !== inspected) told.servers[inspected] = [];
   told.inspected = inspected;
-  const nodes = changedNodes(told, world);
-  const store = storesOf(nodes, inspected);
-  const members = membersTold(world);
+  const nodes = takeChangedNodes(told, world);
+  const store = createStoreSampler(nodes, inspected);
+  const members = displayedConfiguration(world);
   return nodes.map((node) => {
-    const state = { ...serverState(node, world.options, members, revision, store(node)), ...servingState(world, node) };
-    return node.id === inspected ? { ...state, ...snapshotAt(node), ...sessionsAt(world, node) } : state;
+    const state = {
+      ...serverState(node, world.options, members, revision, store(node)),
+      ...readsAndSessionsState(world, node),
+    };
+    return node.id === inspected ? { ...state, ...inspectedSnapshot(node), ...sessionsAt(world, node) } : state;
   });
 }
 
-function newCommands(told: Told, { run: { commands } }: World): Frame['commands'] {
+function newCommands(told: SentState, { run: { commands } }: World): Frame['commands'] {
   const before = told.commands;
   if (commands === before) return null;
   const parted = commands.findIndex((command, i) => command !== before[i]);
@@ -163,22 +176,22 @@ function timersOf({ nodes, now }: World): Float64Array {
   return timers;
 }
 
-function newNetwork(told: Told, world: World, revision: number): Frame['network'] {
-  const parts = networkParts(world);
+function newNetwork(told: SentState, world: World, revision: number): Frame['network'] {
+  const parts = networkDependencies(world);
   if (sameList(told.networkParts, parts)) return null;
   told.networkParts = parts;
   return networkState(world, revision);
 }
 
-function newMembers(told: Told, world: World): Frame['members'] {
-  const parts = membersParts(world);
+function newMembers(told: SentState, world: World): Frame['members'] {
+  const parts = membershipDependencies(world);
   if (sameList(told.membersParts, parts)) return null;
   told.membersParts = parts;
-  return membersState(world);
+  return membershipState(world);
 }
 
-function newLogs(told: Told, world: World, view: ViewPort, revision: number): Frame['logs'] {
-  const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentOf(node).log)];
+function newLogs(told: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
+  const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   // What is committed and on a majority may change without any of these logs.
   const committed = [world.ghost?.ledger.length, world.violations.length > 0];
   const truth = [...world.nodes.map(({ durable }) => durable.log), ...committed];
@@ -188,7 +201,7 @@ function newLogs(told: Told, world: World, view: ViewPort, revision: number): Fr
   return logWindow(logs, world, view, revision);
 }
 
-function newClients(told: Told, world: World): Frame['clients'] {
+function newClients(told: SentState, world: World): Frame['clients'] {
   const operations = newestOperations(world);
   if (sameList(told.operations, operations)) return null;
   told.operations = operations;
@@ -196,13 +209,13 @@ function newClients(told: Told, world: World): Frame['clients'] {
 }
 
 /** A world shares the list with its forks, and gets another one when a rule is switched. */
-function newUnsafe(told: Told, { unsafe }: World): Frame['unsafe'] {
+function newUnsafe(told: SentState, { unsafe }: World): Frame['unsafe'] {
   if (told.unsafe === unsafe) return null;
   told.unsafe = unsafe;
   return unsafe;
 }
 
-function newViolations(told: Told, { violations }: World): Frame['violations'] {
+function newViolations(told: SentState, { violations }: World): Frame['violations'] {
   if (told.violations === violations.length) return null;
   told.violations = violations.length;
   const all = toArray(violations);

@@ -1,19 +1,19 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { defaultRun } from '../sim/index.ts';
-import { Mark } from '../sim/types.ts';
-import type { Frame, Request } from './protocol.ts';
-import { type Line, openLine, VIEW } from './testing/line.ts';
-import { createHandler } from './handler.ts';
+import { EventMark } from '../sim/types.ts';
+import type { Frame, SimulationRequest } from './protocol.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/line.ts';
+import { createSimulationService } from './handler.ts';
 
 const SECOND = 1_000_000;
-let line: Line;
-beforeEach(() => (line = openLine()));
+let line: TestClient;
+beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());
 
 const open = (servers = 5, at = 0) => line.frame({ type: 'open', run: defaultRun(1, servers), at });
 const until = (to: number, changes = {}) =>
-  line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: VIEW, ...changes });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: VIEW });
+  line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
+const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
 const leaderIn = (frame: Frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0;
 
 describe('over a real channel', () => {
@@ -24,8 +24,8 @@ describe('over a real channel', () => {
       line.ask({ type: 'events', query: { filter: 'all', server: 0, before: Infinity, limit: 5 } }),
       line.ask({ type: 'timeline', query: { from: 0, to: SECOND, maxStrokes: 100, maxDots: 100 } }),
       line.ask({ type: 'message', message: 1 }),
-      line.ask({ type: 'undo', view: VIEW }),
-      line.ask({ type: 'step', view: VIEW }),
+      line.ask({ type: 'undo', view: TEST_VIEWPORT }),
+      line.ask({ type: 'step', view: TEST_VIEWPORT }),
     ];
     await Promise.all(asked);
     expect(line.answers.map(({ n }) => n)).toEqual([1, 2, 3, 4, 5, 6, 7]);
@@ -107,7 +107,7 @@ describe('over a real channel', () => {
     await open();
     const roles = [];
     for (let now = 0; now < SECOND;) {
-      const frame = await until(SECOND, { stopOnMarks: Mark.role });
+      const frame = await until(SECOND, { stopOnMarks: EventMark.role });
       if (frame.stoppedOn !== 0) roles.push(frame.news[0]!.marks === frame.stoppedOn && leaderIn(frame));
       ({ now } = frame);
     }
@@ -121,8 +121,16 @@ describe('over a real channel', () => {
     expect(await open()).toMatchObject({ epoch: 1, keyframe: true });
     expect(await until(SECOND)).toMatchObject({ epoch: 1, keyframe: false });
     await command('crash', { server: 1 });
-    expect(await line.frame({ type: 'undo', view: VIEW })).toMatchObject({ epoch: 2, keyframe: true, now: SECOND });
-    expect(await line.frame({ type: 'redo', view: VIEW })).toMatchObject({ epoch: 3, keyframe: true, now: SECOND });
+    expect(await line.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
+      epoch: 2,
+      keyframe: true,
+      now: SECOND,
+    });
+    expect(await line.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({
+      epoch: 3,
+      keyframe: true,
+      now: SECOND,
+    });
     expect(await open()).toMatchObject({ epoch: 4, keyframe: true });
   });
 });
@@ -137,11 +145,11 @@ describe('undo and redo', () => {
     const act = crashOf(leader);
     expect(crashed.canUndo).toMatchObject(act);
     await until(2 * SECOND);
-    const undone = await line.frame({ type: 'undo', view: VIEW });
+    const undone = await line.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(undone).toMatchObject({ now: SECOND, canUndo: null, canRedo: act });
     expect(undone.commands).toMatchObject({ keep: 0, added: [] });
     expect(leaderIn(undone)).toBe(leader);
-    const redone = await line.frame({ type: 'redo', view: VIEW });
+    const redone = await line.frame({ type: 'redo', view: TEST_VIEWPORT });
     expect(redone).toMatchObject({ now: SECOND, canUndo: act, canRedo: null });
     expect(redone.servers[leader - 1]).toMatchObject({ status: 'down' });
     expect(redone.events).toBe(crashed.events);
@@ -152,9 +160,9 @@ describe('undo and redo', () => {
     await until(SECOND);
     await command('pause', { server: 1 });
     const before = await until(3 * SECOND);
-    await line.frame({ type: 'undo', view: VIEW });
+    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
     await until(2 * SECOND);
-    await line.frame({ type: 'redo', view: VIEW });
+    await line.frame({ type: 'redo', view: TEST_VIEWPORT });
     const after = await until(3 * SECOND);
     expect(after).toMatchObject({ events: before.events, now: before.now });
     expect(after.messages).toEqual(before.messages);
@@ -163,9 +171,9 @@ describe('undo and redo', () => {
   test('a new act gives up what was undone', async () => {
     await open();
     await command('crash', { server: 1 });
-    await line.frame({ type: 'undo', view: VIEW });
+    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(await command('crash', { server: 2 })).toMatchObject({ canRedo: null });
-    expect(await line.ask({ type: 'redo', view: VIEW })).toMatchObject({ problem: { kind: 'nothingToRedo' } });
+    expect(await line.ask({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ problem: { kind: 'nothingToRedo' } });
   });
 
   test('several acts are undone one after the other', async () => {
@@ -173,11 +181,11 @@ describe('undo and redo', () => {
     await command('crash', { server: 1 });
     await until(SECOND);
     await command('crash', { server: 2 });
-    expect(await line.frame({ type: 'undo', view: VIEW })).toMatchObject({ now: SECOND, canUndo: crashOf(1) });
-    expect(await line.frame({ type: 'undo', view: VIEW })).toMatchObject({ now: 0, canRedo: crashOf(1) });
-    expect(await line.ask({ type: 'undo', view: VIEW })).toMatchObject({ problem: { kind: 'nothingToUndo' } });
-    expect(await line.frame({ type: 'redo', view: VIEW })).toMatchObject({ canRedo: crashOf(2) });
-    expect(await line.frame({ type: 'redo', view: VIEW })).toMatchObject({ now: SECOND, canRedo: null });
+    expect(await line.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ now: SECOND, canUndo: crashOf(1) });
+    expect(await line.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ now: 0, canRedo: crashOf(1) });
+    expect(await line.ask({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ problem: { kind: 'nothingToUndo' } });
+    expect(await line.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ canRedo: crashOf(2) });
+    expect(await line.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ now: SECOND, canRedo: null });
   });
 });
 
@@ -201,7 +209,7 @@ describe('bad input', () => {
 
   test('a time that is none is refused, and one that is too far away is approached', () => {
     let looks = 0;
-    const handle = createHandler(() => 1000 * looks++);
+    const handle = createSimulationService(() => 1000 * looks++);
     const run = defaultRun(1);
     for (const at of [Number.NaN, Infinity, -1, 0.5]) {
       expect(handle({ type: 'open', n: 1, run, at })).toMatchObject({ problem: { kind: 'badRun' } });
@@ -217,19 +225,19 @@ describe('bad input', () => {
     const refused = await command('restart', { server: 1 });
     expect(refused.refusal).toMatchObject({ reason: 'serverIsNotDown' });
     expect(refused.commands).toBeNull();
-    const wrong = await line.ask({ type: 'command', name: 'crash', args: { server: 'one' }, view: VIEW });
+    const wrong = await line.ask({ type: 'command', name: 'crash', args: { server: 'one' }, view: TEST_VIEWPORT });
     expect(wrong).toMatchObject({ type: 'failed', problem: { kind: 'badRequest' } });
     expect((await until(0)).canUndo).toBeNull();
   });
 
   test('before any run is open, and on an exception inside, it answers all the same', () => {
-    const handle = createHandler(() => 0);
-    expect(handle({ type: 'step', n: 1, view: VIEW })).toMatchObject({
+    const handle = createSimulationService(() => 0);
+    expect(handle({ type: 'step', n: 1, view: TEST_VIEWPORT })).toMatchObject({
       type: 'failed',
       problem: { kind: 'badRequest' },
     });
     handle({ type: 'open', n: 2, run: defaultRun(1), at: 0 });
-    const broken = { type: 'timeline', n: 3, query: null } as unknown as Request;
+    const broken = { type: 'timeline', n: 3, query: null } as unknown as SimulationRequest;
     expect(handle(broken)).toMatchObject({ type: 'failed', n: 3, problem: { kind: 'crashed' } });
   });
 
@@ -237,8 +245,9 @@ describe('bad input', () => {
     await open(1);
     await until(SECOND);
     await command('crash', { server: 1 });
-    let answer = await line.ask({ type: 'step', view: VIEW });
-    for (let i = 0; i < 20 && answer.type === 'frame'; i++) answer = await line.ask({ type: 'step', view: VIEW });
+    let answer = await line.ask({ type: 'step', view: TEST_VIEWPORT });
+    for (let i = 0; i < 20 && answer.type === 'frame'; i++)
+      answer = await line.ask({ type: 'step', view: TEST_VIEWPORT });
     expect(answer).toMatchObject({ problem: { kind: 'nothingHappensNext' } });
   });
 });

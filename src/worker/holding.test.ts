@@ -1,27 +1,27 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun, endOf, Mark, type Moment } from '../sim/index.ts';
-import { createDice, type Dice } from '../sim/swarm.ts';
+import { defaultRun, endMoment, EventMark, type Moment } from '../sim/index.ts';
+import { createRandomSource, type RandomSource } from '../sim/swarm.ts';
 import { busyHistory } from '../sim/testing/lives.ts';
-import type { Frame, Target } from './protocol.ts';
-import { type Line, openLine, type Question, VIEW } from './testing/line.ts';
+import type { Frame, SeekTarget } from './protocol.ts';
+import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from './testing/line.ts';
 import { cases } from '../testing/cases.ts';
 
 // While a question waits for its answer, nobody is told what comes of it, however it is asked for.
 
 const SECOND = 1_000_000;
-let line: Line;
-beforeEach(() => (line = openLine()));
+let line: TestClient;
+beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());
 
 const until = (to: number, changes = {}) =>
-  line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: VIEW, ...changes });
-const seek = (to: Target) => line.frame({ type: 'seek', to, view: VIEW });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: VIEW });
-const hold = (at: Moment | null) => line.frame({ type: 'hold', at, view: VIEW });
-const step = () => line.ask({ type: 'step', view: VIEW });
-const marks = (direction: 1 | -1): Question => {
-  const goal = { kind: 'marks', marks: Mark.role } as const;
-  return { type: 'find', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: VIEW };
+  line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
+const seek = (to: SeekTarget) => line.frame({ type: 'seek', to, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+const hold = (at: Moment | null) => line.frame({ type: 'hold', at, view: TEST_VIEWPORT });
+const step = () => line.ask({ type: 'step', view: TEST_VIEWPORT });
+const marks = (direction: 1 | -1): TestRequest => {
+  const goal = { kind: 'marks', marks: EventMark.role } as const;
+  return { type: 'find', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: TEST_VIEWPORT };
 };
 
 /** Three seconds are known, with a crash at one and a half; held after some events, about one second into it. */
@@ -69,7 +69,7 @@ describe('a held run', () => {
     expect(found.search).toEqual({ found: false, over: true });
     expect(stands(found)).toEqual(at);
     expect(await step()).toMatchObject({ type: 'failed', problem: { kind: 'nothingHappensNext' } });
-    const later = await line.frame({ ...marks(1), goal: { kind: 'time' } } as Question);
+    const later = await line.frame({ ...marks(1), goal: { kind: 'time' } } as TestRequest);
     expect(later.search).toMatchObject({ found: false });
     const back = await line.frame(marks(-1));
     expect(back.search).toMatchObject({ found: true });
@@ -109,7 +109,7 @@ describe('a held run', () => {
       { events: 1.5, now: 0 },
       { events: 1, now: Infinity },
     ]) {
-      expect(await line.ask({ type: 'hold', at, view: VIEW })).toMatchObject({
+      expect(await line.ask({ type: 'hold', at, view: TEST_VIEWPORT })).toMatchObject({
         type: 'failed',
         problem: { message: /moment/ },
       });
@@ -127,7 +127,7 @@ describe('what is done before a held moment, or at it', () => {
     const { at } = await held();
     expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, hold: null });
     expect((await until(5 * SECOND)).now).toBe(5 * SECOND);
-    const main = await line.frame({ type: 'branch', change: { op: 'show', branch: 1 }, view: VIEW });
+    const main = await line.frame({ type: 'branch', change: { op: 'show', branch: 1 }, view: TEST_VIEWPORT });
     expect(main).toMatchObject({ ...at, hold: at });
     const { branches } = await hold(null);
     expect(branches).toMatchObject([{ id: 1 }, { id: 2, end: { now: 5 * SECOND } }]);
@@ -141,7 +141,7 @@ describe('what is done before a held moment, or at it', () => {
     await until(5 * SECOND);
     const other = await line.ask({ type: 'compare', with: 1 });
     expect(other).toMatchObject({ comparison: { bEndsAt: at.now } });
-    await line.frame({ type: 'undo', view: VIEW });
+    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(await hold(null)).toMatchObject({ branch: 1, ...at, end: known.end });
   });
 
@@ -154,7 +154,7 @@ describe('what is done before a held moment, or at it', () => {
     const frame = await hold(at);
     expect(frame).toMatchObject({ ...at, branch: 1, hold: at });
     expect(frame.branches).toHaveLength(1);
-    const shown = await line.frame({ type: 'branch', change: { op: 'show', branch: 2 }, view: VIEW });
+    const shown = await line.frame({ type: 'branch', change: { op: 'show', branch: 2 }, view: TEST_VIEWPORT });
     expect(shown).toMatchObject({ ...at, branch: 1 });
     expect((await hold(null)).branches).toHaveLength(2);
   });
@@ -164,9 +164,9 @@ describe('what is done before a held moment, or at it', () => {
     await hold(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
-    await line.frame({ type: 'undo', view: VIEW });
+    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
     await hold(at);
-    expect(stands(await line.frame({ type: 'redo', view: VIEW }))).toEqual(at);
+    expect(stands(await line.frame({ type: 'redo', view: TEST_VIEWPORT }))).toEqual(at);
   });
 });
 
@@ -198,7 +198,7 @@ test('a frame may stop at a moment by itself', async () => {
 
 const KINDS = ['all', 'key', 'faults', 'refused'] as const;
 /** A question about what is known, or the past of it. */
-function oddQuestion(dice: Dice, events: number, now: number): Question {
+function oddQuestion(dice: RandomSource, events: number, now: number): TestRequest {
   const event = dice(events);
   const server = dice(3);
   switch (dice(9)) {
@@ -228,21 +228,40 @@ function oddQuestion(dice: Dice, events: number, now: number): Question {
   }
 }
 
-function oddMove(dice: Dice, events: number, now: number): Question {
+function oddMove(dice: RandomSource, events: number, now: number): TestRequest {
   const budgetMs = 1e9;
   const direction = dice(1) === 0 ? 1 : -1;
   switch (dice(6)) {
     case 0:
-      return { type: 'frame', to: dice(2 * now), budgetMs, stopOnKey: dice(1) === 0, one: dice(1) === 0, view: VIEW };
+      return {
+        type: 'frame',
+        to: dice(2 * now),
+        budgetMs,
+        stopOnKey: dice(1) === 0,
+        one: dice(1) === 0,
+        view: TEST_VIEWPORT,
+      };
     case 1:
-      return { type: dice(1) === 0 ? 'step' : 'stepBack', view: VIEW };
+      return { type: dice(1) === 0 ? 'step' : 'stepBack', view: TEST_VIEWPORT };
     case 2:
-      return { type: 'seek', to: { kind: dice(1) === 0 ? 'before' : 'after', event: dice(events) }, view: VIEW };
+      return {
+        type: 'seek',
+        to: { kind: dice(1) === 0 ? 'before' : 'after', event: dice(events) },
+        view: TEST_VIEWPORT,
+      };
     case 3:
-      return { type: 'seek', to: { kind: 'time', at: dice(now) }, view: VIEW };
+      return { type: 'seek', to: { kind: 'time', at: dice(now) }, view: TEST_VIEWPORT };
     case 4: {
       const goal = [{ kind: 'marks', marks: 1 << dice(12) }, { kind: 'message' }, { kind: 'time' }] as const;
-      return { type: 'find', goal: goal[dice(2)]!, direction, begins: true, until: 2 * now, budgetMs, view: VIEW };
+      return {
+        type: 'find',
+        goal: goal[dice(2)]!,
+        direction,
+        begins: true,
+        until: 2 * now,
+        budgetMs,
+        view: TEST_VIEWPORT,
+      };
     }
     case 5:
       return {
@@ -252,10 +271,10 @@ function oddMove(dice: Dice, events: number, now: number): Question {
         begins: true,
         until: 2 * now,
         budgetMs,
-        view: VIEW,
+        view: TEST_VIEWPORT,
       };
     default:
-      return { type: 'seek', to: { kind: 'end' }, view: VIEW };
+      return { type: 'seek', to: { kind: 'end' }, view: TEST_VIEWPORT };
   }
 }
 
@@ -263,14 +282,14 @@ function oddMove(dice: Dice, events: number, now: number): Question {
 test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
   'whatever is asked, it is not told: life %i',
   async (seed) => {
-    const dice = createDice(seed);
+    const dice = createRandomSource(seed);
     const lived = busyHistory(seed);
     const { run } = lived.end;
-    const { end: known } = await line.frame({ type: 'open', run, at: lived.end.now, known: endOf(lived) });
+    const { end: known } = await line.frame({ type: 'open', run, at: lived.end.now, known: endMoment(lived) });
     const event = 10 + dice(known.events - 20);
     const at = stands(await seek({ kind: 'after', event }));
     await hold(at);
-    const other = openLine();
+    const other = openTestClient();
     await other.frame({ type: 'open', run, at: 0, known: at });
     for (let i = 0; i < 60; i++) {
       const answer = await line.ask(oddMove(dice, known.events, known.now));
@@ -282,7 +301,7 @@ test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
         for (const row of frame.news) expect(row.id).toBeLessThan(at.events);
       } else expect(answer.type).toBe('failed');
       const here = await until(0);
-      await other.frame({ type: 'seek', to: { kind: 'moment', moment: stands(here) }, view: VIEW });
+      await other.frame({ type: 'seek', to: { kind: 'moment', moment: stands(here) }, view: TEST_VIEWPORT });
       const question = oddQuestion(dice, known.events, known.now);
       expect({ question, ...(await line.ask(question)), n: 0 }).toEqual({
         question,

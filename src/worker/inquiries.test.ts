@@ -1,25 +1,25 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { defaultRun } from '../sim/index.ts';
-import { createHandler } from './handler.ts';
-import type { Response } from './protocol.ts';
-import { type Line, openLine, type Question, VIEW } from './testing/line.ts';
+import { createSimulationService } from './handler.ts';
+import type { SimulationResponse } from './protocol.ts';
+import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from './testing/line.ts';
 
 // What is asked about the present and the past of a run. The answers' contents are the simulator's own tests' business.
 
 const SECOND = 1_000_000;
-let line: Line;
-beforeEach(() => (line = openLine()));
+let line: TestClient;
+beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());
 
 const open = (clock: 'auto' | 'manual' = 'auto') =>
   line.frame({ type: 'open', run: { ...defaultRun(1), clock }, at: 0 });
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: VIEW });
+const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const runUntil = (name: string, args = {}, limit = 60 * SECOND, budgetMs = 1e9) =>
-  line.ask({ type: 'runUntil', name, args, begins: true, until: limit, budgetMs, view: VIEW });
-async function ask<Type extends Response['type']>(question: Question & { type: Type }) {
+  line.ask({ type: 'runUntil', name, args, begins: true, until: limit, budgetMs, view: TEST_VIEWPORT });
+async function ask<Type extends SimulationResponse['type']>(question: TestRequest & { type: Type }) {
   const answer = await line.ask(question);
   if (answer.type !== question.type) throw new Error(JSON.stringify(answer));
-  return answer as Extract<Response, { type: Type }>;
+  return answer as Extract<SimulationResponse, { type: Type }>;
 }
 
 describe('inquiries', () => {
@@ -71,8 +71,8 @@ describe('inquiries', () => {
   test('two branches beside each other, nothing for one that is none', async () => {
     await open();
     await until(2 * SECOND);
-    await line.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: VIEW });
-    await line.frame({ type: 'command', name: 'crash', args: { server: 3 }, view: VIEW });
+    await line.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
+    await line.frame({ type: 'command', name: 'crash', args: { server: 3 }, view: TEST_VIEWPORT });
     const { comparison } = await ask({ type: 'compare', with: 1 });
     expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND, partAt: SECOND });
     expect(comparison!.differences).toContainEqual({ what: 'status', servers: [3], a: 'down', b: 'up' });
@@ -81,10 +81,10 @@ describe('inquiries', () => {
 
   test('the dice of the manual clock fall the same way at the same moment', async () => {
     await open('manual');
-    const throwDice = () => line.frame({ type: 'randomChoice', view: VIEW });
+    const throwDice = () => line.frame({ type: 'randomChoice', view: TEST_VIEWPORT });
     const first = await throwDice();
     expect(first.commands?.added).toHaveLength(1);
-    await line.frame({ type: 'undo', view: VIEW });
+    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect((await throwDice()).commands?.added).toEqual(first.commands?.added);
   });
 });
@@ -103,7 +103,7 @@ describe('running until a condition holds', () => {
     await open();
     const first = await runUntil('leaderElected');
     await until(5 * SECOND);
-    await line.frame({ type: 'seek', to: { kind: 'start' }, view: VIEW });
+    await line.frame({ type: 'seek', to: { kind: 'start' }, view: TEST_VIEWPORT });
     const again = await runUntil('leaderElected');
     if (first.type !== 'frame' || again.type !== 'frame') throw new Error(again.type);
     expect(again.frame.events).toBe(first.frame.events);
@@ -118,9 +118,16 @@ describe('running until a condition holds', () => {
   });
 
   test('a rule that is broken for the test is found by its violation, and the chain leads to the step', async () => {
-    const handle = createHandler(() => 0, { unsafe: ['forgetsVote'] });
+    const handle = createSimulationService(() => 0, { unsafe: ['forgetsVote'] });
     handle({ type: 'open', n: 1, run: twoVotes(), at: 0 });
-    const search = { name: 'violation', args: {}, until: 20 * SECOND, begins: true, budgetMs: 1e9, view: VIEW };
+    const search = {
+      name: 'violation',
+      args: {},
+      until: 20 * SECOND,
+      begins: true,
+      budgetMs: 1e9,
+      view: TEST_VIEWPORT,
+    };
     const answer = await handle({ type: 'runUntil', n: 2, ...search });
     if (answer.type !== 'frame') throw new Error(JSON.stringify(answer));
     expect(answer.frame.search).toEqual({ found: true, over: true });
@@ -146,22 +153,22 @@ describe('a rule that is off', () => {
     expect(opened.unsafe).toEqual(['forgetsVote']);
     expect((await until(SECOND)).unsafe).toBeNull();
     const args = { rule: 'forgetsVote', state: 'on' };
-    expect((await line.frame({ type: 'command', name: 'setRule', args, view: VIEW })).unsafe).toEqual([]);
-    await line.frame({ type: 'undo', view: VIEW });
-    const back = await line.frame({ type: 'seek', to: { kind: 'end' }, view: VIEW });
+    expect((await line.frame({ type: 'command', name: 'setRule', args, view: TEST_VIEWPORT })).unsafe).toEqual([]);
+    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    const back = await line.frame({ type: 'seek', to: { kind: 'end' }, view: TEST_VIEWPORT });
     expect(back.unsafe ?? ['forgetsVote']).toEqual(['forgetsVote']);
   });
 
   test('is switched on in a branch with the same acts, at the same time', async () => {
     await line.frame({ type: 'open', run: unsafeRun(), at: 0 });
     const before = await until(SECOND);
-    const replayed = await line.frame({ type: 'replayWith', on: 'forgetsVote', view: VIEW });
+    const replayed = await line.frame({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
     expect(replayed).toMatchObject({ keyframe: true, branch: 2, unsafe: [], violations: [], now: before.now });
     expect(replayed.epoch).toBe(before.epoch + 1);
     expect(replayed.branches).toMatchObject([{ id: 1 }, { id: 2, parent: 1, fork: { events: 3, now: 0 } }]);
-    const again = await line.ask({ type: 'replayWith', on: 'forgetsVote', view: VIEW });
+    const again = await line.ask({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
     expect(again).toMatchObject({ problem: { message: 'It is on throughout, so there is nothing to replay.' } });
-    const unknown = await line.ask({ type: 'replayWith', on: 'gravity' as never, view: VIEW });
+    const unknown = await line.ask({ type: 'replayWith', on: 'gravity' as never, view: TEST_VIEWPORT });
     expect(unknown).toMatchObject({ problem: { message: 'There is no rule or option “gravity” to switch.' } });
   });
 });

@@ -5,101 +5,109 @@
  */
 import { isMutantId } from '../raft/mutants.ts';
 import { renameBranch } from '../sim/branches/change.ts';
-import { compare } from '../sim/branches/compare.ts';
-import { follow } from '../sim/branches/follow.ts';
+import { compareBranches } from '../sim/branches/compare.ts';
+import { openCounterexample } from '../sim/branches/follow.ts';
 import { replayWith } from '../sim/branches/replay-with.ts';
-import { choices, randomChoice } from '../sim/choices/index.ts';
-import { isWayId } from '../sim/clients/ways.ts';
-import { conditionNamed } from '../sim/conditions/index.ts';
+import { listChoices, randomChoice } from '../sim/choices/index.ts';
+import { isReadModeId } from '../sim/clients/ways.ts';
+import { findCondition } from '../sim/conditions/index.ts';
 import { parseCondition } from '../sim/conditions/parse.ts';
-import { explain, knowledge } from '../sim/explain/index.ts';
-import { digest } from '../sim/digest.ts';
-import { firings, ruleCounts } from '../sim/history/firings.ts';
+import { explain, serverKnowledge } from '../sim/explain/index.ts';
+import { stateHash } from '../sim/digest.ts';
+import { listRuleFirings, countRuleFirings } from '../sim/history/firings.ts';
 import type { History } from '../sim/history/history.ts';
 import { eventsFrom } from '../sim/history/past.ts';
-import { describeEvent } from '../sim/history/rows.ts';
+import { describeRecordedEvent } from '../sim/history/rows.ts';
 import type { EventId, EventRow, SimEvent } from '../sim/types.ts';
 import { isOptionId } from '../sim/options.ts';
 import { traceSlice } from '../trace/lines.ts';
-import { command, TOO_MANY } from './acting.ts';
+import { runCommand, TOO_MANY_BRANCHES } from './acting.ts';
 import { eventDetail } from './event-detail.ts';
-import { runUntil, searched } from './finding.ts';
-import { hold } from './holding.ts';
-import { watch } from './watching.ts';
-import type { Inquiry, Response } from './protocol.ts';
+import { runUntilEvent, runSearchSlice } from './finding.ts';
+import { setHold } from './holding.ts';
+import { setConditionWatch } from './watching.ts';
+import type { LazyRequest, SimulationResponse } from './protocol.ts';
 import {
-  type Done,
+  type MoveResult,
   failed,
-  freely,
-  presentOf,
+  withoutHold,
+  currentHistory,
   problem,
   respond,
-  type Showing,
-  turnPage,
-  type Within,
+  type SimulationSession,
+  startNewEpoch,
+  type StartDeadline,
 } from './showing.ts';
 
 /** However many are asked for, an answer stays about as small as a frame. */
 const MOST_ROWS = 24;
 
-export async function answerInquiry(showing: Showing, request: Inquiry, within: Within): Promise<Response> {
-  const history = presentOf(showing);
+export async function answerInquiry(
+  showing: SimulationSession,
+  request: LazyRequest,
+  within: StartDeadline,
+): Promise<SimulationResponse> {
+  const history = currentHistory(showing);
   const { n } = request;
   switch (request.type) {
     case 'explain':
       return { type: 'explain', n, explanation: explain(history, request.question) };
     case 'knowledge':
-      return { type: 'knowledge', n, knowledge: knowledge(history, request.server) };
+      return { type: 'knowledge', n, knowledge: serverKnowledge(history, request.server) };
     case 'choices':
-      return { type: 'choices', n, choices: choices(history.world) };
+      return { type: 'choices', n, choices: listChoices(history.world) };
     case 'rules':
-      return { type: 'rules', n, counts: ruleCounts(history) };
+      return { type: 'rules', n, counts: countRuleFirings(history) };
     case 'firings': {
       const { query } = request;
-      return { type: 'firings', n, rows: firings(history, { ...query, limit: Math.min(query.limit, MOST_ROWS) }) };
+      return {
+        type: 'firings',
+        n,
+        rows: listRuleFirings(history, { ...query, limit: Math.min(query.limit, MOST_ROWS) }),
+      };
     }
     case 'event':
       return { type: 'event', n, detail: eventDetail(history, request.event) };
     case 'compare':
-      return { type: 'compare', n, comparison: compare(showing.branches, request.with) };
+      return { type: 'compare', n, comparison: compareBranches(showing.branches, request.with) };
     case 'randomChoice': {
       const choice = randomChoice(history.world);
       return respond(
         showing,
         request,
-        choice === null ? problem('nothingHappensNext') : freely(showing, () => command(showing, choice)),
+        choice === null ? problem('nothingHappensNext') : withoutHold(showing, () => runCommand(showing, choice)),
       );
     }
     case 'replayWith':
       return respond(
         showing,
         request,
-        freely(showing, () => replay(showing, request.on, within(LONGEST_REPLAY))),
+        withoutHold(showing, () => replay(showing, request.on, within(LONGEST_REPLAY))),
       );
     case 'follow':
       return respond(
         showing,
         request,
-        freely(showing, () => followed(showing, request)),
+        withoutHold(showing, () => followed(showing, request)),
       );
     case 'runUntil': {
       const parsed = parseCondition({ name: request.name, args: request.args });
       if (!parsed.ok) return failed(n, problem('badRequest', parsed.problem).problem);
       const { name, args } = parsed.condition;
-      const condition = conditionNamed(name)!;
+      const condition = findCondition(name)!;
       const search = { until: request.until, exhausted: within(request.budgetMs) };
       const meets = (event: SimEvent) => condition.holds(history.world, event, args);
-      const done = searched(showing, request.begins, () => runUntil(history, search, meets));
+      const done = runSearchSlice(showing, request.begins, () => runUntilEvent(history, search, meets));
       return respond(showing, request, done);
     }
     case 'hold':
-      return respond(showing, request, hold(showing, request.at, within(LONGEST_REPLAY)));
+      return respond(showing, request, setHold(showing, request.at, within(LONGEST_REPLAY)));
     case 'watch':
-      return respond(showing, request, watch(showing, request.condition));
+      return respond(showing, request, setConditionWatch(showing, request.condition));
     case 'digest':
-      return { type: 'digest', n, digest: digest(history.world) };
+      return { type: 'digest', n, digest: stateHash(history.world) };
     case 'record': {
-      const { answerRecord } = await import('./recording.ts');
+      const { exportScenario: answerRecord } = await import('./recording.ts');
       return answerRecord(history, request);
     }
     case 'rows':
@@ -116,25 +124,28 @@ export async function answerInquiry(showing: Showing, request: Inquiry, within: 
 /** Wall milliseconds that living a line again may take; what is not known then is lived when it is looked at. */
 const LONGEST_REPLAY = 4000;
 
-function replay(showing: Showing, id: unknown, exhausted: () => boolean): Done {
-  if (!isMutantId(id) && !isOptionId(id) && !isWayId(id)) {
+function replay(showing: SimulationSession, id: unknown, exhausted: () => boolean): MoveResult {
+  if (!isMutantId(id) && !isOptionId(id) && !isReadModeId(id)) {
     return problem('badRequest', `There is no rule or option “${String(id)}” to switch.`);
   }
   const replayed = replayWith(showing.branches, id, exhausted);
   if (!replayed.ok) {
     return replayed.problem === 'isOn'
       ? problem('badRequest', 'It is on throughout, so there is nothing to replay.')
-      : problem('tooManyBranches', TOO_MANY);
+      : problem('tooManyBranches', TOO_MANY_BRANCHES);
   }
-  turnPage(showing);
+  startNewEpoch(showing);
   return { news: 'key' };
 }
 
-function followed(showing: Showing, { name, commands, end }: Extract<Inquiry, { type: 'follow' }>): Done {
+function followed(
+  showing: SimulationSession,
+  { name, commands, end }: Extract<LazyRequest, { type: 'follow' }>,
+): MoveResult {
   const { branches } = showing;
-  if (!follow(branches, commands, end)) return problem('tooManyBranches', TOO_MANY);
+  if (!openCounterexample(branches, commands, end)) return problem('tooManyBranches', TOO_MANY_BRANCHES);
   renameBranch(branches, branches.shown, name);
-  turnPage(showing);
+  startNewEpoch(showing);
   return { news: 'key' };
 }
 
@@ -148,7 +159,7 @@ function answerRows(
   const rows: EventRow[] = [];
   for (const event of eventsFrom(history, from)) {
     if (rows.length === ROWS_AT_ONCE) return { rows, next: event.id };
-    rows.push(describeEvent(history, event));
+    rows.push(describeRecordedEvent(history, event));
   }
   return { rows, next: null };
 }

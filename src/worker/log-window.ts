@@ -4,15 +4,15 @@
  */
 import { type Entry, lastIndex, type Log } from '../raft/index.ts';
 import { sameEntry } from '../raft/log.ts';
-import { heldAt, type World } from '../sim/index.ts';
+import { entryHeldAt, type World } from '../sim/index.ts';
 import { logCell } from '../sim/log-cell.ts';
-import type { LogCell, LogWindow, ViewPort } from './protocol.ts';
+import type { LogCell, LogWindow, FrameViewport } from './protocol.ts';
 
 /** `logs` by server id, slot 0 unused. */
 export function logWindow(
   logs: readonly (Log | undefined)[],
   world: World,
-  port: ViewPort,
+  port: FrameViewport,
   revision: number,
 ): LogWindow {
   const longest = Math.max(0, ...logs.map((log) => (log ? lastIndex(log) : 0)));
@@ -28,7 +28,7 @@ export function logWindow(
   const rows = logs.map((log) => {
     const row = new Int16Array(last - first + 1).fill(-1);
     for (let index = first; log && index <= Math.min(last, lastIndex(log)); index++) {
-      const entry = heldAt(world, log, index);
+      const entry = entryHeldAt(world, log, index);
       if (entry === undefined) continue;
       let place = places.get(entry);
       if (place === undefined) {

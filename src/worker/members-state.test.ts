@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { advance, createHistory, defaultRun, issue, newestLeader, stepEvent } from '../sim/index.ts';
-import { membersParts, membersState, membersTold } from './members-state.ts';
+import { advance, createHistory, defaultRun, issueCommand, newestLeader, stepEvent } from '../sim/index.ts';
+import { membershipDependencies, membershipState, displayedConfiguration } from './members-state.ts';
 
 /** A cluster of three that somebody leads, and the steps that a change of its members goes through. */
 function stepsOf(voters: readonly number[]): readonly string[] {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
-  issue(history, 'changeMembers', { voters, learners: [], leader: newestLeader(history.world)!.id });
+  issueCommand(history, 'changeMembers', { voters, learners: [], leader: newestLeader(history.world)!.id });
   const steps: string[] = [];
   for (let event = 0; event < 400; event++) {
-    const { step } = membersState(history.world);
+    const { step } = membershipState(history.world);
     const told = step === null ? 'none' : `${step.now}${step.isJoint ? ', joint' : ''}`;
     if (told !== steps.at(-1)) steps.push(told);
     stepEvent(history);
@@ -28,9 +28,9 @@ test('MC-1: one member more is a single step', () => {
 test('while nobody changes the members there is nothing new to tell of them', () => {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
-  const parts = membersParts(history.world);
+  const parts = membershipDependencies(history.world);
   advance(history, 1_200_000);
-  const later = membersParts(history.world);
+  const later = membershipDependencies(history.world);
   expect(later.every((part, i) => part === parts[i])).toBe(true);
 });
 
@@ -38,12 +38,12 @@ test('with a rule off, whoever newer members count is not called a stranger (Fig
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
   const first = newestLeader(history.world)!;
-  issue(history, 'setRule', { rule: 'switchesDirectly', state: 'off' });
-  issue(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: first.id });
-  while (membersState(history.world).now.voters.length < 5) stepEvent(history);
+  issueCommand(history, 'setRule', { rule: 'switchesDirectly', state: 'off' });
+  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: first.id });
+  while (membershipState(history.world).now.voters.length < 5) stepEvent(history);
   // Nobody has heard of it yet, and the others elect a leader of their own.
-  issue(history, 'partition', { sides: [[first.id, 4, 5]] });
+  issueCommand(history, 'partition', { sides: [[first.id, 4, 5]] });
   while (newestLeader(history.world)!.id === first.id) stepEvent(history);
-  expect(membersState(history.world).now.voters).toEqual([1, 2, 3]);
-  expect(membersTold(history.world).voters).toEqual([1, 2, 3, 4, 5]);
+  expect(membershipState(history.world).now.voters).toEqual([1, 2, 3]);
+  expect(displayedConfiguration(history.world).voters).toEqual([1, 2, 3, 4, 5]);
 });

@@ -7,35 +7,35 @@ import {
   isJoint,
   latestConfiguration,
 } from '../raft/configuration.ts';
-import { sameMembers } from '../raft/log.ts';
-import { waitsFor } from '../raft/membership.ts';
+import { sameConfiguration } from '../raft/log.ts';
+import { changeBlockerOf } from '../raft/membership.ts';
 import { extrasIn } from '../raft/state.ts';
 import type { Configuration, Index, LeaderExtras, Server, ServerId } from '../raft/types.ts';
-import { configurationNow, newestLeader, standingIn, type World } from '../sim/index.ts';
+import { currentConfiguration, newestLeader, memberStatusIn, type World } from '../sim/index.ts';
 
-export interface MembersState {
+export interface MembershipState {
   /** Whom the leader of the newest term goes by. */
   readonly now: Configuration;
   /** By server id, slot 0 unused: which of `known` the server goes by. That they differ is the whole difficulty. */
   readonly goesBy: readonly number[];
-  readonly known: readonly KnownMembers[];
+  readonly known: readonly KnownConfiguration[];
   /** What the leader has been asked for and is not through with; null for nothing. */
-  readonly change: ChangeState | null;
+  readonly change: MembershipChangeState | null;
   /** How far the change under way is; null while the members stay as they are. */
-  readonly step: ChangeStep | null;
+  readonly step: MembershipChangeStep | null;
 }
-export interface ChangeStep {
+export interface MembershipChangeStep {
   /** Who decides: one group, or old and new members, each with a majority of its own. */
   readonly now: 'old' | 'both' | 'new';
   /** JC-1: it leads, or has led, through the time of both. */
   readonly isJoint: boolean;
 }
-export interface KnownMembers {
+export interface KnownConfiguration {
   /** The first that says so, of all that servers go by: an entry, or where a snapshot ends; 0 for what the run began with. */
   readonly index: Index;
   readonly configuration: Configuration;
 }
-export interface ChangeState {
+export interface MembershipChangeState {
   readonly leader: ServerId;
   /** One after the other. */
   readonly wanted: readonly Configuration[];
@@ -45,18 +45,18 @@ export interface ChangeState {
   readonly waitsFor: 'MC-4' | 'MC-5' | 'MC-7' | 'LT-1' | null;
 }
 
-export function membersState(world: World): MembersState {
+export function membershipState(world: World): MembershipState {
   const { nodes, options } = world;
-  const known: KnownMembers[] = [];
+  const known: KnownConfiguration[] = [];
   const goesBy = nodes.map(({ server }) => {
     const configuration = configurationOf(server, options);
     const index = inForceSince(server, options);
-    const place = known.findIndex((one) => sameMembers(one.configuration, configuration));
+    const place = known.findIndex((one) => sameConfiguration(one.configuration, configuration));
     if (place < 0) return known.push({ index, configuration }) - 1;
     if (index < known[place]!.index) known[place] = { index, configuration };
     return place;
   });
-  const now = configurationNow(world);
+  const now = currentConfiguration(world);
   return { now, goesBy: [-1, ...goesBy], known, change: changeState(world), step: changeStep(world) };
 }
 
@@ -67,7 +67,7 @@ function askedIn(world: World): { readonly server: Server; readonly extras: Lead
   return role?.name === 'leader' ? { server: server!, extras: extrasIn(role) } : null;
 }
 
-function changeStep(world: World): ChangeStep | null {
+function changeStep(world: World): MembershipChangeStep | null {
   const { options } = world;
   const asked = askedIn(world);
   if (asked === null) return null;
@@ -80,18 +80,18 @@ function changeStep(world: World): ChangeStep | null {
     return { now: 'new', isJoint: isJoint(configurationAt(log, since - 1, options)) };
   }
   // With `membersAtApply` it is in the log, and not yet in force.
-  if (!sameMembers(now, latest)) return { now: 'old', isJoint: isJoint(latest) };
+  if (!sameConfiguration(now, latest)) return { now: 'old', isJoint: isJoint(latest) };
   const [wanted] = extras.changes;
   return wanted === undefined ? null : { now: 'old', isJoint: options.rules.needsBoth(now.voters, wanted.voters) };
 }
 
-function changeState(world: World): ChangeState | null {
+function changeState(world: World): MembershipChangeState | null {
   const asked = askedIn(world);
   if (asked === null || asked.extras.changes.length === 0) return null;
   const { server, extras } = asked;
   const { changes, catchUp } = extras;
   const behind = catchUp !== null && !catchUp.isLevel;
-  const rule = waitsFor(server, world.options);
+  const rule = changeBlockerOf(server, world.options);
   return {
     leader: server.id,
     wanted: changes,
@@ -104,20 +104,20 @@ function changeState(world: World): ChangeState | null {
  * Who counts as a member. Where a rule is off, servers may go by newer members than the newest leader does, and may elect a
  * leader of their own: nobody can say then that they are none (Figure 10).
  */
-export function membersTold(world: World): Configuration {
+export function displayedConfiguration(world: World): Configuration {
   const { nodes, options, unsafe } = world;
-  const now = configurationNow(world);
+  const now = currentConfiguration(world);
   const leader = newestLeader(world);
   if (unsafe.length === 0 || leader === null) return now;
   const since = inForceSince(leader.server, options);
   const newer = nodes.filter(({ server }) => inForceSince(server, options) > since);
   const others = new Set(newer.flatMap(({ server }) => configurationOf(server, options).voters));
-  return { ...now, voters: [...now.voters, ...[...others].filter((id) => standingIn(now, id) === 'none')] };
+  return { ...now, voters: [...now.voters, ...[...others].filter((id) => memberStatusIn(now, id) === 'none')] };
 }
 
 /** What it is made from: while all of it is the same, there is nothing new to tell. */
-export const membersParts = (world: World): readonly unknown[] => [
-  ...listsOf(configurationNow(world)),
+export const membershipDependencies = (world: World): readonly unknown[] => [
+  ...listsOf(currentConfiguration(world)),
   ...world.nodes.flatMap(({ server }) => [
     inForceSince(server, world.options),
     ...listsOf(configurationOf(server, world.options)),
@@ -134,6 +134,6 @@ function changeParts(world: World): readonly unknown[] {
   const { server, extras } = asked;
   const { changes, catchUp } = extras;
   const latest = changeIndexOf(server.persistent.log);
-  const rule = changes.length > 0 && waitsFor(server, world.options);
+  const rule = changes.length > 0 && changeBlockerOf(server, world.options);
   return [server.id, changes, catchUp, rule, latest, latest > server.volatile.commitIndex];
 }

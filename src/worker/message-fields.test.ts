@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo, createWorld, defaultRun, messagesInFlight, type World } from '../sim/index.ts';
+import { executeCommand, advanceTo, createWorld, defaultRun, messagesInFlight, type World } from '../sim/index.ts';
 import { messageFields } from './message-fields.ts';
 
 const way = { id: 1, from: 1, to: 2, sentAt: 0, deliverAt: 9, sentBy: 0, fate: 'arrive', duplicateOf: 0 } as const;
@@ -17,7 +17,7 @@ function seen(): Map<string, Record<string, unknown>> {
   };
   for (let at = 0; at < 2_000_000; at += 2_000) {
     advanceTo(world, at);
-    if (at % 500_000 === 0) act(world, 'write', { op: 'set', key: 'x', value: '4', target: 0 });
+    if (at % 500_000 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: '4', target: 0 });
     look(world);
   }
   return told;

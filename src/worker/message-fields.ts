@@ -1,8 +1,8 @@
 /** What a message in flight says, for the reader who opens it: too much to travel with every frame. */
 import type { Entry } from '../raft/index.ts';
 import { serialOf } from '../raft/sessions.ts';
-import { wayOf } from '../sim/clients/ways.ts';
-import { commandText, configurationText, entryText, type Envelope } from '../sim/index.ts';
+import { readModeOf } from '../sim/clients/ways.ts';
+import { clientCommandText, configurationText, entryText, type Envelope } from '../sim/index.ts';
 import type { MessageField } from './protocol.ts';
 
 /** Of a long AppendEntries so many entries are told; the page says how many more there are. */
@@ -73,8 +73,8 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
       return Object.entries({ term: body.term });
     case 'ClientRequest': {
       const { command, way = 'log', seen } = body;
-      const label = command['op'] === 'get' ? wayOf(way).label : undefined;
-      return given({ command: commandText(command), way: label, seen, ...serialOf(command) });
+      const label = command['op'] === 'get' ? readModeOf(way).label : undefined;
+      return given({ command: clientCommandText(command), way: label, seen, ...serialOf(command) });
     }
     case 'ClientAnswer':
       return given({ ...body.answer, result: body.result || undefined, remark: REMARKS[body.remark ?? ''] });

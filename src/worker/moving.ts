@@ -1,83 +1,83 @@
 /** Moves the present of the branch that is shown: on, back, to a moment. What lies ahead of it stays known. */
 import {
-  endOf,
+  endMoment,
   type EventId,
-  eventNumbered,
+  eventById,
   type History,
   type Moment,
   momentAfter,
   momentBefore,
-  momentOf,
+  currentMoment,
   seek,
   seekTime,
   stepBack,
   stepEvent,
-  truncate,
+  truncateHistory,
 } from '../sim/index.ts';
-import type { Target } from './protocol.ts';
-import { type Done, presentOf, problem, type Showing, turn } from './showing.ts';
-import { travel, type Travel } from './travel.ts';
-import { verdictOf } from './verdict.ts';
+import type { SeekTarget } from './protocol.ts';
+import { type MoveResult, currentHistory, problem, type SimulationSession, requestKeyframe } from './showing.ts';
+import { advanceUntilStop, type StopConditions } from './travel.ts';
+import { currentVerdict } from './verdict.ts';
 
-export function moveOn(showing: Showing, travelling: Travel): Done {
-  const history = presentOf(showing);
+export function advanceSession(showing: SimulationSession, travelling: StopConditions): MoveResult {
+  const history = currentHistory(showing);
   const { events } = history.world;
   const known = history.end.events;
-  travel(history, travelling);
+  advanceUntilStop(history, travelling);
   // Answers are checked together, afterwards. What came after the first wrong one is taken back before anybody sees it.
-  const verdict = verdictOf(showing);
+  const verdict = currentVerdict(showing);
   if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= events) {
     const wrong = momentAfter(history, verdict.conflict.event);
-    if (wrong.events > known) truncate(history, wrong);
+    if (wrong.events > known) truncateHistory(history, wrong);
     else seek(history, wrong);
   }
   const { stopOnMarks = 0 } = travelling;
-  const last = stopOnMarks !== 0 && history.world.events > events && eventNumbered(history, history.world.events - 1);
+  const last = stopOnMarks !== 0 && history.world.events > events && eventById(history, history.world.events - 1);
   return { news: 'key', stoppedOn: last && (last.marks & stopOnMarks) !== 0 ? last.marks : 0 };
 }
 
-export function moveByOne(showing: Showing): Done {
-  return stepEvent(presentOf(showing)) === null ? problem('nothingHappensNext') : { news: 'all' };
+export function stepSession(showing: SimulationSession): MoveResult {
+  return stepEvent(currentHistory(showing)) === null ? problem('nothingHappensNext') : { news: 'all' };
 }
 
-export function moveBackByOne(showing: Showing): Done {
-  if (!stepBack(presentOf(showing))) return problem('nothingBefore');
-  turn(showing);
+export function stepSessionBack(showing: SimulationSession): MoveResult {
+  if (!stepBack(currentHistory(showing))) return problem('nothingBefore');
+  requestKeyframe(showing);
   return { news: 'all' };
 }
 
-export function moveTo(showing: Showing, to: Target): Done {
-  const history = presentOf(showing);
+export function seekSession(showing: SimulationSession, to: SeekTarget): MoveResult {
+  const history = currentHistory(showing);
   const wrong = problemOf(history, to);
   if (wrong !== '') return problem('badRequest', wrong);
-  const before = momentOf(history);
+  const before = currentMoment(history);
   if (to.kind === 'time') seekTime(history, to.at);
   else seek(history, momentOfTarget(history, to));
-  const now = momentOf(history);
-  if (now.events !== before.events || now.now < before.now) turn(showing);
+  const now = currentMoment(history);
+  if (now.events !== before.events || now.now < before.now) requestKeyframe(showing);
   // Who drags through time does not hear each event that passes by.
   return { news: to.kind === 'time' ? 'key' : 'all' };
 }
 
-function momentOfTarget(history: History, to: Exclude<Target, { kind: 'time' }>): Moment {
+function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time' }>): Moment {
   switch (to.kind) {
     case 'before':
       return momentBefore(history, to.event);
     case 'after':
       return momentAfter(history, to.event);
     case 'moment':
-      return clamped(to.moment, endOf(history));
+      return clamped(to.moment, endMoment(history));
     case 'start':
       return { events: 0, now: 0 };
     case 'end':
-      return endOf(history);
+      return endMoment(history);
   }
 }
 
 /** A branch may have become shorter since the moment was marked. */
 const clamped = (moment: Moment, end: Moment): Moment => (moment.events > end.events ? end : moment);
 
-function problemOf(history: History, to: Target): string {
+function problemOf(history: History, to: SeekTarget): string {
   if (to.kind === 'time') return isTime(to.at) ? '' : NO_TIME;
   if (to.kind === 'moment') return isTime(to.moment.now) && isTime(to.moment.events) ? '' : NO_TIME;
   if (to.kind === 'before' || to.kind === 'after') return isKnown(history, to.event) ? '' : noEvent(history);
@@ -85,7 +85,7 @@ function problemOf(history: History, to: Target): string {
 }
 
 const isTime = (time: number) => Number.isSafeInteger(time) && time >= 0;
-const isKnown = (history: History, event: EventId) => isTime(event) && event < endOf(history).events;
+const isKnown = (history: History, event: EventId) => isTime(event) && event < endMoment(history).events;
 const NO_TIME = 'A time must be a whole number of microseconds, 0 or more.';
 const noEvent = (history: History) =>
-  `There is no such event. The last one known is number ${endOf(history).events - 1}.`;
+  `There is no such event. The last one known is number ${endMoment(history).events - 1}.`;

@@ -1,9 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { plain } from '../narration/parts.ts';
-import { sentencesOf, spoken } from '../narration/sentence.ts';
+import { plainText } from '../narration/parts.ts';
+import { sentencesOf, spokenSentence } from '../narration/sentence.ts';
 import { headlineOf } from '../narration/headline.ts';
-import { act, createWorld, defaultRun, forkWorld, rowOf, takeEvent, type World } from '../sim/index.ts';
-import { viewOf } from './testing/view.ts';
+import {
+  executeCommand,
+  createWorld,
+  defaultRun,
+  forkWorld,
+  describeEvent,
+  takeEvent,
+  type World,
+} from '../sim/index.ts';
+import { pageViewOf } from './testing/view.ts';
 
 // What narration says of what this room tells, in real runs with faults of all kinds: what the headline claims must be so, in
 // what is true now and in what follows.
@@ -22,7 +30,7 @@ function disturb(world: World, roll: (below: number) => number): void {
   const some = () => 1 + roll(size);
   const other = (id: number) => 1 + ((id - 1 + 1 + roll(Math.max(1, size - 1))) % size);
   const a = some();
-  const acts: [string, Parameters<typeof act>[2]][] = [
+  const acts: [string, Parameters<typeof executeCommand>[2]][] = [
     ['crash', { server: a }],
     ['crash', { server: a }],
     ['restart', { server: a }],
@@ -37,7 +45,7 @@ function disturb(world: World, roll: (below: number) => number): void {
     ['healAll', {}],
     ['write', { op: 'set', key: 'x', value: '1', target: 0 }],
   ];
-  act(world, ...acts[roll(acts.length)]!);
+  executeCommand(world, ...acts[roll(acts.length)]!);
 }
 
 const won = (world: World): Set<number> => {
@@ -73,7 +81,7 @@ describe.each([1, 2, 3, 4, 5, 7])('with %i servers', (size) => {
       for (const { id, server } of world.nodes)
         if (server.volatile.role.name === 'leader') led.set(server.persistent.currentTerm, id);
 
-      const { text, support } = headlineOf(viewOf(world));
+      const { text, support } = headlineOf(pageViewOf(world));
       const before = won(world);
       const number = Number(/term (\d+)/.exec(text)?.[1] ?? -1);
       if (text.startsWith('Nobody won')) expect(led.has(number), text).toBe(false);
@@ -100,10 +108,10 @@ test('every event of a disturbed run can be told in short plain sentences', () =
   const roll = dice(9);
   const told = new Set<string>();
   for (let i = 0; i < 4000; i++) {
-    const event = roll(8) === 0 ? act(world, ...randomCommand(roll)) : takeEvent(world);
+    const event = roll(8) === 0 ? executeCommand(world, ...randomCommand(roll)) : takeEvent(world);
     if (event === null) continue;
-    for (const sentence of sentencesOf(rowOf(event))) {
-      const text = plain(spoken(sentence));
+    for (const sentence of sentencesOf(describeEvent(event))) {
+      const text = plainText(spokenSentence(sentence));
       told.add(text.replace(/\d+/g, '#'));
       for (const one of text.split(/(?<=\.) /)) expect(one.split(' ').length, one).toBeLessThanOrEqual(22);
       expect(text).not.toMatch(/undefined|NaN|S0|!|Infinity/);
@@ -112,10 +120,10 @@ test('every event of a disturbed run can be told in short plain sentences', () =
   expect(told.size).toBeGreaterThan(40);
 });
 
-function randomCommand(roll: (below: number) => number): [string, Parameters<typeof act>[2]] {
+function randomCommand(roll: (below: number) => number): [string, Parameters<typeof executeCommand>[2]] {
   const server = 1 + roll(5);
   const message = 1 + roll(3000);
-  const all: [string, Parameters<typeof act>[2]][] = [
+  const all: [string, Parameters<typeof executeCommand>[2]][] = [
     ['crash', { server }],
     ['restart', { server }],
     ['pause', { server }],

@@ -1,11 +1,11 @@
 /** The network as the page sees it: which links are cut, whether that makes a partition, and what servers and clients follow. */
-import { linkOf, sidesOf, switchesOf, type World } from '../sim/index.ts';
+import { linkIndex, partitionSides, optionValuesOf, type World } from '../sim/index.ts';
 import type { ServerId } from '../raft/index.ts';
 import type { NetworkState } from './protocol.ts';
 
 export function networkState(world: World, revision: number): NetworkState {
   const ids = world.nodes.map(({ id }) => id);
-  const isCut = (from: ServerId, to: ServerId) => world.cut[linkOf(world, from, to)] === 1;
+  const isCut = (from: ServerId, to: ServerId) => world.cut[linkIndex(world, from, to)] === 1;
   const cuts = ids.flatMap((from) =>
     ids.filter((to) => to !== from && isCut(from, to)).map((to) => [from, to] as const),
   );
@@ -16,9 +16,9 @@ export function networkState(world: World, revision: number): NetworkState {
   return {
     revision,
     cuts,
-    sides: sidesOf(world),
+    sides: partitionSides(world),
     dials: world.dials,
-    options: switchesOf(world),
+    options: optionValuesOf(world),
     poor: world.poorLinks,
     reads: world.clients.reads,
     clients,
@@ -26,7 +26,7 @@ export function networkState(world: World, revision: number): NetworkState {
 }
 
 /** What it is made from: two worlds that agree in all of it have the same. */
-export function networkParts({ dials, options, cut, poorLinks, clients }: World): readonly unknown[] {
+export function networkDependencies({ dials, options, cut, poorLinks, clients }: World): readonly unknown[] {
   const parts = [dials, options, poorLinks, clients.reads, ...cut];
   return [...parts, ...clients.all.flatMap((client) => [client.cutFrom, client.dials])];
 }

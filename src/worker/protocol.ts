@@ -6,48 +6,54 @@
 import type { LogCell } from '../sim/log-cell.ts';
 import type { MutantId } from '../raft/mutants.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../raft/types.ts';
-import type { Bar, ClientVerdict, Finding, OrderEnd, SixWays } from '../sim/answers/types.ts';
+import type {
+  OperationBar,
+  ClientVerdict,
+  LinearizabilityResult,
+  LinearizationTail,
+  ReadModeComparison,
+} from '../sim/answers/types.ts';
 import type {
   BranchId,
   BranchInfo,
-  Choice,
-  ClientKnows,
-  Comparison,
+  NextEventChoice,
+  ClientStatus,
+  BranchComparison,
   Explanation,
-  KeptBranches,
-  Knowledge,
+  StoredBranches,
+  ServerKnowledge,
   Moment,
   RuleCount,
-  Standing,
-  Timeline,
+  MemberStatus,
+  TimelineData,
   Undoable,
-  WayId,
+  ReadModeId,
 } from '../sim/index.ts';
-import type { MembersState } from './members-state.ts';
-import type { Remark } from '../sim/machine.ts';
-import type { ServingState } from './serving-state.ts';
-import type { About } from '../scenarios/about.ts';
-import type { Performance, TextProblem } from '../scenarios/index.ts';
+import type { MembershipState } from './members-state.ts';
+import type { ResultRemark } from '../sim/machine.ts';
+import type { ReadsAndSessionsState } from './serving-state.ts';
+import type { ScenarioMetadata } from '../scenarios/about.ts';
+import type { ScenarioResult, TextProblem } from '../scenarios/index.ts';
 import type {
-  Dials,
-  Switches,
+  Settings,
+  OptionValues,
   EventId,
   EventRow,
   MessageId,
   MessageKind,
   Micros,
-  PoorLink,
-  Refusal,
+  DegradedLink,
+  CommandRejection,
   Run,
   RunCommand,
   Violation,
 } from '../sim/types.ts';
 
-export type { ChangeState, KnownMembers, MembersState } from './members-state.ts';
+export type { MembershipChangeState, KnownConfiguration, MembershipState } from './members-state.ts';
 export type * from './requests.ts';
-export { isInquiry, isRehearsal } from './requests.ts';
+export { isLazyRequest, isScenarioRequest } from './requests.ts';
 
-export type Response =
+export type SimulationResponse =
   | { readonly type: 'frame'; readonly n: number; readonly frame: Frame }
   | {
       readonly type: 'events';
@@ -56,28 +62,28 @@ export type Response =
       readonly matching: number;
       readonly total: number;
     }
-  | { readonly type: 'timeline'; readonly n: number; readonly timeline: Timeline }
+  | { readonly type: 'timeline'; readonly n: number; readonly timeline: TimelineData }
   | { readonly type: 'message'; readonly n: number; readonly fields: readonly MessageField[] | null }
   | { readonly type: 'row'; readonly n: number; readonly row: EventRow | null }
   | { readonly type: 'event'; readonly n: number; readonly detail: EventDetail | null }
   | { readonly type: 'explain'; readonly n: number; readonly explanation: Explanation }
   | { readonly type: 'rules'; readonly n: number; readonly counts: readonly RuleCount[] }
   | { readonly type: 'firings'; readonly n: number; readonly rows: readonly EventRow[] }
-  | { readonly type: 'choices'; readonly n: number; readonly choices: readonly Choice[] }
-  | { readonly type: 'knowledge'; readonly n: number; readonly knowledge: Knowledge }
-  | { readonly type: 'compare'; readonly n: number; readonly comparison: Comparison | null }
-  | { readonly type: 'kept'; readonly n: number; readonly branches: KeptBranches }
+  | { readonly type: 'choices'; readonly n: number; readonly choices: readonly NextEventChoice[] }
+  | { readonly type: 'knowledge'; readonly n: number; readonly knowledge: ServerKnowledge }
+  | { readonly type: 'compare'; readonly n: number; readonly comparison: BranchComparison | null }
+  | { readonly type: 'kept'; readonly n: number; readonly branches: StoredBranches }
   /** In the order of the text; none: it is a scenario. What cannot be read is not played either. */
   | { readonly type: 'checked'; readonly n: number; readonly problems: readonly TextProblem[] }
   | ({
       readonly type: 'performed';
       readonly n: number;
-      readonly performance: Performance;
+      readonly performance: ScenarioResult;
       /** Its failures at their places in the text. */
       readonly unmet: readonly TextProblem[];
-    } & About)
+    } & ScenarioMetadata)
   | { readonly type: 'recorded'; readonly n: number; readonly text: string }
-  | { readonly type: 'preview'; readonly n: number; readonly preview: Preview }
+  | { readonly type: 'preview'; readonly n: number; readonly preview: ScenarioPreview }
   /** `next`: the line to go on from; null after the last. */
   | { readonly type: 'trace'; readonly n: number; readonly lines: string; readonly next: number | null }
   | { readonly type: 'digest'; readonly n: number; readonly digest: number }
@@ -85,19 +91,19 @@ export type Response =
   | { readonly type: 'rows'; readonly n: number; readonly rows: readonly EventRow[]; readonly next: EventId | null }
   | { readonly type: 'verdict'; readonly n: number; readonly verdict: Frame['verdict'] }
   /** Null: too many to draw. */
-  | { readonly type: 'bars'; readonly n: number; readonly bars: readonly Bar[] | null }
-  | { readonly type: 'order'; readonly n: number; readonly order: OrderEnd }
-  | { readonly type: 'finding'; readonly n: number; readonly finding: Finding }
+  | { readonly type: 'bars'; readonly n: number; readonly bars: readonly OperationBar[] | null }
+  | { readonly type: 'order'; readonly n: number; readonly order: LinearizationTail }
+  | { readonly type: 'finding'; readonly n: number; readonly finding: LinearizabilityResult }
   /** Null: it would take too long. */
-  | { readonly type: 'sixWays'; readonly n: number; readonly compared: SixWays | null }
+  | { readonly type: 'sixWays'; readonly n: number; readonly compared: ReadModeComparison | null }
   | { readonly type: 'historyFile'; readonly n: number; readonly text: string }
-  | { readonly type: 'failed'; readonly n: number; readonly problem: Problem };
+  | { readonly type: 'failed'; readonly n: number; readonly problem: SimulationProblem };
 
 /** The end of a scenario, as a picture needs it; `end` is the time up to which its timeline reaches. */
-export interface Preview {
+export interface ScenarioPreview {
   readonly size: number;
   readonly end: Micros;
-  readonly timeline: Timeline;
+  readonly timeline: TimelineData;
   readonly logs: LogWindow;
   readonly servers: readonly ServerState[];
 }
@@ -120,7 +126,7 @@ export interface EventDetail {
 export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];
 
 /** A request that could not be carried out; the words are made on the page. */
-export interface Problem {
+export interface SimulationProblem {
   readonly kind:
     | 'badRun'
     | 'badRequest'
@@ -174,12 +180,12 @@ export interface Frame {
   /** By server, all of them: [setAt, deadline] of the election timer, NaN when none runs; frozen ones move with `now`. */
   readonly timers: Float64Array;
   /** In flight. */
-  readonly messages: readonly MessageState[];
+  readonly messages: readonly MessageInFlight[];
   readonly messagesLeftOut: number;
   readonly network: NetworkState | null;
-  readonly members: MembersState | null;
+  readonly members: MembershipState | null;
   readonly logs: LogWindow | null;
-  readonly clients: readonly ClientOperation[] | null;
+  readonly clients: readonly ClientOperationState[] | null;
   readonly violations: readonly Violation[] | null;
   /** On the clients' answers so far; null = unchanged. */
   readonly verdict: ClientVerdict | null;
@@ -196,13 +202,13 @@ export interface Frame {
   /** Marks of the event at which `stopOnMarks` stopped; else 0. */
   readonly stoppedOn: number;
   /** A command of this request that was refused. */
-  readonly refusal: Refusal | null;
+  readonly refusal: CommandRejection | null;
   /** What undo would take back, and redo have again. */
   readonly canUndo: Undoable | null;
   readonly canRedo: Undoable | null;
 }
 
-export interface ServerState extends ServingState {
+export interface ServerState extends ReadsAndSessionsState {
   readonly id: ServerId;
   readonly revision: number;
   readonly status: 'up' | 'down' | 'paused';
@@ -210,7 +216,7 @@ export interface ServerState extends ServingState {
   readonly since: Micros;
   readonly role: RoleName;
   /** Its place in the cluster, as the newest leader has it; absent for a voter. */
-  readonly standing?: Exclude<Standing, 'voter'>;
+  readonly standing?: Exclude<MemberStatus, 'voter'>;
   readonly currentTerm: Term;
   readonly votedFor: ServerId;
   readonly leaderId: ServerId;
@@ -232,7 +238,7 @@ export interface ServerState extends ServingState {
   /** LT-1: to whom this leader is handing over; absent while it does not. */
   readonly transferee?: ServerId;
   /** SN-5: the snapshots that this leader sends, with the part that is on its way; absent for none. */
-  readonly sending?: readonly SendingState[];
+  readonly sending?: readonly SnapshotTransferState[];
   /** What this follower has so far of a snapshot of all up to `last`, in characters; absent for nothing. */
   readonly receiving?: { readonly last: Index; readonly size: number };
   /** CQ-3: this follower heard its leader within the shortest election timeout; absent where it did not, or no option asks. */
@@ -257,7 +263,7 @@ export interface SnapshotState {
   /** How many keys the store had then. */
   readonly keys: number;
 }
-export interface SendingState {
+export interface SnapshotTransferState {
   readonly to: ServerId;
   /** It covers all entries up to here. */
   readonly last: Index;
@@ -290,13 +296,13 @@ export interface NetworkState {
   readonly cuts: readonly (readonly [ServerId, ServerId])[];
   /** Connected sides when the cuts form a partition (two or more groups with no link between), else empty. */
   readonly sides: readonly (readonly ServerId[])[];
-  readonly dials: Dials;
+  readonly dials: Settings;
   /** What is on beyond Figure 2. */
-  readonly options: Switches;
+  readonly options: OptionValues;
   /** Directions that are flaky or slow. */
-  readonly poor: readonly PoorLink[];
+  readonly poor: readonly DegradedLink[];
   /** How clients read unless they are told another way. */
-  readonly reads: WayId;
+  readonly reads: ReadModeId;
   /** Client i at position i - 1: all that have been there so far. The first `dials.clients` are at work. */
   readonly clients: readonly ClientSettings[];
 }
@@ -304,10 +310,10 @@ export interface NetworkState {
 /** What sets one client apart; each is absent where nothing does. */
 export interface ClientSettings {
   readonly cutFrom?: readonly ServerId[];
-  readonly dials?: Partial<Dials>;
+  readonly dials?: Partial<Settings>;
 }
 
-export interface ClientOperation extends ClientKnows {
+export interface ClientOperationState extends ClientStatus {
   readonly client: number;
   readonly request: number;
   readonly invokedAt: Micros;
@@ -318,8 +324,8 @@ export interface ClientOperation extends ClientKnows {
   readonly result: string;
   readonly attempts: number;
   /** How a read is served; absent for a write. */
-  readonly way?: WayId;
-  readonly remark?: Exclude<Remark, ''>;
+  readonly way?: ReadModeId;
+  readonly remark?: Exclude<ResultRemark, ''>;
   /** CL-2: what it asks for now is a session. */
   readonly registers?: true;
   /** A read that missed what a client knew already. Its client cannot know that. */
@@ -327,7 +333,7 @@ export interface ClientOperation extends ClientKnows {
 }
 
 /** A message in flight as the page sees it. */
-export interface MessageState {
+export interface MessageInFlight {
   readonly id: MessageId;
   readonly from: ServerId;
   readonly to: ServerId;

@@ -1,10 +1,13 @@
 /** The branch that is shown as the text of a scenario file. Loaded when it is asked for. */
-import { recordScenario, type Spot } from '../scenarios/format/record.ts';
+import { recordScenario, type RunPosition } from '../scenarios/format/record.ts';
 import { writeScenario } from '../scenarios/format/write.ts';
-import { endOf, type History, type Moment, worldAt } from '../sim/index.ts';
-import type { Request, Response } from './protocol.ts';
+import { endMoment, type History, type Moment, worldAt } from '../sim/index.ts';
+import type { SimulationRequest, SimulationResponse } from './protocol.ts';
 
-export function answerRecord(history: History, request: Extract<Request, { type: 'record' }>): Response {
+export function exportScenario(
+  history: History,
+  request: Extract<SimulationRequest, { type: 'record' }>,
+): SimulationResponse {
   const { n, title } = request;
   const notes = request.notes.map(({ moment, ...said }) => ({ ...spotOf(history, moment), ...said }));
   const { run, nextCommand } = history.end;
@@ -13,12 +16,12 @@ export function answerRecord(history: History, request: Extract<Request, { type:
   return {
     type: 'recorded',
     n,
-    text: writeScenario(recordScenario({ run: done, end: spotOf(history, endOf(history)), title, notes })),
+    text: writeScenario(recordScenario({ run: done, end: spotOf(history, endMoment(history)), title, notes })),
   };
 }
 
 /** The moment by its time: events taken at that very instant. */
-function spotOf(history: History, moment: Moment): Spot {
+function spotOf(history: History, moment: Moment): RunPosition {
   const { now, takenNow } = worldAt(history, moment);
   return { at: now, after: takenNow };
 }

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { LIBRARY } from '../scenarios/library/index.ts';
+import { SCENARIO_LIBRARY } from '../scenarios/library/index.ts';
 import { defaultRun } from '../sim/index.ts';
-import { type Line, openLine, VIEW } from './testing/line.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/line.ts';
 
 // What is asked about scenarios, over a real channel: nothing of it touches the run that is shown.
 
-const FIGURE_8 = LIBRARY.find(({ name }) => name === 'figure-8')!.text;
-let line: Line;
+const FIGURE_8 = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
+let line: TestClient;
 beforeEach(() => {
-  line = openLine();
+  line = openTestClient();
 });
 afterEach(() => line.close());
 
@@ -43,7 +43,7 @@ describe('scenarios', () => {
 
   test('are given up when they take too long, with a sentence', async () => {
     let now = 0;
-    const slow = openLine(() => (now += 1000));
+    const slow = openTestClient(() => (now += 1000));
     const text = JSON.stringify({ raftarium: 1, title: 'Long', steps: [{ after: 600_000 }, { after: 1 }] });
     const answer = await slow.ask({ type: 'perform', text });
     slow.close();
@@ -58,7 +58,7 @@ describe('scenarios', () => {
   test('do not touch the run that is shown', async () => {
     await line.frame({ type: 'open', run: defaultRun(3), at: 400_000 });
     const before = await line.ask({ type: 'digest' });
-    for (const { text } of LIBRARY.slice(0, 3)) await line.ask({ type: 'preview', text });
+    for (const { text } of SCENARIO_LIBRARY.slice(0, 3)) await line.ask({ type: 'preview', text });
     await line.ask({ type: 'surprise', seed: 5 });
     const { n: _, ...after } = await line.ask({ type: 'digest' });
     expect(before).toMatchObject(after);
@@ -75,7 +75,7 @@ describe('scenarios', () => {
   });
 
   test('have previews as light as a frame', async () => {
-    for (const { name, text } of LIBRARY) {
+    for (const { name, text } of SCENARIO_LIBRARY) {
       const answer = await line.ask({ type: 'preview', text });
       if (answer.type !== 'preview') throw new Error(name);
       const { timeline, end } = answer.preview;
@@ -101,7 +101,14 @@ describe('a moment by its time', () => {
 describe('one event at a time', () => {
   test('a frame takes one, whatever it is, and no more', async () => {
     await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
-    const ask = { type: 'frame', to: 1_000_000, budgetMs: 1e9, stopOnKey: false, one: true, view: VIEW } as const;
+    const ask = {
+      type: 'frame',
+      to: 1_000_000,
+      budgetMs: 1e9,
+      stopOnKey: false,
+      one: true,
+      view: TEST_VIEWPORT,
+    } as const;
     for (const events of [6, 7, 8]) expect(await line.frame(ask)).toMatchObject({ events });
   });
 });
@@ -109,7 +116,7 @@ describe('one event at a time', () => {
 describe('all events', () => {
   test('come in parts, each once and in order, ahead of the present too', async () => {
     await line.frame({ type: 'open', run: defaultRun(1), at: 8_000_000 });
-    await line.frame({ type: 'seek', to: { kind: 'start' }, view: VIEW });
+    await line.frame({ type: 'seek', to: { kind: 'start' }, view: TEST_VIEWPORT });
     const ids: number[] = [];
     for (let from: number | null = 0; from !== null;) {
       const answer = await line.ask({ type: 'rows', from });

@@ -1,20 +1,26 @@
 /** Scenarios read and played apart from the run that is shown. Loaded when the first of them is asked for. */
-import { aboutOf } from '../scenarios/about.ts';
-import { located } from '../scenarios/format/located.ts';
+import { readMetadata } from '../scenarios/about.ts';
+import { locateFailure } from '../scenarios/format/located.ts';
 import { readScenario } from '../scenarios/format/read.ts';
-import { rehearse, type Rehearsal as Rehearsed } from '../scenarios/playing/perform.ts';
-import type { PlayOptions } from '../scenarios/playing/play.ts';
-import { createBranches, type History, type Micros, type Timeline } from '../sim/index.ts';
-import type { Preview, Rehearsal, Response, ViewPort } from './protocol.ts';
-import { frameOf } from './showing.ts';
-import { surprise } from './surprise.ts';
-import { answerTimeline } from './timeline.ts';
-import { nothingTold } from './told.ts';
+import { runScenarioWithHistory, type ScenarioWithHistory as Rehearsed } from '../scenarios/playing/perform.ts';
+import type { ScenarioRunOptions } from '../scenarios/playing/play.ts';
+import { createBranches, type History, type Micros, type TimelineData } from '../sim/index.ts';
+import type { ScenarioPreview, ScenarioRequest, SimulationResponse, FrameViewport } from './protocol.ts';
+import { buildSessionFrame } from './showing.ts';
+import { createSurpriseRun } from './surprise.ts';
+import { queryTimeline } from './timeline.ts';
+import { createSentState } from './told.ts';
 
-export function answerRehearsal(request: Rehearsal, options: PlayOptions): Response {
+export function answerRehearsal(request: ScenarioRequest, options: ScenarioRunOptions): SimulationResponse {
   const { n } = request;
   if (request.type === 'surprise')
-    return { type: 'performed', n, ...aboutOf({ title: '' }), performance: surprise(request.seed), unmet: [] };
+    return {
+      type: 'performed',
+      n,
+      ...readMetadata({ title: '' }),
+      performance: createSurpriseRun(request.seed),
+      unmet: [],
+    };
   const read = readScenario(request.text);
   if (!read.ok) return { type: 'checked', n, problems: read.problems };
   const { scenario } = read;
@@ -22,29 +28,29 @@ export function answerRehearsal(request: Rehearsal, options: PlayOptions): Respo
     case 'check':
       return { type: 'checked', n, problems: [] };
     case 'perform': {
-      const { performance } = rehearse(scenario, options);
-      const unmet = located(request.text, performance.failures);
-      return { type: 'performed', n, ...aboutOf(scenario), performance, unmet };
+      const { performance } = runScenarioWithHistory(scenario, options);
+      const unmet = locateFailure(request.text, performance.failures);
+      return { type: 'performed', n, ...readMetadata(scenario), performance, unmet };
     }
     case 'preview':
-      return { type: 'preview', n, preview: previewOf(rehearse(scenario, options)) };
+      return { type: 'preview', n, preview: previewOf(runScenarioWithHistory(scenario, options)) };
   }
 }
 
 /** A card shows the ends of the logs. */
-const VIEW: ViewPort = { logEnd: 0, logColumns: 12, selected: 0, inspected: 0, maxMessages: 0 };
+const VIEW: FrameViewport = { logEnd: 0, logColumns: 12, selected: 0, inspected: 0, maxMessages: 0 };
 
-function previewOf({ history }: Rehearsed): Preview {
+function previewOf({ history }: Rehearsed): ScenarioPreview {
   const showing = {
     branches: createBranches(history),
-    told: nothingTold(),
+    told: createSentState(),
     epoch: 0,
     hold: null,
     watch: null,
     check: null,
     search: null,
   };
-  const { servers, logs } = frameOf(showing, VIEW, { news: 'key' });
+  const { servers, logs } = buildSessionFrame(showing, VIEW, { news: 'key' });
   // The first frame of all tells everything.
   return { size: history.world.nodes.length, end: history.end.now, timeline: lastPart(history), logs: logs!, servers };
 }
@@ -54,11 +60,11 @@ const MOST_STROKES = 120;
 const SHORTEST: Micros = 1000;
 
 /** All of it, or as much of its end as a card can show. */
-function lastPart(history: History): Timeline {
+function lastPart(history: History): TimelineData {
   const to = history.end.now;
   for (let length: Micros = to; ; length = Math.floor(length / 2)) {
     const query = { from: to - length, to, maxStrokes: MOST_STROKES, maxDots: 0 };
-    const part = answerTimeline(history, query);
+    const part = queryTimeline(history, query);
     if (!part.strokesLeftOut || length < SHORTEST) return part;
   }
 }

@@ -1,18 +1,18 @@
 /** What the page asks of the simulation; see `protocol.ts` for the answers. */
 import type { RuleId } from '../raft/rule-ids.ts';
 import type { Index, ServerId } from '../raft/types.ts';
-import type { Question as Asked } from '../scenarios/types.ts';
-import type { Stretch } from '../sim/answers/types.ts';
-import type { BranchId, Moment, Question, RunCommand, SwitchId, TimelineQuery } from '../sim/index.ts';
+import type { ScenarioQuestion as Asked } from '../scenarios/types.ts';
+import type { CheckedTimeRange } from '../sim/answers/types.ts';
+import type { BranchId, Moment, ExplanationQuery, RunCommand, WhatIfSwitch, TimelineQuery } from '../sim/index.ts';
 import type { CommandArgs, EventId, MessageId, Micros } from '../sim/types.ts';
 
 type RequestNumber = number;
 
-export type Request =
-  | HistoryInquiry
-  | (Opening & { readonly type: 'open'; readonly n: RequestNumber })
+export type SimulationRequest =
+  | ClientHistoryRequest
+  | (OpenRunOptions & { readonly type: 'open'; readonly n: RequestNumber })
   /** A run with all its branches, as `keep` told of them; `run` is the one that is shown, had they all been lost. */
-  | (Opening & { readonly type: 'restore'; readonly n: RequestNumber; readonly branches: unknown })
+  | (OpenRunOptions & { readonly type: 'restore'; readonly n: RequestNumber; readonly branches: unknown })
   /** Advance to `to` (at most `budgetMs` of wall time), then one frame. `follow` stops early at a key sending. */
   | {
       readonly type: 'frame';
@@ -26,21 +26,21 @@ export type Request =
       readonly stopOnMarks?: number;
       /** Not beyond this moment of the line. */
       readonly stop?: Moment;
-      readonly view: ViewPort;
+      readonly view: FrameViewport;
     }
   /** Take exactly one event. */
-  | { readonly type: 'step'; readonly n: RequestNumber; readonly view: ViewPort }
+  | { readonly type: 'step'; readonly n: RequestNumber; readonly view: FrameViewport }
   | {
       readonly type: 'command';
       readonly n: RequestNumber;
       readonly name: string;
       readonly args: CommandArgs;
-      readonly view: ViewPort;
+      readonly view: FrameViewport;
     }
   /** Go to a moment of the branch, into what is known of it. */
-  | { readonly type: 'seek'; readonly n: RequestNumber; readonly to: Target; readonly view: ViewPort }
+  | { readonly type: 'seek'; readonly n: RequestNumber; readonly to: SeekTarget; readonly view: FrameViewport }
   /** Take back the look at one event. */
-  | { readonly type: 'stepBack'; readonly n: RequestNumber; readonly view: ViewPort }
+  | { readonly type: 'stepBack'; readonly n: RequestNumber; readonly view: FrameViewport }
   /**
    * Go on, or back, to the next event that meets the goal, for at most `budgetMs` of wall time and to the simulated
    * time `until` beyond what is known: the frame's `search` says whether it is over. Nothing is lost when the page asks
@@ -49,13 +49,13 @@ export type Request =
   | {
       readonly type: 'find';
       readonly n: RequestNumber;
-      readonly goal: Goal;
+      readonly goal: EventSearchGoal;
       readonly direction: 1 | -1;
       /** The first slice of a search; likewise below. */
       readonly begins: boolean;
       readonly until: Micros;
       readonly budgetMs: number;
-      readonly view: ViewPort;
+      readonly view: FrameViewport;
     }
   /** Like `find`, forwards, to the next event in which a condition of the registry comes true. */
   | {
@@ -66,12 +66,12 @@ export type Request =
       readonly begins: boolean;
       readonly until: Micros;
       readonly budgetMs: number;
-      readonly view: ViewPort;
+      readonly view: FrameViewport;
     }
   /** The manual clock's dice: one of the choices, drawn from the run's seed, recorded like any other act. */
-  | { readonly type: 'randomChoice'; readonly n: RequestNumber; readonly view: ViewPort }
+  | { readonly type: 'randomChoice'; readonly n: RequestNumber; readonly view: FrameViewport }
   /** A branch with this on throughout and all else as in the one that is shown; see `sim/branches/replay-with`. */
-  | { readonly type: 'replayWith'; readonly n: RequestNumber; readonly on: SwitchId; readonly view: ViewPort }
+  | { readonly type: 'replayWith'; readonly n: RequestNumber; readonly on: WhatIfSwitch; readonly view: FrameViewport }
   /** A branch of this name that has these commands ahead of the present; see `sim/branches/follow`. */
   | {
       readonly type: 'follow';
@@ -79,25 +79,25 @@ export type Request =
       readonly name: string;
       readonly commands: readonly RunCommand[];
       readonly end: Moment;
-      readonly view: ViewPort;
+      readonly view: FrameViewport;
     }
-  | { readonly type: 'branch'; readonly n: RequestNumber; readonly change: BranchChange; readonly view: ViewPort }
+  | { readonly type: 'branch'; readonly n: RequestNumber; readonly change: BranchChange; readonly view: FrameViewport }
   /**
    * Nothing beyond this moment of the shown line is told or gone to, however far it is known: frames end there, timelines,
    * rows, searches and seeks too, until it is held elsewhere, freed (null), or another run is opened. So is every line
    * that is the same up to there and beyond. What is done before it, or there, begins a line that nothing holds. Held
    * before the present it moves the present there.
    */
-  | { readonly type: 'hold'; readonly n: RequestNumber; readonly at: Moment | null; readonly view: ViewPort }
+  | { readonly type: 'hold'; readonly n: RequestNumber; readonly at: Moment | null; readonly view: FrameViewport }
   /** From now on frames say whether this condition has come true since, on the way to the present; null: none is watched. */
   | {
       readonly type: 'watch';
       readonly n: RequestNumber;
       readonly condition: { readonly name: string; readonly args: CommandArgs } | null;
-      readonly view: ViewPort;
+      readonly view: FrameViewport;
     }
-  | { readonly type: 'undo'; readonly n: RequestNumber; readonly view: ViewPort }
-  | { readonly type: 'redo'; readonly n: RequestNumber; readonly view: ViewPort }
+  | { readonly type: 'undo'; readonly n: RequestNumber; readonly view: FrameViewport }
+  | { readonly type: 'redo'; readonly n: RequestNumber; readonly view: FrameViewport }
   | { readonly type: 'events'; readonly n: RequestNumber; readonly query: EventsQuery }
   | { readonly type: 'timeline'; readonly n: RequestNumber; readonly query: TimelineQuery }
   | { readonly type: 'message'; readonly n: RequestNumber; readonly message: MessageId }
@@ -105,7 +105,7 @@ export type Request =
   | { readonly type: 'row'; readonly n: RequestNumber; readonly event: EventId }
   /** The same, with the server it happened at before and after it. */
   | { readonly type: 'event'; readonly n: RequestNumber; readonly event: EventId }
-  | { readonly type: 'explain'; readonly n: RequestNumber; readonly question: Question }
+  | { readonly type: 'explain'; readonly n: RequestNumber; readonly question: ExplanationQuery }
   | { readonly type: 'rules'; readonly n: RequestNumber }
   | { readonly type: 'firings'; readonly n: RequestNumber; readonly query: FiringsQuery }
   | { readonly type: 'choices'; readonly n: RequestNumber }
@@ -136,17 +136,22 @@ export type Request =
   | { readonly type: 'rows'; readonly n: RequestNumber; readonly from: EventId };
 
 /** About the clients' history up to the present. */
-export type HistoryInquiry =
+export type ClientHistoryRequest =
   /** Loads the checker: from here on frames carry its verdict. */
   | { readonly type: 'verdict'; readonly n: RequestNumber }
-  | { readonly type: 'bars'; readonly n: RequestNumber; readonly stretch: Stretch; readonly clients: readonly number[] }
+  | {
+      readonly type: 'bars';
+      readonly n: RequestNumber;
+      readonly stretch: CheckedTimeRange;
+      readonly clients: readonly number[];
+    }
   | { readonly type: 'order'; readonly n: RequestNumber }
-  | { readonly type: 'finding'; readonly n: RequestNumber; readonly stretch: Stretch }
+  | { readonly type: 'finding'; readonly n: RequestNumber; readonly stretch: CheckedTimeRange }
   | { readonly type: 'sixWays'; readonly n: RequestNumber }
   /** As `raftarium history` reads it. The answer is as long as the history. */
   | { readonly type: 'historyFile'; readonly n: RequestNumber };
 
-export interface Opening {
+export interface OpenRunOptions {
   readonly run: unknown;
   /** Where the present stands; after so many events of the line, where that is known. */
   readonly at: Micros;
@@ -158,7 +163,7 @@ export interface Opening {
 }
 
 /** What the first picture does not need: it is answered as soon as what it takes has been loaded. */
-export type Inquiry = Extract<Request, { type: (typeof INQUIRIES)[number] }>;
+export type LazyRequest = Extract<SimulationRequest, { type: (typeof INQUIRIES)[number] }>;
 const INQUIRIES = [
   'explain',
   'event',
@@ -183,24 +188,24 @@ const INQUIRIES = [
   'finding',
   'sixWays',
   'historyFile',
-] as const satisfies readonly Request['type'][];
+] as const satisfies readonly SimulationRequest['type'][];
 /** What asks about runs that are not shown; none need be open. */
-export type Rehearsal = Extract<Request, { type: (typeof REHEARSALS)[number] }>;
-const REHEARSALS = ['check', 'perform', 'preview', 'surprise'] as const satisfies readonly Request['type'][];
+export type ScenarioRequest = Extract<SimulationRequest, { type: (typeof REHEARSALS)[number] }>;
+const REHEARSALS = ['check', 'perform', 'preview', 'surprise'] as const satisfies readonly SimulationRequest['type'][];
 
-export const isInquiry = (request: Request): request is Inquiry =>
+export const isLazyRequest = (request: SimulationRequest): request is LazyRequest =>
   (INQUIRIES as readonly string[]).includes(request.type);
-export const isRehearsal = (request: Request): request is Rehearsal =>
+export const isScenarioRequest = (request: SimulationRequest): request is ScenarioRequest =>
   (REHEARSALS as readonly string[]).includes(request.type);
 
 /** Where to seek to. What lies beyond what is known is clamped to the end. */
-export type Target =
+export type SeekTarget =
   | { readonly kind: 'time'; readonly at: Micros }
   | { readonly kind: 'before' | 'after'; readonly event: EventId }
   | { readonly kind: 'moment'; readonly moment: Moment }
   | { readonly kind: 'start' | 'end' };
 
-export type Goal =
+export type EventSearchGoal =
   /** An event with one of these bits of `Mark`. */
   | { readonly kind: 'marks'; readonly marks: number }
   /** A message that arrives or is lost, by itself or by hand. */
@@ -225,7 +230,7 @@ export interface FiringsQuery {
 }
 
 /** What of the state the page shows: bounds the size of a frame. */
-export interface ViewPort {
+export interface FrameViewport {
   /** Last log index wanted in the window; 0 = follow the longest log. */
   readonly logEnd: Index;
   /** Number of log columns wanted. */

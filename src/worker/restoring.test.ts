@@ -1,34 +1,34 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun, type KeptBranches } from '../sim/index.ts';
+import { defaultRun, type StoredBranches } from '../sim/index.ts';
 import type { Frame } from './protocol.ts';
-import { type Line, openLine, VIEW } from './testing/line.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/line.ts';
 
 // What one worker has told of its branches is all that the next one needs.
 
 const SECOND = 1_000_000;
 const run = defaultRun(1);
-let line: Line;
-let next: Line;
+let line: TestClient;
+let next: TestClient;
 beforeEach(() => {
-  line = openLine();
-  next = openLine();
+  line = openTestClient();
+  next = openTestClient();
 });
 afterEach(() => {
   line.close();
   next.close();
 });
 
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: VIEW });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: VIEW });
+const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
 
 /** Two seconds are known; at one second S2 crashes in another future, which is looked at in the midst of an instant. */
-async function forked(): Promise<{ shown: Frame; branches: KeptBranches }> {
+async function forked(): Promise<{ shown: Frame; branches: StoredBranches }> {
   await line.frame({ type: 'open', run, at: 0 });
   await until(2 * SECOND);
-  await line.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: VIEW });
+  await line.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
   await command('crash', { server: 2 });
   await until(1.5 * SECOND);
-  const shown = await line.frame({ type: 'seek', to: { kind: 'after', event: 150 }, view: VIEW });
+  const shown = await line.frame({ type: 'seek', to: { kind: 'after', event: 150 }, view: TEST_VIEWPORT });
   const answer = await line.ask({ type: 'keep' });
   if (answer.type !== 'kept') throw new Error(JSON.stringify(answer));
   return { shown, branches: answer.branches };
@@ -52,7 +52,7 @@ describe('a worker that is given the branches of another', () => {
   test('answers what is asked meanwhile about them', async () => {
     const { shown, branches } = await forked();
     void restore(shown, branches);
-    const frame = await next.frame({ type: 'step', view: VIEW });
+    const frame = await next.frame({ type: 'step', view: TEST_VIEWPORT });
     expect(frame).toMatchObject({ branch: 2, events: shown.events + 1 });
   });
 
@@ -86,6 +86,6 @@ describe('a worker that is given the branches of another', () => {
     await restore(shown, branches);
     const answer = await next.ask({ type: 'restore', run: null, branches, at: 0 });
     expect(answer).toMatchObject({ type: 'failed', problem: { kind: 'badRun' } });
-    expect(await next.frame({ type: 'step', view: VIEW })).toMatchObject({ branch: 2 });
+    expect(await next.frame({ type: 'step', view: TEST_VIEWPORT })).toMatchObject({ branch: 2 });
   });
 });

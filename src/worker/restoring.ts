@@ -1,12 +1,12 @@
 /** Opens a run with all its branches, as the page has kept them. Loaded when there are any. */
 import { parseBranches } from '../sim/branches/parse.ts';
-import { type Restored, restoreBranches } from '../sim/branches/restore.ts';
-import { type Branches, createBranches, type HistoryOptions, present, type Run } from '../sim/index.ts';
-import type { Within } from './showing.ts';
-import { openAt, standAt, type Wanted } from './travel.ts';
+import { type RestoredBranches, restoreBranches } from '../sim/branches/restore.ts';
+import { type Branches, createBranches, type HistoryOptions, shownHistory, type Run } from '../sim/index.ts';
+import type { StartDeadline } from './showing.ts';
+import { openHistoryAt, seekToOpenPosition, type OpenPosition } from './travel.ts';
 
 /** What could not be had again, in sentences. */
-interface Opened {
+interface OpenedBranches {
   readonly branches: Branches;
   readonly lost: readonly string[];
 }
@@ -15,25 +15,25 @@ interface Opened {
 const MOST_TOLD = 3;
 
 /** Where the branches are of no use, the one that was shown is opened from its run. `budget`: wall milliseconds. */
-export function restored(
+export function openSavedBranches(
   run: Run,
-  wanted: Wanted & { readonly branches: unknown },
-  within: Within,
+  wanted: OpenPosition & { readonly branches: unknown },
+  within: StartDeadline,
   budget: number,
   options: HistoryOptions,
-): Opened {
+): OpenedBranches {
   const { kept, problems } = parseBranches(wanted.branches, run);
   const all = kept === null ? null : restoreBranches(run, kept, within(budget), options);
   if (all === null) {
-    const alone = createBranches(openAt(run, wanted, within(budget), options));
+    const alone = createBranches(openHistoryAt(run, wanted, within(budget), options));
     return { branches: alone, lost: told([...problems, 'Only the branch that was shown is there.']) };
   }
-  standAt(present(all.branches), wanted, within(budget));
+  seekToOpenPosition(shownHistory(all.branches), wanted, within(budget));
   return { branches: all.branches, lost: told([...problems, ...losses(all)]) };
 }
 
 /** Of the branch that is shown everybody sees how far it is known. */
-function losses({ branches, lost, shortened }: Restored): string[] {
+function losses({ branches, lost, shortened }: RestoredBranches): string[] {
   return [
     ...lost.map((id) => `Branch ${id} could not be made again: where it begins was not reached.`),
     ...shortened

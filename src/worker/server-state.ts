@@ -14,14 +14,14 @@ import {
   snapshotOf,
   termAt,
 } from '../raft/index.ts';
-import { machineFrom, type Node, standingIn } from '../sim/index.ts';
-import type { KeyValues, SendingState, ServerState } from './protocol.ts';
+import { restoreStateMachine, type SimNode, memberStatusIn } from '../sim/index.ts';
+import type { KeyValues, SnapshotTransferState, ServerState } from './protocol.ts';
 
 const NONE: readonly number[] = [];
 
 /** `checkQuorum`: of the options that all servers follow; `members`: who counts as one, for whoever sees all servers. */
 export function serverState(
-  node: Node,
+  node: SimNode,
   { checkQuorum }: Options,
   members: Configuration,
   revision: number,
@@ -29,10 +29,10 @@ export function serverState(
 ): ServerState {
   const { server, durable, machine, status } = node;
   const down = status === 'down';
-  const { currentTerm, votedFor, log } = persistentOf(node);
+  const { currentTerm, votedFor, log } = persistentStateOf(node);
   const { volatile } = server;
   const role: Role = down ? { name: 'follower' } : volatile.role;
-  const standing = standingIn(members, node.id);
+  const standing = memberStatusIn(members, node.id);
   return {
     id: node.id,
     revision,
@@ -89,16 +89,18 @@ function heardBy({ matchIndex, extras }: Leader, id: ServerId): readonly ServerI
   return matchIndex.flatMap((_, server) => (server === id || extras.heard.includes(server) ? [server] : []));
 }
 
-function sendingState({ to, snapshot, offset, size }: Sending): SendingState {
+function sendingState({ to, snapshot, offset, size }: Sending): SnapshotTransferState {
   const of = Math.max(1, Math.ceil(snapshot.data.length / size));
   return { to, last: snapshot.index, part: offset / size + 1, of, size };
 }
 
 /** What a frame has no room to tell of all servers. */
-export function snapshotAt(node: Node): Pick<ServerState, 'snapshot'> {
-  const snapshot = snapshotOf(persistentOf(node).log);
+export function inspectedSnapshot(node: SimNode): Pick<ServerState, 'snapshot'> {
+  const snapshot = snapshotOf(persistentStateOf(node).log);
   if (snapshot === null) return {};
-  return { snapshot: { term: snapshot.term, members: snapshot.lastConfig, keys: machineFrom(snapshot).keys.length } };
+  return {
+    snapshot: { term: snapshot.term, members: snapshot.lastConfig, keys: restoreStateMachine(snapshot).keys.length },
+  };
 }
 
 /** Last index up to which two versions of one server's log agree: where they do, they agree in all before it. */
@@ -108,12 +110,12 @@ function sameTo(log: Log, other: Log): number {
   return index;
 }
 
-export function persistentOf({ status, durable, server }: Node) {
+export function persistentStateOf({ status, durable, server }: SimNode) {
   return status === 'down' ? durable : server.persistent;
 }
 
 /** What of a node the page can see; two nodes that agree in all of it look the same. */
-export function visibleParts(node: Node, options: Options, members: Configuration): readonly unknown[] {
+export function serverDependencies(node: SimNode, options: Options, members: Configuration): readonly unknown[] {
   const { server, durable, machine, status, since, writes, inbox } = node;
   return [
     server,
@@ -126,6 +128,6 @@ export function visibleParts(node: Node, options: Options, members: Configuratio
     node.clock,
     node.stalled,
     options,
-    standingIn(members, node.id),
+    memberStatusIn(members, node.id),
   ];
 }

@@ -1,5 +1,5 @@
 /** What one page is shown of a run: its branches, and what it has been told of the one that it looks at. */
-import type { Finding } from '../sim/answers/types.ts';
+import type { LinearizabilityResult } from '../sim/answers/types.ts';
 import {
   type Branches,
   branchInfos,
@@ -8,29 +8,29 @@ import {
   type EventFilter,
   type History,
   type Moment,
-  present,
-  type Refusal,
+  shownHistory,
+  type CommandRejection,
 } from '../sim/index.ts';
 import { buildFrame } from './frame.ts';
-import type { Frame, Problem, Response, ViewPort } from './protocol.ts';
-import { retold, type Told } from './told.ts';
-import { newVerdict } from './verdict.ts';
+import type { Frame, SimulationProblem, SimulationResponse, FrameViewport } from './protocol.ts';
+import { resetSentState, type SentState } from './told.ts';
+import { takeChangedVerdict } from './verdict.ts';
 
-export interface Showing {
+export interface SimulationSession {
   /** Under a hold, as much of them as may be known. */
   branches: Branches;
-  hold: Hold | null;
-  watch: Watch | null;
+  hold: BranchHold | null;
+  watch: ConditionWatch | null;
   /** Judges the clients' answers. Loaded when the first run has any to judge. */
-  check: ((history: History) => Finding) | null;
-  told: Told;
+  check: ((history: History) => LinearizabilityResult) | null;
+  told: SentState;
   epoch: number;
   /** The search under way, or the last one. */
-  search: Began | null;
+  search: EventSearchStart | null;
 }
 
 /** Lines that may not be known beyond a moment. Loaded when the first of them is held. */
-export interface Hold {
+export interface BranchHold {
   /** Every branch as it is. */
   readonly all: Branches;
   /** All may be known while something is done to them, and then no longer. */
@@ -39,13 +39,13 @@ export interface Hold {
 }
 
 /** A condition that somebody waits for. Loaded when the first one is watched. */
-export interface Watch {
+export interface ConditionWatch {
   /** Whether it has come true on the way to the present. */
   came(history: History): boolean;
 }
 
 /** Where a search began, and what was known then. */
-interface Began {
+interface EventSearchStart {
   readonly history: History;
   readonly from: Moment;
   readonly end: Moment;
@@ -53,22 +53,22 @@ interface Began {
 }
 
 /** What a request that moved the present, or acted, leaves to be told; or why it could not be carried out. */
-export type Done = Shown | { readonly problem: Problem };
-export interface Shown {
+export type MoveResult = FrameCause | { readonly problem: SimulationProblem };
+export interface FrameCause {
   /** Which events are news. */
   readonly news: EventFilter;
   readonly stoppedOn?: number;
-  readonly refusal?: Refusal;
+  readonly refusal?: CommandRejection;
   readonly search?: NonNullable<Frame['search']>;
 }
 
 /** Tells whether so many wall milliseconds have passed since it was asked for. */
-export type Within = (budget: number) => () => boolean;
+export type StartDeadline = (budget: number) => () => boolean;
 
-export const presentOf = ({ branches }: Showing): History => present(branches);
+export const currentHistory = ({ branches }: SimulationSession): History => shownHistory(branches);
 
 /** Does something to the branches, all that is known of them. */
-export function freely<T>({ hold }: Showing, act: () => T): T {
+export function withoutHold<T>({ hold }: SimulationSession, act: () => T): T {
   hold?.lift();
   const done = act();
   hold?.lay();
@@ -76,19 +76,23 @@ export function freely<T>({ hold }: Showing, act: () => T): T {
 }
 
 /** Another moment: the next frame tells the whole state. */
-export function turn(showing: Showing): void {
-  showing.told = retold(showing.told);
+export function requestKeyframe(showing: SimulationSession): void {
+  showing.told = resetSentState(showing.told);
 }
 
 /** Another line of events: what the page knows of events is void, and so are answers about them. */
-export function turnPage(showing: Showing): void {
+export function startNewEpoch(showing: SimulationSession): void {
   showing.epoch++;
-  turn(showing);
+  requestKeyframe(showing);
 }
 
-export function frameOf(showing: Showing, view: ViewPort, { news, stoppedOn, refusal, search }: Shown): Frame {
+export function buildSessionFrame(
+  showing: SimulationSession,
+  view: FrameViewport,
+  { news, stoppedOn, refusal, search }: FrameCause,
+): Frame {
   const { branches, told, epoch, watch } = showing;
-  const history = present(branches);
+  const history = shownHistory(branches);
   return buildFrame(history, branchInfos(branches), told, {
     epoch,
     branch: branches.shown,
@@ -98,18 +102,22 @@ export function frameOf(showing: Showing, view: ViewPort, { news, stoppedOn, ref
     refusal: refusal ?? null,
     search: search ?? null,
     came: watch?.came(history) ?? false,
-    verdict: newVerdict(showing),
+    verdict: takeChangedVerdict(showing),
     canUndo: canUndo(branches),
     canRedo: canRedo(branches),
   });
 }
 
 /** A look at the run as it is now, or why there is none. */
-export function respond(showing: Showing, { n, view }: { n: number; view: ViewPort }, done: Done): Response {
+export function respond(
+  showing: SimulationSession,
+  { n, view }: { n: number; view: FrameViewport },
+  done: MoveResult,
+): SimulationResponse {
   if ('problem' in done) return failed(n, done.problem);
-  return { type: 'frame', n, frame: frameOf(showing, view, done) };
+  return { type: 'frame', n, frame: buildSessionFrame(showing, view, done) };
 }
-export const failed = (n: number, problem: Problem): Response => ({ type: 'failed', n, problem });
-export const problem = (kind: Problem['kind'], message = ''): { readonly problem: Problem } => ({
+export const failed = (n: number, problem: SimulationProblem): SimulationResponse => ({ type: 'failed', n, problem });
+export const problem = (kind: SimulationProblem['kind'], message = ''): { readonly problem: SimulationProblem } => ({
   problem: { kind, message },
 });

@@ -1,16 +1,16 @@
 /** A run in which something goes wrong: drawn from a seed, and the very same for the same seed. */
-import type { Performance } from '../scenarios/index.ts';
+import type { ScenarioResult } from '../scenarios/index.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   type CommandArgs,
   createWorld,
   defaultRun,
   type Micros,
-  refusalOf,
+  commandRejection,
   type World,
 } from '../sim/index.ts';
-import { draw, spread } from '../sim/random.ts';
+import { drawRandom, scaleRandom } from '../sim/random.ts';
 import type { ServerId } from '../raft/types.ts';
 
 const MS: Micros = 1000;
@@ -30,9 +30,9 @@ const STREAM = 0x5eed;
 type Dice = (most: number) => number;
 type Choice = readonly [name: string, args: CommandArgs];
 
-export function surprise(seed: number): Performance {
+export function createSurpriseRun(seed: number): ScenarioResult {
   let drawn = 0;
-  const dice: Dice = (most) => spread(draw(seed, STREAM, drawn++), most);
+  const dice: Dice = (most) => scaleRandom(drawRandom(seed, STREAM, drawn++), most);
   const world = createWorld(defaultRun(seed, SIZES[dice(SIZES.length - 1)]));
   advanceTo(world, CALM);
   for (let i = 0; i < ACTS; i++) {
@@ -81,7 +81,7 @@ function mend(world: World): void {
 
 /** What would be refused is left out. */
 function carryOut(world: World, [name, args]: Choice): void {
-  if (refusalOf(world, name, args) === null) act(world, name, args);
+  if (commandRejection(world, name, args) === null) executeCommand(world, name, args);
 }
 
 /** 0 for nobody. */

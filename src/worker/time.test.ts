@@ -1,22 +1,22 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { type CommandArgs, defaultRun, Mark } from '../sim/index.ts';
-import type { Frame, Goal, Target } from './protocol.ts';
-import { type Line, openLine, VIEW } from './testing/line.ts';
+import { type CommandArgs, defaultRun, EventMark } from '../sim/index.ts';
+import type { Frame, EventSearchGoal, SeekTarget } from './protocol.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/line.ts';
 
 // Moves of the present: whatever way leads to a moment, the page is told the same of it.
 
 const SECOND = 1_000_000;
-let line: Line;
-beforeEach(() => (line = openLine()));
+let line: TestClient;
+beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());
 
 const open = (servers = 5) => line.frame({ type: 'open', run: defaultRun(1, servers), at: 0 });
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: VIEW });
-const seek = (to: Target) => line.frame({ type: 'seek', to, view: VIEW });
-const step = () => line.frame({ type: 'step', view: VIEW });
-const stepBack = () => line.frame({ type: 'stepBack', view: VIEW });
-const find = (goal: Goal, direction: 1 | -1 = 1, until = 60 * SECOND, budgetMs = 1e9, begins = true) =>
-  line.frame({ type: 'find', goal, direction, begins, until, budgetMs, view: VIEW });
+const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const seek = (to: SeekTarget) => line.frame({ type: 'seek', to, view: TEST_VIEWPORT });
+const step = () => line.frame({ type: 'step', view: TEST_VIEWPORT });
+const stepBack = () => line.frame({ type: 'stepBack', view: TEST_VIEWPORT });
+const find = (goal: EventSearchGoal, direction: 1 | -1 = 1, until = 60 * SECOND, budgetMs = 1e9, begins = true) =>
+  line.frame({ type: 'find', goal, direction, begins, until, budgetMs, view: TEST_VIEWPORT });
 const row = async (event: number) => {
   const answer = await line.ask({ type: 'row', event });
   if (answer.type !== 'row' || answer.row === null) throw new Error(JSON.stringify(answer));
@@ -79,7 +79,7 @@ describe('seeking', () => {
   test('a time, a moment or an event that is none is refused with a sentence', async () => {
     await open();
     await until(SECOND);
-    const targets: Target[] = [
+    const targets: SeekTarget[] = [
       { kind: 'time', at: -1 },
       { kind: 'time', at: NaN },
       { kind: 'moment', moment: { events: -1, now: 0 } },
@@ -87,7 +87,7 @@ describe('seeking', () => {
       { kind: 'before', event: -1 },
     ];
     for (const to of targets) {
-      const answer = await line.ask({ type: 'seek', to, view: VIEW });
+      const answer = await line.ask({ type: 'seek', to, view: TEST_VIEWPORT });
       expect(answer).toMatchObject({ type: 'failed', problem: { kind: 'badRequest' } });
       expect(answer.type === 'failed' && answer.problem.message).toMatch(/\.$/);
     }
@@ -101,7 +101,7 @@ describe('single events', () => {
     for (let i = 0; i < 40; i++) await step();
     const seen: Frame[] = [];
     for (;;) {
-      const answer = await line.ask({ type: 'stepBack', view: VIEW });
+      const answer = await line.ask({ type: 'stepBack', view: TEST_VIEWPORT });
       if (answer.type === 'failed') {
         expect(answer.problem.kind).toBe('nothingBefore');
         break;
@@ -142,12 +142,12 @@ describe('searching', () => {
 
   test('walks over the events of interest forwards and back, past the end of what is known', async () => {
     await open();
-    const goal: Goal = { kind: 'marks', marks: Mark.vote };
+    const goal: EventSearchGoal = { kind: 'marks', marks: EventMark.vote };
     const forwards: number[] = [];
     for (let i = 0; i < 3; i++) {
       const found = await find(goal);
       expect(found.search).toEqual({ found: true, over: true });
-      expect((await row(found.events - 1)).marks & Mark.vote).not.toBe(0);
+      expect((await row(found.events - 1)).marks & EventMark.vote).not.toBe(0);
       forwards.push(found.events);
     }
     const backwards = [await find(goal, -1), await find(goal, -1)].map(({ events }) => events);
@@ -168,7 +168,7 @@ describe('searching', () => {
 
   test('stops at each message that is delivered by hand, forwards and backwards', async () => {
     await line.frame({ type: 'open', run: { ...defaultRun(1, 3), clock: 'manual' }, at: 0 });
-    const act = (name: string, args: CommandArgs) => line.frame({ type: 'command', name, args, view: VIEW });
+    const act = (name: string, args: CommandArgs) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
     await act('timeout', { server: 1 });
     expect((await find({ kind: 'message' }, -1)).search!.found).toBe(false);
     const [first, second] = [1, 2];
@@ -186,7 +186,7 @@ describe('searching', () => {
 
   test('goes on in slices, and ends at the time it was given', async () => {
     await open();
-    const never: Goal = { kind: 'marks', marks: Mark.violation };
+    const never: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
     const slice = await find(never, 1, 5 * SECOND, 2);
     expect(slice.search).toEqual({ found: false, over: false });
     expect(slice.now).toBeGreaterThan(0);
@@ -202,7 +202,7 @@ describe('searching', () => {
     await open();
     const known = await until(SECOND);
     const began = await seek({ kind: 'after', event: 30 });
-    const never: Goal = { kind: 'marks', marks: Mark.violation };
+    const never: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
     const slice = await find(never, 1, 5 * SECOND, 2);
     expect(slice.end.events).toBeGreaterThan(known.events);
     const back = await find(never, 1, 5 * SECOND, 1e9, false);
@@ -212,14 +212,14 @@ describe('searching', () => {
     expect(back.epoch).toBe(known.epoch + 1);
     // So an act at the end goes on.
     await seek({ kind: 'end' });
-    const acted = await line.frame({ type: 'command', name: 'crash', args: { server: 2 }, view: VIEW });
+    const acted = await line.frame({ type: 'command', name: 'crash', args: { server: 2 }, view: TEST_VIEWPORT });
     expect(acted).toMatchObject({ branch: 1, now: SECOND, branches: null });
   });
 
   test('in vain backwards, it leads back too', async () => {
     await open();
     const here = await until(SECOND / 100);
-    const back = await find({ kind: 'marks', marks: Mark.violation }, -1);
+    const back = await find({ kind: 'marks', marks: EventMark.violation }, -1);
     expect(back).toMatchObject({ search: { found: false, over: true }, epoch: here.epoch, events: here.events });
     const arrival = await find({ kind: 'message' }, -1);
     expect(arrival).toMatchObject({ search: { found: false, over: true }, events: here.events, now: here.now });
@@ -229,10 +229,15 @@ describe('searching', () => {
     await open();
     await until(SECOND);
     for (const server of [1, 2, 3, 4, 5]) {
-      await line.frame({ type: 'command', name: 'crash', args: { server }, view: VIEW });
+      await line.frame({ type: 'command', name: 'crash', args: { server }, view: TEST_VIEWPORT });
     }
     for (let i = 0; i < 200; i++) {
-      await line.frame({ type: 'command', name: 'setDial', args: { dial: 'loss', value: i % 50 }, view: VIEW });
+      await line.frame({
+        type: 'command',
+        name: 'setDial',
+        args: { dial: 'loss', value: i % 50 },
+        view: TEST_VIEWPORT,
+      });
     }
     const slices = [await find({ kind: 'message' }, -1, 0, 0)];
     while (!slices.at(-1)!.search!.over) slices.push(await find({ kind: 'message' }, -1, 0, 0, false));
@@ -247,8 +252,8 @@ describe('searching', () => {
   test('has nothing to find where nothing happens any more', async () => {
     await open(1);
     await until(SECOND);
-    await line.frame({ type: 'command', name: 'crash', args: { server: 1 }, view: VIEW });
-    const over = await find({ kind: 'marks', marks: Mark.role });
+    await line.frame({ type: 'command', name: 'crash', args: { server: 1 }, view: TEST_VIEWPORT });
+    const over = await find({ kind: 'marks', marks: EventMark.role });
     expect(over.search).toEqual({ found: false, over: true });
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Timeline, TimelineMark } from '../sim/index.ts';
-import { thinned } from './timeline.ts';
+import type { TimelineData, TimelineMark } from '../sim/index.ts';
+import { thinTimeline } from './timeline.ts';
 
 describe('a crowded timeline', () => {
-  const empty: Timeline = {
+  const empty: TimelineData = {
     from: 0,
     to: 1000,
     tracks: [],
@@ -24,7 +24,7 @@ describe('a crowded timeline', () => {
       term: i,
       status: 'up' as const,
     }));
-    const [track] = thinned({ ...empty, tracks: [{ server: 1, pieces }] }).tracks;
+    const [track] = thinTimeline({ ...empty, tracks: [{ server: 1, pieces }] }).tracks;
     expect(track!.pieces.length).toBeLessThan(1000);
     expect(track!.pieces.at(-1)).toEqual(pieces.at(-1));
   });
@@ -34,7 +34,7 @@ describe('a crowded timeline', () => {
       const kind = event === 3 ? 'violation' : event % 2 === 0 ? 'client' : 'timeout';
       return { at: event, event, server: 1, kind, name: '', args: {} };
     });
-    const kept = thinned({ ...empty, marks }).marks;
+    const kept = thinTimeline({ ...empty, marks }).marks;
     expect(kept.length).toBeLessThan(100);
     expect(kept[0]).toEqual(marks[3]);
     expect(kept.map(({ event }) => event)).toEqual(kept.map(({ event }) => event).sort((a, b) => a - b));

@@ -4,8 +4,8 @@
  */
 import {
   type History,
-  timeline,
-  type Timeline,
+  queryTimeline as timeline,
+  type TimelineData,
   type TimelineMark,
   type TimelineQuery,
   type TrackPiece,
@@ -20,16 +20,16 @@ const MOST_PIECES = 900;
 /** The most telling first. */
 const RANKS: readonly TimelineMark['kind'][] = ['violation', 'leader', 'command', 'timeout', 'snapshot', 'client'];
 
-export function answerTimeline(history: History, query: TimelineQuery): Timeline {
+export function queryTimeline(history: History, query: TimelineQuery): TimelineData {
   const whole = timeline(history, {
     ...query,
     maxStrokes: Math.min(query.maxStrokes, MOST_STROKES),
     maxDots: Math.min(query.maxDots, MOST_DOTS),
   });
-  return thinned(whole);
+  return thinTimeline(whole);
 }
 
-export function thinned(whole: Timeline): Timeline {
+export function thinTimeline(whole: TimelineData): TimelineData {
   const { from, to, tracks, marks } = whole;
   const width = (to - from) / Math.floor(MOST_PIECES / Math.max(1, tracks.length));
   return {

@@ -1,11 +1,11 @@
 /** What the page has been told on this channel, so that a frame can leave out what has not changed. */
 import type { MutantId } from '../raft/mutants.ts';
 import type { ClientVerdict } from '../sim/answers/types.ts';
-import { type BranchInfo, type Node, type RunCommand, type World } from '../sim/index.ts';
-import { membersTold } from './members-state.ts';
-import { visibleParts } from './server-state.ts';
+import { type BranchInfo, type SimNode, type RunCommand, type World } from '../sim/index.ts';
+import { displayedConfiguration } from './members-state.ts';
+import { serverDependencies } from './server-state.ts';
 
-export interface Told {
+export interface SentState {
   /** Grows with every frame, so that what carries it differs from everything before. */
   revision: number;
   /** The next frame tells the whole state. */
@@ -27,7 +27,7 @@ export interface Told {
   events: number;
 }
 
-export function nothingTold(): Told {
+export function createSentState(): SentState {
   return {
     revision: 0,
     keyframe: true,
@@ -50,15 +50,15 @@ export function nothingTold(): Told {
  * The state is told anew; the run's commands and branches, which may be many, are told as they change, and so are the
  * rules that are off.
  */
-export function retold({ revision, commands, branches, unsafe }: Told): Told {
-  return { ...nothingTold(), revision, commands, branches, unsafe };
+export function resetSentState({ revision, commands, branches, unsafe }: SentState): SentState {
+  return { ...createSentState(), revision, commands, branches, unsafe };
 }
 
 /** The nodes that look different from what was told, which are then told. */
-export function changedNodes(told: Told, world: World): Node[] {
-  const members = membersTold(world);
+export function takeChangedNodes(told: SentState, world: World): SimNode[] {
+  const members = displayedConfiguration(world);
   return world.nodes.filter((node) => {
-    const parts = visibleParts(node, world.options, members);
+    const parts = serverDependencies(node, world.options, members);
     const before = told.servers[node.id];
     if (before !== undefined && sameList(before, parts)) return false;
     told.servers[node.id] = parts;

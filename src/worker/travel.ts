@@ -3,7 +3,7 @@ import {
   advance,
   catchUp,
   createHistory,
-  endOf,
+  endMoment,
   type History,
   type HistoryOptions,
   messagesInFlight,
@@ -16,10 +16,10 @@ import {
   seekTime,
   stepEvent,
 } from '../sim/index.ts';
-import { isRoutine } from './flights.ts';
-import type { Opening } from './protocol.ts';
+import { isRoutineMessage } from './flights.ts';
+import type { OpenRunOptions } from './protocol.ts';
 
-export interface Travel {
+export interface StopConditions {
   readonly to: Micros;
   /** Stop after the first event that sends a message worth watching. */
   readonly stopOnKey: boolean;
@@ -34,22 +34,22 @@ export interface Travel {
 }
 
 /** Where a run is opened, and how far it is known; see `Opening`. */
-export type Wanted = Omit<Opening, 'run'>;
+export type OpenPosition = Omit<OpenRunOptions, 'run'>;
 
 /** Events between two looks at the clock on the wall. */
 const PER_LOOK = 64;
 
 /** Stops at a broken safety property in any case. */
-export function travel(history: History, travelling: Travel): void {
+export function advanceUntilStop(history: History, travelling: StopConditions): void {
   const { to, one = false, stop = NOWHERE } = travelling;
-  const until = { now: Math.min(to, furthest(history), stop.now), events: stop.events };
+  const until = { now: Math.min(to, latestReachableTime(history), stop.now), events: stop.events };
   if (one) advance(history, until.now, { maxEvents: eventsTo(history, until, 1) });
   else goOn(history, until, travelling);
   // What is due at the very instant of the stop comes after it: there only time is left.
   if (history.world.events === stop.events && history.world.now < until.now) seek(history, until);
 }
 
-function goOn(history: History, until: Moment, { stopOnKey, stopOnMarks = 0, exhausted }: Travel): void {
+function goOn(history: History, until: Moment, { stopOnKey, stopOnMarks = 0, exhausted }: StopConditions): void {
   const stops = (event: SimEvent) =>
     (event.marks & stopOnMarks) !== 0 || (stopOnKey && sendsKeyMessage(history, event));
   const watches = stopOnKey || stopOnMarks !== 0;
@@ -63,7 +63,7 @@ const eventsTo = ({ world }: History, { events }: Moment, most: number): number 
   Math.max(0, Math.min(most, events - world.events));
 
 /** Under the manual clock time stands still where nothing more is known. */
-export function furthest({ end }: History): Micros {
+export function latestReachableTime({ end }: History): Micros {
   return end.manual ? Math.max(end.now, end.run.commands.at(-1)?.at ?? 0) : Infinity;
 }
 
@@ -86,23 +86,34 @@ function watch(history: History, until: Moment, stops: (event: SimEvent) => bool
 }
 
 function sendsKeyMessage({ world }: History, { sent, firstSent }: SimEvent): boolean {
-  return sent > 0 && messagesInFlight(world).some((envelope) => envelope.id >= firstSent && !isRoutine(envelope));
+  return (
+    sent > 0 && messagesInFlight(world).some((envelope) => envelope.id >= firstSent && !isRoutineMessage(envelope))
+  );
 }
 
 /** The history of `run`, known up to `known` or as far as the wall time allows, with the present where it is wanted. */
-export function openAt(run: Run, wanted: Wanted, exhausted: Travel['exhausted'], options: HistoryOptions): History {
+export function openHistoryAt(
+  run: Run,
+  wanted: OpenPosition,
+  exhausted: StopConditions['exhausted'],
+  options: HistoryOptions,
+): History {
   const history = createHistory(run, options);
   if (wanted.known !== undefined) catchUp(history, wanted.known, exhausted);
-  standAt(history, wanted, exhausted);
+  seekToOpenPosition(history, wanted, exhausted);
   return history;
 }
 
 /** The line has been lived up to where it is known; where the present lies further, it is lived on. */
-export function standAt(history: History, wanted: Wanted, exhausted: Travel['exhausted']): void {
+export function seekToOpenPosition(
+  history: History,
+  wanted: OpenPosition,
+  exhausted: StopConditions['exhausted'],
+): void {
   const { known, events, taken } = wanted;
   // Time that a manual clock has not seen pass does not pass on the way to it.
-  const at = known === undefined ? wanted.at : Math.min(wanted.at, furthest(history));
-  const end = endOf(history);
+  const at = known === undefined ? wanted.at : Math.min(wanted.at, latestReachableTime(history));
+  const end = endMoment(history);
   const isShort = events === undefined ? end.now <= at : end.events < events;
   if (isShort) catchUp(history, { events: events ?? Infinity, now: at }, exhausted);
   if (events !== undefined) return seek(history, { events, now: at });

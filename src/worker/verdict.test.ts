@@ -1,18 +1,18 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { findingOf } from '../sim/answers/finding.ts';
-import { Mark, momentAfter } from '../sim/index.ts';
-import { lineOf, readAtOldLeader, set } from '../sim/testing/misled.ts';
+import { checkLinearizability } from '../sim/answers/finding.ts';
+import { EventMark, momentAfter } from '../sim/index.ts';
+import { scriptedHistory, readAtOldLeader, set } from '../sim/testing/misled.ts';
 import type { Frame } from './protocol.ts';
-import { type Line, openLine, VIEW as view } from './testing/line.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT as view } from './testing/line.ts';
 
-const stale = lineOf(readAtOldLeader('leader'));
-findingOf(stale);
+const stale = scriptedHistory(readAtOldLeader('leader'));
+checkLinearizability(stale);
 const wrong = momentAfter(stale, stale.answers.conflict!.event);
 const justBefore = momentAfter(stale, wrong.events - 2);
 const LATER = 2_000_000;
 
-async function opened(at: number): Promise<Line> {
-  const line = openLine();
+async function opened(at: number): Promise<TestClient> {
+  const line = openTestClient();
   onTestFinished(line.close);
   expect((await line.frame({ type: 'open', run: stale.end.run, at })).verdict).toEqual({
     kind: 'checking',
@@ -21,7 +21,7 @@ async function opened(at: number): Promise<Line> {
   await line.ask({ type: 'verdict' });
   return line;
 }
-const play = (line: Line): Promise<Frame> =>
+const play = (line: TestClient): Promise<Frame> =>
   line.frame({ type: 'frame', to: LATER, budgetMs: 1000, stopOnKey: false, view });
 
 test('playing stops at the first wrong answer, once each time that it is passed', async () => {
@@ -59,7 +59,7 @@ test('a replay with ReadIndex has a verdict of its own, and differs in the answe
 
 test('a search in vain keeps the wrong answer that it has passed', async () => {
   const line = await opened(0);
-  const goal = { kind: 'marks', marks: Mark.truncate } as const;
+  const goal = { kind: 'marks', marks: EventMark.truncate } as const;
   const frame = await line.frame({
     type: 'find',
     goal,
@@ -74,6 +74,6 @@ test('a search in vain keeps the wrong answer that it has passed', async () => {
 
 test('a lone writer stays unchecked after the checker has come', async () => {
   const line = await opened(0);
-  const frame = await line.frame({ type: 'open', run: lineOf([set('1', 1)]).end.run, at: LATER });
+  const frame = await line.frame({ type: 'open', run: scriptedHistory([set('1', 1)]).end.run, at: LATER });
   expect(frame.verdict).toEqual({ kind: 'unchecked', clients: 0 });
 });

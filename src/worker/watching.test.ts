@@ -1,18 +1,19 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { defaultRun } from '../sim/index.ts';
-import { type Line, openLine, VIEW } from './testing/line.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/line.ts';
 
 // A lesson waits for what the reader does: frames say when it has come true since, whatever led to the present.
 
 const SECOND = 1_000_000;
-let line: Line;
-beforeEach(() => (line = openLine()));
+let line: TestClient;
+beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());
 
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: VIEW });
-const seek = (at: number) => line.frame({ type: 'seek', to: { kind: 'time', at }, view: VIEW });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: VIEW });
-const watch = (name: string, args = {}) => line.frame({ type: 'watch', condition: { name, args }, view: VIEW });
+const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const seek = (at: number) => line.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+const watch = (name: string, args = {}) =>
+  line.frame({ type: 'watch', condition: { name, args }, view: TEST_VIEWPORT });
 
 beforeEach(async () => {
   await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
@@ -54,16 +55,16 @@ test('an act in the past counts, what was done there before it does not', async 
 
 test('also under a hold, and in a branch that parts from it', async () => {
   const { events, now } = await seek(SECOND / 2);
-  await line.frame({ type: 'hold', at: { events, now }, view: VIEW });
+  await line.frame({ type: 'hold', at: { events, now }, view: TEST_VIEWPORT });
   await watch('clientWrites');
   expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ came: true });
 });
 
 test('what is no condition is told, and with none nothing comes', async () => {
   await watch('serverCrashes');
-  const answer = await line.ask({ type: 'watch', condition: { name: 'peace', args: {} }, view: VIEW });
+  const answer = await line.ask({ type: 'watch', condition: { name: 'peace', args: {} }, view: TEST_VIEWPORT });
   expect(answer).toMatchObject({ type: 'failed', problem: { message: expect.stringMatching(/no condition “peace”/) } });
   expect(await command('crash', { server: 3 })).toMatchObject({ came: false });
-  await line.frame({ type: 'watch', condition: null, view: VIEW });
+  await line.frame({ type: 'watch', condition: null, view: TEST_VIEWPORT });
   expect(await command('crash', { server: 4 })).toMatchObject({ came: false });
 });

@@ -1,30 +1,30 @@
 /** Runs as a person makes them with the page: playing, pausing, stepping, acting on what is there. */
 import {
-  actNow,
+  issueOnBranch,
   advance,
   type Branches,
   createBranches,
   createHistory,
   defaultRun,
-  endOf,
+  endMoment,
   type History,
-  issue,
-  keepBranches,
+  issueCommand,
+  serializeBranches,
   messagesInFlight,
-  momentOf,
-  present,
+  currentMoment,
+  shownHistory,
   type Run,
   seekTime,
   stepEvent,
 } from '../../sim/index.ts';
-import { createDice, type Dice } from '../../sim/swarm.ts';
-import type { Look, SharedRun } from '../types.ts';
+import { createRandomSource, type RandomSource } from '../../sim/swarm.ts';
+import type { LinkViewState, SharedRun } from '../types.ts';
 
 const SECOND = 1_000_000;
 
 /** One press of a key or a button: some while the run plays, most while it is paused, a few right after one another. */
-export function session(seed: number, interventions: number, run: Run = defaultRun(seed)): History {
-  const dice = createDice(seed);
+export function randomSession(seed: number, interventions: number, run: Run = defaultRun(seed)): History {
+  const dice = createRandomSource(seed);
   const history = createHistory(run);
   advance(history, SECOND);
   const done = () => history.world.run.commands.length;
@@ -37,7 +37,7 @@ export function session(seed: number, interventions: number, run: Run = defaultR
   return history;
 }
 
-function intervene(history: History, dice: Dice): void {
+function intervene(history: History, dice: RandomSource): void {
   const { world } = history;
   const server = 1 + dice(world.nodes.length - 1);
   const message = messagesInFlight(world)[dice(4)]?.id;
@@ -45,31 +45,31 @@ function intervene(history: History, dice: Dice): void {
   const cut = world.cut.some((one) => one === 1);
   const value = String(1 + world.run.commands.length);
   const kind = dice(9);
-  if (kind < 3) issue(history, 'write', { op: 'set', key: 'xyz'[dice(2)]!, value, target: 0 });
-  else if (kind === 3 && down) issue(history, 'restart', { server: down.id });
-  else if (kind === 3) issue(history, 'crash', { server });
-  else if (kind === 4 && cut) issue(history, 'healAll', {});
-  else if (kind === 4) issue(history, 'partition', { sides: sides(world.nodes.length, dice) });
-  else if (kind === 5) issue(history, 'timeout', { server });
-  else if (kind === 6) issue(history, 'setDial', { dial: 'latency', value: 500 * (1 + dice(60)) });
-  else if (message === undefined) issue(history, 'heartbeat', { server });
-  else if (kind === 7) issue(history, 'drop', { message });
-  else if (kind === 8) issue(history, 'delay', { message, by: 80_000 });
-  else issue(history, 'hold', { message });
+  if (kind < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[dice(2)]!, value, target: 0 });
+  else if (kind === 3 && down) issueCommand(history, 'restart', { server: down.id });
+  else if (kind === 3) issueCommand(history, 'crash', { server });
+  else if (kind === 4 && cut) issueCommand(history, 'healAll', {});
+  else if (kind === 4) issueCommand(history, 'partition', { sides: sides(world.nodes.length, dice) });
+  else if (kind === 5) issueCommand(history, 'timeout', { server });
+  else if (kind === 6) issueCommand(history, 'setDial', { dial: 'latency', value: 500 * (1 + dice(60)) });
+  else if (message === undefined) issueCommand(history, 'heartbeat', { server });
+  else if (kind === 7) issueCommand(history, 'drop', { message });
+  else if (kind === 8) issueCommand(history, 'delay', { message, by: 80_000 });
+  else issueCommand(history, 'hold', { message });
 }
 
-function sides(servers: number, dice: Dice): number[][] {
+function sides(servers: number, dice: RandomSource): number[][] {
   const first = 1 + dice(servers - 2);
   const ids = Array.from({ length: servers }, (_, i) => i + 1);
   return [ids.slice(0, first), ids.slice(first)];
 }
 
-export function sharedOf(history: History, look: Look = {}, title = ''): SharedRun {
+export function toSharedRun(history: History, look: LinkViewState = {}, title = ''): SharedRun {
   return {
     run: history.end.run,
     branches: null,
-    moment: momentOf(history),
-    end: endOf(history),
+    moment: currentMoment(history),
+    end: endMoment(history),
     look,
     title,
   };
@@ -77,15 +77,15 @@ export function sharedOf(history: History, look: Look = {}, title = ''): SharedR
 
 /** Goes back a few times and does something else there. */
 export function branchedSession(seed: number, interventions: number, forks: number): SharedRun {
-  const branches: Branches = createBranches(session(seed, interventions));
-  const dice = createDice(seed + 1);
+  const branches: Branches = createBranches(randomSession(seed, interventions));
+  const dice = createRandomSource(seed + 1);
   for (let fork = 0; fork < forks; fork++) {
-    const line = present(branches);
+    const line = shownHistory(branches);
     seekTime(line, dice(line.end.now));
-    actNow(branches, 'crash', { server: 1 + dice(4) });
-    advance(present(branches), present(branches).world.now + dice(SECOND));
-    actNow(branches, 'write', { op: 'set', key: 'x', value: String(fork), target: 0 });
-    advance(present(branches), present(branches).world.now + SECOND);
+    issueOnBranch(branches, 'crash', { server: 1 + dice(4) });
+    advance(shownHistory(branches), shownHistory(branches).world.now + dice(SECOND));
+    issueOnBranch(branches, 'write', { op: 'set', key: 'x', value: String(fork), target: 0 });
+    advance(shownHistory(branches), shownHistory(branches).world.now + SECOND);
   }
-  return { ...sharedOf(present(branches)), branches: keepBranches(branches) };
+  return { ...toSharedRun(shownHistory(branches)), branches: serializeBranches(branches) };
 }

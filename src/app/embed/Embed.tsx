@@ -1,31 +1,31 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { TermBullet } from '../../design/glyphs/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { firstPicture } from '../../components/firstPicture.ts';
+import { afterFirstPaint } from '../../components/firstPicture.ts';
 import { Stage } from '../../views/stage/Stage.tsx';
-import { Frame, type Regions } from '../Frame.tsx';
-import { acting, keysBut, type Key } from '../keys.ts';
-import { words as page } from '../words.ts';
-import { readAttributes, type Attributes } from './attributes.ts';
+import { Frame, type FrameRegions } from '../Frame.tsx';
+import { overrideShortcut, shortcutsExcept, type Shortcut } from '../keys.ts';
+import { appText as page } from '../words.ts';
+import { readEmbedAttributes, type EmbedAttributes } from './attributes.ts';
 import styles from './Embed.module.css';
 import { EmbedLogs } from './EmbedLogs.tsx';
 import { EmbedTransport } from './EmbedTransport.tsx';
-import { beginSpan, isOver, togglePlay } from './span.ts';
-import { embedWords as words } from './words.ts';
+import { startEmbedPlayback, isPlaybackOver, toggleEmbedPlayback } from './span.ts';
+import { embedText as words } from './words.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
-import { Operation } from '../../views/dialogs/Operation.tsx';
+import { OperationDialog } from '../../views/dialogs/Operation.tsx';
 
 const selectLinked = ({ dock, phoneView }: State): View =>
   dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'stage';
 
-type View = NonNullable<Attributes['view']>;
+type View = NonNullable<EmbedAttributes['view']>;
 
 function show(view: View): void {
   actions.setDock(view === 'space-time' ? 'spaceTime' : 'timeline');
   actions.setPhoneView(view === 'logs' ? 'logs' : 'stage');
 }
 
-const pictures: Readonly<Record<View, Regions>> = {
+const pictures: Readonly<Record<View, FrameRegions>> = {
   stage: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
   'space-time': { whole: <SpaceTime bare /> },
@@ -34,9 +34,9 @@ const pictures: Readonly<Record<View, Regions>> = {
 const closeDialog = () => actions.openDialog('none');
 
 /** A compact picture within somebody else's page: it plays, it can be broken, and it opens as the whole page. */
-export function Embed() {
-  const [{ attributes, problems }] = useState(() => readAttributes(window.location.search));
-  const [play] = useState(() => () => togglePlay(attributes));
+export function EmbedLayout() {
+  const [{ attributes, problems }] = useState(() => readEmbedAttributes(window.location.search));
+  const [play] = useState(() => () => toggleEmbedPlayback(attributes));
   const [keys] = useState(() => embedKeys(play));
   const loading = useStore((state) => state.phase === 'loading');
   const linked = useStore(selectLinked);
@@ -47,10 +47,10 @@ export function Embed() {
   useLayoutEffect(() => {
     if (attributes.theme !== null) actions.setTheme(attributes.theme);
   }, [attributes]);
-  useEffect(() => beginSpan(attributes), [attributes]);
+  useEffect(() => startEmbedPlayback(attributes), [attributes]);
   useEffect(() => {
     // What the link says comes first; from then on it is the reader's to change.
-    void firstPicture().then(() => {
+    void afterFirstPaint().then(() => {
       if (attributes.view !== null) show(attributes.view);
       setAsked(null);
     });
@@ -70,7 +70,7 @@ export function Embed() {
         data-view={view}
       />
       {/* What a client writes or reads is the one thing that an act must ask for. */}
-      {asking && <Operation onClose={closeDialog} />}
+      {asking && <OperationDialog onClose={closeDialog} />}
     </>
   );
 }
@@ -92,18 +92,18 @@ function EmbedHeadline() {
 }
 
 /** Keys of an embed: those of time, of what is selected and of faults. It has no panel, and no pages to open. */
-const others = keysBut(
+const others = shortcutsExcept(
   ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'card'],
   ['spaceTime', 'say', 'escape'],
 ).map(
   // Nobody chooses here what happens next, so beyond the end of a run by hand there is nothing.
-  acting(['step', 'nextKey', 'nextArrival', 'forth'], (pressed, goOn) =>
-    isOver(pressed.state) ? pressed.enter({ kind: 'said', text: words.over }) : goOn(pressed),
+  overrideShortcut(['step', 'nextKey', 'nextArrival', 'forth'], (pressed, goOn) =>
+    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'said', text: words.over }) : goOn(pressed),
   ),
 );
 
 /** `play` is the embed's own: it plays a span. */
-const embedKeys = (play: () => void): readonly Key[] => [
+const embedKeys = (play: () => void): readonly Shortcut[] => [
   { chords: ['Space'], group: 'time', does: 'togglePlay', run: play },
   ...others,
 ];

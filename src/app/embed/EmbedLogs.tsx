@@ -6,10 +6,10 @@ import { logColumns, type LogColumns } from '../../geometry/log-columns.ts';
 import { CELL_GAP } from '../../geometry/logs.ts';
 import { useStore, type LogWindow, type State } from '../../store/index.ts';
 import { LogGrid } from '../../views/logs/LogGrid.tsx';
-import { selectPacked, useSeen } from '../../views/logs/useSeen.ts';
+import { selectHasSnapshot, useVisibleLogs } from '../../views/logs/useSeen.ts';
 import { useSize } from '../../components/measuring/useSize.ts';
 import styles from './Embed.module.css';
-import { embedWords as words } from './words.ts';
+import { embedText as words } from './words.ts';
 
 /** What is drawn before the box has been measured. */
 const UNMEASURED = { width: 220, height: 292 };
@@ -38,12 +38,12 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const window = useStore((state) => state.logs);
   const ids = useMemo(() => range(1, size + 1), [size]);
   const room = Math.max(20, width - HEAD - BESIDE);
-  const packed = useStore(selectPacked);
+  const packed = useStore(selectHasSnapshot);
   const layout = useMemo(
     () => (termsOnly ? termColumns(room, window.entries) : logColumns(room, window, false, { packed })),
     [room, window, termsOnly, packed],
   );
-  const seen = useSeen(window, layout, undefined, termsOnly ? READABLE : undefined);
+  const seen = useVisibleLogs(window, layout, undefined, termsOnly ? READABLE : undefined);
   const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor((height - HEADER) / size)));
   return (
     <section ref={element} className={styles.logs} aria-label={words.logs}>

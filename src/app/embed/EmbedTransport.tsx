@@ -1,23 +1,23 @@
 import { range } from 'd3';
 import { type MouseEvent, type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useSize } from '../../components/measuring/useSize.ts';
-import { onFrame, requestFrame } from '../../components/motion.ts';
-import { timeSlider } from '../../components/timeline/timeSlider.ts';
+import { onAnimationFrame, wakeAnimationLoop } from '../../components/motion.ts';
+import { timeSliderProps } from '../../components/timeline/timeSlider.ts';
 import { Button, IconButton, icons } from '../../design/controls/index.ts';
 import { overviewSpan } from '../../geometry/timeline-overview.ts';
 import { formatClock } from '../../narration/numbers.ts';
 import { actions, live, useStore, type State } from '../../store/index.ts';
 import { SmallRun } from '../../views/spacetime/MiniMap.tsx';
 import styles from './Embed.module.css';
-import { isEmpty, isOver } from './span.ts';
-import { embedWords as words } from './words.ts';
+import { isRunEmpty, isPlaybackOver } from './span.ts';
+import { embedText as words } from './words.ts';
 
 /** Time as a strip, and the way into the whole page. */
 export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
   const playing = useStore((state) => state.playing);
   const clock = `${formatClock(useStore((state) => state.clock))} s`;
-  const over = useStore(isOver);
-  const empty = useStore(isEmpty);
+  const over = useStore(isPlaybackOver);
+  const empty = useStore(isRunEmpty);
   const name = playing ? words.pause : words.play;
   return (
     <section id="transport" className={styles.transport} aria-label={words.region}>
@@ -102,7 +102,7 @@ function EmbedTimeline() {
     <div
       ref={element}
       className={styles.timeline}
-      {...timeSlider({ label: words.timeline, clock, end, place })}
+      {...timeSliderProps({ label: words.timeline, clock, end, place })}
       {...useDrag(scale)}
     >
       {row > 0 && <SmallRun ids={ids} width={width} row={row} top={EDGE} until={end} scale={scale} />}
@@ -120,7 +120,7 @@ function useNow(scale: number) {
       return live.playing;
     };
     move();
-    const leave = [onFrame(move), useStore.subscribe(requestFrame)];
+    const leave = [onAnimationFrame(move), useStore.subscribe(wakeAnimationLoop)];
     return () => leave.forEach((one) => one());
   }, [scale]);
   return now;

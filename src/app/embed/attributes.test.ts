@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readAttributes } from './attributes.ts';
+import { readEmbedAttributes } from './attributes.ts';
 
 const NONE = { autoplay: false, view: null, from: null, to: null, theme: null };
 
 test('nothing but the name asks for nothing', () => {
-  expect(readAttributes('?embed')).toEqual({ attributes: NONE, problems: [] });
+  expect(readEmbedAttributes('?embed')).toEqual({ attributes: NONE, problems: [] });
 });
 
 test('every attribute; times are seconds outside and microseconds inside', () => {
-  const { attributes, problems } = readAttributes('?embed&autoplay&view=space-time&from=1.25&to=3&theme=dark');
+  const { attributes, problems } = readEmbedAttributes('?embed&autoplay&view=space-time&from=1.25&to=3&theme=dark');
   expect(problems).toEqual([]);
   expect(attributes).toEqual({ autoplay: true, view: 'space-time', from: 1_250_000, to: 3_000_000, theme: 'dark' });
 });
 
 test.each(['autoplay=1', 'autoplay=true', 'autoplay='])('%s plays', (text) =>
-  expect(readAttributes(`?embed&${text}`).attributes.autoplay).toBe(true),
+  expect(readEmbedAttributes(`?embed&${text}`).attributes.autoplay).toBe(true),
 );
 test.each(['autoplay=0', 'autoplay=false'])('%s does not', (text) =>
-  expect(readAttributes(`?embed&${text}`).attributes.autoplay).toBe(false),
+  expect(readEmbedAttributes(`?embed&${text}`).attributes.autoplay).toBe(false),
 );
 
 test.each([
@@ -31,14 +31,14 @@ test.each([
   ['from=2&to=1', /later than/],
   ['to=0', /later than/],
 ])('%s is told and left out', (text, sentence) => {
-  const { attributes, problems } = readAttributes(`?embed&${text}`);
+  const { attributes, problems } = readEmbedAttributes(`?embed&${text}`);
   expect(problems).toHaveLength(1);
   expect(problems[0]).toMatch(sentence);
   expect({ ...attributes, from: null }).toEqual(NONE);
 });
 
 test("what is not an embed's is somebody else's", () => {
-  expect(readAttributes('?embed&utm_source=x&constructor=1').problems).toEqual([]);
+  expect(readEmbedAttributes('?embed&utm_source=x&constructor=1').problems).toEqual([]);
 });
 
 test('any text is read, and a span that is left is one', () => {
@@ -48,7 +48,7 @@ test('any text is read, and a span that is left is one', () => {
   );
   fc.assert(
     fc.property(fc.array(part), (parts) => {
-      const { from, to } = readAttributes(`?${parts.join('&')}`).attributes;
+      const { from, to } = readEmbedAttributes(`?${parts.join('&')}`).attributes;
       expect(to === null || to > (from ?? 0)).toBe(true);
     }),
   );

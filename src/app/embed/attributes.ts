@@ -1,11 +1,11 @@
 /** What the address of an embed asks for, beside the run: `?embed&autoplay&view=logs&from=1.2&to=3.4&theme=dark#…`. */
 import type { Micros } from '../../sim/types.ts';
-import { embedWords as words } from './words.ts';
+import { embedText as words } from './words.ts';
 
 const VIEWS = ['stage', 'logs', 'space-time'] as const;
 const THEMES = ['light', 'dark'] as const;
 
-export interface Attributes {
+export interface EmbedAttributes {
   /** Plays by itself as soon as it is there. */
   readonly autoplay: boolean;
   /** Null: as the link says. */
@@ -18,7 +18,7 @@ export interface Attributes {
 }
 
 interface Read {
-  readonly attributes: Attributes;
+  readonly attributes: EmbedAttributes;
   /** What was asked for and cannot be had, in sentences. What is not known at all belongs to somebody else. */
   readonly problems: readonly string[];
 }
@@ -27,7 +27,7 @@ interface Read {
 const MOST_SECONDS = 86_400;
 
 /** @param search the address from `?` up to `#` */
-export function readAttributes(search: string): Read {
+export function readEmbedAttributes(search: string): Read {
   const given = new URLSearchParams(search);
   const problems: string[] = [];
 
@@ -50,7 +50,7 @@ export function readAttributes(search: string): Read {
   const span = { from: seconds('from'), to: seconds('to') };
   const isEmpty = span.to !== null && span.to <= (span.from ?? 0);
   if (isEmpty) problems.push(words.emptySpan);
-  const attributes: Attributes = {
+  const attributes: EmbedAttributes = {
     autoplay: !['0', 'false'].includes(given.get('autoplay') ?? 'false'),
     view: oneOf('view', VIEWS),
     theme: oneOf('theme', THEMES),

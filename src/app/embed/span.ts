@@ -1,19 +1,19 @@
 /** Plays what the attributes ask for: from a moment, up to another, by itself or when the reader wants it. */
 import type { Micros } from '../../sim/types.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { isStill } from '../../store/time/playing.ts';
-import { firstPicture } from '../../components/firstPicture.ts';
-import type { Attributes } from './attributes.ts';
+import { isManualClockIdle } from '../../store/time/playing.ts';
+import { afterFirstPaint } from '../../components/firstPicture.ts';
+import type { EmbedAttributes } from './attributes.ts';
 
-type Span = Pick<Attributes, 'from' | 'to'>;
+type Span = Pick<EmbedAttributes, 'from' | 'to'>;
 
 /** Begins as asked; the answer ends it. With reduced motion nothing moves unasked. */
-export function beginSpan({ from, to, autoplay }: Attributes): () => void {
+export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () => void {
   let over = false;
-  void firstPicture().then(async () => {
+  void afterFirstPaint().then(async () => {
     if (over) return;
     if (from !== null) await goTo(from);
-    if (autoplay && !useStore.getState().reducedMotion) togglePlay({ from, to });
+    if (autoplay && !useStore.getState().reducedMotion) toggleEmbedPlayback({ from, to });
   });
   const leave = useStore.subscribe(({ playing, clock }) => {
     // The page hears of time a dozen times a second: what was played beyond the end is taken back.
@@ -26,17 +26,17 @@ export function beginSpan({ from, to, autoplay }: Attributes): () => void {
 }
 
 /** Under the manual clock a run goes no further than it is known: here nobody chooses what happens next. */
-export const isOver = isStill;
+export const isPlaybackOver = isManualClockIdle;
 
 /** It is over, and nothing has happened in it. */
-export const isEmpty = (state: State): boolean => isOver(state) && state.end.now === 0;
+export const isRunEmpty = (state: State): boolean => isPlaybackOver(state) && state.end.now === 0;
 
 /** At its end a span begins anew, and so does a run that is over. */
-export function togglePlay({ from, to }: Span): void {
+export function toggleEmbedPlayback({ from, to }: Span): void {
   const state = useStore.getState();
   const { playing, clock, end } = state;
-  if (isEmpty(state)) return;
-  if (playing || (!isOver(state) && (to === null || clock < to))) return actions.togglePlay();
+  if (isRunEmpty(state)) return;
+  if (playing || (!isPlaybackOver(state) && (to === null || clock < to))) return actions.togglePlay();
   void goTo(from !== null && from < end.now ? from : 0).then(actions.play);
 }
 

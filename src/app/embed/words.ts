@@ -1,9 +1,9 @@
 /** Words of an embed. */
-import { listed } from '../../narration/index.ts';
+import { formatList } from '../../narration/index.ts';
 
 const cut = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
-export const embedWords = {
+export const embedText = {
   region: 'Transport',
   play: 'Play',
   pause: 'Pause',
@@ -19,7 +19,7 @@ export const embedWords = {
   logs: 'Logs',
   untitled: 'Raft',
   unknown: (name: string, text: string, known: readonly string[]) =>
-    `“${name}=${cut(text)}” in the address of this picture is not known: ${name} is ${listed(known, 'or')}.`,
+    `“${name}=${cut(text)}” in the address of this picture is not known: ${name} is ${formatList(known, 'or')}.`,
   noTime: (name: string, text: string) =>
     `“${name}=${cut(text)}” in the address of this picture is no time: ${name} is in seconds, such as 1.25.`,
   emptySpan: 'The address of this picture asks for an end before the beginning: “to” must be later than “from”.',

@@ -1,24 +1,24 @@
 import { type CSSProperties, useEffect, useRef, useState } from 'react';
 import { cx } from '../../design/controls/index.ts';
-import { plain, sentenceOf } from '../../narration/index.ts';
+import { plainText, sentenceOf } from '../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { selectJudges, selectPhase, showsOf } from '../../components/question/look.ts';
+import { selectShowsVerdicts, selectLessonPhase, preferredViewOf } from '../../components/question/look.ts';
 import { LessonHeadline } from '../../views/lesson/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson/Panel.tsx';
 import { useLessonKeys } from '../../views/lesson/useLessonKeys.ts';
-import { words as lessonWords } from '../../views/lesson/words.ts';
+import { lessonPlayerText as lessonWords } from '../../views/lesson/words.ts';
 import { Logs } from '../../views/logs/Logs.tsx';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
-import { ToldStage as Stage } from '../../views/stage/Stage.tsx';
+import { StageWithScenario as Stage } from '../../views/stage/Stage.tsx';
 import { LeaderStrip, Timeline } from '../../views/timeline/Timeline.tsx';
 import { Transport } from '../../views/transport/Transport.tsx';
 import { focusPlay } from '../firstControl.ts';
-import { Frame, Loading, useHeights, useLayout } from '../Frame.tsx';
+import { Frame, LoadingPlaceholder, useRegionHeights, useLayout } from '../Frame.tsx';
 import styles from './Lesson.module.css';
-import { LessonTransport, PhoneTransport } from './LessonTransport.tsx';
+import { LessonTransport, PhoneLessonTransport } from './LessonTransport.tsx';
 
 /** The page while a lesson is open: its panel in the place of the side panel, its headline in that of the headline. */
-export function LessonFrame() {
+export function LessonLayout() {
   useLessonKeys();
   // It takes the place of the page, and with it of what had the focus.
   useEffect(() => {
@@ -27,7 +27,7 @@ export function LessonFrame() {
   const { layout, screen } = useLayout();
   const dock = useStore((state) => state.dock);
   const loading = useStore((state) => state.phase === 'loading');
-  const phase = useStore(selectPhase);
+  const phase = useStore(selectLessonPhase);
   const isSent = useStore(({ lesson }) => lesson?.link !== undefined);
   const picture = dock === 'spaceTime' ? <SpaceTime /> : <Stage />;
   const view = useStore((state) => state.phoneView);
@@ -45,7 +45,7 @@ export function LessonFrame() {
     // there is none, unless it holds the bars of clients.
     phone: {
       main: { stage: view === 'logs' ? <Logs /> : picture },
-      beside: { transport: <PhoneTransport />, timeline: (phase !== 'asking' || hasBars) && <LeaderStrip /> },
+      beside: { transport: <PhoneLessonTransport />, timeline: (phase !== 'asking' || hasBars) && <LeaderStrip /> },
     },
   };
   const { main, beside } = loading ? { main: {}, beside: {} } : regions[layout === 'phone' ? 'phone' : 'desk'];
@@ -59,13 +59,13 @@ export function LessonFrame() {
       data-layout={layout}
       data-screen={screen}
       data-dock={dock}
-      data-shows={useStore(({ lesson }) => (lesson ? showsOf(lesson) : 'timeline'))}
+      data-shows={useStore(({ lesson }) => (lesson ? preferredViewOf(lesson) : 'timeline'))}
       // Whoever has answered a question that was sent goes on looking.
       data-lesson={phase === 'ended' && isSent ? 'reading' : phase}
-      data-undecided={!useStore(selectJudges) || undefined}
-      style={{ ...useHeights(screen), '--predict-first': `'${lessonWords.predictFirst}'` } as CSSProperties}
+      data-undecided={!useStore(selectShowsVerdicts) || undefined}
+      style={{ ...useRegionHeights(screen), '--predict-first': `'${lessonWords.predictFirst}'` } as CSSProperties}
     >
-      {loading && <Loading />}
+      {loading && <LoadingPlaceholder />}
       <Happened />
     </Frame>
   );
@@ -81,7 +81,7 @@ const MOST = 60;
  * see?" has no answer. Said once, and there to be read.
  */
 function Happened() {
-  const phase = useStore(selectPhase);
+  const phase = useStore(selectLessonPhase);
   // Told before it is asked for; whoever was right is not asked.
   const tells = useStore(({ lesson }) => phase === 'observing' || (phase === 'explaining' && hasJustSeen(lesson)));
   const from = useRef(0);
@@ -94,7 +94,7 @@ function Happened() {
     const first = Math.max(from.current, events - MOST);
     const ids = Array.from({ length: Math.max(0, events - first) }, (_, i) => first + i);
     void Promise.all(ids.map(actions.fetchEvent)).then((rows) => {
-      if (isWanted) setTold(folded(rows.flatMap((row) => (row === null ? [] : [plain(sentenceOf(row).headline)]))));
+      if (isWanted) setTold(folded(rows.flatMap((row) => (row === null ? [] : [plainText(sentenceOf(row).headline)]))));
     });
     return () => {
       isWanted = false;

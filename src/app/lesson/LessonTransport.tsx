@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { Button, icons, ToggleGroup } from '../../design/controls/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { selectPhase, showsOf } from '../../components/question/look.ts';
-import { words as lessonWords } from '../../views/lesson/words.ts';
-import { Clock, Speed, Steps } from '../../views/transport/Clock.tsx';
+import { selectLessonPhase, preferredViewOf } from '../../components/question/look.ts';
+import { lessonPlayerText as lessonWords } from '../../views/lesson/words.ts';
+import { ClockDisplay, SpeedControl, StepButtons } from '../../views/transport/Clock.tsx';
 import transport from '../../views/transport/Transport.module.css';
-import { words } from '../../views/transport/words.ts';
+import { transportText } from '../../views/transport/words.ts';
 import styles from './Lesson.module.css';
 
 const VIEWS = [
@@ -20,17 +20,17 @@ export function LessonTransport() {
   const manual = useStore((state) => state.manual);
   const dock = useStore((state) => state.dock);
   return (
-    <section id="transport" aria-label={words.transport} tabIndex={-1} className={transport.transport}>
+    <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={transport.transport}>
       <PlayButton />
-      <Steps />
-      <Clock />
-      {!manual && <Speed />}
+      <StepButtons />
+      <ClockDisplay />
+      {!manual && <SpeedControl />}
       <span className={transport.acts}>
         <Button
           className={styles.spaceTime}
           onClick={() => actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline')}
         >
-          {dock === 'timeline' ? words.spaceTime : words.toStage}
+          {dock === 'timeline' ? transportText.spaceTime : transportText.toStage}
         </Button>
       </span>
     </section>
@@ -38,16 +38,16 @@ export function LessonTransport() {
 }
 
 /** The same on a phone, and which picture stands above the panel: at first what the step shows best. */
-export function PhoneTransport() {
-  const wanted = useStore(({ lesson }) => (lesson && showsOf(lesson) === 'logs' ? 'logs' : 'stage'));
+export function PhoneLessonTransport() {
+  const wanted = useStore(({ lesson }) => (lesson && preferredViewOf(lesson) === 'logs' ? 'logs' : 'stage'));
   useEffect(() => {
     actions.setPhoneView(wanted);
   }, [wanted]);
   return (
-    <section id="transport" aria-label={words.transport} tabIndex={-1} className={styles.phoneTransport}>
+    <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={styles.phoneTransport}>
       <PlayButton phone />
-      <Steps />
-      <Clock />
+      <StepButtons />
+      <ClockDisplay />
       <ToggleGroup
         label={lessonWords.view}
         choices={VIEWS}
@@ -61,7 +61,7 @@ export function PhoneTransport() {
 function PlayButton({ phone = false }: { readonly phone?: boolean }) {
   const playing = useStore((state) => state.playing);
   const held = useStore(selectHeld) && !playing;
-  const asking = useStore(selectPhase) === 'asking';
+  const asking = useStore(selectLessonPhase) === 'asking';
   return (
     <Button
       id="play"
@@ -72,7 +72,7 @@ function PlayButton({ phone = false }: { readonly phone?: boolean }) {
       onClick={actions.togglePlay}
     >
       {playing ? <icons.Pause /> : <icons.Play />}
-      <span className={phone ? 'visually-hidden' : ''}>{playing ? words.pause : words.play}</span>
+      <span className={phone ? 'visually-hidden' : ''}>{playing ? transportText.pause : transportText.play}</span>
     </Button>
   );
 }

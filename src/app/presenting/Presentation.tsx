@@ -1,22 +1,22 @@
 import { type CSSProperties, type MouseEvent, useEffect } from 'react';
-import { focusHome } from '../../design/controls/index.ts';
+import { recoverFocus } from '../../design/controls/index.ts';
 import { useStore, type State } from '../../store/index.ts';
-import { selectJudges, selectPhase } from '../../components/question/look.ts';
-import { words as lessonWords } from '../../views/lesson/words.ts';
-import { Aside } from '../../views/presenter/Aside.tsx';
-import { selectAsks } from '../../views/presenter/asks.ts';
-import { Clock, Ending, PresentationWhy } from '../../views/presenter/OverPicture.tsx';
-import { selectLogs, showWhy, useOverlay } from '../../views/presenter/overlay.ts';
-import { Caption, PresentationHeadline } from '../../views/presenter/PresentationHeadline.tsx';
-import { PresentationWindow } from '../../views/presenter/PresentationWindow.tsx';
+import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/look.ts';
+import { lessonPlayerText as lessonWords } from '../../views/lesson/words.ts';
+import { QuestionAside } from '../../views/presenter/Aside.tsx';
+import { selectShowsQuestion } from '../../views/presenter/asks.ts';
+import { ProjectorClock, ProjectorEnding, ProjectorWhy } from '../../views/presenter/OverPicture.tsx';
+import { selectProjectorShowsLogs, showProjectorWhy, useProjectorOverlay } from '../../views/presenter/overlay.ts';
+import { ProjectorCaption, ProjectorHeadline } from '../../views/presenter/PresentationHeadline.tsx';
+import { ProjectorWindow } from '../../views/presenter/PresentationWindow.tsx';
 import { Stage } from '../../views/stage/Stage.tsx';
 import { Timeline } from '../../views/timeline/Timeline.tsx';
-import { Frame, useHeights } from '../Frame.tsx';
+import { Frame, useRegionHeights } from '../Frame.tsx';
 import lesson from '../lesson/Lesson.module.css';
-import { leave, openNotes, presentationTable } from './keys.ts';
-import { useAwake, useFullScreen, useIdle, useStaying } from './screen.ts';
+import { closeTopLayer, openNotesWindow, projectorShortcuts } from './keys.ts';
+import { useWakeLock, useFullScreen, useIdlePointer, useLeaveGuard } from './screen.ts';
 import styles from './Presentation.module.css';
-import { WallLogs } from '../../views/logs/WallLogs.tsx';
+import { ProjectorLogs } from '../../views/logs/WallLogs.tsx';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 
 const selectSpotlight = ({ spotlight, selection: { kind } }: State) =>
@@ -25,7 +25,7 @@ const selectSpotlight = ({ spotlight, selection: { kind } }: State) =>
 const timeline = (
   <>
     <Timeline />
-    <Clock />
+    <ProjectorClock />
   </>
 );
 /** Its axis is as small as on a desk: enlarged once more. */
@@ -36,30 +36,30 @@ const spaceTime = (
 );
 
 /** The whole window is the picture, for a class: headline, stage and timeline, enlarged; and the keys of a clicker. */
-export function Presentation() {
-  const idle = useIdle();
-  useFullScreen(leave);
-  useAwake();
-  useStaying();
+export function ProjectorLayout() {
+  const idle = useIdlePointer();
+  useFullScreen(closeTopLayer);
+  useWakeLock();
+  useLeaveGuard();
   useEffect(() => {
     document.documentElement.dataset['presenting'] = '';
     return () => {
       delete document.documentElement.dataset['presenting'];
-      showWhy(false);
+      showProjectorWhy(false);
       // The page is there again by then.
-      setTimeout(focusHome);
+      setTimeout(recoverFocus);
     };
   }, []);
-  const asks = useStore(selectAsks);
-  const phase = useStore(selectPhase);
-  const judges = useStore(selectJudges);
+  const asks = useStore(selectShowsQuestion);
+  const phase = useStore(selectLessonPhase);
+  const judges = useStore(selectShowsVerdicts);
   const hasClients = useStore((state) => state.verdict.clients > 0);
   const dock = useStore((state) => state.dock);
-  const logs = useStore(selectLogs(useOverlay((overlay) => overlay.logs)));
+  const logs = useStore(selectProjectorShowsLogs(useProjectorOverlay((overlay) => overlay.logs)));
   const spotlight = useStore(selectSpotlight);
-  const heights = useHeights('presentation');
+  const heights = useRegionHeights('presentation');
   return (
-    <PresentationWindow
+    <ProjectorWindow
       className={lesson.untold}
       data-presentation={asks ? 'asks' : 'shows'}
       data-lesson={phase ?? undefined}
@@ -77,23 +77,23 @@ export function Presentation() {
       <Frame
         kind="presentation"
         className={styles.presentation}
-        headline={<PresentationHeadline onNotes={openNotes} />}
+        headline={<ProjectorHeadline onNotes={openNotesWindow} />}
         main={{
-          caption: <Caption />,
+          caption: <ProjectorCaption />,
           ...(dock === 'spaceTime' ? { whole: spaceTime } : { stage: <Stage />, timeline }),
-          logs: logs && <WallLogs />,
-          panel: <Aside />,
+          logs: logs && <ProjectorLogs />,
+          panel: <QuestionAside />,
         }}
-        keys={presentationTable}
+        keys={projectorShortcuts}
         passing
         data-shows={logs ? 'logs' : dock}
         data-asks={asks || undefined}
         data-clients={hasClients || undefined}
       >
-        <Ending />
-        <PresentationWhy />
+        <ProjectorEnding />
+        <ProjectorWhy />
       </Frame>
-    </PresentationWindow>
+    </ProjectorWindow>
   );
 }
 

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { scene } from '../../components/testing/scene.ts';
-import { show as showScene } from '../../components/testing/show.ts';
-import { selectLogs, useOverlay } from '../../views/presenter/overlay.ts';
-import { leave, presentationKeys, presentationTable } from './keys.ts';
+import { showScene } from '../../components/testing/show.ts';
+import { selectProjectorShowsLogs, useProjectorOverlay } from '../../views/presenter/overlay.ts';
+import { closeTopLayer, projectorOnlyShortcuts, projectorShortcuts } from './keys.ts';
 
 const question = {
   ask: 'Who?',
@@ -13,31 +13,31 @@ const asking = { lesson: { steps: [{ question }] }, standing: { step: 0, phase: 
 
 const show = (changes: Partial<State>) => showScene({ presenting: true, lesson: null, ...changes });
 const press = (chord: string) =>
-  presentationTable
+  projectorShortcuts
     .find(({ chords }) => chords.includes(chord))
     ?.run({ state: useStore.getState(), chord, enter: () => {}, command: () => {} });
 
-beforeEach(() => useOverlay.setState({ why: false, logs: null, typing: false, counted: [] }));
+beforeEach(() => useProjectorOverlay.setState({ why: false, logs: null, typing: false, counted: [] }));
 
 describe('keys in front of a class', () => {
   test('have one meaning each', () => {
-    const chords = presentationTable.flatMap((key) => key.chords);
+    const chords = projectorShortcuts.flatMap((key) => key.chords);
     expect(chords.filter((chord, i) => chords.indexOf(chord) !== i)).toEqual([]);
   });
 
   test('have those of every clicker', () => {
-    const chords = presentationKeys.flatMap((key) => key.chords);
+    const chords = projectorOnlyShortcuts.flatMap((key) => key.chords);
     expect(chords).toEqual(expect.arrayContaining(['PageDown', 'PageUp', '.', 'B']));
   });
 
   test('open nothing that is not in the presentation', () => {
-    const does = presentationTable.map((key) => key.does);
+    const does = projectorShortcuts.map((key) => key.does);
     for (const page of ['share', 'scenarios', 'panel', 'rules', 'inspect', 'bookmark', 'present'])
       expect(does).not.toContain(page);
   });
 
   test('keep those that act on the picture', () => {
-    const does = presentationTable.map((key) => key.does);
+    const does = projectorShortcuts.map((key) => key.does);
     for (const act of ['togglePlay', 'step', 'undo', 'server', 'crash', 'partition', 'keys'])
       expect(does).toContain(act);
   });
@@ -87,7 +87,7 @@ test('to the start is no way without return while a question is open', () => {
 });
 
 describe('the logs in front of a class', () => {
-  const shown = () => selectLogs(useOverlay.getState().logs)(useStore.getState());
+  const shown = () => selectProjectorShowsLogs(useProjectorOverlay.getState().logs)(useStore.getState());
   const empty = { ...scene.logs, longest: 0 };
   const asks = (shows: 'logs' | 'timeline') =>
     ({ ...asking, lesson: { steps: [{ question, shows }] } }) as unknown as State['lesson'];
@@ -137,7 +137,7 @@ test('Esc takes away one thing at a time, the presentation last', () => {
     spotlight: true,
     selection: { kind: 'server', server: 1 },
   });
-  useOverlay.setState({ why: true });
-  for (let i = 0; i < 7; i++) leave();
+  useProjectorOverlay.setState({ why: true });
+  for (let i = 0; i < 7; i++) closeTopLayer();
   expect(did).toEqual(['blank', 'dialog', 'pointer', 'spotlight', 'selection', 'presentation']);
 });

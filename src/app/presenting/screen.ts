@@ -11,7 +11,7 @@ const OPENING = 3000;
 let opensUntil = 0;
 
 /** A second window is about to open: browsers end the full screen for it, and nobody has asked to leave. */
-export function anotherWindowOpens(): void {
+export function expectSecondWindow(): void {
   opensUntil = performance.now() + OPENING;
 }
 
@@ -60,7 +60,7 @@ export function useFullScreen(onEnd: () => void): void {
 }
 
 /** Keeps the screen awake where the browser can; it lets go whenever the page is hidden, and is asked again. */
-export function useAwake(): void {
+export function useWakeLock(): void {
   useEffect(() => {
     let lock: WakeLockSentinel | null = null;
     let over = false;
@@ -88,7 +88,7 @@ export function useAwake(): void {
 const SEEN = 2500;
 
 /** True while the pointer rests: nobody sees it then. */
-export function useIdle(): boolean {
+export function useIdlePointer(): boolean {
   const [idle, setIdle] = useState(true);
   useEffect(() => {
     let timer = 0;
@@ -112,7 +112,7 @@ export function useIdle(): boolean {
  * In front of a class nothing leaves by accident: closing and reloading ask first, and Back (of a mouse, a clicker, a
  * swipe) leads nowhere. What it would have opened is not opened: it is gone forward again before anybody hears of it.
  */
-export function useStaying(): void {
+export function useLeaveGuard(): void {
   useEffect(() => {
     const ask = (event: Event) => event.preventDefault();
     const goForward = (event: Event) => {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from '../../store/index.ts';
-import { selectConflicting } from './shown.ts';
+import { selectConflictingOperations } from './shown.ts';
 import styles from './bars.module.css';
 
 const ITEMS = [
@@ -12,7 +12,7 @@ const ITEMS = [
 
 /** What the bars of clients mean. Their names say the same to screen readers. */
 export function BarLegend() {
-  return <LegendItems hasPoints hasConflict={useStore(selectConflicting).length > 0} inRow={false} />;
+  return <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} inRow={false} />;
 }
 
 interface LegendProps {
@@ -23,7 +23,7 @@ interface LegendProps {
 }
 
 /** The same legend for bars that don't come from the run. */
-export function LegendItems({ hasPoints, hasConflict, inRow }: LegendProps): ReactNode {
+export function BarLegendItems({ hasPoints, hasConflict, inRow }: LegendProps): ReactNode {
   const isShown = { done: true, point: hasPoints, unknown: true, conflict: hasConflict };
   return (
     <div className={styles.legend} data-in-row={inRow || undefined} aria-hidden="true">

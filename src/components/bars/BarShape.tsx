@@ -1,8 +1,8 @@
-import { ARROW, BADGE, BAR_TEXT, type PlacedBar } from '../../geometry/client-bars.ts';
+import { BAR_ARROW_WIDTH, BAR_BADGE_SIZE, BAR_FONT_SIZE, type PlacedClientBar } from '../../geometry/client-bars.ts';
 import styles from './bars.module.css';
 
 interface Props {
-  readonly placed: PlacedBar;
+  readonly placed: PlacedClientBar;
   /** The tooltip. */
   readonly name: string;
   /** The text of its badge, if it is part of a conflict. */
@@ -16,7 +16,7 @@ interface Props {
 export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
   const { bar, number, left, right, y, height, point, badge, label } = placed;
   const half = height / 2;
-  const gap = label?.across ? BAR_TEXT / 2 : 0;
+  const gap = label?.across ? BAR_FONT_SIZE / 2 : 0;
   const tip = Math.min(half, 6);
   return (
     <g
@@ -31,7 +31,10 @@ export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
       {bar.outcome === 'unknown' ? (
         <>
           <path className={styles.box} d={`M${right},${-half}H${left}V${half}H${right}`} />
-          <path className={styles.arrow} d={`M${right + 2},${-tip}L${right + ARROW - 1},0L${right + 2},${tip}`} />
+          <path
+            className={styles.arrow}
+            d={`M${right + 2},${-tip}L${right + BAR_ARROW_WIDTH - 1},0L${right + 2},${tip}`}
+          />
         </>
       ) : (
         <rect className={styles.box} x={left} y={-half} width={right - left} height={height} rx="3" />
@@ -41,14 +44,14 @@ export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
       )}
       {number > 0 && (
         <g className={styles.badge} transform={`translate(${badge} 0)`}>
-          <rect x={-BADGE / 2} y={-BADGE / 2} width={BADGE} height={BADGE} rx="3" />
-          <text y="4.6" fontSize={BAR_TEXT} textAnchor="middle">
+          <rect x={-BAR_BADGE_SIZE / 2} y={-BAR_BADGE_SIZE / 2} width={BAR_BADGE_SIZE} height={BAR_BADGE_SIZE} rx="3" />
+          <text y="4.6" fontSize={BAR_FONT_SIZE} textAnchor="middle">
             {sign}
           </text>
         </g>
       )}
       {label && (
-        <text className={styles.label} x={label.x} y="4.6" fontSize={BAR_TEXT} textAnchor={label.anchor}>
+        <text className={styles.label} x={label.x} y="4.6" fontSize={BAR_FONT_SIZE} textAnchor={label.anchor}>
           {label.text}
         </text>
       )}

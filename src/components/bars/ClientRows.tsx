@@ -1,18 +1,18 @@
 import { range, sum } from 'd3';
 import { memo, useCallback, useMemo } from 'react';
-import { BAR_TEXT, placeBars } from '../../geometry/client-bars.ts';
+import { BAR_FONT_SIZE, placeClientBars } from '../../geometry/client-bars.ts';
 import { textWidth } from '../../geometry/text.ts';
 import { barLabels, barName, conflictSign } from '../../narration/barWords.ts';
-import type { Bar } from '../../sim/answers/types.ts';
+import type { OperationBar } from '../../sim/answers/types.ts';
 import type { Micros } from '../../sim/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
-import { useRoving } from '../keyboard/useRoving.ts';
-import { selectJudges } from '../question/look.ts';
-import { Strip } from '../timeline/Lines.tsx';
-import { useMoving } from '../timeline/standing.ts';
+import { useRovingGrid } from '../keyboard/useRoving.ts';
+import { selectShowsVerdicts } from '../question/look.ts';
+import { SlidingStrip } from '../timeline/Lines.tsx';
+import { useTranslateX } from '../timeline/standing.ts';
 import { BarShape } from './BarShape.tsx';
-import { selectChosenClient, selectConflicting, useShownClients } from './shown.ts';
-import { useBars } from './useBars.ts';
+import { selectChosenClient, selectConflictingOperations, useVisibleClients } from './shown.ts';
+import { useClientBars } from './useBars.ts';
 import lines from '../timeline/Lines.module.css';
 import styles from './bars.module.css';
 
@@ -37,16 +37,16 @@ interface Props {
 }
 
 const STRIPS = ['past', 'strip'] as const;
-const unjudged = ({ point: _point, stale: _stale, ...bar }: Bar): Bar => bar;
+const unjudged = ({ point: _point, stale: _stale, ...bar }: OperationBar): OperationBar => bar;
 /** Pixels of the chip for an earlier operation, beside its words. */
 const CHIP = 34;
 
 /** The clients' history up to the present, below the servers of a picture and on its time axis. */
 export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, width, scale, left }: Props) {
-  const clients = useShownClients(rows);
-  const { bars, base, now, playing } = useBars(clients, left, width / scale);
-  const conflicting = useStore(selectConflicting);
-  const judges = useStore(selectJudges);
+  const clients = useVisibleClients(rows);
+  const { bars, base, now, playing } = useClientBars(clients, left, width / scale);
+  const conflicting = useStore(selectConflictingOperations);
+  const judges = useStore(selectShowsVerdicts);
   const selected = useStore(selectChosenClient);
   const event = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
   const unseen = useStore((state) => state.viewAs !== 0);
@@ -59,10 +59,10 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
     });
     const room = { base, scale, row, width, now, playing };
     return clients.map((client) =>
-      placeBars(
+      placeClientBars(
         told.filter(({ bar }) => bar.client === client),
         room,
-        sum(earlierOf(conflicting, client, base), (bar) => CHIP + textWidth(earlierLabel(bar), BAR_TEXT, true)),
+        sum(earlierOf(conflicting, client, base), (bar) => CHIP + textWidth(earlierLabel(bar), BAR_FONT_SIZE, true)),
       ),
     );
   }, [bars, conflicting, judges, clients, base, now, playing, scale, row, width]);
@@ -73,9 +73,9 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
     const end = !playing ? width : Math.max(0, Math.min(width, Math.round((live.playhead - edge) * scale) + 1));
     return { past: end - width, strip: width - end + Math.round((base - edge) * scale) };
   }, [left, playing, base, scale, width]);
-  const { past, strip } = useMoving(STRIPS, places);
+  const { past, strip } = useTranslateX(STRIPS, places);
 
-  const { at, focused, gridProps, cellProps } = useRoving(
+  const { at, focused, gridProps, cellProps } = useRovingGrid(
     clients.length,
     (i) => 1 + (placed[i]?.length ?? 0),
     ({ key, target }) => {
@@ -89,7 +89,7 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
     <div className={styles.rows} style={{ top, height: rows * row }} data-narrow={gutter < 80 || undefined}>
       <div className={styles.plot} style={{ left: gutter, width }} data-unseen={unseen || undefined} aria-hidden="true">
         <div className={styles.past} ref={past}>
-          <Strip moving={strip}>
+          <SlidingStrip moving={strip}>
             {placed.map((own, i) => (
               <g key={clients[i]} transform={`translate(0 ${i * row})`}>
                 {own.map((one, j) => (
@@ -104,7 +104,7 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
                 ))}
               </g>
             ))}
-          </Strip>
+          </SlidingStrip>
         </div>
         {clients.map((client, i) => (
           <div key={client} className={styles.earlier} style={{ top: i * row, height: row }}>
@@ -145,12 +145,12 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
 });
 
 /** While the wrong answer is in sight, what it conflicts with stays at the left edge. */
-const earlierOf = (conflicting: readonly Bar[], client: number, base: Micros): readonly Bar[] =>
+const earlierOf = (conflicting: readonly OperationBar[], client: number, base: Micros): readonly OperationBar[] =>
   conflicting.some(({ to }) => to >= base) ? conflicting.filter((bar) => bar.client === client && bar.to < base) : [];
-const earlierLabel = (bar: Bar): string => words.earlier(barLabels(bar)[0]!);
+const earlierLabel = (bar: OperationBar): string => words.earlier(barLabels(bar)[0]!);
 
 function Earlier({ client, base }: { readonly client: number; readonly base: Micros }) {
-  const conflicting = useStore(selectConflicting);
+  const conflicting = useStore(selectConflictingOperations);
   return earlierOf(conflicting, client, base).map((bar) => (
     <span key={bar.id}>
       <b>{conflicting.indexOf(bar) + 1}</b> {earlierLabel(bar)}

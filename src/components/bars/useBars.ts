@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
-import type { Bar } from '../../sim/answers/types.ts';
+import type { OperationBar } from '../../sim/answers/types.ts';
 import type { Micros } from '../../sim/types.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { keepAsking, paceAt } from '../timeline/asking.ts';
-import { useStanding } from '../timeline/standing.ts';
+import { keepRefreshing, refreshIntervalAt } from '../timeline/asking.ts';
+import { useTimelineViewport } from '../timeline/standing.ts';
 
 interface Seen {
   /** Null: too many to draw. */
-  readonly bars: readonly Bar[] | null;
+  readonly bars: readonly OperationBar[] | null;
   /** The left edge of the window, and the present, when they came. */
   readonly base: Micros;
   readonly now: Micros;
@@ -20,11 +20,11 @@ const isSameMoment = (a: State, b: State): boolean =>
 
 function pace(): number {
   const { playing, speed } = useStore.getState();
-  return playing ? paceAt(speed) : 0;
+  return playing ? refreshIntervalAt(speed) : 0;
 }
 
 /** The bars in the window that begins at `left()` and is `span` wide, fresh a few times a second. */
-export function useBars(clients: readonly number[], left: () => Micros, span: Micros): Seen {
+export function useClientBars(clients: readonly number[], left: () => Micros, span: Micros): Seen {
   const [seen, setSeen] = useState(NOTHING);
   useEffect(() => {
     const ask = async (stopped: () => boolean): Promise<void> => {
@@ -33,9 +33,9 @@ export function useBars(clients: readonly number[], left: () => Micros, span: Mi
       const { clock: now, playing } = useStore.getState();
       if (answer !== null && !stopped()) setSeen({ bars: answer.bars, base, now, playing });
     };
-    return keepAsking(ask, pace, (onChange) => [
+    return keepRefreshing(ask, pace, (onChange) => [
       useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
-      useStanding.subscribe(onChange),
+      useTimelineViewport.subscribe(onChange),
     ]);
   }, [clients, left, span]);
   return seen;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { towards } from './towards.ts';
+import { nextCardIndex } from './towards.ts';
 
 // 0 1
 // 2 3   and, a pack below,   4
@@ -27,5 +27,5 @@ test.each([
   ['End', 0, 4],
   ['x', 0, null],
 ])('%s from card %i leads to %o', (key, here, there) => {
-  expect(towards(key, here, places)).toBe(there);
+  expect(nextCardIndex(key, here, places)).toBe(there);
 });

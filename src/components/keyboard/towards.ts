@@ -5,7 +5,7 @@ interface Place {
 }
 
 /** Where a key leads from the place `here`: the next one in reading order, or the nearest of the row above or below. */
-export function towards(key: string, here: number, places: readonly Place[]): number | null {
+export function nextCardIndex(key: string, here: number, places: readonly Place[]): number | null {
   const from = places[here]!;
   switch (key) {
     case 'ArrowRight':

@@ -1,27 +1,27 @@
 /** A grid with one tab stop: arrows move between its rows and cells (ARIA grid pattern). */
 import { type FocusEvent, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 
-export interface Cell {
+export interface RovingCell {
   readonly row: number;
   readonly column: number;
 }
-export type Roving = ReturnType<typeof useNamedCells>;
+export type RovingGrid = ReturnType<typeof useSparseRovingGrid>;
 
 /** Answers a key: with true when it took the key, or with the cell that shall have the focus next. */
-type OnKey = (event: KeyboardEvent, at: Cell) => boolean | Cell;
+type OnKey = (event: KeyboardEvent, at: RovingCell) => boolean | RovingCell;
 
 /** A grid whose cells are counted: `columns(row)` is the number of cells of a row. */
-export const useRoving = (rows: number, columns: (row: number) => number, onKey: OnKey = () => false): Roving =>
-  useNamedCells((wanted) => {
+export const useRovingGrid = (rows: number, columns: (row: number) => number, onKey: OnKey = () => false): RovingGrid =>
+  useSparseRovingGrid((wanted) => {
     const row = clamp(wanted.row, rows);
     return { row, column: clamp(wanted.column, columns(row)) };
   }, onKey);
 
 /** Before every row, whatever their names. */
-const START: Cell = { row: -1, column: -1 };
+const START: RovingCell = { row: -1, column: -1 };
 
 /** A grid whose rows and columns are named by any numbers; `nearest` is the cell that stands for one that is not there. */
-export function useNamedCells(nearest: (wanted: Cell) => Cell, onKey: OnKey) {
+export function useSparseRovingGrid(nearest: (wanted: RovingCell) => RovingCell, onKey: OnKey) {
   const ref = useRef<HTMLDivElement>(null);
   const [wanted, setWanted] = useState(START);
   const [focused, setFocused] = useState(false);
@@ -44,7 +44,7 @@ export function useNamedCells(nearest: (wanted: Cell) => Cell, onKey: OnKey) {
   };
   const onFocus = (event: FocusEvent) => {
     setFocused(true);
-    const cell = cellOf(event.target);
+    const cell = rovingCellOf(event.target);
     if (cell) setWanted(cell);
   };
   const onBlur = (event: FocusEvent) => {
@@ -62,16 +62,16 @@ export function useNamedCells(nearest: (wanted: Cell) => Cell, onKey: OnKey) {
   };
 }
 
-const nameOf = ({ row, column }: Cell) => `${row}:${column}`;
+const nameOf = ({ row, column }: RovingCell) => `${row}:${column}`;
 
 /** The cell that an element belongs to. */
-export function cellOf(target: EventTarget): Cell | null {
+export function rovingCellOf(target: EventTarget): RovingCell | null {
   const name = target instanceof Element ? target.closest<HTMLElement>('[data-cell]')?.dataset['cell'] : undefined;
   const [row, column] = name?.split(':').map(Number) ?? [];
   return row === undefined || column === undefined ? null : { row, column };
 }
 
-function arrow(key: string, { row, column }: Cell): Cell | null {
+function arrow(key: string, { row, column }: RovingCell): RovingCell | null {
   switch (key) {
     case 'ArrowUp':
       return { row: row - 1, column };

@@ -1,12 +1,12 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
 
-export interface Size {
+export interface ElementSize {
   readonly width: number;
   readonly height: number;
 }
 
 /** How large an element is inside, in pixels, measured whenever that changes; `unmeasured` is drawn before it has a box. */
-export function useSize(element: RefObject<HTMLElement | null>, unmeasured: Size): Size {
+export function useSize(element: RefObject<HTMLElement | null>, unmeasured: ElementSize): ElementSize {
   const [size, setSize] = useState(unmeasured);
   useLayoutEffect(() => {
     const observed = element.current;

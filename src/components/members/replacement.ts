@@ -1,7 +1,7 @@
 /** MC-14: how far the replacement of a server is that was asked for last. */
 import type { State } from '../../store/index.ts';
 
-export interface Replacement {
+export interface ServerReplacement {
   readonly old: number;
   readonly fresh: number;
   readonly step: ReplacementStep;
@@ -14,12 +14,12 @@ export type ReplacementStep = 'catchesUp' | 'joins' | 'leaves' | 'done';
 type Moment = Pick<State, 'run' | 'clock' | 'takenNow' | 'servers' | 'members'>;
 
 /** Null while none was asked for, or something else since. */
-export function replacementIn(moment: Moment): Replacement | null {
+export function currentReplacement(moment: Moment): ServerReplacement | null {
   const asked = lastAsked(moment);
   if (asked === null) return null;
   const { change, step } = moment.members;
   const isMember = (id: number): boolean => moment.servers[id]?.standing !== 'none';
-  const at = (now: ReplacementStep): Replacement => ({
+  const at = (now: ReplacementStep): ServerReplacement => ({
     ...asked,
     step: now,
     isDropped: now !== 'done' && change === null && step === null,
@@ -30,9 +30,9 @@ export function replacementIn(moment: Moment): Replacement | null {
 }
 
 /** New servers are named in turn, so the acts before say how the new one is called. */
-function lastAsked({ run, clock, takenNow }: Moment): Pick<Replacement, 'old' | 'fresh'> | null {
+function lastAsked({ run, clock, takenNow }: Moment): Pick<ServerReplacement, 'old' | 'fresh'> | null {
   let size = run?.options.servers ?? 0;
-  let asked: Pick<Replacement, 'old' | 'fresh'> | null = null;
+  let asked: Pick<ServerReplacement, 'old' | 'fresh'> | null = null;
   for (const { at, after, name, args } of run?.commands ?? []) {
     if (at > clock || (at === clock && after >= takenNow)) break;
     if (name === 'replaceServer') asked = { old: Number(args.server), fresh: ++size };
@@ -48,7 +48,7 @@ function lastAsked({ run, clock, takenNow }: Moment): Pick<Replacement, 'old' | 
  * MC-12: servers that were removed and run on without knowing it. They hear no leader any more, and by their own log they
  * may stand for election.
  */
-export const unawareIn = ({ servers, members }: Pick<State, 'servers' | 'members'>): readonly number[] =>
+export const unawareRemovedServers = ({ servers, members }: Pick<State, 'servers' | 'members'>): readonly number[] =>
   servers.flatMap((server) => {
     if (server?.standing !== 'none' || server.status === 'down' || server.role === 'leader') return [];
     const own = members.known[members.goesBy[server.id]!]?.configuration;

@@ -1,6 +1,6 @@
 /** What it takes to get from the members that there are to those that the reader wants. */
 import { serverNames, serversText } from '../../narration/index.ts';
-import type { Members } from './wanted.ts';
+import type { PlannedConfiguration } from './wanted.ts';
 
 const words = {
   same: 'These are the members already.',
@@ -15,14 +15,19 @@ const words = {
   catchUp: (ids: string, many: boolean) => ` Before that, ${ids} ${many ? 'catch' : 'catches'} up with the log.`,
 } as const;
 
-export interface Verdict {
+export interface MembershipChangeAssessment {
   readonly isPossible: boolean;
   readonly text: string;
 }
 
 /** `size`: so many servers there are; `atOnce`: the rule is off that lets one voter change at a time. */
-export function verdictOn(before: Members, wanted: Members, size: number, atOnce: boolean): Verdict {
-  const refused = (text: string): Verdict => ({ isPossible: false, text });
+export function assessMembershipChange(
+  before: PlannedConfiguration,
+  wanted: PlannedConfiguration,
+  size: number,
+  atOnce: boolean,
+): MembershipChangeAssessment {
+  const refused = (text: string): MembershipChangeAssessment => ({ isPossible: false, text });
   const strangers = [...wanted.voters, ...wanted.learners].filter((id) => id > size).sort((a, b) => a - b);
   const gap = strangers.findIndex((id, i) => id !== size + 1 + i);
   if (wanted.voters.length === 0) return refused(words.nobody);

@@ -14,4 +14,5 @@ const words: Readonly<Record<NonNullable<Change['waitsFor']>, (change: Change) =
   'LT-1': ({ leader }) => `It waits until S${leader} has handed over, or has given that up (LT-1).`,
 };
 
-export const waitingText = (change: Change): string => (change.waitsFor === null ? '' : words[change.waitsFor](change));
+export const membershipWaitText = (change: Change): string =>
+  change.waitsFor === null ? '' : words[change.waitsFor](change);

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
-import { towards } from '../keyboard/towards.ts';
+import { nextCardIndex } from '../keyboard/towards.ts';
 
 /**
  * Cards with arrows between them in the order of the page. A card is what has `data-card`, its name; one of them is the
@@ -11,7 +11,7 @@ export function CardList(props: { readonly onMove: (name: string) => void; reado
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     const cards = [...(list.current?.querySelectorAll<HTMLElement>('[data-card]') ?? [])];
     const here = cards.indexOf(document.activeElement as HTMLElement);
-    const next = here < 0 ? null : towards(event.key, here, cards.map(placeOf));
+    const next = here < 0 ? null : nextCardIndex(event.key, here, cards.map(placeOf));
     if (next === null) return;
     event.preventDefault();
     cards[next]!.focus();

@@ -2,9 +2,9 @@
 import { useRef } from 'react';
 import { Button, cx } from '../../design/controls/index.ts';
 import { actions } from '../../store/index.ts';
-import { habit, remember } from '../habits.ts';
-import { onMac, useCopy } from '../sharing/useCopy.ts';
-import { words } from './words.ts';
+import { readPreference, savePreference } from '../habits.ts';
+import { isMac, useCopy } from '../sharing/useCopy.ts';
+import { pageText } from './words.ts';
 import styles from './OpenCard.module.css';
 
 /** A term of a list and what is said of it. */
@@ -31,10 +31,10 @@ export function CopyLink({ to, name }: { readonly to: string; readonly name: str
   const refused = copied === 'refused';
   return (
     <>
-      <Button onClick={() => void copy(link)}>{words.copyLink}</Button>
+      <Button onClick={() => void copy(link)}>{pageText.copyLink}</Button>
       <p role="status" className={styles.said}>
-        {copied === 'yes' && words.copied}
-        {refused && words.copyByHand(onMac())}
+        {copied === 'yes' && pageText.copied}
+        {refused && pageText.copyByHand(isMac())}
       </p>
       <input
         ref={field}
@@ -53,14 +53,14 @@ export function CopyLink({ to, name }: { readonly to: string; readonly name: str
  * For whoever teaches it. A reader who folds it finds the next one folded too. `shown`: open for whoever has neither
  * opened nor folded one, so not where it would tell a student the answers.
  */
-export function TeachersNote({ text, shown = true }: { readonly text: string; readonly shown?: boolean }) {
+export function TeacherNote({ text, shown = true }: { readonly text: string; readonly shown?: boolean }) {
   return (
     <details
       className={styles.note}
-      open={shown ? habit('teachersNote') !== 'folded' : habit('teachersNote') === 'open'}
-      onToggle={(event) => remember('teachersNote', event.currentTarget.open ? 'open' : 'folded')}
+      open={shown ? readPreference('teachersNote') !== 'folded' : readPreference('teachersNote') === 'open'}
+      onToggle={(event) => savePreference('teachersNote', event.currentTarget.open ? 'open' : 'folded')}
     >
-      <summary>{words.teacher}</summary>
+      <summary>{pageText.teacher}</summary>
       <p>{text}</p>
     </details>
   );

@@ -1,17 +1,17 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
-import { Button, focusHome, IconButton, icons } from '../../design/controls/index.ts';
+import { Button, recoverFocus, IconButton, icons } from '../../design/controls/index.ts';
 import { actions } from '../../store/index.ts';
 import headline from '../headline/Headline.module.css';
-import { Mark } from '../headline/HeadlineText.tsx';
-import { onMac } from '../sharing/useCopy.ts';
-import { words } from './words.ts';
+import { Logo } from '../headline/HeadlineText.tsx';
+import { isMac } from '../sharing/useCopy.ts';
+import { pageText } from './words.ts';
 import styles from './Page.module.css';
 
 const toRun = () => actions.setPage('run');
 const toSearch = () => actions.openDialog('search');
 
 /** A page over the run, which is kept as it is: a headline, what the page shows, and Escape leads back (design §7a). */
-export function OverPage(props: {
+export function OverlayPage(props: {
   readonly title: string;
   readonly sentence: string;
   /** Other pages, beside the way back. */
@@ -36,14 +36,14 @@ export function OverPage(props: {
     return () => {
       window.removeEventListener('keydown', listen, true);
       element.close();
-      focusHome();
+      recoverFocus();
     };
   }, [onEscape]);
   const onKeyDown = (event: KeyboardEvent) => {
     // Escape is the dialog's; whoever has another use for it has stopped it. Keys of the run below mean nothing here.
     event.stopPropagation();
     // On a Mac, Ctrl + K is the text field's own.
-    const isSearch = event.key.toLowerCase() === 'k' && (onMac() ? event.metaKey : event.ctrlKey) && !event.altKey;
+    const isSearch = event.key.toLowerCase() === 'k' && (isMac() ? event.metaKey : event.ctrlKey) && !event.altKey;
     if (event.key !== 'Escape' && !isSearch) return;
     event.preventDefault();
     if (isSearch) toSearch();
@@ -60,20 +60,20 @@ export function OverPage(props: {
     >
       <header className={headline.headline}>
         <span className={headline.mark}>
-          <Mark />
+          <Logo />
         </span>
         <div className={headline.text}>
           <h1 className={headline.title}>{title}</h1>
           <p className={headline.support}>{sentence}</p>
         </div>
         <div className={headline.navigation}>
-          <IconButton label={words.searchAll} tip={words.searchTip(onMac())} look="headline" onClick={toSearch}>
+          <IconButton label={pageText.searchAll} tip={pageText.searchTip(isMac())} look="headline" onClick={toSearch}>
             <icons.Search />
           </IconButton>
           {navigation}
-          <Button look="headline" className={headline.strong} onClick={toRun} aria-label={words.back}>
-            <span className={styles.long}>{words.back}</span>
-            <span className={styles.short}>{words.backShort}</span>
+          <Button look="headline" className={headline.strong} onClick={toRun} aria-label={pageText.back}>
+            <span className={styles.long}>{pageText.back}</span>
+            <span className={styles.short}>{pageText.backShort}</span>
             <kbd className={styles.key}>Esc</kbd>
           </Button>
         </div>
@@ -84,7 +84,7 @@ export function OverPage(props: {
 }
 
 /** What was asked for once it is there: undefined until then, null when it did not come. `ask` must not change. */
-export function useAsked<Answer>(
+export function useLoaded<Answer>(
   ask: () => Promise<Answer>,
 ): readonly [answer: Answer | null | undefined, again: () => void] {
   const [answer, setAnswer] = useState<Answer | null | undefined>(undefined);
@@ -96,11 +96,15 @@ export function useAsked<Answer>(
 }
 
 /** While a page waits for its content, and when that did not come. */
-export function Waiting(props: { readonly text: string; readonly failed: boolean; readonly onAgain: () => void }) {
+export function PageLoadStatus(props: {
+  readonly text: string;
+  readonly failed: boolean;
+  readonly onAgain: () => void;
+}) {
   return (
     <div className={styles.waiting} role="status">
       <p>{props.text}</p>
-      {props.failed && <Button onClick={props.onAgain}>{words.again}</Button>}
+      {props.failed && <Button onClick={props.onAgain}>{pageText.again}</Button>}
     </div>
   );
 }

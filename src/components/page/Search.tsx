@@ -1,8 +1,8 @@
 /** Where words to look for are typed, and the marks where they were found; `finding.ts` finds them. */
 import type { ComponentProps, RefObject } from 'react';
 import { icons } from '../../design/controls/index.ts';
-import { cutAtHits } from './finding.ts';
-import { words } from './words.ts';
+import { splitAtMatches } from './finding.ts';
+import { pageText } from './words.ts';
 import cards from './Cards.module.css';
 import page from './Page.module.css';
 import styles from './Shelf.module.css';
@@ -20,11 +20,11 @@ export function SearchField({ field, text, onSearch, hint = '/', ...input }: Pro
   return (
     <label className={styles.search}>
       <icons.Search />
-      <span className="visually-hidden">{words.search}</span>
+      <span className="visually-hidden">{pageText.search}</span>
       <input
         ref={field}
         type="search"
-        placeholder={words.search}
+        placeholder={pageText.search}
         {...input}
         autoComplete="off"
         spellCheck={false}
@@ -41,8 +41,8 @@ export function SearchField({ field, text, onSearch, hint = '/', ...input }: Pro
 }
 
 /** A text with the words that were searched for marked. */
-export function Marked({ text, terms }: { readonly text: string; readonly terms: readonly string[] }) {
-  return cutAtHits(text, terms).map(({ text, hit }, i) =>
+export function HighlightedText({ text, terms }: { readonly text: string; readonly terms: readonly string[] }) {
+  return splitAtMatches(text, terms).map(({ text, hit }, i) =>
     hit ? (
       <mark key={i} className={cards.hit}>
         {text}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 
 /** One of the things that a shelf has to choose from. `count`: at its right, how many there are. */
-export function ShelfRow(props: {
+export function SidebarRow(props: {
   readonly title: string;
   readonly count: ReactNode;
   readonly name: string;

@@ -1,16 +1,16 @@
 /** Looking for words: what was typed, whether a text has it, and where it stands there. */
 
 /** What was typed, word by word, in small letters. */
-export const termsOf = (text: string): readonly string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
+export const searchTermsOf = (text: string): readonly string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
 
 /** Every word is found somewhere in these. */
-export function saysAll(texts: readonly string[], terms: readonly string[]): boolean {
+export function containsAllTerms(texts: readonly string[], terms: readonly string[]): boolean {
   const said = texts.join('\n');
   return terms.every((term) => compiled(patternOf(term)).test(said));
 }
 
 /** A text cut where the words begin and end. */
-export function cutAtHits(
+export function splitAtMatches(
   text: string,
   terms: readonly string[],
 ): readonly { readonly text: string; readonly hit: boolean }[] {
@@ -23,13 +23,13 @@ export function cutAtHits(
 }
 
 /** The same words in the same order, one name of a thing: "up to date" is "Up-to-date", and "quorums" is "quorum". */
-export const isSame = (text: string, terms: readonly string[]): boolean => isLike(text, terms, '^', '$');
+export const isSamePhrase = (text: string, terms: readonly string[]): boolean => isLike(text, terms, '^', '$');
 
 /** The text begins with these words, the last of which may not be finished. */
-export const beginsWith = (text: string, terms: readonly string[]): boolean => isLike(text, terms, '^', '');
+export const startsWithTerms = (text: string, terms: readonly string[]): boolean => isLike(text, terms, '^', '');
 
 /** The same, and all of them are whole. */
-export const beginsWithWords = (text: string, terms: readonly string[]): boolean =>
+export const startsWithWholeTerms = (text: string, terms: readonly string[]): boolean =>
   isLike(text, terms, '^', '(?![\\p{L}\\p{N}])');
 
 const isLike = (text: string, terms: readonly string[], from: string, to: string): boolean =>

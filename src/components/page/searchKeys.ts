@@ -10,7 +10,7 @@ interface Search {
 }
 
 /** Escape goes back by one, `/` leads to the field, Down and Enter from there to the first card that was found. */
-export function pressInSearch(event: KeyboardEvent, { field, escape, toFound }: Search): void {
+export function handleSearchKey(event: KeyboardEvent, { field, escape, toFound }: Search): void {
   const inField = event.target === field.current;
   const back = event.key === 'Escape' ? escape(inField) : null;
   if (back) {

@@ -1,8 +1,8 @@
 /** What pages that lie over the run have to say in common. */
-import { counted } from '../../narration/index.ts';
-import { copyByHand } from '../sharing/useCopy.ts';
+import { pluralize } from '../../narration/index.ts';
+import { manualCopyHint } from '../sharing/useCopy.ts';
 
-export const words = {
+export const pageText = {
   back: 'Back to the run',
   backShort: 'Back',
   again: 'Try again',
@@ -10,11 +10,11 @@ export const words = {
   searchAll: 'Search everything',
   searchTip: (mac: boolean) => `Search everything: ${mac ? '⌘' : 'Ctrl'} + K`,
   minutes: (n: number) => `${n} min`,
-  minutesName: (n: number) => counted(n, 'minute', 'minutes'),
+  minutesName: (n: number) => pluralize(n, 'minute', 'minutes'),
   manyThink: 'Many think',
   done: (n: number, of: number) => `${n} of ${of} done`,
   copyLink: 'Copy link',
   copied: 'Copied',
-  copyByHand,
+  copyByHand: manualCopyHint,
   teacher: 'For the teacher',
 } as const;

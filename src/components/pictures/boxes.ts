@@ -1,11 +1,11 @@
 /** Boxes of the page (ground, border, outline) as shapes. */
-import { hex, isClear, make, type Rect, type Sheet } from './svg.ts';
+import { toHexColor, isTransparent, createSvgElement, type SvgRect, type SvgSheet } from './svg.ts';
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
 const px = (text: string) => Number.parseFloat(text) || 0;
 
 /** The box of an element or of its `::before` or `::after`; `rect` is its border box on the screen. */
-export function drawBox(rect: Rect, style: CSSStyleDeclaration, into: SVGElement, sheet: Sheet): void {
+export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, into: SVGElement, sheet: SvgSheet): void {
   const x = rect.x - sheet.left;
   const y = rect.y - sheet.top;
   const { width, height } = rect;
@@ -15,15 +15,15 @@ export function drawBox(rect: Rect, style: CSSStyleDeclaration, into: SVGElement
   const corners = polygonOf(style, { x, y, width, height });
   if (corners !== '') {
     // Cut to a polygon, the border shows only as its colour.
-    const colour = px(style.borderTopWidth) > 0 ? hex(style.borderTopColor) : fill;
-    into.append(make('path', { d: corners, fill: colour, 'fill-rule': 'nonzero' }));
+    const colour = px(style.borderTopWidth) > 0 ? toHexColor(style.borderTopColor) : fill;
+    into.append(createSvgElement('path', { d: corners, fill: colour, 'fill-rule': 'nonzero' }));
     return;
   }
   const border = sameBorder(style);
   const inset = border / 2;
   if (fill !== 'none' || border > 0)
     into.append(
-      make('rect', {
+      createSvgElement('rect', {
         x: x + inset,
         y: y + inset,
         width: Math.max(0, width - border),
@@ -31,7 +31,7 @@ export function drawBox(rect: Rect, style: CSSStyleDeclaration, into: SVGElement
         ...(radius > 0 && { rx: Math.max(0, radius - inset) }),
         fill,
         ...(border > 0 && {
-          stroke: hex(style.borderTopColor),
+          stroke: toHexColor(style.borderTopColor),
           'stroke-width': border,
           ...dashes(style.borderTopStyle, border),
         }),
@@ -48,37 +48,39 @@ function sameBorder(style: CSSStyleDeclaration): number {
     (side) =>
       style[`border${side}Width`] === style.borderTopWidth && style[`border${side}Color`] === style.borderTopColor,
   );
-  return alike && style.borderTopStyle !== 'none' && !isClear(style.borderTopColor) ? width : 0;
+  return alike && style.borderTopStyle !== 'none' && !isTransparent(style.borderTopColor) ? width : 0;
 }
 
-function drawSides({ x, y, width, height }: Rect, style: CSSStyleDeclaration, into: SVGElement): void {
+function drawSides({ x, y, width, height }: SvgRect, style: CSSStyleDeclaration, into: SVGElement): void {
   for (const side of SIDES) {
     const thick = px(style[`border${side}Width`]);
     const colour = style[`border${side}Color`];
-    if (thick === 0 || style[`border${side}Style`] === 'none' || isClear(colour)) continue;
+    if (thick === 0 || style[`border${side}Style`] === 'none' || isTransparent(colour)) continue;
     const d = {
       Top: `M${x},${y + thick / 2}h${width}`,
       Right: `M${x + width - thick / 2},${y}v${height}`,
       Bottom: `M${x},${y + height - thick / 2}h${width}`,
       Left: `M${x + thick / 2},${y}v${height}`,
     };
-    into.append(make('path', { d: d[side], stroke: hex(colour), 'stroke-width': thick, fill: 'none' }));
+    into.append(
+      createSvgElement('path', { d: d[side], stroke: toHexColor(colour), 'stroke-width': thick, fill: 'none' }),
+    );
   }
 }
 
-function drawOutline({ x, y, width, height }: Rect, radius: number, style: CSSStyleDeclaration, into: SVGElement) {
+function drawOutline({ x, y, width, height }: SvgRect, radius: number, style: CSSStyleDeclaration, into: SVGElement) {
   const thick = px(style.outlineWidth);
-  if (style.outlineStyle === 'none' || thick === 0 || isClear(style.outlineColor)) return;
+  if (style.outlineStyle === 'none' || thick === 0 || isTransparent(style.outlineColor)) return;
   const out = px(style.outlineOffset) + thick / 2;
   into.append(
-    make('rect', {
+    createSvgElement('rect', {
       x: x - out,
       y: y - out,
       width: width + 2 * out,
       height: height + 2 * out,
       rx: radius + out,
       fill: 'none',
-      stroke: hex(style.outlineColor),
+      stroke: toHexColor(style.outlineColor),
       'stroke-width': thick,
       ...dashes(style.outlineStyle, thick),
     }),
@@ -92,24 +94,24 @@ function dashes(kind: string, thick: number): { readonly 'stroke-dasharray'?: st
 }
 
 /** The colour, or the gradient of two colours that the page uses for what is half full or fades. */
-function ground(style: CSSStyleDeclaration, sheet: Sheet): string {
+function ground(style: CSSStyleDeclaration, sheet: SvgSheet): string {
   const gradient = /^linear-gradient\((.*)\)$/.exec(style.backgroundImage)?.[1];
-  if (gradient === undefined) return isClear(style.backgroundColor) ? 'none' : hex(style.backgroundColor);
+  if (gradient === undefined) return isTransparent(style.backgroundColor) ? 'none' : toHexColor(style.backgroundColor);
   const [first, ...rest] = gradient.split(/,(?![^(]*\))/).map((part) => part.trim());
   const turned = { 'to right': [0, 0, 1, 0], 'to left': [1, 0, 0, 0] }[first ?? ''];
   const [x1, y1, x2, y2] = turned ?? [0, 0, 0, 1];
   const stops = turned ? rest : [first ?? '', ...rest];
   const id = `ground-${++sheet.count}`;
-  const element = make('linearGradient', { id, x1: x1!, y1: y1!, x2: x2!, y2: y2! });
+  const element = createSvgElement('linearGradient', { id, x1: x1!, y1: y1!, x2: x2!, y2: y2! });
   stops.forEach((stop, i) => {
     const [, colour = '', at = ''] = /^(.*?\)|\w+)(?: ([\d.]+%))?$/.exec(stop) ?? [];
     element.append(
-      make('stop', {
+      createSvgElement('stop', {
         offset: at || `${(100 * i) / (stops.length - 1)}%`,
         // A fade to nothing keeps the colour that it comes from.
-        ...(isClear(colour)
-          ? { 'stop-color': hex(/^(.*?\))/.exec(stops[0]!)?.[1] ?? ''), 'stop-opacity': 0 }
-          : { 'stop-color': hex(colour) }),
+        ...(isTransparent(colour)
+          ? { 'stop-color': toHexColor(/^(.*?\))/.exec(stops[0]!)?.[1] ?? ''), 'stop-opacity': 0 }
+          : { 'stop-color': toHexColor(colour) }),
       }),
     );
   });
@@ -118,7 +120,7 @@ function ground(style: CSSStyleDeclaration, sheet: Sheet): string {
 }
 
 /** The path of `clip-path: polygon(...)`; '' for no such thing. */
-function polygonOf(style: CSSStyleDeclaration, { x, y, width, height }: Rect): string {
+function polygonOf(style: CSSStyleDeclaration, { x, y, width, height }: SvgRect): string {
   const points = /^polygon\((.*)\)$/.exec(style.clipPath)?.[1];
   if (points === undefined) return '';
   const share = (text: string, whole: number) => (text.endsWith('%') ? (px(text) / 100) * whole : px(text));

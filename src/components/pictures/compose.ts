@@ -1,8 +1,19 @@
 /** A picture for others: the headline as its caption, the views, and at the foot where it is from. */
-import { termSlot } from '../../design/terms.ts';
-import { paint } from './paint.ts';
-import { arrange, type Motif, onScreen, piecesOf } from './parts.ts';
-import { colour, fit, hex, make, measured, MONO, type Rect, type Sheet, SVG, UI } from './svg.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { paintElement } from './paint.ts';
+import { arrangeRegions, type ExportSubject, findRegion, regionsOf } from './parts.ts';
+import {
+  tokenColor,
+  fixTextWidth,
+  toHexColor,
+  createSvgElement,
+  measureText,
+  MONO_FONT_STACK,
+  type SvgRect,
+  type SvgSheet,
+  SVG_NAMESPACE,
+  UI_FONT_STACK,
+} from './svg.ts';
 
 /** What a picture says of itself in words: above it the headline, at its foot where and when it is from. */
 interface Caption {
@@ -26,34 +37,35 @@ const HEADLINE = [24, 19, 15];
  * Without a caption it is the views alone.
  */
 export function drawPicture(
-  motif: Motif,
+  motif: ExportSubject,
   { patterns = false, caption }: { readonly patterns?: boolean; readonly caption: Caption | null },
 ): SVGSVGElement | null {
-  const blocks = arrange(boxesOf(motif));
+  const blocks = arrangeRegions(boxesOf(motif));
   if (blocks.length === 0) return null;
   return asPrinted(patterns, () => {
     const above = caption ? CAPTION : 0;
     const width = Math.max(...blocks.map((block) => block.x + block.width));
     const bottom = Math.max(...blocks.map((block) => block.y + block.height)) + above;
     const height = bottom + (caption ? FOOT : 0);
-    const root = make('svg', {
-      xmlns: SVG,
+    const root = createSvgElement('svg', {
+      xmlns: SVG_NAMESPACE,
       width,
       height,
       viewBox: `0 0 ${width} ${height}`,
-      'font-family': UI,
+      'font-family': UI_FONT_STACK,
       'font-size': 15,
     });
-    const sheet: Sheet = { left: 0, top: 0, defs: make('defs'), known: new Set(), count: 0 };
-    root.append(sheet.defs, make('rect', { width, height, fill: colour('--surface') }));
+    const sheet: SvgSheet = { left: 0, top: 0, defs: createSvgElement('defs'), known: new Set(), count: 0 };
+    root.append(sheet.defs, createSvgElement('rect', { width, height, fill: tokenColor('--surface') }));
     for (const { piece, element, x, y, height, alone } of blocks) {
       const { left, top } = element.getBoundingClientRect();
       // A narrower view has its ground from edge to edge.
       const { backgroundColor } = getComputedStyle(element);
-      if (alone) root.append(make('rect', { y: y + above, width, height, fill: hex(backgroundColor) }));
+      if (alone)
+        root.append(createSvgElement('rect', { y: y + above, width, height, fill: toHexColor(backgroundColor) }));
       Object.assign(sheet, { left: left - x, top: top - y - above });
-      const part = make('g', { id: piece });
-      paint(element, part, sheet);
+      const part = createSvgElement('g', { id: piece });
+      paintElement(element, part, sheet);
       root.append(part);
     }
     if (caption) {
@@ -64,9 +76,9 @@ export function drawPicture(
   });
 }
 
-function boxesOf(motif: Motif) {
-  return piecesOf(motif).map((piece) => {
-    const element = onScreen(piece)!;
+function boxesOf(motif: ExportSubject) {
+  return regionsOf(motif).map((piece) => {
+    const element = findRegion(piece)!;
     const { left, top, width, height } = element.getBoundingClientRect();
     return { piece, element, left, top, width, height };
   });
@@ -109,7 +121,7 @@ function applyPatterns(): () => void {
 }
 
 function drawCaption({ term, text, support }: Caption, into: SVGElement, width: number): void {
-  const [ink, dim] = [colour('--ink'), colour('--ink-2')];
+  const [ink, dim] = [tokenColor('--ink'), tokenColor('--ink-2')];
   const left = MARGIN + 2 * BULLET + 14;
   const room = width - left - MARGIN;
   // A narrow picture sets it smaller before it cuts it off.
@@ -118,49 +130,55 @@ function drawCaption({ term, text, support }: Caption, into: SVGElement, width: 
     bullet(term),
     fitted(text, { x: left, y: 34, 'font-size': size, 'font-weight': 700, fill: ink }, room),
     fitted(support, { x: left, y: 57, 'font-size': Math.min(15, size), fill: dim }, room),
-    make('path', { d: `M0,${CAPTION}H${width}`, stroke: colour('--hair'), 'stroke-width': 1.5 }),
+    createSvgElement('path', { d: `M0,${CAPTION}H${width}`, stroke: tokenColor('--hair'), 'stroke-width': 1.5 }),
   );
 }
 
 /** The number of the term in its colours. */
 function bullet(term: number): SVGElement {
-  const group = make('g', { transform: `translate(${MARGIN + BULLET} ${CAPTION / 2})` });
-  const slot = termSlot(term);
+  const group = createSvgElement('g', { transform: `translate(${MARGIN + BULLET} ${CAPTION / 2})` });
+  const slot = termColorSlot(term);
   const [fill, on] = slot === 0 ? ['--surface', '--ink'] : [`--t${slot}`, `--t${slot}-on`];
   const size = term > 99 ? 18 : 26;
-  const looks = { y: 9, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 700, fill: colour(on!) };
+  const looks = { y: 9, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 700, fill: tokenColor(on!) };
   const number = fitted(String(term), looks, 2 * BULLET);
-  group.append(make('circle', { r: BULLET, fill: colour(fill!), stroke: colour('--ink'), 'stroke-width': 2 }), number);
+  group.append(
+    createSvgElement('circle', { r: BULLET, fill: tokenColor(fill!), stroke: tokenColor('--ink'), 'stroke-width': 2 }),
+    number,
+  );
   return group;
 }
 
-function drawFoot({ link, time }: Caption, into: SVGElement, { x, y, width, height }: Rect): void {
-  const dim = colour('--ink-2');
+function drawFoot({ link, time }: Caption, into: SVGElement, { x, y, width, height }: SvgRect): void {
+  const dim = tokenColor('--ink-2');
   const base = y + height / 2 + 5;
   const when = fitted(time, { x: x + width, y: base, 'text-anchor': 'end', 'font-size': 13.5, fill: dim }, width);
-  into.append(make('path', { d: `M${x},${y + 1}H${x + width}`, stroke: colour('--hair'), 'stroke-width': 1.5 }), when);
+  into.append(
+    createSvgElement('path', { d: `M${x},${y + 1}H${x + width}`, stroke: tokenColor('--hair'), 'stroke-width': 1.5 }),
+    when,
+  );
   if (link === '') return;
-  const anchor = make('a', { href: link });
+  const anchor = createSvgElement('a', { href: link });
   const room = width - advance(time, 13.5, 400) - 24;
-  anchor.append(fitted(link, { x, y: base, 'font-size': 13, 'font-family': MONO, fill: dim }, room));
+  anchor.append(fitted(link, { x, y: base, 'font-size': 13, 'font-family': MONO_FONT_STACK, fill: dim }, room));
   into.append(anchor);
 }
 
 /** A line of text that ends with an ellipsis where it has no room. */
 function fitted(text: string, attributes: Readonly<Record<string, string | number>>, room: number): SVGElement {
-  const element = make('text', attributes);
+  const element = createSvgElement('text', attributes);
   const size = Number(attributes['font-size'] ?? 15);
   const weight = Number(attributes['font-weight'] ?? 400);
   const family = String(attributes['font-family'] ?? '');
   let shown = text;
   while (shown.length > 1 && advance(shown, size, weight, family) > room) shown = `${shown.slice(0, -2)}…`;
   element.textContent = shown;
-  fit(element, advance(shown, size, weight, family));
+  fixTextWidth(element, advance(shown, size, weight, family));
   return element;
 }
 
 /** How wide a text is set, in pixels. */
 function advance(text: string, size: number, weight: number, family = ''): number {
   const font = `${weight} ${size}px ${family || getComputedStyle(document.body).fontFamily}`;
-  return measured(text, font)?.width ?? text.length * size * 0.6;
+  return measureText(text, font)?.width ?? text.length * size * 0.6;
 }

@@ -1,23 +1,31 @@
 /** Drawings of the page, copied with their looks and with the patterns that they refer to. */
 import { plainStroke } from './strokes.ts';
-import { dress, fit, type Look, make, PLAIN, rounded, type Sheet } from './svg.ts';
+import {
+  applyStyle,
+  fixTextWidth,
+  type SvgStyle,
+  createSvgElement,
+  DEFAULT_SVG_STYLE,
+  roundCoordinate,
+  type SvgSheet,
+} from './svg.ts';
 
 /** Belongs to the page alone. */
 const LEFT_OUT = /^(class|style|role|tabindex|id|aria-.*|data-.*)$/;
 
 /** An `svg` of the page, where it stands on the sheet. */
-export function copyDrawing(svg: SVGSVGElement, into: SVGElement, sheet: Sheet): void {
+export function copyInlineSvg(svg: SVGSVGElement, into: SVGElement, sheet: SvgSheet): void {
   const style = getComputedStyle(svg);
-  const group = make('g', { transform: place(svg, sheet) });
-  const inside = dress(group, style, PLAIN);
+  const group = createSvgElement('g', { transform: place(svg, sheet) });
+  const inside = applyStyle(group, style, DEFAULT_SVG_STYLE);
   copyChildren(svg, group, inside, sheet);
   if (group.childElementCount > 0) into.append(group);
 }
 
 /** From the drawing's own units to those of the sheet: what the browser does with `viewBox` (SVG 2, 8.2). */
-function place(svg: SVGSVGElement, { left, top }: Sheet): string {
+function place(svg: SVGSVGElement, { left, top }: SvgSheet): string {
   const { x, y, width, height } = svg.getBoundingClientRect();
-  const at = `translate(${rounded(x - left)} ${rounded(y - top)})`;
+  const at = `translate(${roundCoordinate(x - left)} ${roundCoordinate(y - top)})`;
   const box = svg.viewBox.baseVal;
   if (!box || box.width === 0 || box.height === 0) return at;
   const [sx, sy] = [width / box.width, height / box.height];
@@ -25,19 +33,19 @@ function place(svg: SVGSVGElement, { left, top }: Sheet): string {
     return `${at} scale(${sx} ${sy}) translate(${-box.x} ${-box.y})`;
   const scale = Math.min(sx, sy);
   const [dx, dy] = [(width - box.width * scale) / 2, (height - box.height * scale) / 2];
-  return `${at} translate(${rounded(dx)} ${rounded(dy)}) scale(${scale}) translate(${-box.x} ${-box.y})`;
+  return `${at} translate(${roundCoordinate(dx)} ${roundCoordinate(dy)}) scale(${scale}) translate(${-box.x} ${-box.y})`;
 }
 
-function copyChildren(from: Element, into: SVGElement, around: Look, sheet: Sheet): void {
+function copyChildren(from: Element, into: SVGElement, around: SvgStyle, sheet: SvgSheet): void {
   for (const child of from.children) if (child instanceof SVGElement) copy(child, into, around, sheet);
 }
 
-function copy(element: SVGElement, into: SVGElement, around: Look, sheet: Sheet): void {
+function copy(element: SVGElement, into: SVGElement, around: SvgStyle, sheet: SvgSheet): void {
   if (element.matches('defs, [data-control], [transform="scale(0)"]')) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0') return;
   const twin = bare(element);
-  const inside = dress(twin, style, around);
+  const inside = applyStyle(twin, style, around);
   plainStroke(element, style, twin);
   bringAlong(inside, sheet);
   if (element instanceof SVGTextElement) copyText(element, twin);
@@ -68,7 +76,7 @@ function bare(element: SVGElement): SVGElement {
 
 function lengthOf(element: SVGElement, name: string): number {
   const length: unknown = Reflect.get(element, name);
-  return length instanceof SVGAnimatedLength ? rounded(length.baseVal.value) : 0;
+  return length instanceof SVGAnimatedLength ? roundCoordinate(length.baseVal.value) : 0;
 }
 
 /** Its lines may stand in places of their own. */
@@ -80,7 +88,7 @@ function copyText(from: SVGTextContentElement, into: SVGElement): void {
       into.append(twin);
     } else if (node instanceof Text) into.append(node.data);
   }
-  if (from.childElementCount === 0) fit(into, from.getComputedTextLength());
+  if (from.childElementCount === 0) fixTextWidth(into, from.getComputedTextLength());
 }
 
 const isEmpty = (element: SVGElement): boolean =>
@@ -91,7 +99,7 @@ const isEmpty = (element: SVGElement): boolean =>
       : element.tagName === 'path' && !element.getAttribute('d');
 
 /** Patterns that a look paints with come into the definitions of the sheet, once. */
-function bringAlong(look: Look, sheet: Sheet): void {
+function bringAlong(look: SvgStyle, sheet: SvgSheet): void {
   for (const value of [look['fill'], look['stroke']]) {
     const id = /url\("?#([^")]+)"?\)/.exec(value ?? '')?.[1];
     const source = id === undefined || sheet.known.has(id) ? null : document.getElementById(id);
@@ -99,7 +107,7 @@ function bringAlong(look: Look, sheet: Sheet): void {
     sheet.known.add(id);
     const twin = bare(source);
     twin.id = id;
-    copyChildren(source, twin, PLAIN, sheet);
+    copyChildren(source, twin, DEFAULT_SVG_STYLE, sheet);
     sheet.defs.append(twin);
   }
 }

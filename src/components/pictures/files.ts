@@ -3,8 +3,8 @@ import mono from '@fontsource-variable/atkinson-hyperlegible-mono/files/atkinson
 import ui from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?url';
 import { formatClock } from '../../narration/numbers.ts';
 import type { State } from '../../store/index.ts';
-import type { Motif } from './parts.ts';
-import { make } from './svg.ts';
+import type { ExportSubject } from './parts.ts';
+import { createSvgElement } from './svg.ts';
 
 /** Pixels of a PNG for each of the picture. */
 const DENSITY = 2;
@@ -12,7 +12,7 @@ const DENSITY = 2;
 /** A picture that needs nothing from anywhere: its fonts are in it. */
 export async function svgFile(picture: SVGSVGElement): Promise<Blob> {
   const whole = picture.cloneNode(true) as SVGSVGElement;
-  const style = make('style');
+  const style = createSvgElement('style');
   style.textContent = await fontFaces();
   whole.prepend(style);
   return new Blob([new XMLSerializer().serializeToString(whole)], { type: 'image/svg+xml' });
@@ -56,21 +56,21 @@ export function saveFile(file: Blob, name: string): void {
  * 'raftarium-figure-8-logs-1.288s.svg': what is open, the part that a picture shows, the moment, the kind of file. Every
  * file system takes it.
  */
-export function fileName(
+export function exportFileName(
   state: Pick<State, 'scenario' | 'run' | 'size' | 'clock'>,
   ending: string,
-  motif: Motif = 'all',
+  motif: ExportSubject = 'all',
 ): string {
-  const part = motif === 'all' ? '' : `-${slug(motif)}`;
+  const part = motif === 'all' ? '' : `-${slugify(motif)}`;
   return `raftarium-${subject(state)}${part}-${formatClock(state.clock)}s.${ending}`;
 }
 
 function subject({ scenario, run, size }: Pick<State, 'scenario' | 'run' | 'size'>): string {
-  return slug(scenario?.name ?? '') || slug(scenario?.title ?? '') || `${size}-servers-seed-${run?.seed ?? 0}`;
+  return slugify(scenario?.name ?? '') || slugify(scenario?.title ?? '') || `${size}-servers-seed-${run?.seed ?? 0}`;
 }
 
 /** Small letters, digits and hyphens, cut at a word where it is long. */
-export function slug(text: string): string {
+export function slugify(text: string): string {
   const words = text
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')

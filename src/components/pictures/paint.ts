@@ -4,26 +4,34 @@
  * viewers show it.
  */
 import { drawBox } from './boxes.ts';
-import { copyDrawing } from './drawings.ts';
-import { dressText, fit, hex, make, measured, type Rect, type Sheet } from './svg.ts';
+import { copyInlineSvg } from './drawings.ts';
+import {
+  applyTextStyle,
+  fixTextWidth,
+  toHexColor,
+  createSvgElement,
+  measureText,
+  type SvgRect,
+  type SvgSheet,
+} from './svg.ts';
 
 /** What one presses, and what only screen readers see, is not part of a picture. */
 const LEFT_OUT = 'button:not([role=gridcell] button), input, select, [data-control], .visually-hidden, [hidden]';
 
-export function paint(element: HTMLElement, into: SVGElement, sheet: Sheet): void {
+export function paintElement(element: HTMLElement, into: SVGElement, sheet: SvgSheet): void {
   if (element.matches(LEFT_OUT)) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.opacity === '0') return;
   const rect = element.getBoundingClientRect();
-  const group = make('g');
+  const group = createSvgElement('g');
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity);
   if (style.visibility !== 'hidden') drawBox(rect, style, group, sheet);
   paintPseudo(element, '::before', rect, group, sheet);
-  const inside = clips(style) ? clipped(rect, sheet) : make('g');
+  const inside = clips(style) ? clipped(rect, sheet) : createSvgElement('g');
   for (const node of inOrder(element)) {
     if (node instanceof SVGSVGElement) {
-      if (getComputedStyle(node).display !== 'none') copyDrawing(node, inside, sheet);
-    } else if (node instanceof HTMLElement) paint(node, inside, sheet);
+      if (getComputedStyle(node).display !== 'none') copyInlineSvg(node, inside, sheet);
+    } else if (node instanceof HTMLElement) paintElement(node, inside, sheet);
     else if (node instanceof Text && style.visibility !== 'hidden') writeText(node, style, inside, sheet);
   }
   if (inside.hasChildNodes()) group.append(...(inside.hasAttribute('clip-path') ? [inside] : inside.childNodes));
@@ -49,16 +57,22 @@ function inOrder(element: HTMLElement): readonly Node[] {
 const clips = ({ overflowX, overflowY }: CSSStyleDeclaration) => overflowX !== 'visible' || overflowY !== 'visible';
 
 /** A group of which only what lies in the box is seen. */
-function clipped({ x, y, width, height }: Rect, sheet: Sheet): SVGGElement {
+function clipped({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement {
   const id = `clip-${++sheet.count}`;
-  const clip = make('clipPath', { id });
-  clip.append(make('rect', { x: x - sheet.left, y: y - sheet.top, width, height }));
+  const clip = createSvgElement('clipPath', { id });
+  clip.append(createSvgElement('rect', { x: x - sheet.left, y: y - sheet.top, width, height }));
   sheet.defs.append(clip);
-  return make('g', { 'clip-path': `url(#${id})` });
+  return createSvgElement('g', { 'clip-path': `url(#${id})` });
 }
 
 /** A box that the style sheet adds; ours are all placed absolutely. */
-function paintPseudo(element: Element, which: '::before' | '::after', around: Rect, into: SVGElement, sheet: Sheet) {
+function paintPseudo(
+  element: Element,
+  which: '::before' | '::after',
+  around: SvgRect,
+  into: SVGElement,
+  sheet: SvgSheet,
+) {
   const style = getComputedStyle(element, which);
   if (style.content === 'none' || style.content === 'normal' || style.position !== 'absolute') return;
   const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(Number.parseFloat);
@@ -74,18 +88,18 @@ interface Line {
 }
 
 /** Text of the page as `text` elements: a line of a paragraph is one, and stands where it stood. */
-function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, sheet: Sheet): void {
+function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, sheet: SvgSheet): void {
   if (node.data.trim() === '') return;
   const cut = style.textOverflow === 'ellipsis' ? cutAt(node) : Infinity;
   for (const line of linesOf(node)) {
     const text = shortened(line, cut, node);
     if (text.trim() === '') continue;
-    const element = make('text', { x: line.left - sheet.left, y: baseline(line, style) - sheet.top });
-    dressText(element, style);
+    const element = createSvgElement('text', { x: line.left - sheet.left, y: baseline(line, style) - sheet.top });
+    applyTextStyle(element, style);
     element.removeAttribute('text-anchor');
-    element.setAttribute('fill', hex(style.color));
+    element.setAttribute('fill', toHexColor(style.color));
     element.textContent = text.trimEnd();
-    fit(element, text === line.text ? line.right - line.left : (measured(text, fontOf(style))?.width ?? 0));
+    fixTextWidth(element, text === line.text ? line.right - line.left : (measureText(text, fontOf(style))?.width ?? 0));
     into.append(element);
   }
 }
@@ -115,7 +129,7 @@ function linesOf(node: Text): Line[] {
 
 /** A line's box is as high as its font reaches up and down (CSS 2.2, 10.6.1). */
 function baseline({ top, bottom }: Line, style: CSSStyleDeclaration): number {
-  const letter = measured('x', fontOf(style));
+  const letter = measureText('x', fontOf(style));
   if (!letter) return bottom;
   const { fontBoundingBoxAscent: up, fontBoundingBoxDescent: down } = letter;
   return top + ((bottom - top) * up) / (up + down);

@@ -4,31 +4,31 @@
 const PARTS = ['stage', 'spaceTime', 'timeline', 'logs'] as const;
 type Part = (typeof PARTS)[number];
 /** The servers' ids beside the timeline: logs that share its rows have none of their own. */
-export type Piece = Part | 'heads';
+export type ExportRegion = Part | 'heads';
 
 /** A part, or all that are on the screen. */
-export type Motif = Part | 'all';
+export type ExportSubject = Part | 'all';
 
-export function onScreen(part: Piece): HTMLElement | null {
+export function findRegion(part: ExportRegion): HTMLElement | null {
   const element = document.querySelector<HTMLElement>(`[data-picture=${part}]`);
   return element && element.getBoundingClientRect().height > 0 ? element : null;
 }
 
 /** What there is to choose from now: each part that is on the screen, and all of them where there are several. */
-export function motifs(): readonly Motif[] {
-  const parts = PARTS.filter((part) => onScreen(part) !== null);
+export function availableSubjects(): readonly ExportSubject[] {
+  const parts = PARTS.filter((part) => findRegion(part) !== null);
   return parts.length > 1 ? [...parts, 'all'] : parts;
 }
 
 /** What a motif is made of, as far as it is on the screen. */
-export function piecesOf(motif: Motif): readonly Piece[] {
-  const heads = motif === 'logs' && onScreen('logs')?.dataset['alone'] === undefined;
-  const pieces: readonly Piece[] = motif === 'all' ? PARTS : heads ? ['heads', motif] : [motif];
-  return pieces.filter((piece) => onScreen(piece) !== null);
+export function regionsOf(motif: ExportSubject): readonly ExportRegion[] {
+  const heads = motif === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
+  const pieces: readonly ExportRegion[] = motif === 'all' ? PARTS : heads ? ['heads', motif] : [motif];
+  return pieces.filter((piece) => findRegion(piece) !== null);
 }
 
-export interface Box {
-  readonly piece: Piece;
+export interface RegionBox {
+  readonly piece: ExportRegion;
   readonly left: number;
   readonly top: number;
   readonly width: number;
@@ -47,7 +47,7 @@ const BETWEEN = 12;
  * One below the other, in the middle. Logs that share their rows with the timeline beside them keep them; the side
  * panel and the transport leave no gap.
  */
-export function arrange<Some extends Box>(boxes: readonly Some[]): readonly (Some & Placed)[] {
+export function arrangeRegions<Some extends RegionBox>(boxes: readonly Some[]): readonly (Some & Placed)[] {
   const logs = boxes.find(({ piece }) => piece === 'logs');
   const rows = boxes.find(({ piece }) => piece === 'timeline' || piece === 'heads');
   const dock = rows && logs && logs.left >= rows.left + rows.width - 1 ? [rows, logs] : [];
@@ -67,4 +67,4 @@ export function arrange<Some extends Box>(boxes: readonly Some[]): readonly (Som
   ];
 }
 
-const total = (boxes: readonly Box[]): number => boxes.reduce((sum, { width }) => sum + width, 0);
+const total = (boxes: readonly RegionBox[]): number => boxes.reduce((sum, { width }) => sum + width, 0);

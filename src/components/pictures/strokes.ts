@@ -1,5 +1,5 @@
 /** Strokes as every program draws them: only browsers know `pathLength`, and strokes that do not grow with their drawing. */
-import { rounded } from './svg.ts';
+import { roundCoordinate } from './svg.ts';
 
 export function plainStroke(element: SVGElement, style: CSSStyleDeclaration, twin: SVGElement): void {
   if (!(element instanceof SVGGeometryElement)) return;
@@ -25,4 +25,4 @@ function unitsOf(element: SVGGeometryElement, { vectorEffect }: CSSStyleDeclarat
 }
 
 const times = (lengths: string, factor: number): string =>
-  lengths.replace(/-?[\d.]+(px)?/g, (length) => String(rounded(Number.parseFloat(length) * factor)));
+  lengths.replace(/-?[\d.]+(px)?/g, (length) => String(roundCoordinate(Number.parseFloat(length) * factor)));

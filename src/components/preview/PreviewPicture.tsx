@@ -1,23 +1,30 @@
 import { range } from 'd3';
 import { memo } from 'react';
 import { FaultShape, TermBulletShape } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { cutCorners, cutFoot } from '../../geometry/cut-corners.ts';
-import { CELL_GAP, cellState, columnLayout, entryAt, knowsTooMuch, seenColumns } from '../../geometry/logs.ts';
-import { piecesToTell, previewLayout, previewStretch } from '../../geometry/preview.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { cutCornersPath, cutCornersFootPath } from '../../geometry/cut-corners.ts';
+import {
+  CELL_GAP,
+  entryState,
+  columnLayout,
+  entryAt,
+  hasUnsafeCommitIndex,
+  visibleIndexRange,
+} from '../../geometry/logs.ts';
+import { previewPieces, previewLayout, previewTimeRange } from '../../geometry/preview.ts';
 import { textWidth } from '../../geometry/text.ts';
-import { bandsOf } from '../../geometry/timeline-hatching.ts';
+import { partitionBandsOf } from '../../geometry/timeline-hatching.ts';
 import { pieceAt } from '../../geometry/timeline-rows.ts';
 import { formatUpTo } from '../../narration/numbers.ts';
-import type { Preview } from '../../store/index.ts';
-import { Bands } from '../timeline/Lines.tsx';
+import type { ScenarioPreview } from '../../store/index.ts';
+import { PartitionBands } from '../timeline/Lines.tsx';
 import { TileLines, bulletRadius, TileMarks } from '../timeline/Tile.tsx';
-import { piecesOf, type Tile } from '../timeline/tiles.ts';
+import { tilePieces, type TimelineTile } from '../timeline/tiles.ts';
 import styles from './Preview.module.css';
 
 /** How a scenario ends, in the grammar of the timeline or of the logs; five lines where that is not known. */
 export const PreviewPicture = memo(function PreviewPicture(props: {
-  readonly preview: Preview | null;
+  readonly preview: ScenarioPreview | null;
   /** Its logs in place of its history. */
   readonly showsLogs: boolean;
   /** Of the cluster, for the rows that stand there until the preview does. */
@@ -47,24 +54,24 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
 });
 
 /** The timeline of a scenario up to its end: one tile without axis and words. */
-function Timeline({ preview }: { readonly preview: Preview }) {
+function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
   const { timeline, end, size } = preview;
   const { left, room, row, first } = previewLayout(size);
   const ids = range(1, size + 1);
-  const stretch = previewStretch(timeline, end, room);
+  const stretch = previewTimeRange(timeline, end, room);
   const { from, to, scale } = stretch;
-  const tile: Tile = { index: 0, from, to, timeline };
-  const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: piecesToTell(pieces, stretch) }));
-  const told: Tile = { ...tile, timeline: { ...timeline, tracks } };
+  const tile: TimelineTile = { index: 0, from, to, timeline };
+  const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: previewPieces(pieces, stretch) }));
+  const told: TimelineTile = { ...tile, timeline: { ...timeline, tracks } };
   const part = { scale, x: 0, ids, row };
   return (
     <g className={styles.timeline} transform={`translate(${left} ${first - row / 2})`}>
-      <Bands bands={bandsOf(timeline.cuts, ids, row)} from={from} to={to} scale={scale} row={row} />
+      <PartitionBands bands={partitionBandsOf(timeline.cuts, ids, row)} from={from} to={to} scale={scale} row={row} />
       <TileLines tile={tile} {...part} />
       <TileMarks tile={told} {...part} />
       {from > 0 &&
         ids.map((id, i) => {
-          const piece = pieceAt(piecesOf(told, id), from);
+          const piece = pieceAt(tilePieces(told, id), from);
           if (!piece || piece.status === 'down' || piece.at === from) return null;
           return <TermBulletShape key={id} term={piece.term} radius={bulletRadius(row)} y={(i + 0.5) * row} />;
         })}
@@ -77,11 +84,11 @@ const HIGHEST = 25;
 const WIDEST = 120;
 
 /** The logs at the end of a scenario, terms alone. */
-function Logs({ preview }: { readonly preview: Preview }) {
+function Logs({ preview }: { readonly preview: ScenarioPreview }) {
   const { logs, servers, size } = preview;
   const { left, room, row, first, shrunk } = previewLayout(size);
   const columns = columnLayout(room, logs.entries, true);
-  const seen = seenColumns(logs, columns.columns);
+  const seen = visibleIndexRange(logs, columns.columns);
   const height = Math.min(HIGHEST, row - 4);
   const to = Math.min(seen.last, logs.longest);
   // Few entries are drawn wide: half a picture without anything says nothing.
@@ -105,7 +112,7 @@ function Logs({ preview }: { readonly preview: Preview }) {
       {commitIndex >= seen.first && commitIndex <= to && (
         <rect
           className={styles.bar}
-          data-danger={knowsTooMuch(logs, id, commitIndex) || undefined}
+          data-danger={hasUnsafeCommitIndex(logs, id, commitIndex) || undefined}
           data-hollow={status === 'down' || undefined}
           x={(commitIndex - seen.first + 1) * pitch - CELL_GAP / 2 - 1.7}
           y={-height / 2 - 2}
@@ -145,15 +152,15 @@ const FOOT = 0.26;
 
 function Entry({ entry, box, shrunk }: BoxProps & { readonly entry: NonNullable<ReturnType<typeof entryAt>> }) {
   const { x, y, width, height } = box;
-  const state = cellState(entry);
+  const state = entryState(entry);
   const isMembers = entry.kind === 'configuration';
   const foot = state === 'majority' ? FOOT * height : 0;
   return (
-    <g data-term={termSlot(entry.term)} data-state={state}>
-      {isMembers ? <path className={styles.cell} d={cutCorners(box)} /> : <rect className={styles.cell} {...box} />}
+    <g data-term={termColorSlot(entry.term)} data-state={state}>
+      {isMembers ? <path className={styles.cell} d={cutCornersPath(box)} /> : <rect className={styles.cell} {...box} />}
       {foot > 0 &&
         (isMembers ? (
-          <path className={styles.foot} d={cutFoot(box, FOOT)} />
+          <path className={styles.foot} d={cutCornersFootPath(box, FOOT)} />
         ) : (
           <rect className={styles.foot} {...box} y={y + height - foot} height={foot} rx={1} />
         ))}

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import type { Preview } from '../../store/index.ts';
-import { createPreviews } from './usePreview.ts';
+import type { ScenarioPreview } from '../../store/index.ts';
+import { createPreviewCache } from './usePreview.ts';
 
 /** Answers when it is told to. */
 function slowly() {
-  const asked: { readonly name: string; answer(preview: Preview | null): void }[] = [];
+  const asked: { readonly name: string; answer(preview: ScenarioPreview | null): void }[] = [];
   const fetch = (name: string) =>
-    new Promise<Preview | null>((answer) => {
+    new Promise<ScenarioPreview | null>((answer) => {
       asked.push({ name, answer });
     });
   return { asked, fetch, names: () => asked.map(({ name }) => name) };
 }
-const preview = {} as Preview;
+const preview = {} as ScenarioPreview;
 const settled = () => new Promise((resolve) => setTimeout(resolve));
 
 test('two are made at a time, in the order in which they were asked for', async () => {
   const { asked, fetch, names } = slowly();
-  const previewOf = createPreviews(fetch);
+  const previewOf = createPreviewCache(fetch);
   for (const name of ['a', 'b', 'c', 'd']) void previewOf(name);
   await settled();
   expect(names()).toEqual(['a', 'b']);
@@ -27,7 +27,7 @@ test('two are made at a time, in the order in which they were asked for', async 
 
 test('each is made once, unless it could not be made', async () => {
   const { asked, fetch, names } = slowly();
-  const previewOf = createPreviews(fetch);
+  const previewOf = createPreviewCache(fetch);
   const first = previewOf('a');
   expect(previewOf('a')).toBe(first);
   await settled();
@@ -41,7 +41,7 @@ test('each is made once, unless it could not be made', async () => {
 });
 
 test('one that fails holds up nobody', async () => {
-  const previewOf = createPreviews((name) =>
+  const previewOf = createPreviewCache((name) =>
     name === 'a' ? Promise.reject(new Error('gone')) : Promise.resolve(preview),
   );
   const all = await Promise.all(['a', 'b', 'c', 'd'].map(previewOf));

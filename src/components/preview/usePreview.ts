@@ -1,18 +1,18 @@
 /** Previews as cards come into view: a few at a time, each made once. */
 import { useEffect, useState, type RefObject } from 'react';
-import { actions, type Preview } from '../../store/index.ts';
+import { actions, type ScenarioPreview } from '../../store/index.ts';
 
-type Fetch = (name: string) => Promise<Preview | null>;
+type Fetch = (name: string) => Promise<ScenarioPreview | null>;
 
 /** The simulation makes them one after the other: more at once would only keep it from the run. */
 const AT_ONCE = 2;
 
-export function createPreviews(fetch: Fetch): Fetch {
-  const known = new Map<string, Promise<Preview | null>>();
+export function createPreviewCache(fetch: Fetch): Fetch {
+  const known = new Map<string, Promise<ScenarioPreview | null>>();
   const waiting: (() => void)[] = [];
   let underWay = 0;
 
-  async function make(name: string): Promise<Preview | null> {
+  async function make(name: string): Promise<ScenarioPreview | null> {
     if (underWay === AT_ONCE) await new Promise<void>((begin) => waiting.push(begin));
     else underWay++;
     const preview = await fetch(name).catch(() => null);
@@ -32,14 +32,14 @@ export function createPreviews(fetch: Fetch): Fetch {
   };
 }
 
-const previewOf = createPreviews((name) => actions.fetchPreview(name));
+const previewOf = createPreviewCache((name) => actions.fetchPreview(name));
 
 /** So many pixels before a card is seen its picture is asked for. */
 const AHEAD = '240px';
 
 /** The preview of a scenario once its place is, or is about to be, in view; null until it is there. */
-export function usePreview(name: string, place: RefObject<Element | null>): Preview | null {
-  const [kept, setKept] = useState<{ readonly name: string; readonly preview: Preview | null } | null>(null);
+export function usePreview(name: string, place: RefObject<Element | null>): ScenarioPreview | null {
+  const [kept, setKept] = useState<{ readonly name: string; readonly preview: ScenarioPreview | null } | null>(null);
   useEffect(() => {
     let wanted = true;
     const ask = () =>

@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import { Prose } from '../text/Prose.tsx';
-import { words } from './words.ts';
+import { questionText } from './words.ts';
 import styles from './OptionCards.module.css';
 
 interface Option {
@@ -22,14 +22,14 @@ export function OptionCards({ options, chosen, lettered = false, onChoose }: Pro
   const name = useId();
   return (
     <fieldset className={styles.options}>
-      <legend className="visually-hidden">{words.options}</legend>
+      <legend className="visually-hidden">{questionText.options}</legend>
       {options.map((option, i) => (
         <label key={i} className={styles.option} data-chosen={i === chosen || undefined}>
           <input type="radio" name={name} checked={i === chosen} onChange={() => onChoose(i)} />
-          <Numbered number={lettered ? words.letter(i) : i + 1} {...option} />
+          <Numbered number={lettered ? questionText.letter(i) : i + 1} {...option} />
           {i === chosen && (
             <span className={styles.pick} aria-hidden="true">
-              {words.yourPick}
+              {questionText.yourPick}
             </span>
           )}
         </label>
@@ -41,7 +41,7 @@ export function OptionCards({ options, chosen, lettered = false, onChoose }: Pro
 /** Of what was seen: a press answers at once. */
 export function OptionButtons({ options, onChoose }: Omit<Props, 'chosen' | 'lettered'>) {
   return (
-    <ul className={styles.options} aria-label={words.options}>
+    <ul className={styles.options} aria-label={questionText.options}>
       {options.map(({ text }, i) => (
         <li key={i}>
           <button type="button" className={styles.option} onClick={() => onChoose(i)}>

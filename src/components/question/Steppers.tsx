@@ -1,5 +1,5 @@
 import { Button } from '../../design/controls/index.ts';
-import { words } from './words.ts';
+import { questionText } from './words.ts';
 import cards from './OptionCards.module.css';
 import styles from './Steppers.module.css';
 
@@ -14,7 +14,7 @@ interface Props {
 const MOST = 9999;
 
 /** A count for each option, tapped or typed. */
-export function Steppers({ options, hands, onSet }: Props) {
+export function VoteSteppers({ options, hands, onSet }: Props) {
   const set = (option: number, count: number) => onSet(option, Math.max(0, Math.min(MOST, count)));
   return (
     <ul className={styles.steppers}>
@@ -25,18 +25,18 @@ export function Steppers({ options, hands, onSet }: Props) {
             <span className={cards.number} aria-hidden="true">
               {option}
             </span>
-            <Button aria-label={words.less(option)} unavailable={count === 0} onClick={() => set(i, count - 1)}>
+            <Button aria-label={questionText.less(option)} unavailable={count === 0} onClick={() => set(i, count - 1)}>
               −
             </Button>
             <input
               inputMode="numeric"
               autoComplete="off"
-              aria-label={words.handsFor(option)}
+              aria-label={questionText.handsFor(option)}
               value={count}
               onFocus={({ currentTarget }) => currentTarget.select()}
               onChange={({ currentTarget }) => set(i, Number(currentTarget.value.replaceAll(/\D/g, '')))}
             />
-            <Button aria-label={words.more(option)} onClick={() => set(i, count + 1)}>
+            <Button aria-label={questionText.more(option)} onClick={() => set(i, count + 1)}>
               +
             </Button>
           </li>

@@ -1,7 +1,7 @@
-import type { Wrong } from '../../lessons/types.ts';
+import type { WrongAnswerFeedback } from '../../lessons/types.ts';
 import { Prose } from '../text/Prose.tsx';
 import { TickOrCross } from './TickOrCross.tsx';
-import { words } from './words.ts';
+import { questionText } from './words.ts';
 import styles from './Verdict.module.css';
 
 interface Props {
@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** A tick or a cross with what it is about: "You said: S3". */
-export function Verdict({ right, label, strong = false, text }: Props) {
+export function AnswerVerdict({ right, label, strong = false, text }: Props) {
   return (
     <p className={styles.verdict} data-look={right ? 'right' : 'wrong'}>
       <TickOrCross right={right} />
@@ -25,11 +25,11 @@ export function Verdict({ right, label, strong = false, text }: Props) {
 }
 
 /** What lies behind a wrong answer. */
-export function Mistake({ wrong }: { readonly wrong: Wrong }) {
+export function MisconceptionNote({ wrong }: { readonly wrong: WrongAnswerFeedback }) {
   return (
     <div className={styles.mistake}>
       <p>
-        <b>{words.behind}</b> <Prose text={wrong.misconception} />
+        <b>{questionText.behind}</b> <Prose text={wrong.misconception} />
       </p>
       <p>
         <Prose text={wrong.because} />

@@ -1,5 +1,5 @@
 import { actions, type Syllabus } from '../../store/index.ts';
-import { useAsked } from '../page/OverPage.tsx';
+import { useLoaded } from '../page/OverPage.tsx';
 
 /** Undefined until it is known. */
-export const useSyllabus = (): Syllabus | undefined => useAsked(actions.fetchSyllabus)[0] ?? undefined;
+export const useSyllabus = (): Syllabus | undefined => useLoaded(actions.fetchSyllabus)[0] ?? undefined;

@@ -1,10 +1,10 @@
 /** Words of answers, whoever asks. */
-import { counted, listed } from '../../narration/index.ts';
-import type { MessageRef } from './answers.ts';
+import { pluralize, formatList } from '../../narration/index.ts';
+import type { AnswerMessageRef } from './answers.ts';
 
 const server = (id: number) => `S${id}`;
 
-const MESSAGES: Readonly<Record<MessageRef['type'], string>> = {
+const MESSAGES: Readonly<Record<AnswerMessageRef['type'], string>> = {
   RequestVote: 'vote request',
   RequestVoteResponse: 'vote answer',
   AppendEntries: 'append',
@@ -20,7 +20,7 @@ const MESSAGES: Readonly<Record<MessageRef['type'], string>> = {
   ClientAnswer: 'answer to the client',
 };
 
-export const words = {
+export const questionText = {
   options: 'Answers',
   letter: (option: number) => String.fromCharCode(65 + option),
   yourPick: 'Your pick',
@@ -29,17 +29,17 @@ export const words = {
   behind: 'Common mistake:',
 
   /** As it is said of whoever gave it. */
-  servers: (ids: readonly number[]) => listed(ids.map(server), 'and'),
-  message: ({ type, from, to }: MessageRef) =>
+  servers: (ids: readonly number[]) => formatList(ids.map(server), 'and'),
+  message: ({ type, from, to }: AnswerMessageRef) =>
     type === 'ClientRequest'
       ? `${MESSAGES[type]} to ${server(to)}`
       : type === 'ClientAnswer'
         ? `${MESSAGES[type]} from ${server(from)}`
         : `${MESSAGES[type]} from ${server(from)} to ${server(to)}`,
   entry: (id: number, index: number) => `entry ${index} at S${id}`,
-  oneOf: (items: readonly string[]) => listed(items, 'or'),
-  amount: (n: number, unit: string) => counted(n, unit.replace(/s$/, ''), unit).trim(),
-  hands: (n: number) => counted(n, 'hand', 'hands'),
+  oneOf: (items: readonly string[]) => formatList(items, 'or'),
+  amount: (n: number, unit: string) => pluralize(n, unit.replace(/s$/, ''), unit).trim(),
+  hands: (n: number) => pluralize(n, 'hand', 'hands'),
 
   handsFor: (option: string) => `Hands for ${option}`,
   less: (option: string) => `One hand less for ${option}`,

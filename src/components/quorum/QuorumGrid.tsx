@@ -1,9 +1,9 @@
 import { type ReactNode, useMemo } from 'react';
-import { termSlot } from '../../design/terms.ts';
+import { termColorSlot } from '../../design/terms.ts';
 import styles from './QuorumGrid.module.css';
 
 /** A group of servers, and who of them has agreed to what the grid is about. */
-export interface GridRow {
+export interface QuorumGridRow {
   readonly name: ReactNode;
   readonly note: string;
   readonly members: readonly number[];
@@ -23,9 +23,9 @@ export interface GridRow {
 
 interface Props {
   readonly label: string;
-  readonly rows: readonly GridRow[];
+  readonly rows: readonly QuorumGridRow[];
   /** What the groups have in common: it has no members of its own, and a dash where nobody agreed to all. */
-  readonly foot?: GridRow;
+  readonly foot?: QuorumGridRow;
 }
 
 /** Of more servers only the counts are told. */
@@ -59,12 +59,12 @@ export function QuorumGrid({ label, rows, foot }: Props) {
   );
 }
 
-function columnsOf(rows: readonly GridRow[]): readonly number[] {
+function columnsOf(rows: readonly QuorumGridRow[]): readonly number[] {
   const servers = [...new Set(rows.flatMap(({ members }) => members))];
   return servers.length > MOST_COLUMNS ? [] : servers.sort((a, b) => a - b);
 }
 
-interface RowProps extends GridRow {
+interface RowProps extends QuorumGridRow {
   readonly columns: readonly number[];
   readonly isFoot?: boolean;
 }
@@ -73,7 +73,7 @@ function Row({ columns, isFoot = false, ...row }: RowProps) {
   const { name, note, members, agreed, count, verdict, tone, sentence, term, onOpen, isOpen } = row;
   const [first, last] = [members[0] ?? 0, members.at(-1) ?? 0];
   return (
-    <li className={styles.row} data-foot={isFoot || undefined} data-term={termSlot(term)}>
+    <li className={styles.row} data-foot={isFoot || undefined} data-term={termColorSlot(term)}>
       {onOpen ? (
         <button type="button" className={styles.name} aria-label={sentence} aria-pressed={isOpen} onClick={onOpen}>
           <Name name={name} note={note} />
@@ -104,7 +104,7 @@ function Row({ columns, isFoot = false, ...row }: RowProps) {
   );
 }
 
-const Name = ({ name, note }: Pick<GridRow, 'name' | 'note'>) => (
+const Name = ({ name, note }: Pick<QuorumGridRow, 'name' | 'note'>) => (
   <span aria-hidden="true">
     <b>{name}</b>
     <small>{note}</small>

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { scene } from '../testing/scene.ts';
-import { goesByName, selectMembersChange } from './names.ts';
+import { configurationName, selectHasMembershipChanged } from './names.ts';
 
 const old = { index: 0, configuration: { voters: [1, 2, 3], outgoing: [], learners: [] } };
 const both = { index: 5, configuration: { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] } };
 const later = { index: 6, configuration: { voters: [3, 4, 5], outgoing: [], learners: [] } };
 const nobody = { index: 0, configuration: { voters: [], outgoing: [], learners: [] } };
-const namesOf = (members: Parameters<typeof goesByName>[0]) => [1, 2, 3, 4, 5].map((id) => goesByName(members, id));
+const namesOf = (members: Parameters<typeof configurationName>[0]) =>
+  [1, 2, 3, 4, 5].map((id) => configurationName(members, id));
 
 test('while old and new members must both agree, short words tell who knows of it', () => {
   const members = {
@@ -25,7 +26,7 @@ test('afterwards the members are named again, whatever a removed server still be
 });
 
 test('nothing is said of members before they have ever changed', () => {
-  expect(selectMembersChange(scene)).toBe(false);
-  expect(selectMembersChange({ ...scene, size: 6 }), 'a server has come').toBe(true);
-  expect(selectMembersChange({ ...scene, members: { ...scene.members, known: [both] } })).toBe(true);
+  expect(selectHasMembershipChanged(scene)).toBe(false);
+  expect(selectHasMembershipChanged({ ...scene, size: 6 }), 'a server has come').toBe(true);
+  expect(selectHasMembershipChanged({ ...scene, members: { ...scene.members, known: [both] } })).toBe(true);
 });

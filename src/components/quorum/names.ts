@@ -9,7 +9,7 @@ const words = { old: 'old', both: 'both', new: 'new', none: 'none yet' } as cons
 type Members = State['members'];
 
 /** What server `id` goes by: `old`, `both` or `new` while a member knows of a time in which both must agree; else the voters. */
-export function goesByName(members: Members, id: number): string {
+export function configurationName(members: Members, id: number): string {
   const own = members.known[members.goesBy[id] ?? -1]?.configuration;
   if (own === undefined) return '';
   const { voters, outgoing } = own;
@@ -30,7 +30,7 @@ function jointIn({ now, goesBy, known }: Members): Configuration | undefined {
 }
 
 /** Whether the members have ever changed: where they have not, nothing is said of them. */
-export function selectMembersChange({ run, size, members }: Pick<State, 'run' | 'size' | 'members'>): boolean {
+export function selectHasMembershipChanged({ run, size, members }: Pick<State, 'run' | 'size' | 'members'>): boolean {
   if (run === null) return false;
   const { servers } = run.options;
   const first = configurationText({ voters: range(1, servers + 1), outgoing: [], learners: [] });

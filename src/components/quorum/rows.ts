@@ -1,7 +1,7 @@
 /** The rows of a quorum grid: the groups that must agree to one decision. */
 import { type QuorumRow, quorumRows, quorumSentence, serversText } from '../../narration/index.ts';
 import type { Configuration } from '../../raft/types.ts';
-import type { GridRow } from './QuorumGrid.tsx';
+import type { QuorumGridRow } from './QuorumGrid.tsx';
 
 const words = {
   groups: { all: 'Members', old: 'Old', new: 'New' },
@@ -11,10 +11,13 @@ const words = {
 } as const;
 
 /** One group, or while the members change the old and the new ones, each with its own majority (JC-1). */
-export const groupRows = (configuration: Configuration, agreed: readonly number[], term: number): readonly GridRow[] =>
-  quorumRows(configuration, agreed).map((row) => ({ ...rowOf(row), term }));
+export const groupRows = (
+  configuration: Configuration,
+  agreed: readonly number[],
+  term: number,
+): readonly QuorumGridRow[] => quorumRows(configuration, agreed).map((row) => ({ ...rowOf(row), term }));
 
-function rowOf(row: QuorumRow): Omit<GridRow, 'term'> {
+function rowOf(row: QuorumRow): Omit<QuorumGridRow, 'term'> {
   const { group, members, agreed, needed } = row;
   const isEnough = agreed.length >= needed;
   return {

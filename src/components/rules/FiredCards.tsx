@@ -1,9 +1,9 @@
 import { useState, type ReactNode } from 'react';
-import { firedSentence, plural, rulesByBox, sentenceOf } from '../../narration/index.ts';
+import { ruleSentence, plural, rulesByBox, sentenceOf } from '../../narration/index.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { EventRow } from '../../sim/types.ts';
 import { actions } from '../../store/index.ts';
-import { Said } from '../text/Said.tsx';
+import { NarrationText } from '../text/Said.tsx';
 import styles from './rules.module.css';
 
 const words = {
@@ -16,7 +16,7 @@ const RULES = new Map(
 );
 
 /** The rules that acted or refused in an event, with their live values; the most telling one first. */
-export function FiredCards({ row }: { row: EventRow }) {
+export function FiredRuleCards({ row }: { row: EventRow }) {
   const [open, setOpen] = useState(false);
   const told = sentenceOf(row).rule;
   const fired = [...row.fired].sort((a, b) => Number(b.rule === told) - Number(a.rule === told));
@@ -27,7 +27,7 @@ export function FiredCards({ row }: { row: EventRow }) {
         const { id, box, section } = RULES.get(one.rule)!;
         return (
           <RuleCard key={i} rule={id} title={words.rule(id, box, section)} verdict={one.verdict}>
-            <Said parts={firedSentence(one, row)} bullets />
+            <NarrationText parts={ruleSentence(one, row)} bullets />
           </RuleCard>
         );
       })}

@@ -2,11 +2,11 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { catalog, type State } from '../../store/index.ts';
 import { scene } from '../testing/scene.ts';
-import { show } from '../testing/show.ts';
+import { showScene } from '../testing/show.ts';
 import { OptionsChip } from './OptionsChip.tsx';
 
 const chipWith = (options: Partial<State['network']['options']>): string => {
-  show({ network: { ...scene.network, options: { ...scene.network.options, ...options } } });
+  showScene({ network: { ...scene.network, options: { ...scene.network.options, ...options } } });
   return renderToStaticMarkup(<OptionsChip />);
 };
 

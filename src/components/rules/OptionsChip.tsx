@@ -11,7 +11,7 @@ const words = {
 const selectPreset = ({ network }: State) => presetOf(network.options);
 
 /** Servers do something that the paper does not ask for. Without a no-op, as in many scenarios, they do less. */
-export const selectGoesBeyond = (state: State): boolean => selectPreset(state)?.id !== 'paper';
+export const selectUsesExtensions = (state: State): boolean => selectPreset(state)?.id !== 'paper';
 
 /** In sight while servers go beyond the paper; leads to their options. */
 export function OptionsChip() {

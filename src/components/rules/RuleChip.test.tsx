@@ -1,15 +1,15 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { show } from '../testing/show.ts';
-import { RuleChip } from './RuleChip.tsx';
+import { showScene } from '../testing/show.ts';
+import { DisabledRuleChip } from './RuleChip.tsx';
 
 test('is there while a rule is off, and says which', () => {
-  show();
-  expect(renderToStaticMarkup(<RuleChip />)).toBe('');
-  show({ unsafe: ['commitsByCount'] });
-  const chip = renderToStaticMarkup(<RuleChip />);
+  showScene();
+  expect(renderToStaticMarkup(<DisabledRuleChip />)).toBe('');
+  showScene({ unsafe: ['commitsByCount'] });
+  const chip = renderToStaticMarkup(<DisabledRuleChip />);
   expect(chip).toContain('Rule off: CM-1, own term only</button>');
   expect(chip).toContain('title="A leader commits entries of earlier terms by counting copies. Open it in Rules."');
-  show({ unsafe: ['forgetsVote', 'commitsByCount'] });
-  expect(renderToStaticMarkup(<RuleChip />)).toContain('2 rules off: PS-2, CM-1');
+  showScene({ unsafe: ['forgetsVote', 'commitsByCount'] });
+  expect(renderToStaticMarkup(<DisabledRuleChip />)).toContain('2 rules off: PS-2, CM-1');
 });

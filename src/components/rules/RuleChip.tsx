@@ -1,15 +1,15 @@
-import { ruleOff, rulesOffLine } from '../../narration/rulesOff.ts';
+import { brokenRuleText, brokenRulesSummary } from '../../narration/rulesOff.ts';
 import { actions, useStore } from '../../store/index.ts';
 import styles from './rules.module.css';
 
 const openIt = (label: string) => `${label}. Open it in Rules.`;
 
 /** In sight all the time that a rule is off; leads to it. Nothing while all are on. */
-export function RuleChip() {
+export function DisabledRuleChip() {
   const unsafe = useStore((state) => state.unsafe);
   const [first] = unsafe;
   if (first === undefined) return null;
-  const { rule, label } = ruleOff(first);
+  const { rule, label } = brokenRuleText(first);
   return (
     <button
       type="button"
@@ -22,7 +22,7 @@ export function RuleChip() {
         <circle cx="7" cy="7" r="5.6" />
         <path d="M3 11L11 3" />
       </svg>
-      {rulesOffLine(unsafe)}
+      {brokenRulesSummary(unsafe)}
     </button>
   );
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { titleOf } from './titleOf.ts';
+import { runTitle } from './titleOf.ts';
 
 const words = {
   keep: 'Keep as scenario',
@@ -10,7 +10,7 @@ const words = {
 } as const;
 
 /** Keeps the run that is shown, with the notes of its bookmarks, among the reader's own scenarios. */
-export function KeepAsScenario() {
+export function SaveAsScenario() {
   const [said, setSaid] = useState('');
   const keep = () => {
     setSaid('');
@@ -26,7 +26,7 @@ export function KeepAsScenario() {
 
 /** The answer says what came of it. */
 async function keepRun(): Promise<string> {
-  const title = titleOf(useStore.getState());
+  const title = runTitle(useStore.getState());
   const text = await actions.fetchScenarioText(title);
   if (text === '') return words.failed;
   const { name, problem } = await actions.addScenario(title, text);

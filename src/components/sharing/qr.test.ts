@@ -1,6 +1,6 @@
 import jsQR from 'jsqr';
 import { expect, test } from 'vitest';
-import { DENSEST, QUIET, qrCode } from './qr.ts';
+import { QR_MAX_READABLE_VERSION, QR_QUIET_ZONE, encodeQrCode } from './qr.ts';
 
 /** Draws the path as a scanner would see it, so many pixels a module, and reads it. */
 function scan(path: string, size: number, unit = 4): string | undefined {
@@ -23,24 +23,24 @@ const link = (length: number) => `https://example.org/#1${payload(length).join('
 
 test.each([20, 300, 900, 1500])('a link of %i characters is read back from the drawn path', (length) => {
   const text = link(length);
-  const code = qrCode(text)!;
+  const code = encodeQrCode(text)!;
   expect(scan(code.path, code.size)).toBe(text);
 });
 
 test('a quiet zone surrounds it', () => {
-  const { path, size } = qrCode(link(20))!;
+  const { path, size } = encodeQrCode(link(20))!;
   for (const [, x, y, width] of path.matchAll(/M(\d+),(\d+)h(\d+)/g)) {
-    expect(Math.min(Number(x), Number(y))).toBeGreaterThanOrEqual(QUIET);
-    expect(Math.max(Number(x) + Number(width), Number(y) + 1)).toBeLessThanOrEqual(size - QUIET);
+    expect(Math.min(Number(x), Number(y))).toBeGreaterThanOrEqual(QR_QUIET_ZONE);
+    expect(Math.max(Number(x) + Number(width), Number(y) + 1)).toBeLessThanOrEqual(size - QR_QUIET_ZONE);
   }
 });
 
 test('twenty interventions stay coarse enough for a room, and denser ones are known to be', () => {
-  expect(qrCode(link(300))!.version).toBeLessThanOrEqual(DENSEST);
-  expect(qrCode(link(900))!.version).toBeGreaterThan(DENSEST);
+  expect(encodeQrCode(link(300))!.version).toBeLessThanOrEqual(QR_MAX_READABLE_VERSION);
+  expect(encodeQrCode(link(900))!.version).toBeGreaterThan(QR_MAX_READABLE_VERSION);
 });
 
 test('what no code holds has none', () => {
-  expect(qrCode('a'.repeat(2953))).not.toBeNull();
-  expect(qrCode('a'.repeat(2954))).toBeNull();
+  expect(encodeQrCode('a'.repeat(2953))).not.toBeNull();
+  expect(encodeQrCode('a'.repeat(2954))).toBeNull();
 });

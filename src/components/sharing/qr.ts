@@ -11,23 +11,23 @@ export interface QrCode {
 }
 
 /** Of light modules around the code; scanners need so many (ISO/IEC 18004, 9.1). */
-export const QUIET = 4;
+export const QR_QUIET_ZONE = 4;
 /** A phone reads no denser one from the back rows of a room (design §7). */
-export const DENSEST = 15;
+export const QR_MAX_READABLE_VERSION = 15;
 
 /**
  * The code of a text; null when it fits none. It corrects 15 % as long as that keeps it coarse, else 7 %: on a
  * projector larger modules help more than redundant ones.
  */
-export function qrCode(text: string): QrCode | null {
-  const code = fitted(text, { ecc: 'M', maxVersion: DENSEST }) ?? fitted(text, { ecc: 'L' });
+export function encodeQrCode(text: string): QrCode | null {
+  const code = fitted(text, { ecc: 'M', maxVersion: QR_MAX_READABLE_VERSION }) ?? fitted(text, { ecc: 'L' });
   return code && { version: code.version, size: code.size, path: runs(code.data) };
 }
 
 /** Null where it has no room. */
 function fitted(text: string, options: { readonly ecc: 'M' | 'L'; readonly maxVersion?: number }) {
   try {
-    return encode(text, { ...options, border: QUIET });
+    return encode(text, { ...options, border: QR_QUIET_ZONE });
   } catch {
     return null;
   }

@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useState } from 'react';
 /** For so many wall milliseconds a button says that it has copied. */
 const SAID_FOR = 2500;
 
-export type Copied = 'no' | 'yes' | 'refused';
+export type CopyStatus = 'no' | 'yes' | 'refused';
 
 type Field = HTMLInputElement | HTMLTextAreaElement;
 
@@ -12,7 +12,10 @@ type Field = HTMLInputElement | HTMLTextAreaElement;
  * selection. Where copying is refused the text stays selected in its field, ready for the keyboard or a finger.
  */
 export function useCopy(field: RefObject<Field | null>) {
-  const [{ copied, of }, say] = useState<{ readonly copied: Copied; readonly of: string }>({ copied: 'no', of: '' });
+  const [{ copied, of }, say] = useState<{ readonly copied: CopyStatus; readonly of: string }>({
+    copied: 'no',
+    of: '',
+  });
   useEffect(() => {
     if (copied !== 'yes') return;
     const timer = setTimeout(() => say({ copied: 'no', of }), SAID_FOR);
@@ -52,8 +55,8 @@ function copySelected(field: Field, text: string): boolean {
   return isCopied;
 }
 
-export const onMac = (): boolean => /Mac|iPhone|iPad/.test(navigator.userAgent);
+export const isMac = (): boolean => /Mac|iPhone|iPad/.test(navigator.userAgent);
 
 /** What to do with the text that lies selected. */
-export const copyByHand = (mac: boolean): string =>
+export const manualCopyHint = (mac: boolean): string =>
   matchMedia('(pointer: coarse)').matches ? 'Hold the text to copy it.' : `Press ${mac ? '⌘' : 'Ctrl'} + C.`;

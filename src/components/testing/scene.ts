@@ -2,17 +2,25 @@
  * A moment to draw without a simulation: the leader S1 is cut off with S2, S4 runs in term 4 and S3's vote is on its
  * way to it. Tests and sketches start here and change what they are about.
  */
-import { DEFAULT_DIALS } from '../../sim/dials.ts';
-import type { ClientOperation, Live, LogCell, LogWindow, MessageState, ServerState, State } from '../../store/index.ts';
+import { DEFAULT_SETTINGS } from '../../sim/dials.ts';
+import type {
+  ClientOperationState,
+  LiveState,
+  LogCell,
+  LogWindow,
+  MessageInFlight,
+  ServerState,
+  State,
+} from '../../store/index.ts';
 import { DEFAULT_OPTIONS } from '../../sim/options.ts';
-import type { Dials, EventRow } from '../../sim/types.ts';
+import type { Settings, EventRow } from '../../sim/types.ts';
 import { initialState } from '../../store/state.ts';
 
 const MS = 1000;
 const SCENE_NOW = 1288 * MS;
 
-export const dials: Dials = {
-  ...DEFAULT_DIALS,
+export const sceneSettings: Settings = {
+  ...DEFAULT_SETTINGS,
   latency: 13 * MS,
   jitter: 11 * MS,
   loss: 0,
@@ -27,7 +35,7 @@ export const dials: Dials = {
 };
 
 /** A server that is up and idle, with the given differences. */
-export function server(id: number, changes: Partial<ServerState> = {}): ServerState {
+export function makeServer(id: number, changes: Partial<ServerState> = {}): ServerState {
   const { currentTerm = 3, votedFor = 1, lastIndex = 5 } = changes;
   return {
     id,
@@ -60,7 +68,7 @@ export function server(id: number, changes: Partial<ServerState> = {}): ServerSt
 }
 
 /** A message on its way, with the given differences. */
-export function message(id: number, changes: Partial<MessageState> = {}): MessageState {
+export function makeMessage(id: number, changes: Partial<MessageInFlight> = {}): MessageInFlight {
   return {
     id,
     from: 1,
@@ -77,25 +85,25 @@ export function message(id: number, changes: Partial<MessageState> = {}): Messag
 }
 
 const none = undefined as unknown as ServerState;
-export const servers: readonly ServerState[] = [
+export const sceneServers: readonly ServerState[] = [
   none,
-  server(1, {
+  makeServer(1, {
     role: 'leader',
     lastIndex: 7,
     nextIndex: [0, 8, 8, 6, 6, 5],
     matchIndex: [0, 7, 6, 5, 5, 4],
   }),
-  server(2, { lastIndex: 6 }),
-  server(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
-  server(4, { role: 'candidate', currentTerm: 4, votedFor: 4, leaderId: 0, votes: [0, 0, 0, 0, 1, 0] }),
-  server(5, { lastIndex: 4, commitIndex: 4, lastApplied: 4 }),
+  makeServer(2, { lastIndex: 6 }),
+  makeServer(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
+  makeServer(4, { role: 'candidate', currentTerm: 4, votedFor: 4, leaderId: 0, votes: [0, 0, 0, 0, 1, 0] }),
+  makeServer(5, { lastIndex: 4, commitIndex: 4, lastApplied: 4 }),
 ];
 
-export const messages: readonly MessageState[] = [
-  message(71, { from: 1, to: 2 }),
-  message(72, { from: 1, to: 5, fate: 'lose', sentAt: SCENE_NOW - 10 * MS, deliverAt: SCENE_NOW + 12 * MS }),
-  message(73, { from: 1, to: 3, fate: 'lose', sentAt: SCENE_NOW - 10 * MS, deliverAt: SCENE_NOW + 12 * MS }),
-  message(74, {
+export const sceneMessages: readonly MessageInFlight[] = [
+  makeMessage(71, { from: 1, to: 2 }),
+  makeMessage(72, { from: 1, to: 5, fate: 'lose', sentAt: SCENE_NOW - 10 * MS, deliverAt: SCENE_NOW + 12 * MS }),
+  makeMessage(73, { from: 1, to: 3, fate: 'lose', sentAt: SCENE_NOW - 10 * MS, deliverAt: SCENE_NOW + 12 * MS }),
+  makeMessage(74, {
     from: 4,
     to: 1,
     kind: 'voteRequest',
@@ -104,7 +112,7 @@ export const messages: readonly MessageState[] = [
     sentAt: SCENE_NOW - 18 * MS,
     deliverAt: SCENE_NOW + 4 * MS,
   }),
-  message(75, {
+  makeMessage(75, {
     from: 4,
     to: 2,
     kind: 'voteRequest',
@@ -113,7 +121,7 @@ export const messages: readonly MessageState[] = [
     sentAt: SCENE_NOW - 18 * MS,
     deliverAt: SCENE_NOW + 3 * MS,
   }),
-  message(76, {
+  makeMessage(76, {
     from: 4,
     to: 5,
     kind: 'voteRequest',
@@ -121,7 +129,7 @@ export const messages: readonly MessageState[] = [
     sentAt: SCENE_NOW - 18 * MS,
     deliverAt: SCENE_NOW + 5 * MS,
   }),
-  message(77, {
+  makeMessage(77, {
     from: 3,
     to: 4,
     kind: 'voteGranted',
@@ -140,7 +148,7 @@ const cell = (index: number, term: number, command: string, committed = true): L
   majority: committed,
   doomed: false,
 });
-export const logs: LogWindow = {
+export const sceneLogs: LogWindow = {
   revision: 1,
   first: 1,
   last: 7,
@@ -164,7 +172,7 @@ export const logs: LogWindow = {
   ],
 };
 
-const clients: readonly ClientOperation[] = [
+const clients: readonly ClientOperationState[] = [
   {
     client: 1,
     request: 7,
@@ -213,7 +221,7 @@ export const scene: State = {
   run: {
     simulatorVersion: 1,
     seed: 4711,
-    options: { servers: 5, noop: true, fastBacktrack: true, maxEntries: 64, dials },
+    options: { servers: 5, noop: true, fastBacktrack: true, maxEntries: 64, dials: sceneSettings },
     clock: 'auto',
     commands: [
       {
@@ -231,9 +239,9 @@ export const scene: State = {
   },
   epoch: 1,
   jumps: 1,
-  servers,
+  servers: sceneServers,
   size: 5,
-  messages,
+  messages: sceneMessages,
   messagesLeftOut: 0,
   network: {
     revision: 1,
@@ -253,7 +261,7 @@ export const scene: State = {
       [1, 2],
       [3, 4, 5],
     ],
-    dials,
+    dials: sceneSettings,
     options: DEFAULT_OPTIONS,
   },
   members: {
@@ -263,7 +271,7 @@ export const scene: State = {
     change: null,
     step: null,
   },
-  logs,
+  logs: sceneLogs,
   clients,
   violations: [],
   unsafe: [],
@@ -317,11 +325,11 @@ export const scene: State = {
 };
 
 /** Timers as [setAt, deadline]: what is left of each ring is as in the picture of the main screen. */
-export const live: Live = {
+export const sceneLive: LiveState = {
   playhead: SCENE_NOW,
   playing: false,
   speed: 0.05,
-  messages,
+  messages: sceneMessages,
   timers: Float64Array.of(...[Number.NaN, Number.NaN], ...ring(0.86), ...ring(0.97), ...ring(0.9), ...ring(0.26)),
 };
 

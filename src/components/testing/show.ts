@@ -8,7 +8,7 @@ const untouched: State = { ...useStore.getInitialState() };
  * Puts the scene, with the given differences, into the store for as long as the test runs. Rendering to a string reads
  * a store's initial state, whatever was set since: so that is changed too.
  */
-export function show(changes: Partial<State> = {}): void {
+export function showScene(changes: Partial<State> = {}): void {
   put({ ...scene, ...changes });
   // Test files share their modules, and with them the store.
   onTestFinished(() => put(untouched));

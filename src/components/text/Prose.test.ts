@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { spell, unspelt } from './Prose.tsx';
+import { parseProse, proseToPlainText } from './Prose.tsx';
 
-const spelt = (text: string) => spell(text, (id) => id === 'RV-3');
+const spelt = (text: string) => parseProse(text, (id) => id === 'RV-3');
 
 describe('the text of a lesson', () => {
   test('draws servers, terms, rules and code as such', () =>
@@ -28,5 +28,6 @@ describe('the text of a lesson', () => {
     expect(back.join('')).toBe(text);
   });
 
-  test('is spoken without marks', () => expect(unspelt('A client writes `x=8`.')).toBe('A client writes x=8.'));
+  test('is spoken without marks', () =>
+    expect(proseToPlainText('A client writes `x=8`.')).toBe('A client writes x=8.'));
 });

@@ -6,14 +6,14 @@ import { actions } from '../../store/index.ts';
 import styles from './Prose.module.css';
 
 /** Words around a text that names rules. */
-export const words = { openRule: (id: string): string => `What rule ${id} says` };
+export const proseText = { openRule: (id: string): string => `What rule ${id} says` };
 
 const RULES = new Set<string>(rulesByBox().flatMap(({ rules }) => rules.map(({ id }) => id)));
 const isRule = (id: string) => RULES.has(id);
 
 /** A text of a lesson. `plain`: inside a control, where no other control may stand. */
 export const Prose = memo(function Prose({ text, plain = false }: { readonly text: string; readonly plain?: boolean }) {
-  return spell(text, isRule).map((part, i) => <Piece key={i} part={part} plain={plain} />);
+  return parseProse(text, isRule).map((part, i) => <Piece key={i} part={part} plain={plain} />);
 });
 
 function Piece({ part, plain }: { readonly part: Spelt; readonly plain: boolean }) {
@@ -32,7 +32,7 @@ function Piece({ part, plain }: { readonly part: Spelt; readonly plain: boolean 
         <button
           type="button"
           className={styles.rule}
-          aria-label={words.openRule(part.rule)}
+          aria-label={proseText.openRule(part.rule)}
           onClick={() => actions.openRule(part.rule as RuleId)}
         >
           {part.rule}
@@ -55,7 +55,7 @@ const MARKS = /`([^`]+)`|\bS(\d{1,2})\b|\b([Tt]erm )(\d{1,4})\b|\b([A-Z]{2,3}-\d
  * The text of a lesson, taken apart: servers (S3), terms (term 4) and rules (RV-3) are drawn as such.
  * @param isRule of all that looks like the id of a rule only what is one is drawn as one
  */
-export function spell(text: string, isRule: (id: string) => boolean): readonly Spelt[] {
+export function parseProse(text: string, isRule: (id: string) => boolean): readonly Spelt[] {
   const parts: Spelt[] = [];
   let rest = 0;
   for (const match of text.matchAll(MARKS)) {
@@ -74,4 +74,4 @@ export function spell(text: string, isRule: (id: string) => boolean): readonly S
 }
 
 /** The same for the ear: without the marks. */
-export const unspelt = (text: string): string => text.replaceAll('`', '');
+export const proseToPlainText = (text: string): string => text.replaceAll('`', '');

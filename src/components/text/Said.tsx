@@ -1,9 +1,9 @@
 import { Fragment, memo } from 'react';
 import { TermBullet } from '../../design/glyphs/index.ts';
-import type { Parts } from '../../narration/index.ts';
+import type { RichText } from '../../narration/index.ts';
 
 /** A sentence of the narration, with its terms drawn as bullets. */
-export const Said = memo(function Said({ parts, bullets = false }: { parts: Parts; bullets?: boolean }) {
+export const NarrationText = memo(function Said({ parts, bullets = false }: { parts: RichText; bullets?: boolean }) {
   return parts.map((part, i) => (
     <Fragment key={i}>
       {typeof part === 'string' ? (

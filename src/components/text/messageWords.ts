@@ -1,11 +1,11 @@
 /** What a message says on the picture: the same words beside it on the stage and in the space-time diagram. */
-import { englishState } from '../../narration/stateWords.ts';
+import { STATE_TEXT } from '../../narration/stateWords.ts';
 import type { MessageKind } from '../../sim/types.ts';
-import type { MessageState } from '../../store/index.ts';
+import type { MessageInFlight } from '../../store/index.ts';
 
 /** Its name, or what is shorter. */
 const WORDS: Readonly<Record<MessageKind, string>> = {
-  ...englishState.names.message,
+  ...STATE_TEXT.names.message,
   voteRequest: 'Vote for me?',
   oldTerm: 'Old term',
   preVoteRequest: 'Pre-vote?',
@@ -17,13 +17,13 @@ const WORDS: Readonly<Record<MessageKind, string>> = {
 };
 
 /** `count`: entries of an append. */
-export const messageWords = (kind: MessageKind, count: number): string =>
+export const messageLabel = (kind: MessageKind, count: number): string =>
   kind === 'append' ? `${WORDS.append} +${count}` : WORDS[kind];
 
 const ASKS = { write: 'Client write', read: 'Client read', session: 'Register' } as const;
 
 /** Of a message in flight it is also known what it is for. */
-export function flightWords({ kind, count, asks, forRead }: MessageState): string {
+export function inFlightMessageLabel({ kind, count, asks, forRead }: MessageInFlight): string {
   if (kind === 'clientRequest') return ASKS[asks ?? 'write'];
-  return forRead ? 'Heartbeat for a read' : messageWords(kind, count);
+  return forRead ? 'Heartbeat for a read' : messageLabel(kind, count);
 }

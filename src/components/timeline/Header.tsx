@@ -1,26 +1,26 @@
 import { memo, type ReactNode, useMemo } from 'react';
 import { FaultShape, type FaultGlyphKind, MessageShape, outlinePath } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { levelsPath } from '../../geometry/paths.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { horizontalLinesPath } from '../../geometry/paths.ts';
 import {
-  crowded,
+  findCrowdedMarks,
   headerSides,
-  type Obstacle,
-  shownMarks,
-  textWidth,
-  wordsSpan,
+  type HeaderObstacle,
+  chooseVisibleMarks,
+  headerTextWidth,
+  headerLabelSpan,
 } from '../../geometry/timeline-header.ts';
-import { actName, configurationText, serversText } from '../../narration/index.ts';
+import { actionName, configurationText, serversText } from '../../narration/index.ts';
 import type { Micros } from '../../sim/types.ts';
 import { type Bookmark, isFault, type State, type TimelineMark, useStore } from '../../store/index.ts';
-import { isSnapshot, marksOf, membersIn, rowPieces, termAt, type Tile } from './tiles.ts';
-import { commandNamed } from '../commands.ts';
-import { gapsIn } from './handovers.ts';
-import { words } from './words.ts';
+import { isSnapshot, marksOf, configurationSpansOf, rowPieces, termAt, type TimelineTile } from './tiles.ts';
+import { findCommand } from '../commands.ts';
+import { transferGaps } from './handovers.ts';
+import { timelineText } from './words.ts';
 import styles from './Timeline.module.css';
 
 interface Props {
-  readonly tiles: readonly Tile[];
+  readonly tiles: readonly TimelineTile[];
   readonly bookmarks: readonly Bookmark[];
   readonly scale: number;
   /** Time at x = 0. */
@@ -31,22 +31,39 @@ interface Props {
   /** A phone's timeline has no words. */
   readonly silent: boolean;
   /** The flag of the present while time stands still: no words run into it. */
-  readonly flag: Obstacle | null;
+  readonly flag: HeaderObstacle | null;
 }
 
 /** Faults and key events above the rows, each with a fine line down through them. */
-export const Header = memo(function Header({ tiles, bookmarks, scale, base, height, rowsHeight, silent, flag }: Props) {
+export const TimelineHeader = memo(function Header({
+  tiles,
+  bookmarks,
+  scale,
+  base,
+  height,
+  rowsHeight,
+  silent,
+  flag,
+}: Props) {
   const marks = useMemo(() => {
     const told = [...toldOfMarks(tiles, scale), ...toldOfMembers(tiles), ...bookmarks.map(toldOfBookmark)];
     const all = told.map(({ at, label, interest, shape, small }, key) => {
       const text = silent ? '' : label;
-      return { key, x: (at - base) * scale, text, width: text === '' ? 0 : textWidth(text), interest, shape, small };
+      return {
+        key,
+        x: (at - base) * scale,
+        text,
+        width: text === '' ? 0 : headerTextWidth(text),
+        interest,
+        shape,
+        small,
+      };
     });
-    const shown = shownMarks(all);
+    const shown = chooseVisibleMarks(all);
     const sides = headerSides(shown, flag);
     const placed = shown.map((item) => {
       const side = sides.get(item.key) ?? 'none';
-      const span = wordsSpan(item, side);
+      const span = headerLabelSpan(item, side);
       return { ...item, side, span, toldFrom: base + Math.max(item.x, span.to) / scale };
     });
     const spans = placed.filter(({ side }) => side !== 'none').map(({ span }) => span);
@@ -118,10 +135,10 @@ interface Told {
 }
 
 /** In a run by hand nearly everything is an act: where they crowd they are small, so that faults and elections stand out. */
-function toldOfMarks(tiles: readonly Tile[], scale: number): readonly Told[] {
+function toldOfMarks(tiles: readonly TimelineTile[], scale: number): readonly Told[] {
   const marks = marksOf(tiles);
-  const gaps = gapsIn(marks, (server) => rowPieces(tiles, server));
-  const crowd = crowded(
+  const gaps = transferGaps(marks, (server) => rowPieces(tiles, server));
+  const crowd = findCrowdedMarks(
     marks.filter(({ kind }) => kind === 'command' || kind === 'client').map(({ at }) => at * scale),
   );
   return marks.map((mark) => {
@@ -137,11 +154,11 @@ function toldOfMarks(tiles: readonly Tile[], scale: number): readonly Told[] {
 }
 
 /** The lives of new servers begin with the act that added them. */
-function addedBy({ at, kind, name }: TimelineMark, tiles: readonly Tile[]): string | undefined {
+function addedBy({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[]): string | undefined {
   if (kind !== 'command' || name !== 'addServer') return undefined;
   const tracks = tiles.find(({ from, to }) => at >= from && at < to)?.timeline.tracks ?? [];
   const added = tracks.filter(({ pieces }) => pieces[0]?.at === at).map(({ server }) => server);
-  return added.length === 0 ? undefined : words.added(serversText(added));
+  return added.length === 0 ? undefined : timelineText.added(serversText(added));
 }
 
 /** An act that breaks nothing and has no sign of its own. */
@@ -149,23 +166,33 @@ const isPlain = ({ kind, name, args }: TimelineMark): boolean =>
   kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'act' && !isFault(name, args);
 
 /** Who decides from here on. */
-const toldOfMembers = (tiles: readonly Tile[]): readonly Told[] =>
-  membersIn(tiles).flatMap(({ at, configuration }) => {
+const toldOfMembers = (tiles: readonly TimelineTile[]): readonly Told[] =>
+  configurationSpansOf(tiles).flatMap(({ at, configuration }) => {
     if (at === 0) return [];
-    const label = configuration.outgoing.length > 0 ? words.both : configurationText(configuration);
+    const label = configuration.outgoing.length > 0 ? timelineText.both : configurationText(configuration);
     // As the entry in the logs that says so.
     const shape = <path className={styles.members} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
     return [{ at, label, interest: 7, shape, small: false }];
   });
 
 /** From when to when they decided, as a line below the words; double while old and new members must both agree (JC-1). */
-function Deciders({ tiles, base, scale, y }: { tiles: readonly Tile[]; base: number; scale: number; y: number }) {
+function Deciders({
+  tiles,
+  base,
+  scale,
+  y,
+}: {
+  tiles: readonly TimelineTile[];
+  base: number;
+  scale: number;
+  y: number;
+}) {
   const end = tiles.at(-1)?.to ?? 0;
-  return membersIn(tiles).map(({ at, until, configuration }) => {
+  return configurationSpansOf(tiles).map(({ at, until, configuration }) => {
     const x = (at - base) * scale + GAP / 2;
     const width = (Math.min(until, end) - base) * scale - x - GAP / 2;
     const lines = configuration.outgoing.length > 0 ? [y - 2, y + 1.5] : [y];
-    return width > 0 && <path key={at} className={styles.deciders} d={levelsPath(x, width, ...lines)} />;
+    return width > 0 && <path key={at} className={styles.deciders} d={horizontalLinesPath(x, width, ...lines)} />;
   });
 }
 /** Between the lines of two configurations. */
@@ -183,11 +210,11 @@ const toldOfBookmark = ({ note, moment: { now } }: Bookmark): Told => ({
 function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; unit: number }) {
   switch (mark.name === 'timeout' ? 'timeout' : isSnapshot(mark) ? 'snapshot' : mark.kind) {
     case 'timeout':
-      return <path data-term={termSlot(term)} className={styles.keyed} d={outlinePath('diamond', 5.2)} />;
+      return <path data-term={termColorSlot(term)} className={styles.keyed} d={outlinePath('diamond', 5.2)} />;
     case 'leader':
       return (
         <path
-          data-term={termSlot(term)}
+          data-term={termColorSlot(term)}
           className={styles.keyed}
           d={outlinePath('crown', 6.2)}
           transform="translate(0 1.5)"
@@ -208,22 +235,22 @@ function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; uni
   }
 }
 
-const glyphOf = (name: string): FaultGlyphKind => commandNamed(name)?.glyph ?? 'act';
+const glyphOf = (name: string): FaultGlyphKind => findCommand(name)?.glyph ?? 'act';
 
 /** `gap`: nobody led for so long before. */
 export function markLabel(mark: TimelineMark, gap?: Micros): string {
   const { kind, name, args, server } = mark;
   switch (kind) {
     case 'timeout':
-      return words.timesOut(server);
+      return timelineText.timesOut(server);
     case 'leader':
-      return gap === undefined ? words.leads(server) : words.takesOver(server, gap);
+      return gap === undefined ? timelineText.leads(server) : timelineText.takesOver(server, gap);
     case 'violation':
-      return words.violation;
+      return timelineText.violation;
     case 'client':
     case 'snapshot':
     case 'command':
-      return commandNamed(name)?.short?.(args) ?? actName(mark);
+      return findCommand(name)?.short?.(args) ?? actionName(mark);
   }
 }
 

@@ -1,19 +1,19 @@
 /** What every picture of history draws alike: lives, messages, folded heartbeats and the hatching of partitions. */
 import { memo, type ReactNode, type RefCallback } from 'react';
 import { FaultShape, MessageShape, TermBulletShape } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { levelsPath } from '../../geometry/paths.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { horizontalLinesPath } from '../../geometry/paths.ts';
 import type { Point } from '../../geometry/plane.ts';
 import { bracketPath, bracketText, type FoldedRounds } from '../../geometry/rounds.ts';
-import { type Band, bandHeight, bandSpan } from '../../geometry/timeline-hatching.ts';
-import type { Bar, rowPicture, Stretch } from '../../geometry/timeline-rows.ts';
-import { apartOnRows, type SignPlace, type StrokePath } from '../../geometry/timeline-strokes.ts';
+import { type TimelineBand, bandHeight, bandSpan } from '../../geometry/timeline-hatching.ts';
+import type { RoleBar, layOutRow, ScaledTimeRange } from '../../geometry/timeline-rows.ts';
+import { dropOverlappingSigns, type RowSign, type StrokePath } from '../../geometry/timeline-strokes.ts';
 import { niceStep, timeTicks } from '../../geometry/timeline-window.ts';
 import type { Micros } from '../../sim/types.ts';
 import styles from './Lines.module.css';
 
 /** A strip that slides sideways; what is drawn on it, `top` pixels down, may reach beyond it. */
-export function Strip(props: {
+export function SlidingStrip(props: {
   readonly moving: RefCallback<HTMLElement>;
   readonly top?: number;
   readonly dim?: boolean;
@@ -40,13 +40,18 @@ interface LifeHeights {
 }
 
 /** A stretch of a server's life about `y`: role as thickness, term as colour, crash as a gap (design §4.5). */
-export function Life({ bar, y, heights }: { bar: Bar; y: number; heights: LifeHeights }) {
+export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights: LifeHeights }) {
   const { x, width, look, term, role } = bar;
-  const slot = termSlot(term);
-  if (look === 'down') return <path className={styles.down} d={levelsPath(x, width, y)} />;
+  const slot = termColorSlot(term);
+  if (look === 'down') return <path className={styles.down} d={horizontalLinesPath(x, width, y)} />;
   if (look === 'follower')
     return (
-      <path data-term={slot} className={styles.follower} strokeWidth={heights.follower} d={levelsPath(x, width, y)} />
+      <path
+        data-term={slot}
+        className={styles.follower}
+        strokeWidth={heights.follower}
+        d={horizontalLinesPath(x, width, y)}
+      />
     );
   const kind = look === 'preCandidate' ? 'candidate' : look;
   const height = look === 'paused' && role === 'leader' ? heights.leader : heights[kind];
@@ -54,14 +59,14 @@ export function Life({ bar, y, heights }: { bar: Bar; y: number; heights: LifeHe
   return (
     <g data-term={slot} className={styles[look]}>
       <rect x={x} y={top} width={width} height={height} />
-      <path d={levelsPath(x, width, top, y + height / 2)} />
+      <path d={horizontalLinesPath(x, width, top, y + height / 2)} />
     </g>
   );
 }
 
 /** What stands on a server's life: bullets of new terms, larger for a candidate, and signs of faults. */
 export function RowMarks(props: {
-  row: Pick<ReturnType<typeof rowPicture>, 'bullets' | 'signs'>;
+  row: Pick<ReturnType<typeof layOutRow>, 'bullets' | 'signs'>;
   x?: number;
   y: number;
   radius: number;
@@ -92,7 +97,7 @@ export function RowMarks(props: {
 /** Messages, as few paths as there are looks and terms; how thick they are says the style sheet of the picture. */
 export function StrokePaths({ paths, looks }: { paths: readonly StrokePath[]; looks: CSSModuleClasses }) {
   return paths.map(({ key, look, term, lines, dots }) => (
-    <g key={key} data-term={termSlot(term)} data-look={look} className={looks.stroke}>
+    <g key={key} data-term={termColorSlot(term)} data-look={look} className={looks.stroke}>
       <path d={lines} />
       {dots !== '' && <path className={looks.dots} d={dots} />}
     </g>
@@ -100,15 +105,15 @@ export function StrokePaths({ paths, looks }: { paths: readonly StrokePath[]; lo
 }
 
 /** Where requests arrived that get no answer: hollow dots, over the lives. */
-export function Ignored({ at, radius }: { at: readonly Point[]; radius: number }) {
+export function IgnoredRequestMarks({ at, radius }: { at: readonly Point[]; radius: number }) {
   return at.map(({ x, y }) => <circle key={`${x} ${y}`} className={styles.ignored} cx={x} cy={y} r={radius} />);
 }
 
 /** On its row, whoever asks how the others would vote: no term begins there, so its bullet has no number. */
-export const Asks = memo(function Asks({ asks, radius }: { asks: readonly SignPlace[]; radius: number }) {
+export const PreVoteMarks = memo(function Asks({ asks, radius }: { asks: readonly RowSign[]; radius: number }) {
   const size = radius * 1.35;
   return asks.map(({ x, y, term }) => (
-    <g key={`${x} ${y}`} className={styles.ask} data-term={termSlot(term)} transform={`translate(${x} ${y})`}>
+    <g key={`${x} ${y}`} className={styles.ask} data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
       <circle r={radius} pathLength={10} />
       <text y={size * 0.36} fontSize={size}>
         ?
@@ -118,7 +123,8 @@ export const Asks = memo(function Asks({ asks, radius }: { asks: readonly SignPl
 });
 
 /** Where messages were lost. */
-export const Crosses = ({ path }: { path: string }) => path !== '' && <path className={styles.cross} d={path} />;
+export const LostMessageMarks = ({ path }: { path: string }) =>
+  path !== '' && <path className={styles.cross} d={path} />;
 
 const FOOT = 4;
 
@@ -126,8 +132,8 @@ const FOOT = 4;
 const PACKS_APART = 16;
 
 /** On its row, whenever a server has put the beginning of its log into a snapshot. */
-export const Packs = memo(function Packs({ packs, unit }: { packs: readonly SignPlace[]; unit: number }) {
-  return apartOnRows(packs, PACKS_APART).map(({ x, y, term }) => (
+export const CompactionMarks = memo(function Packs({ packs, unit }: { packs: readonly RowSign[]; unit: number }) {
+  return dropOverlappingSigns(packs, PACKS_APART).map(({ x, y, term }) => (
     <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
       <MessageShape kind="snapshot" term={term} unit={unit} />
     </g>
@@ -135,7 +141,7 @@ export const Packs = memo(function Packs({ packs, unit }: { packs: readonly Sign
 });
 
 /** Folded heartbeat rounds: a tick each, or a bracket over so many; `rise` pixels above the middle of the row. */
-export const Rounds = memo(function Rounds({ rounds, rise }: { rounds: FoldedRounds; rise: number }) {
+export const HeartbeatRounds = memo(function Rounds({ rounds, rise }: { rounds: FoldedRounds; rise: number }) {
   return (
     <>
       {rounds.ticks.map(({ term, lines }) => (
@@ -157,7 +163,7 @@ export const Rounds = memo(function Rounds({ rounds, rise }: { rounds: FoldedRou
 });
 
 /** Round times below the rows; or above them, with a fine line through `rows` pixels and a finer one between two of them. */
-export const Axis = memo(function Axis(props: Stretch & { base: Micros; y?: number; rows?: number }) {
+export const TimeTicks = memo(function Axis(props: ScaledTimeRange & { base: Micros; y?: number; rows?: number }) {
   const { base, from, to, scale, y = 0, rows = 0 } = props;
   const half = (niceStep(110 / scale) * scale) / 2;
   return timeTicks(from, to, scale).map(({ at, text }) => (
@@ -172,7 +178,9 @@ export const Axis = memo(function Axis(props: Stretch & { base: Micros; y?: numb
 });
 
 /** The hatching of partitions between rows, from `from` to `to`; x = 0 is at `from`. */
-export const Bands = memo(function Bands(props: Stretch & { bands: readonly Band[]; row: number }) {
+export const PartitionBands = memo(function Bands(
+  props: ScaledTimeRange & { bands: readonly TimelineBand[]; row: number },
+) {
   const { bands, from, to, scale, row } = props;
   const height = bandHeight(row);
   return bands.map((band, i) => {
@@ -182,7 +190,7 @@ export const Bands = memo(function Bands(props: Stretch & { bands: readonly Band
     return (
       <g key={i}>
         <rect className={styles.band} x={span.x} y={top} width={span.width} height={height} />
-        <path className={styles.bandEdge} d={levelsPath(span.x, span.width, top, top + height)} />
+        <path className={styles.bandEdge} d={horizontalLinesPath(span.x, span.width, top, top + height)} />
       </g>
     );
   });

@@ -4,10 +4,10 @@ import { memo, useMemo } from 'react';
 import { create } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { RoleGlyph } from '../../design/glyphs/index.ts';
-import { type RowLayout, rowLayout, type Screen, shownRows } from '../../geometry/rows.ts';
+import { type RowLayout, rowLayout, type ScreenClass, chooseVisibleRows } from '../../geometry/rows.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { useTimelineRoom } from '../measuring/useScreen.ts';
-import { words } from './words.ts';
+import { useTimelineHeight } from '../measuring/useScreen.ts';
+import { timelineText } from './words.ts';
 import styles from './Timeline.module.css';
 
 const useFirst = create<{ readonly first: number }>()(() => ({ first: 0 }));
@@ -22,7 +22,7 @@ const selectPinned = (state: State) =>
 /** Before the run is known its rows are five empty ones: nothing jumps when it comes. */
 const USUAL_SIZE = 5;
 
-export interface Rows {
+export interface ServerRows {
   readonly layout: RowLayout;
   readonly ids: readonly number[];
   /** Rows that are not seen, and how many of them are above the ones that scroll. */
@@ -32,17 +32,17 @@ export interface Rows {
   readonly pinned: number;
 }
 
-export function useRows(screen: Screen): Rows {
+export function useServerRows(screen: ScreenClass): ServerRows {
   const size = useStore((state) => state.size);
   const pinned = useStore(selectPinned);
   const first = useFirst(selectFirst);
   const clients = useStore((state) => state.verdict.clients);
-  const room = useTimelineRoom();
+  const room = useTimelineHeight();
   return useMemo(() => {
     const layout = rowLayout(size || USUAL_SIZE, screen, room, clients);
     const up = new Set(pinned.split(' ').filter(Boolean).map(Number));
     const servers = range(1, size + 1).map((id) => ({ id, pinned: up.has(id) }));
-    const ids = shownRows(servers, layout.visible, first);
+    const ids = chooseVisibleRows(servers, layout.visible, first);
     const hidden = size - ids.length;
     const pinnedRows = hidden > 0 ? ids.filter((id) => up.has(id)).length : 0;
     return { layout, ids, hidden, above: Math.min(first, hidden), pinned: pinnedRows };
@@ -50,7 +50,7 @@ export function useRows(screen: Screen): Rows {
 }
 
 /** Scrolls the rows of timeline and logs by some rows. */
-export function scrollRows(by: number, { hidden }: Rows): void {
+export function scrollRows(by: number, { hidden }: ServerRows): void {
   useFirst.setState(({ first }) => ({ first: Math.max(0, Math.min(hidden, first + by)) }));
 }
 
@@ -71,11 +71,19 @@ const headOf = (id: number) => (state: State) => {
 };
 
 /** What the head of a server's row tells of it now; `letter` is that of its side of a partition. */
-export const useHead = (id: number) => useStore(useShallow(headOf(id)));
+export const useRowHeader = (id: number) => useStore(useShallow(headOf(id)));
 
 /** Head of a row: the server's role and id, and its side when a partition cannot be hatched. */
-export const RowHead = memo(function RowHead({ id, small, letters }: { id: number; small: boolean; letters: boolean }) {
-  const { role, standing, status, term, letter, selected, unknown } = useHead(id);
+export const RowHeader = memo(function RowHead({
+  id,
+  small,
+  letters,
+}: {
+  id: number;
+  small: boolean;
+  letters: boolean;
+}) {
+  const { role, standing, status, term, letter, selected, unknown } = useRowHeader(id);
   return (
     <span
       className={styles.head}
@@ -84,7 +92,7 @@ export const RowHead = memo(function RowHead({ id, small, letters }: { id: numbe
       data-unknown={unknown || undefined}
     >
       <span className="visually-hidden">
-        {words.server(id, standing === 'learner' ? standing : role, status, term, letter)}
+        {timelineText.server(id, standing === 'learner' ? standing : role, status, term, letter)}
       </span>
       <span className={styles.letter} data-shown={letters && letter !== ''} aria-hidden="true">
         {letter}

@@ -1,14 +1,23 @@
 import { memo, useMemo } from 'react';
-import { termSlot } from '../../design/terms.ts';
-import { bandsOf, stopAtBands } from '../../geometry/timeline-hatching.ts';
-import { pieceAt, rowPicture } from '../../geometry/timeline-rows.ts';
-import { strokePicture } from '../../geometry/timeline-strokes.ts';
-import { Asks, Crosses, Ignored, Life, Packs, Rounds, RowMarks, StrokePaths } from './Lines.tsx';
-import { piecesOf, snapshotsOf, type Tile } from './tiles.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { partitionBandsOf, stopAtBands } from '../../geometry/timeline-hatching.ts';
+import { pieceAt, layOutRow } from '../../geometry/timeline-rows.ts';
+import { layOutTileStrokes } from '../../geometry/timeline-strokes.ts';
+import {
+  PreVoteMarks,
+  LostMessageMarks,
+  IgnoredRequestMarks,
+  Lifeline,
+  CompactionMarks,
+  HeartbeatRounds,
+  RowMarks,
+  StrokePaths,
+} from './Lines.tsx';
+import { tilePieces, snapshotsOf, type TimelineTile } from './tiles.ts';
 import styles from './Timeline.module.css';
 
 interface TileProps {
-  readonly tile: Tile;
+  readonly tile: TimelineTile;
   /** Pixels per microsecond. */
   readonly scale: number;
   /** Left edge of the tile in the strip. */
@@ -18,26 +27,26 @@ interface TileProps {
 }
 
 /** Middle of a server's row below the first row's top; undefined when its row is not seen. */
-export function rowMiddle(ids: readonly number[], row: number, server: number): number | undefined {
+export function timelineRowY(ids: readonly number[], row: number, server: number): number | undefined {
   const place = ids.indexOf(server);
   return place < 0 ? undefined : (place + 0.5) * row;
 }
 
 /** Half the height of a leader's bar. */
-export const leaderHalf = (row: number): number => Math.max(5.2, row / 6);
+export const leaderBarHalfHeight = (row: number): number => Math.max(5.2, row / 6);
 export const bulletRadius = (row: number): number => (row < 21 ? 9.5 : 10);
 
 /** Messages and lives of a tile, as paths. */
 function usePicture({ tile, scale, ids, row }: TileProps) {
   return useMemo(() => {
-    const stop = stopAtBands(bandsOf(tile.timeline.cuts, ids, row), row);
+    const stop = stopAtBands(partitionBandsOf(tile.timeline.cuts, ids, row), row);
     const stretch = { from: tile.from, to: tile.to, scale };
     return {
-      strokes: strokePicture(tile.timeline.strokes, stretch, (server) => rowMiddle(ids, row, server), stop),
-      rows: ids.map((id) => rowPicture(piecesOf(tile, id), stretch)),
+      strokes: layOutTileStrokes(tile.timeline.strokes, stretch, (server) => timelineRowY(ids, row, server), stop),
+      rows: ids.map((id) => layOutRow(tilePieces(tile, id), stretch)),
       packs: snapshotsOf(tile).flatMap(({ server, at }) => {
-        const y = rowMiddle(ids, row, server);
-        const term = pieceAt(piecesOf(tile, server), at)?.term ?? 0;
+        const y = timelineRowY(ids, row, server);
+        const term = pieceAt(tilePieces(tile, server), at)?.term ?? 0;
         return y === undefined ? [] : [{ x: (at - tile.from) * scale, y, term }];
       }),
     };
@@ -48,15 +57,15 @@ function usePicture({ tile, scale, ids, row }: TileProps) {
 export const TileLines = memo(function TileLines(props: TileProps) {
   const { x, ids, row } = props;
   const { strokes, rows } = usePicture(props);
-  const leader = 2 * leaderHalf(row);
+  const leader = 2 * leaderBarHalfHeight(row);
   const heights = { follower: row < 30 ? 3 : 3.5, candidate: row / 4, leader, paused: 8 };
   return (
     <g transform={`translate(${x} 0)`}>
       <StrokePaths paths={strokes.paths} looks={styles} />
       {rows.map(({ bars }, i) =>
-        bars.map((bar, j) => <Life key={`${ids[i]} ${j}`} bar={bar} y={(i + 0.5) * row} heights={heights} />),
+        bars.map((bar, j) => <Lifeline key={`${ids[i]} ${j}`} bar={bar} y={(i + 0.5) * row} heights={heights} />),
       )}
-      <Rounds rounds={strokes.rounds} rise={leader / 2 + 2} />
+      <HeartbeatRounds rounds={strokes.rounds} rise={leader / 2 + 2} />
     </g>
   );
 });
@@ -69,10 +78,10 @@ export const TileMarks = memo(function TileMarks(props: TileProps & { until?: nu
   const isTold = (mark: { readonly x: number }) => mark.x <= until;
   return (
     <g transform={`translate(${x} 0)`}>
-      <Crosses path={strokes.crosses} />
-      <Ignored at={strokes.ignored.filter(isTold)} radius={4} />
-      <Asks asks={strokes.asks.filter(isTold)} radius={radius} />
-      <Packs packs={packs.filter(isTold)} unit={6} />
+      <LostMessageMarks path={strokes.crosses} />
+      <IgnoredRequestMarks at={strokes.ignored.filter(isTold)} radius={4} />
+      <PreVoteMarks asks={strokes.asks.filter(isTold)} radius={radius} />
+      <CompactionMarks packs={packs.filter(isTold)} unit={6} />
       {rows.map(({ bullets, signs }, i) => (
         <g key={ids[i]}>
           <RowMarks
@@ -93,13 +102,13 @@ export const TileFuture = memo(function TileFuture({ tile, scale, x, ids, row }:
   const paths = useMemo(() => {
     const flying = tile.timeline.strokes.filter(({ end }) => end === 'flying');
     const stretch = { from: tile.from, to: tile.to, scale };
-    return strokePicture(flying, stretch, (server) => rowMiddle(ids, row, server)).paths;
+    return layOutTileStrokes(flying, stretch, (server) => timelineRowY(ids, row, server)).paths;
   }, [tile, scale, ids, row]);
   if (paths.length === 0) return null;
   return (
     <g transform={`translate(${x} 0)`}>
       {paths.map(({ key, look, term, lines }) => (
-        <path key={key} data-term={termSlot(term)} data-look={look} className={styles.ahead} d={lines} />
+        <path key={key} data-term={termColorSlot(term)} data-look={look} className={styles.ahead} d={lines} />
       ))}
     </g>
   );

@@ -1,9 +1,9 @@
 /** Asking for history again and again while it grows: never two questions at once, and not more often than the pace allows. */
 import { useEffect, useState } from 'react';
-import { actions, type Timeline, useStore } from '../../store/index.ts';
+import { actions, type TimelineData, useStore } from '../../store/index.ts';
 
 /** Wall milliseconds between two questions about what is drawn: often while each event can be followed, seldom when they race. */
-export const paceAt = (speed: number): number => (speed > 0.5 ? 260 : 120);
+export const refreshIntervalAt = (speed: number): number => (speed > 0.5 ? 260 : 120);
 /** Between two looks at the whole run: it changes little. */
 const WHOLE_RUN_PACE = 700;
 
@@ -12,7 +12,7 @@ const WHOLE_RUN_PACE = 700;
  * meanwhile, and may fail: the worker is gone or the run is another one, and the next change asks anew. `pace`: wall
  * milliseconds from one question to the next. `listen` subscribes to the changes and returns how to leave them.
  */
-export function keepAsking(
+export function keepRefreshing(
   ask: (stopped: () => boolean) => Promise<void>,
   pace: () => number,
   listen: (onChange: () => void) => readonly (() => void)[],
@@ -48,9 +48,9 @@ export function keepAsking(
 }
 
 /** The timeline of all that is known, with its messages while they are few; null until it is there. */
-export function useWholeRun(mostStrokes = 0): Timeline | null {
+export function useWholeRunTimeline(mostStrokes = 0): TimelineData | null {
   const epoch = useStore((state) => state.epoch);
-  const [timeline, setTimeline] = useState<Timeline | null>(null);
+  const [timeline, setTimeline] = useState<TimelineData | null>(null);
   useEffect(() => {
     const ask = async (stopped: () => boolean) => {
       const { end } = useStore.getState();
@@ -60,7 +60,7 @@ export function useWholeRun(mostStrokes = 0): Timeline | null {
     const listen = (onChange: () => void) => [
       useStore.subscribe(({ end }, before) => end.events !== before.end.events && onChange()),
     ];
-    return keepAsking(ask, () => WHOLE_RUN_PACE, listen);
+    return keepRefreshing(ask, () => WHOLE_RUN_PACE, listen);
   }, [epoch, mostStrokes]);
   return timeline;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TimelineMark } from '../../store/index.ts';
-import { gapsIn } from './handovers.ts';
+import { transferGaps } from './handovers.ts';
 
 const MS = 1000;
 const mark = (at: number, changes: Partial<TimelineMark>): TimelineMark => ({
@@ -16,14 +16,14 @@ const piecesOf = () => [
 ];
 
 test('a handover costs the time from the last word of one leader to the first of the next', () => {
-  expect([...gapsIn([transfer, leads(117, 2)], piecesOf)]).toEqual([[117, 7 * MS]]);
+  expect([...transferGaps([transfer, leads(117, 2)], piecesOf)]).toEqual([[117, 7 * MS]]);
 });
 
 test('it costs nothing where the successor leads before the other has heard of it', () => {
-  expect([...gapsIn([transfer, leads(108, 2)], piecesOf)]).toEqual([[108, 0]]);
+  expect([...transferGaps([transfer, leads(108, 2)], piecesOf)]).toEqual([[108, 0]]);
 });
 
 test('whoever else leads next has won an election like any other', () => {
-  expect(gapsIn([transfer, leads(300, 3)], piecesOf).size).toBe(0);
-  expect(gapsIn([leads(50, 2), transfer], piecesOf).size).toBe(0);
+  expect(transferGaps([transfer, leads(300, 3)], piecesOf).size).toBe(0);
+  expect(transferGaps([leads(50, 2), transfer], piecesOf).size).toBe(0);
 });

@@ -1,5 +1,5 @@
 /** Leadership that changes hands on purpose, and the short time without a leader that it costs. */
-import { type Piece, pieceAfter } from '../../geometry/timeline-rows.ts';
+import { type RolePiece, pieceAfter } from '../../geometry/timeline-rows.ts';
 import type { EventId, Micros } from '../../sim/types.ts';
 import type { TimelineMark } from '../../store/index.ts';
 
@@ -7,9 +7,9 @@ import type { TimelineMark } from '../../store/index.ts';
 const LONGEST = 1_000_000;
 
 /** By the event in which the successor began to lead: how long nobody did. `marks` are in the order of time. */
-export function gapsIn(
+export function transferGaps(
   marks: readonly TimelineMark[],
-  piecesOf: (server: number) => readonly Piece[],
+  piecesOf: (server: number) => readonly RolePiece[],
 ): ReadonlyMap<EventId, Micros> {
   const gaps = new Map<EventId, Micros>();
   for (const { at, name, args } of marks) {

@@ -5,16 +5,16 @@ import {
   followedOrigin,
   pannedOrigin,
   placeOf,
-  type Reach,
+  type RunExtent,
   timeAt,
   zoomedOrigin,
 } from '../../geometry/timeline-standing.ts';
-import { BY_HAND, CLOSEST, type TimeScale, windowStep } from '../../geometry/timeline-window.ts';
+import { MANUAL_WINDOW_STEP, DEFAULT_WINDOW_STEP, type TimeScale, windowStep } from '../../geometry/timeline-window.ts';
 import type { Micros } from '../../sim/types.ts';
 import { live, type State, useStore } from '../../store/index.ts';
-import { onFrame, requestFrame } from '../motion.ts';
+import { onAnimationFrame, wakeAnimationLoop } from '../motion.ts';
 
-interface Standing {
+interface TimelineViewport {
   /** Steps of zoom away from what fits the speed. */
   readonly zoom: number;
   /** The reader has slid the window away from the present. */
@@ -22,27 +22,27 @@ interface Standing {
   /** Grows when the window is moved by hand; movers and tiles listen. */
   readonly moves: number;
 }
-export const useStanding = create<Standing>()(() => ({ zoom: 0, away: false, moves: 0 }));
-export const selectZoom = ({ zoom }: Standing) => zoom;
-export const selectAway = ({ away }: Standing) => away;
+export const useTimelineViewport = create<TimelineViewport>()(() => ({ zoom: 0, away: false, moves: 0 }));
+export const selectZoom = ({ zoom }: TimelineViewport) => zoom;
+export const selectAway = ({ away }: TimelineViewport) => away;
 
 /** Moves at 60 Hz: never in a state. */
 let origin: Micros = 0;
 
 /** The present, and how far the run is known. */
-export function reachNow(): Reach {
+export function getTimelineReach(): RunExtent {
   const { events, end } = useStore.getState();
   const now = live.playhead;
   return { now, end: events >= end.events ? now : Math.max(now, end.now) };
 }
 
 /** The time at the usual place of the now-line. Every mover may ask in every frame. */
-export function originNow(time: TimeScale): Micros {
-  const reach = reachNow();
-  if (useStanding.getState().away) {
+export function getTimelineOrigin(time: TimeScale): Micros {
+  const reach = getTimelineReach();
+  if (useTimelineViewport.getState().away) {
     origin = Math.min(origin, reach.end);
     // The present has come into the window: it need not be fetched.
-    if (isAtHome(reach.now, time)) useStanding.setState({ away: false });
+    if (isAtHome(reach.now, time)) useTimelineViewport.setState({ away: false });
   } else origin = followedOrigin(origin, reach, time);
   return origin;
 }
@@ -53,34 +53,34 @@ const isAtHome = (now: Micros, time: TimeScale): boolean => {
 };
 
 function moved(time: TimeScale, zoom: number): void {
-  useStanding.setState(({ moves }) => ({ zoom, away: !isAtHome(live.playhead, time), moves: moves + 1 }));
+  useTimelineViewport.setState(({ moves }) => ({ zoom, away: !isAtHome(live.playhead, time), moves: moves + 1 }));
 }
 
-export function pan(pixels: number, time: TimeScale): void {
-  origin = pannedOrigin(origin, pixels, reachNow().end, time);
-  moved(time, useStanding.getState().zoom);
+export function panTimeline(pixels: number, time: TimeScale): void {
+  origin = pannedOrigin(origin, pixels, getTimelineReach().end, time);
+  moved(time, useTimelineViewport.getState().zoom);
 }
 
 /** To another scale, about x; while the present is followed, about the present. */
-export function zoomTo(zoom: number, x: number, from: TimeScale, to: TimeScale): void {
+export function zoomTimeline(zoom: number, x: number, from: TimeScale, to: TimeScale): void {
   const nowX = placeOf(live.playhead, origin, from);
-  const follows = !useStanding.getState().away && nowX >= from.nowX - 0.5;
-  origin = pannedOrigin(zoomedOrigin(origin, follows ? from.nowX : x, from, to), 0, reachNow().end, to);
+  const follows = !useTimelineViewport.getState().away && nowX >= from.nowX - 0.5;
+  origin = pannedOrigin(zoomedOrigin(origin, follows ? from.nowX : x, from, to), 0, getTimelineReach().end, to);
   moved(to, zoom);
 }
 
 /** The window goes where the present is. */
-export function backToNow(): void {
-  useStanding.setState(({ moves }) => ({ away: false, moves: moves + 1 }));
+export function followPlayhead(): void {
+  useTimelineViewport.setState(({ moves }) => ({ away: false, moves: moves + 1 }));
 }
 
 /** What a pointer means at x pixels from the left edge of the plot, within what is known. */
-export function timeUnder(x: number, time: TimeScale): Micros {
-  return Math.max(0, Math.min(reachNow().end, timeAt(x, origin, time)));
+export function getTimeAtX(x: number, time: TimeScale): Micros {
+  return Math.max(0, Math.min(getTimelineReach().end, timeAt(x, origin, time)));
 }
 
 /** x = 0 of the plot lies here. */
-export const leftNow = (time: TimeScale): Micros => origin - time.nowX / time.scale;
+export const getLeftEdgeTime = (time: TimeScale): Micros => origin - time.nowX / time.scale;
 
 /** Under Follow the window stays at its closest: what matters there happens slowly. */
 const selectSpeed = ({ pace }: State) => (pace.kind === 'follow' ? 0.1 : pace.speed);
@@ -88,11 +88,11 @@ const selectSpeed = ({ pace }: State) => (pace.kind === 'follow' ? 0.1 : pace.sp
 /** The step for the speed that is set; it stays where it is while the speed changes little. */
 export function useAutomaticStep(): number {
   const speed = useStore(selectSpeed);
-  const [step, setStep] = useState<number>(CLOSEST);
+  const [step, setStep] = useState<number>(DEFAULT_WINDOW_STEP);
   const manual = useStore((state) => state.manual);
   const wanted = windowStep(speed, step);
   if (wanted !== step) setStep(wanted);
-  return manual ? BY_HAND : wanted;
+  return manual ? MANUAL_WINDOW_STEP : wanted;
 }
 
 /** What of the state moves the picture although nothing plays. */
@@ -103,7 +103,7 @@ const MOVES = ['clock', 'playing', 'epoch', 'end'] as const;
  * shall stay crisp; it is asked in every frame while time goes on, and when time, the run or the window has been moved.
  * Returns a ref for each element.
  */
-export function useMoving<Name extends string>(
+export function useTranslateX<Name extends string>(
   names: readonly Name[],
   places: () => Readonly<Record<Name, number>>,
 ): Readonly<Record<Name, RefCallback<HTMLElement>>> {
@@ -120,13 +120,13 @@ export function useMoving<Name extends string>(
       return live.playing;
     };
     move();
-    return onFrame(move);
+    return onAnimationFrame(move);
   }, [elements, places]);
   useEffect(
-    () => useStore.subscribe((state, before) => MOVES.some((it) => state[it] !== before[it]) && requestFrame()),
+    () => useStore.subscribe((state, before) => MOVES.some((it) => state[it] !== before[it]) && wakeAnimationLoop()),
     [],
   );
-  useEffect(() => useStanding.subscribe(requestFrame), []);
+  useEffect(() => useTimelineViewport.subscribe(wakeAnimationLoop), []);
   return refs;
 }
 

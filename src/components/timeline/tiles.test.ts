@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Stroke, Timeline } from '../../store/index.ts';
-import { drawable, type Tile, TileCache } from './tiles.ts';
+import type { TimelineMessage, TimelineData } from '../../store/index.ts';
+import { drawableTiles, type TimelineTile, TileCache } from './tiles.ts';
 
 const track = { server: 1, pieces: [{ at: 0, role: 'follower', term: 1, status: 'up' }] } as const;
-const timeline = (from: number, to: number, strokes: readonly Stroke[] = []): Timeline => ({
+const timeline = (from: number, to: number, strokes: readonly TimelineMessage[] = []): TimelineData => ({
   from,
   to,
   tracks: [track],
@@ -17,11 +17,11 @@ const timeline = (from: number, to: number, strokes: readonly Stroke[] = []): Ti
   commits: [],
 });
 const when = { sentAt: 150, endAt: 250, sentBy: 1, endedBy: -1 };
-const flying: Stroke = { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, count: 0, end: 'flying', ...when };
+const flying: TimelineMessage = { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, count: 0, end: 'flying', ...when };
 
 const tiling = (first: number, last: number) => ({ length: 100, first, last });
 
-function cache(answer: (from: number, to: number) => Timeline = timeline) {
+function cache(answer: (from: number, to: number) => TimelineData = timeline) {
   const asked: number[] = [];
   const tiles = new TileCache((from, to) => {
     asked.push(to - 100);
@@ -73,6 +73,6 @@ describe('the memory of the timeline', () => {
 });
 
 test('tiles of a far wider window are not drawn in a narrow one', () => {
-  const tileOf = (length: number): Tile => ({ index: 0, from: 0, to: length, timeline: timeline(0, length) });
-  expect(drawable([tileOf(50), tileOf(400), tileOf(401)], 100).map(({ to }) => to)).toEqual([50, 400]);
+  const tileOf = (length: number): TimelineTile => ({ index: 0, from: 0, to: length, timeline: timeline(0, length) });
+  expect(drawableTiles([tileOf(50), tileOf(400), tileOf(401)], 100).map(({ to }) => to)).toEqual([50, 400]);
 });

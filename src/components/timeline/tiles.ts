@@ -3,18 +3,18 @@
  * again. And what several tiles have in common: their pieces as whole rows, their marks once, their cuts once.
  */
 import type { Tiling } from '../../geometry/spacetime-window.ts';
-import type { CutFacts } from '../../geometry/timeline-hatching.ts';
-import { joinPieces, type Piece, pieceAt } from '../../geometry/timeline-rows.ts';
+import type { LinkCutInterval } from '../../geometry/timeline-hatching.ts';
+import { joinPieces, type RolePiece, pieceAt } from '../../geometry/timeline-rows.ts';
 import type { Micros } from '../../sim/types.ts';
-import type { Timeline, TimelineCommit, TimelineMark, TimelineMembers } from '../../store/index.ts';
+import type { TimelineData, TimelineCommit, TimelineMark, TimelineConfiguration } from '../../store/index.ts';
 
-export interface Tile {
+export interface TimelineTile {
   readonly index: number;
   readonly from: Micros;
   readonly to: Micros;
-  readonly timeline: Timeline;
+  readonly timeline: TimelineData;
 }
-interface Kept extends Tile {
+interface Kept extends TimelineTile {
   /** Nothing in it can change any more. */
   readonly settled: boolean;
 }
@@ -24,17 +24,17 @@ const MOST_STRETCH = 4;
 const KEEP = 48;
 
 /** Those of `tiles` that can be drawn in a window with tiles of `length`: far wider ones would be thousands of ticks. */
-export const drawable = (tiles: readonly Tile[], length: Micros): readonly Tile[] =>
+export const drawableTiles = (tiles: readonly TimelineTile[], length: Micros): readonly TimelineTile[] =>
   tiles.filter(({ from, to }) => to - from <= MOST_STRETCH * length);
 
 export class TileCache {
   private readonly kept = new Map<string, Kept>();
-  private readonly continuations = new WeakMap<Tile, Tile>();
-  private readonly fetchTimeline: (from: Micros, to: Micros) => Promise<Timeline>;
+  private readonly continuations = new WeakMap<TimelineTile, TimelineTile>();
+  private readonly fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>;
   private readonly drawsPassing: boolean;
 
   /** `drawsPassing`: messages are drawn from each tile that they pass, not alone from the one in which they were sent. */
-  constructor(fetchTimeline: (from: Micros, to: Micros) => Promise<Timeline>, drawsPassing = false) {
+  constructor(fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>, drawsPassing = false) {
     this.fetchTimeline = fetchTimeline;
     this.drawsPassing = drawsPassing;
   }
@@ -59,8 +59,8 @@ export class TileCache {
   }
 
   /** The tiles that are known. `continues`: one that is not known yet goes on as the one before it. */
-  tiles({ length, first, last }: Tiling, continues = true): readonly Tile[] {
-    const tiles: Tile[] = [];
+  tiles({ length, first, last }: Tiling, continues = true): readonly TimelineTile[] {
+    const tiles: TimelineTile[] = [];
     for (let index = first; index <= last; index++) {
       const kept = this.kept.get(`${length} ${index}`);
       const before = tiles.at(-1);
@@ -70,7 +70,7 @@ export class TileCache {
     return tiles;
   }
 
-  private continued(before: Tile): Tile {
+  private continued(before: TimelineTile): TimelineTile {
     const known = this.continuations.get(before);
     if (known) return known;
     const from = before.to;
@@ -96,49 +96,50 @@ const NOTHING = {
 const REBASE = 64;
 
 /** The time at x = 0 for what begins at `from`, in tiles of `length`. */
-export const baseOf = (from: Micros, length: Micros): Micros => Math.floor(from / (REBASE * length)) * REBASE * length;
+export const stripOrigin = (from: Micros, length: Micros): Micros =>
+  Math.floor(from / (REBASE * length)) * REBASE * length;
 
 /** The same tiles as before, one by one. */
-export const areSame = (tiles: readonly Tile[], before: readonly Tile[]): boolean =>
+export const areSameTiles = (tiles: readonly TimelineTile[], before: readonly TimelineTile[]): boolean =>
   tiles.length === before.length && tiles.every((tile, i) => tile === before[i]);
 
 /** Pieces of a server's row in a tile. */
-export const piecesOf = (tile: Tile, server: number): readonly Piece[] =>
+export const tilePieces = (tile: TimelineTile, server: number): readonly RolePiece[] =>
   tile.timeline.tracks.find((track) => track.server === server)?.pieces ?? [];
 
-export const rowPieces = (tiles: readonly Tile[], server: number): readonly Piece[] =>
-  joinPieces(tiles.map((tile) => piecesOf(tile, server)));
+export const rowPieces = (tiles: readonly TimelineTile[], server: number): readonly RolePiece[] =>
+  joinPieces(tiles.map((tile) => tilePieces(tile, server)));
 
-const begunIn = ({ from, to, timeline }: Tile): readonly TimelineMark[] =>
+const begunIn = ({ from, to, timeline }: TimelineTile): readonly TimelineMark[] =>
   timeline.marks.filter(({ at }) => at >= from && at < to);
 
 /** What stands above the rows. Snapshots that servers take by themselves are many, and stand on their rows alone. */
-export const marksOf = (tiles: readonly Tile[]): readonly TimelineMark[] =>
+export const marksOf = (tiles: readonly TimelineTile[]): readonly TimelineMark[] =>
   tiles.flatMap((tile) => begunIn(tile).filter(({ kind }) => kind !== 'snapshot'));
 
 /** All that were taken, by whomever. */
-export const snapshotsOf = (tile: Tile): readonly TimelineMark[] => begunIn(tile).filter(isSnapshot);
+export const snapshotsOf = (tile: TimelineTile): readonly TimelineMark[] => begunIn(tile).filter(isSnapshot);
 
 /** A server has taken a snapshot there; who only asked for one has not. */
 export const isSnapshot = ({ name, args }: TimelineMark): boolean => name === 'compact' && args['upTo'] !== 0;
 
-export const commitsOf = (tiles: readonly Tile[]): readonly TimelineCommit[] =>
+export const commitsOf = (tiles: readonly TimelineTile[]): readonly TimelineCommit[] =>
   tiles.flatMap(({ from, to, timeline }) => timeline.commits.filter(({ at }) => at >= from && at < to));
 
 /** Who decided from when to when, each as the newest tile knows it. */
-export function membersIn(tiles: readonly Tile[]): readonly TimelineMembers[] {
-  const found = new Map<Micros, TimelineMembers>();
+export function configurationSpansOf(tiles: readonly TimelineTile[]): readonly TimelineConfiguration[] {
+  const found = new Map<Micros, TimelineConfiguration>();
   for (const { timeline } of tiles) for (const members of timeline.members) found.set(members.at, members);
   return [...found.values()];
 }
 
 /** Each cut as the newest tile knows it: an older one may not have heard of its end. */
-export function cutsOf(tiles: readonly Tile[]): readonly CutFacts[] {
-  const cuts = new Map<Micros, CutFacts>();
+export function cutsOf(tiles: readonly TimelineTile[]): readonly LinkCutInterval[] {
+  const cuts = new Map<Micros, LinkCutInterval>();
   for (const { timeline } of tiles) for (const cut of timeline.cuts) cuts.set(cut.at, cut);
   return [...cuts.values()];
 }
 
 /** The term of a server's row at a time, for the bullet of an event; 0 when it is not known. */
-export const termAt = (tiles: readonly Tile[], server: number, at: Micros): number =>
+export const termAt = (tiles: readonly TimelineTile[], server: number, at: Micros): number =>
   pieceAt(rowPieces(tiles, server), at)?.term ?? 0;

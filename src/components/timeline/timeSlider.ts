@@ -15,7 +15,7 @@ interface Slider {
 const LEAST_PART: Micros = 1000;
 
 /** What a slider through time is to those who hear it: its arrows step by event or by a hundredth, its pages by tenths. */
-export function timeSlider({ label, clock, end, place }: Slider) {
+export function timeSliderProps({ label, clock, end, place }: Slider) {
   const part = Math.max(LEAST_PART, end / 100);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -47,7 +47,7 @@ export function timeSlider({ label, clock, end, place }: Slider) {
 }
 
 /** A pointer that is drawn along a line: `onMove` learns where it is and where it was, null when it is put down. */
-export function useDragAlong(onMove: (x: number, before: number | null) => void) {
+export function useSliderDrag(onMove: (x: number, before: number | null) => void) {
   const last = useRef<number | null>(null);
   const move = ({ clientX, currentTarget }: PointerEvent) => {
     const x = clientX - currentTarget.getBoundingClientRect().left;
@@ -73,4 +73,4 @@ export function useDragAlong(onMove: (x: number, before: number | null) => void)
 }
 
 /** What moves on the whole run: the window, and the present. */
-export const FRAME = ['frame', 'now'] as const;
+export const OVERVIEW_MOVING_PARTS = ['frame', 'now'] as const;

@@ -1,11 +1,11 @@
 /** Every word of the timeline. */
-import { englishState } from '../../narration/stateWords.ts';
+import { STATE_TEXT } from '../../narration/stateWords.ts';
 import type { RoleName } from '../../raft/types.ts';
 
-const roles = englishState.names.role;
+const roles = STATE_TEXT.names.role;
 const seconds = (at: number) => `${(at / 1_000_000).toFixed(3)} s`;
 
-export const words = {
+export const timelineText = {
   timeline: 'Timeline: the history of each server',
   marks: 'Faults and key events',
   now: 'Now',

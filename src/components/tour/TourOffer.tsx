@@ -1,24 +1,31 @@
 import { useEffect, useState } from 'react';
 import { Button, IconButton, icons } from '../../design/controls/index.ts';
 import { useStore } from '../../store/index.ts';
-import { answerOffer, hasOpened, isNewcomer, startTour, watchOpening, words } from './newcomer.ts';
+import {
+  dismissTourOffer,
+  hasOpenedContent,
+  isFirstVisit,
+  startTour,
+  dismissTourOfferOnOpen,
+  tourText,
+} from './newcomer.ts';
 import styles from './TourOffer.module.css';
 
 /** One quiet line for newcomers, where nothing has to make room for it (design §10). */
 export function TourOffer() {
-  const opened = useStore(hasOpened);
+  const opened = useStore(hasOpenedContent);
   const [declined, setDeclined] = useState(false);
-  useEffect(watchOpening, []);
-  if (opened || declined || !isNewcomer()) return null;
+  useEffect(dismissTourOfferOnOpen, []);
+  if (opened || declined || !isFirstVisit()) return null;
   const decline = () => {
-    answerOffer();
+    dismissTourOffer();
     setDeclined(true);
   };
   return (
-    <div role="group" aria-label={words.offer} className={styles.offer}>
-      <p>{words.offer}</p>
-      <Button onClick={startTour}>{words.tour}</Button>
-      <IconButton label={words.decline} look="quiet" onClick={decline}>
+    <div role="group" aria-label={tourText.offer} className={styles.offer}>
+      <p>{tourText.offer}</p>
+      <Button onClick={startTour}>{tourText.tour}</Button>
+      <IconButton label={tourText.decline} look="quiet" onClick={decline}>
         <icons.Cross />
       </IconButton>
     </div>

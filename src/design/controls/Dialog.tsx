@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 import { IconButton } from './Button.tsx';
 import { cx } from './cx.ts';
-import { focusHome } from './focusHome.ts';
+import { recoverFocus } from './focusHome.ts';
 import { Cross } from './icons.tsx';
 import styles from './Dialog.module.css';
 
@@ -21,7 +21,7 @@ export function Dialog(props: {
     return () => {
       element?.close();
       // What opened it, an item of a menu say, may be gone by now.
-      focusHome();
+      recoverFocus();
     };
   }, []);
   return (

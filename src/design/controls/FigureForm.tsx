@@ -1,10 +1,10 @@
 import { useId, useState, type FormEvent } from 'react';
 import { Button } from './Button.tsx';
 import styles from './NumberField.module.css';
-import { readFigure } from './readFigure.ts';
+import { parseTypedNumber } from './readFigure.ts';
 
 /** One figure that an act needs, and the button that acts. `onSubmit` answers why it was refused, '' when it was done. */
-export function FigureForm(props: {
+export function NumberForm(props: {
   readonly label: string;
   readonly initial: number;
   readonly unit: string;
@@ -16,7 +16,7 @@ export function FigureForm(props: {
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    void props.onSubmit(readFigure(text)).then(setProblem);
+    void props.onSubmit(parseTypedNumber(text)).then(setProblem);
   };
   return (
     <form className={styles.field} onSubmit={submit}>

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { Menu as Base } from '@base-ui/react/menu';
-import { useAtPoint, within, type Point } from './atPoint.ts';
+import { usePointAnchor, portalContainerOf, type ClientPoint } from './atPoint.ts';
 import styles from './floating.module.css';
 
 export interface MenuItem {
@@ -20,7 +20,7 @@ export function Menu(props: {
   /** Its name, shown at its head. */
   readonly label: string;
   readonly items: readonly MenuItem[];
-  readonly at: Point;
+  readonly at: ClientPoint;
   readonly onChoose: (id: string) => void;
   readonly onClose: () => void;
 }) {
@@ -34,8 +34,8 @@ export function Menu(props: {
   };
   return (
     <Base.Root defaultOpen onOpenChangeComplete={(open) => !open && onClose()}>
-      <Base.Portal {...within()}>
-        <Base.Positioner {...useAtPoint(at)}>
+      <Base.Portal {...portalContainerOf()}>
+        <Base.Positioner {...usePointAnchor(at)}>
           <Base.Popup
             className={styles.popup}
             aria-label={label}

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import styles from './NumberField.module.css';
-import { readFigure } from './readFigure.ts';
+import { parseTypedNumber } from './readFigure.ts';
 
 /**
  * A figure to type. Enter or leaving the field commits it; `onCommit` answers with a sentence when the figure cannot
@@ -23,7 +23,7 @@ export function NumberField(props: {
 
   const commit = async () => {
     if (draft === null) return;
-    const answer = await props.onCommit(readFigure(draft));
+    const answer = await props.onCommit(parseTypedNumber(draft));
     setProblem(answer);
     if (answer === '') setDraft(null);
   };

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { cx } from './cx.ts';
-import { rove } from './roving.ts';
+import { moveRovingFocus } from './roving.ts';
 import styles from './Tabs.module.css';
 
-export interface Tab<Id extends string> {
+export interface TabItem<Id extends string> {
   readonly id: Id;
   readonly label: ReactNode;
 }
@@ -13,7 +13,7 @@ export function Tabs<Id extends string>(props: {
   readonly label: string;
   /** Makes the ids of tabs and panels unique on the page. */
   readonly prefix: string;
-  readonly tabs: readonly Tab<Id>[];
+  readonly tabs: readonly TabItem<Id>[];
   readonly value: Id;
   readonly onChange: (id: Id) => void;
   readonly className?: string | undefined;
@@ -24,7 +24,7 @@ export function Tabs<Id extends string>(props: {
       aria-label={props.label}
       className={cx(styles.list, props.className)}
       onKeyDown={(event) => {
-        if (rove(event, '[role=tab]', 'horizontal') && document.activeElement instanceof HTMLElement)
+        if (moveRovingFocus(event, '[role=tab]', 'horizontal') && document.activeElement instanceof HTMLElement)
           document.activeElement.click();
       }}
     >
@@ -48,6 +48,6 @@ export function Tabs<Id extends string>(props: {
 }
 
 /** Attributes of the panel that belongs to the tab `id`. */
-export function tabPanel(prefix: string, id: string) {
+export function tabPanelProps(prefix: string, id: string) {
   return { role: 'tabpanel', id: `${prefix}-panel-${id}`, 'aria-labelledby': `${prefix}-tab-${id}` } as const;
 }

@@ -1,5 +1,5 @@
 import { Tooltip } from '@base-ui/react/tooltip';
-import { within } from './atPoint.ts';
+import { portalContainerOf } from './atPoint.ts';
 import styles from './floating.module.css';
 
 /** Open as long as it is mounted; `useTooltip` says when that is. */
@@ -21,7 +21,7 @@ export function Tip(props: {
         onClose();
       }}
     >
-      <Tooltip.Portal {...within(anchor)}>
+      <Tooltip.Portal {...portalContainerOf(anchor)}>
         <Tooltip.Positioner
           anchor={anchor}
           className={styles.positioner}

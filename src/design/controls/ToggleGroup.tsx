@@ -2,7 +2,7 @@ import { useId, type ReactNode } from 'react';
 import { cx } from './cx.ts';
 import styles from './ToggleGroup.module.css';
 
-export interface Choice<Value extends string> {
+export interface ToggleOption<Value extends string> {
   readonly value: Value;
   readonly label: ReactNode;
   /** When the label alone does not say it. */
@@ -12,7 +12,7 @@ export interface Choice<Value extends string> {
 /** One of a few, shown side by side: native radio buttons, whose arrows and single tab stop are the browser's. */
 export function ToggleGroup<Value extends string>(props: {
   readonly label: string;
-  readonly choices: readonly Choice<Value>[];
+  readonly choices: readonly ToggleOption<Value>[];
   readonly value: Value;
   readonly onChange: (value: Value) => void;
   readonly className?: string | undefined;

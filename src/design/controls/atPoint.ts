@@ -3,13 +3,13 @@ import { useMemo } from 'react';
 import styles from './floating.module.css';
 
 /** In client pixels. */
-export interface Point {
+export interface ClientPoint {
   readonly x: number;
   readonly y: number;
 }
 
 /** What a positioner needs to put its box with the top left corner at `at`, or as near as the window lets it. */
-export function useAtPoint({ x, y }: Point) {
+export function usePointAnchor({ x, y }: ClientPoint) {
   return useMemo(
     () =>
       ({
@@ -27,7 +27,7 @@ export function useAtPoint({ x, y }: Point) {
 }
 
 /** Where it lies in the document: in the open dialog it belongs to, else in a landmark, as all of a page should. */
-export const within = (owner?: Element) => ({
+export const portalContainerOf = (owner?: Element) => ({
   container: owner?.closest('dialog') ?? document.querySelector('main'),
   className: styles.portal,
 });

@@ -8,7 +8,7 @@ let home: Focusable | null = null;
 let lastResort: () => HTMLElement | null = () => null;
 
 /** Begins to remember; `resort` is for what is gone. The answer ends it. */
-export function keepFocusHome(resort: () => HTMLElement | null): () => void {
+export function trackLastFocus(resort: () => HTMLElement | null): () => void {
   lastResort = resort;
   const note = ({ target }: FocusEvent) => {
     if ((target instanceof HTMLElement || target instanceof SVGElement) && !target.closest(OVER)) home = target;
@@ -24,7 +24,7 @@ export function keepFocusHome(resort: () => HTMLElement | null): () => void {
 }
 
 /** Gives a focus that is nowhere back to where it was last, else to the last resort. */
-export function focusHome(): void {
+export function recoverFocus(): void {
   if (!isLost()) return;
   if (home?.isConnected) home.focus({ preventScroll: true });
   if (isLost()) lastResort()?.focus();

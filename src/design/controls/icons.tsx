@@ -40,7 +40,7 @@ export const StepBack = () => (
   </Picture>
 );
 /** On to a key event: the diamond that marks one. */
-export const NextKey = () => (
+export const NextKeyEvent = () => (
   <Picture width={22}>
     <path d="M1.5 3v10L9 8z" fill="currentColor" strokeWidth="1.4" />
     <path d="M15.5 2.5L21 8l-5.5 5.5L10 8z" />

@@ -10,17 +10,17 @@ const loadMenu = () => import('./Menu.tsx').then((module) => ({ default: module.
 const FetchedMenu = lazy(loadMenu);
 const FetchedPopup = lazy(() => import('./Popup.tsx').then((module) => ({ default: module.Popup })));
 
-export const LateMenu = (props: ComponentProps<typeof Menu>) => (
+export const LazyMenu = (props: ComponentProps<typeof Menu>) => (
   <Suspense>
     <FetchedMenu {...props} />
   </Suspense>
 );
 
-export const LatePopup = (props: ComponentProps<typeof Popup>) => (
+export const LazyPopup = (props: ComponentProps<typeof Popup>) => (
   <Suspense>
     <FetchedPopup {...props} />
   </Suspense>
 );
 
 /** Fetched ahead, the first menu is there before the next key. */
-export const fetchMenu = loadMenu;
+export const preloadMenu = loadMenu;

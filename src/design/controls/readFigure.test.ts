@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readFigure } from './readFigure.ts';
+import { parseTypedNumber } from './readFigure.ts';
 
 test.each([
   ['12', 12],
@@ -19,8 +19,8 @@ test.each([
   ['10 per second', 10],
   ['1 entry', 1],
   ['5,000 entries', 5000],
-])('%j is %d', (text, figure) => expect(readFigure(text)).toBe(figure));
+])('%j is %d', (text, figure) => expect(parseTypedNumber(text)).toBe(figure));
 
 test.each(['', ' ', 'ms', 'ten', '1 2', '1,5,0', '12 s'])('%j is no figure', (text) =>
-  expect(readFigure(text)).toBeNaN(),
+  expect(parseTypedNumber(text)).toBeNaN(),
 );

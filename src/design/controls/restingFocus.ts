@@ -8,7 +8,7 @@ const LEADS = /^(Tab|Arrow.*|Home|End)$/;
 const FOCUSABLE = 'button, a, input, summary, [tabindex]';
 
 /** Begins to watch; the answer ends it. */
-export function watchFocus(): () => void {
+export function trackPassiveFocus(): () => void {
   /** What moves the focus now, if anything of the reader's does. */
   let by: 'pointer' | 'key' | 'nothing' = 'nothing';
   const press = ({ target }: PointerEvent) => {
@@ -34,13 +34,13 @@ export function watchFocus(): () => void {
   return () => controller.abort();
 }
 
-export const isResting = (element: Element): boolean => {
+export const hasPassiveFocus = (element: Element): boolean => {
   const control = element.closest(FOCUSABLE);
   return control !== null && resting.has(control);
 };
 
 /** Gives the focus to where the reader has not led it. */
-export function restOn(element: HTMLElement | null): void {
+export function focusPassively(element: HTMLElement | null): void {
   element?.focus();
   if (element) resting.add(element);
 }

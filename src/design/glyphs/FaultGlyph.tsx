@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { Icon } from './Icon.tsx';
+import { InlineGlyph } from './Icon.tsx';
 import styles from './glyphs.module.css';
 
 /** What a person or the network did: crash ×, restart ▲, pause ‖, resume ▶, cut ×, heal ✓, anything else a square on edge. */
@@ -75,8 +75,8 @@ function Cross({ arm, width }: { arm: number; width: number }) {
 export const FaultGlyph = memo(function FaultGlyph(props: { kind: FaultGlyphKind; size?: number; label?: string }) {
   const { kind, size = 16, label } = props;
   return (
-    <Icon size={size} label={label} reach={10}>
+    <InlineGlyph size={size} label={label} reach={10}>
       <FaultShape kind={kind} unit={8.5} />
-    </Icon>
+    </InlineGlyph>
   );
 });

@@ -12,7 +12,7 @@ interface IconProps {
 }
 
 /** A glyph, drawn around (0, 0), as an inline picture of its own. */
-export function Icon({ size, label, reach, children }: IconProps) {
+export function InlineGlyph({ size, label, reach, children }: IconProps) {
   return (
     <svg
       className={styles.icon}

@@ -1,7 +1,7 @@
 import { memo } from 'react';
-import { termOfMessage, termSlot } from '../terms.ts';
-import { Icon } from './Icon.tsx';
-import { dashes } from './outlines.ts';
+import { colorTermOfMessage, termColorSlot } from '../terms.ts';
+import { InlineGlyph } from './Icon.tsx';
+import { diamondDashes } from './outlines.ts';
 import styles from './glyphs.module.css';
 
 /** What a message is to the eye: the same names as `MessageKind` of the simulation. */
@@ -38,15 +38,15 @@ interface ShapeProps {
 }
 
 /** Distance of the tip of the nose from the middle, in units. */
-export function noseReach(kind: MessageGlyphKind): number {
+export function messageTipOffset(kind: MessageGlyphKind): number {
   return isVote(kind) ? 1.95 : 1.75;
 }
 
 /** One message, one glyph (design §4.2): diamond = votes, box = log, disc = answer to a box; around (0, 0). */
 export const MessageShape = memo(function MessageShape({ kind, term, count = 0, unit, direction }: ShapeProps) {
-  const tip = noseReach(kind) * unit;
+  const tip = messageTipOffset(kind) * unit;
   return (
-    <g data-term={isClient(kind) ? undefined : termSlot(termOfMessage(kind, term))} data-kind={kind}>
+    <g data-term={isClient(kind) ? undefined : termColorSlot(colorTermOfMessage(kind, term))} data-kind={kind}>
       {direction !== undefined && (
         <path
           className={isClient(kind) ? styles.inkNose : styles.nose}
@@ -122,7 +122,12 @@ function Body({ kind, count, unit: u }: { kind: MessageGlyphKind; count: number;
     case 'preVoteRefused':
       return (
         <>
-          <path className={`${styles.surface} ${styles.termLine}`} d={diamond(u)} strokeWidth="2" {...dashes(3)} />
+          <path
+            className={`${styles.surface} ${styles.termLine}`}
+            d={diamond(u)}
+            strokeWidth="2"
+            {...diamondDashes(3)}
+          />
           {kind === 'preVoteRequest' && <InkSign text="?" size={1.3 * u} />}
           {kind === 'preVoteGranted' && <InkTick u={u} />}
           {kind === 'preVoteRefused' && <Cross u={u} />}
@@ -250,8 +255,8 @@ export const MessageGlyph = memo(function MessageGlyph(
 ) {
   const { size = 22, label, ...shape } = props;
   return (
-    <Icon size={size} label={label} reach={15}>
+    <InlineGlyph size={size} label={label} reach={15}>
       <MessageShape {...shape} unit={10.5} />
-    </Icon>
+    </InlineGlyph>
   );
 });

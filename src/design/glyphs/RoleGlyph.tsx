@@ -1,13 +1,13 @@
 import { memo } from 'react';
-import { termSlot } from '../terms.ts';
-import { Icon } from './Icon.tsx';
-import { dashes, outlinePath, type Outline } from './outlines.ts';
+import { termColorSlot } from '../terms.ts';
+import { InlineGlyph } from './Icon.tsx';
+import { diamondDashes, outlinePath, type RoleOutline } from './outlines.ts';
 import styles from './glyphs.module.css';
 
-export type RoleName = 'follower' | 'preCandidate' | 'candidate' | 'leader';
-export type Status = 'up' | 'down' | 'paused';
+export type GlyphRole = 'follower' | 'preCandidate' | 'candidate' | 'leader';
+export type GlyphStatus = 'up' | 'down' | 'paused';
 
-export const OUTLINE_OF_ROLE: Readonly<Record<RoleName, Outline>> = {
+export const OUTLINE_OF_ROLE: Readonly<Record<GlyphRole, RoleOutline>> = {
   follower: 'circle',
   preCandidate: 'diamond',
   candidate: 'diamond',
@@ -15,8 +15,8 @@ export const OUTLINE_OF_ROLE: Readonly<Record<RoleName, Outline>> = {
 };
 
 interface ShapeProps {
-  readonly role: RoleName;
-  readonly status: Status;
+  readonly role: GlyphRole;
+  readonly status: GlyphStatus;
   readonly term: number;
   readonly radius: number;
   /** A learner has a dotted ring, who is no member is pale. */
@@ -25,7 +25,7 @@ interface ShapeProps {
 
 /** A server's role as the small token of a row, around (0, 0); the id stands beside it. */
 export const RoleShape = memo(function RoleShape({ role, status, term, radius, standing }: ShapeProps) {
-  const slot = termSlot(term);
+  const slot = termColorSlot(term);
   if (status === 'down') {
     const arm = radius * 0.95;
     return (
@@ -61,7 +61,7 @@ export const RoleShape = memo(function RoleShape({ role, status, term, radius, s
       className={`${fill} ${isPale ? styles.line : hollow ? styles.termLine : styles.keyline}`}
       d={outlinePath(OUTLINE_OF_ROLE[role], radius * scale)}
       strokeWidth={hollow && !isPale ? 2.6 : 1.6}
-      {...(role === 'preCandidate' && dashes(3))}
+      {...(role === 'preCandidate' && diamondDashes(3))}
       transform={role === 'leader' ? `translate(0 ${radius * 0.18})` : undefined}
     />
   );
@@ -73,8 +73,8 @@ export const RoleGlyph = memo(function RoleGlyph(
 ) {
   const { size = 26, label, ...shape } = props;
   return (
-    <Icon size={size} label={label} reach={13}>
+    <InlineGlyph size={size} label={label} reach={13}>
       <RoleShape {...shape} radius={10} />
-    </Icon>
+    </InlineGlyph>
   );
 });

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { termRims, termSlot } from '../terms.ts';
+import { termRims, termColorSlot } from '../terms.ts';
 import styles from './glyphs.module.css';
 
 interface ShapeProps {
@@ -23,7 +23,7 @@ const fillHalf = (term: number, radius: number): number =>
 const RIM = 3;
 
 /** From the middle of a bullet to its left or right end, rims included. */
-export const bulletReach = (term: number, radius: number, rims = termRims(term)): number =>
+export const termBulletHalfWidth = (term: number, radius: number, rims = termRims(term)): number =>
   fillHalf(term, radius) + rims * RIM + 1;
 
 /** Numbered bullet of a term inside a drawing, around (x, y). */
@@ -32,7 +32,7 @@ export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) 
   const half = fillHalf(term, radius);
   const size = numberSize(radius);
   return (
-    <g data-term={termSlot(term)} transform={`translate(${x} ${y})`}>
+    <g data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
       {Array.from({ length: rims + 1 }, (_, i) => {
         const out = (rims - i) * RIM;
         return (
@@ -70,7 +70,7 @@ export const TermBullet = memo(function TermBullet({
 }) {
   const rims = size < LEAST_WITH_RIMS ? 0 : termRims(term);
   const radius = size / 2 - 1 - rims * RIM;
-  const width = 2 * bulletReach(term, radius, rims);
+  const width = 2 * termBulletHalfWidth(term, radius, rims);
   return (
     <svg
       className={styles.icon}

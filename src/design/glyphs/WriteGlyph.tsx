@@ -1,9 +1,9 @@
 import { memo } from 'react';
-import { Icon } from './Icon.tsx';
+import { InlineGlyph } from './Icon.tsx';
 import styles from './glyphs.module.css';
 
 /** A disk write under way, around (0, 0): into the box and onto the plate; `unit` is half the height. */
-export const WriteShape = memo(function WriteShape({ unit: u }: { readonly unit: number }) {
+export const DiskWriteShape = memo(function WriteShape({ unit: u }: { readonly unit: number }) {
   return (
     <>
       <rect
@@ -25,10 +25,10 @@ export const WriteShape = memo(function WriteShape({ unit: u }: { readonly unit:
 });
 
 /** The same as an inline picture. */
-export const WriteGlyph = memo(function WriteGlyph({ size = 22, label }: { size?: number; label?: string }) {
+export const DiskWriteGlyph = memo(function WriteGlyph({ size = 22, label }: { size?: number; label?: string }) {
   return (
-    <Icon size={size} label={label} reach={12}>
-      <WriteShape unit={10.5} />
-    </Icon>
+    <InlineGlyph size={size} label={label} reach={12}>
+      <DiskWriteShape unit={10.5} />
+    </InlineGlyph>
   );
 });

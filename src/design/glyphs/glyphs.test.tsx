@@ -1,9 +1,17 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { FaultGlyph, MessageGlyph, outlinePath, RoleGlyph, TermBullet, TermPatterns, type Outline } from './index.ts';
+import {
+  FaultGlyph,
+  MessageGlyph,
+  outlinePath,
+  RoleGlyph,
+  TermBullet,
+  TermPatterns,
+  type RoleOutline,
+} from './index.ts';
 
 test('the three outlines have the same structure, so that one morphs into another', () => {
-  const structure = (outline: Outline) => outlinePath(outline, 33).replace(/-?[\d.]+/g, 'n');
+  const structure = (outline: RoleOutline) => outlinePath(outline, 33).replace(/-?[\d.]+/g, 'n');
   expect(structure('diamond')).toBe(structure('circle'));
   expect(structure('crown')).toBe(structure('circle'));
 });

@@ -1,7 +1,7 @@
 export { FaultGlyph, FaultShape, type FaultGlyphKind } from './FaultGlyph.tsx';
-export { MessageGlyph, MessageShape, noseReach, type MessageGlyphKind } from './MessageGlyph.tsx';
-export { OUTLINE_OF_ROLE, RoleGlyph, RoleShape, type RoleName, type Status } from './RoleGlyph.tsx';
-export { dashes, outlinePath, type Outline } from './outlines.ts';
-export { bulletReach, TermBullet, TermBulletShape } from './TermBullet.tsx';
-export { WriteGlyph, WriteShape } from './WriteGlyph.tsx';
+export { MessageGlyph, MessageShape, messageTipOffset, type MessageGlyphKind } from './MessageGlyph.tsx';
+export { OUTLINE_OF_ROLE, RoleGlyph, RoleShape, type GlyphRole, type GlyphStatus } from './RoleGlyph.tsx';
+export { diamondDashes, outlinePath, type RoleOutline } from './outlines.ts';
+export { termBulletHalfWidth, TermBullet, TermBulletShape } from './TermBullet.tsx';
+export { DiskWriteGlyph, DiskWriteShape } from './WriteGlyph.tsx';
 export { TermPatterns } from './TermPatterns.tsx';

@@ -2,7 +2,7 @@
  * The outline is the role (design §4.1). Each is a closed path of eight cubic pieces that starts at twelve o'clock and
  * runs clockwise: equal structure lets the browser morph one into another.
  */
-export type Outline = 'circle' | 'diamond' | 'crown';
+export type RoleOutline = 'circle' | 'diamond' | 'crown';
 type Point = readonly [x: number, y: number];
 
 const corners: Readonly<Record<'diamond' | 'crown', readonly Point[]>> = {
@@ -29,7 +29,7 @@ const corners: Readonly<Record<'diamond' | 'crown', readonly Point[]>> = {
 };
 
 /** Path around (0, 0) for a token of the given radius. */
-export function outlinePath(outline: Outline, radius: number): string {
+export function outlinePath(outline: RoleOutline, radius: number): string {
   return outline === 'circle' ? circle(radius) : polygon(corners[outline], radius);
 }
 
@@ -60,7 +60,7 @@ function pair(x: number, y: number): string {
 }
 
 /** The stroke of a dashed diamond: so many dashes a side, with one around each corner, whatever its size. */
-export const dashes = (side: number) => ({
+export const diamondDashes = (side: number) => ({
   pathLength: 4 * side,
   strokeDasharray: '0.66 0.34',
   strokeDashoffset: 0.33,

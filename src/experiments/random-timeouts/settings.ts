@@ -2,7 +2,7 @@
  * Figure 16 of the paper, upper graph: how long a cluster has no leader, by the range of its election timeouts. The
  * published shares and means are read from the curves of the dissertation (§9.4 there, exact to about 1 %).
  */
-import type { PublishedPoint, Setting } from '../types.ts';
+import type { PublishedPoint, ExperimentSetting } from '../types.ts';
 
 const MS = 1000;
 
@@ -13,7 +13,7 @@ const curve = (...milliseconds: readonly number[]): readonly PublishedPoint[] =>
   milliseconds.map((at, i) => ({ at: at * MS, share: SHARES[i]! }));
 
 /** `longest`: of the range that begins with 150 ms. */
-function setting(longest: number, published: readonly PublishedPoint[], mean: number): RangeSetting {
+function setting(longest: number, published: readonly PublishedPoint[], mean: number): TimeoutRangeSetting {
   const equal = longest === 150;
   return {
     id: `150-${longest}`,
@@ -28,14 +28,14 @@ function setting(longest: number, published: readonly PublishedPoint[], mean: nu
   };
 }
 
-export interface RangeSetting extends Setting {
+export interface TimeoutRangeSetting extends ExperimentSetting {
   readonly longest: number;
   /** Equal timeouts end together for ever; only the imprecision of real timers elects anybody (0.05 ms here). */
   readonly timerJitter: number;
 }
 
 /** In the order of the published figure. */
-export const SETTINGS: readonly RangeSetting[] = [
+export const TIMEOUT_RANGES: readonly TimeoutRangeSetting[] = [
   setting(150, curve(9870, 17411, 28511, 41132, 60709, 84999, 121525, 528487), 54_000),
   setting(151, curve(87, 287, 737, 1199, 1944, 3134, 4009, 6015, 8236), 1536),
   setting(155, curve(87, 106, 154, 287, 435, 609, 764, 1243, 2144), 345),

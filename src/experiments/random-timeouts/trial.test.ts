@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { readScenario, rehearse } from '../../scenarios/index.ts';
+import { readScenario, runScenarioWithHistory } from '../../scenarios/index.ts';
 import { parseRun } from '../../sim/index.ts';
-import { SETTINGS } from './settings.ts';
-import { measure, openTrial, runOf } from './trial.ts';
+import { TIMEOUT_RANGES } from './settings.ts';
+import { measureTrial, buildTrialScenario, createTrialRun } from './trial.ts';
 
 const MS = 1000;
-const settingOf = (id: string) => SETTINGS.find((setting) => setting.id === id)!;
+const settingOf = (id: string) => TIMEOUT_RANGES.find((setting) => setting.id === id)!;
 
 /** Milliseconds; what was given up counts as longest. */
 function medianOf(id: string, trials: number): number {
-  const took = Array.from({ length: trials }, (_, i) => measure(settingOf(id), i + 1) ?? Infinity);
+  const took = Array.from({ length: trials }, (_, i) => measureTrial(settingOf(id), i + 1) ?? Infinity);
   return took.sort((a, b) => a - b)[Math.ceil(trials / 2) - 1]! / MS;
 }
 
@@ -33,25 +33,25 @@ describe('elections take as long as the paper has measured (Figure 16)', () => {
     expect(median).toBeLessThan(100_000);
   });
   test('150-150 ms: never, with timers that are exact', () => {
-    for (const seed of [1, 2, 3]) expect(measure({ ...settingOf('150-150'), timerJitter: 0 }, seed)).toBeNull();
+    for (const seed of [1, 2, 3]) expect(measureTrial({ ...settingOf('150-150'), timerJitter: 0 }, seed)).toBeNull();
   });
 });
 
-test.each(SETTINGS)('the run of $id is one that can be stored', (setting) => {
-  const run = runOf(setting, 1);
+test.each(TIMEOUT_RANGES)('the run of $id is one that can be stored', (setting) => {
+  const run = createTrialRun(setting, 1);
   expect(parseRun(run)).toEqual({ ok: true, run });
 });
 
 test('a trial can be opened at its crash, and ends where it was measured to end', () => {
   const setting = settingOf('150-200');
-  const { text, from } = openTrial(setting, 7);
+  const { text, from } = buildTrialScenario(setting, 7);
   const read = readScenario(text);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { performance } = rehearse(read.scenario, {});
+  const { performance } = runScenarioWithHistory(read.scenario, {});
   expect(performance.failures).toEqual([]);
-  expect(performance.run.options).toEqual(runOf(setting, 7).options);
+  expect(performance.run.options).toEqual(createTrialRun(setting, 7).options);
   expect(performance.run.commands.at(-1)).toMatchObject({ at: from.now, name: 'crash', args: { server: 1 } });
-  expect(performance.end.now - from.now).toBe(measure(setting, 7));
+  expect(performance.end.now - from.now).toBe(measureTrial(setting, 7));
   expect(performance.story.map(({ note }) => note)).toEqual([
     expect.stringMatching(/^S1 crashes\./),
     expect.stringMatching(/^All three have heard the new leader, \d+ ms after the crash\.$/),
@@ -60,10 +60,10 @@ test('a trial can be opened at its crash, and ends where it was measured to end'
 
 test('only those with a longer log than two others win', () => {
   for (let seed = 1; seed <= 30; seed++) {
-    const { text } = openTrial(settingOf('150-155'), seed);
+    const { text } = buildTrialScenario(settingOf('150-155'), seed);
     const read = readScenario(text);
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
-    const { history } = rehearse(read.scenario, {});
+    const { history } = runScenarioWithHistory(read.scenario, {});
     const leaders = history.world.nodes.filter(
       ({ status, server }) => status === 'up' && server.volatile.role.name === 'leader',
     );

@@ -3,12 +3,20 @@
  * of which has reset all timers together, and the time runs until the others have heard the new leader's first one.
  */
 import { recordScenario, writeScenario } from '../../scenarios/index.ts';
-import { act, advanceTo, createWorld, defaultRun, type Run, takeEvent, type World } from '../../sim/index.ts';
-import { draw, spread } from '../../sim/random.ts';
+import {
+  executeCommand,
+  advanceTo,
+  createWorld,
+  defaultRun,
+  type Run,
+  takeEvent,
+  type World,
+} from '../../sim/index.ts';
+import { drawRandom, scaleRandom } from '../../sim/random.ts';
 import type { Micros, SimEvent } from '../../sim/types.ts';
-import type { OpenTrial } from '../types.ts';
-import type { RangeSetting } from './settings.ts';
-import { words } from './words.ts';
+import type { TrialScenario } from '../types.ts';
+import type { TimeoutRangeSetting } from './settings.ts';
+import { trialText } from './words.ts';
 
 const SERVERS = 5;
 const LEADER = 1;
@@ -24,7 +32,7 @@ const CRASH = 0x7fff_0000;
  */
 const LOGS: readonly (readonly number[])[] = [[1], [1], [1], [1, 1], [1, 1, 1]];
 
-export function runOf({ longest, timerJitter }: RangeSetting, seed: number): Run {
+export function createTrialRun({ longest, timerJitter }: TimeoutRangeSetting, seed: number): Run {
   const { options, ...run } = defaultRun(seed, SERVERS);
   return {
     ...run,
@@ -51,34 +59,34 @@ export function runOf({ longest, timerJitter }: RangeSetting, seed: number): Run
 }
 
 /** How long the cluster has no leader that all have heard; null: longer than `cap`. */
-export function measure(setting: RangeSetting, seed: number): Micros | null {
+export function measureTrial(setting: TimeoutRangeSetting, seed: number): Micros | null {
   const world = beforeCrash(setting, seed);
   const from = world.now;
-  act(world, 'crash', { server: LEADER });
+  executeCommand(world, 'crash', { server: LEADER });
   return untilHeard(world, from + setting.cap) ? world.now - from : null;
 }
 
 /** The same trial as the text of a scenario, which tells what is measured. */
-export function openTrial(setting: RangeSetting, seed: number): OpenTrial {
+export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): TrialScenario {
   const world = beforeCrash(setting, seed);
   const from = { events: world.events, now: world.now };
-  act(world, 'crash', { server: LEADER });
+  executeCommand(world, 'crash', { server: LEADER });
   const crash = { at: world.now, after: world.takenNow };
   const heard = untilHeard(world, from.now + setting.cap);
   const end = { at: world.now, after: world.takenNow };
   const notes = [
-    { ...crash, note: words.crash },
-    { ...end, note: heard ? words.heard(world.now - from.now) : words.gaveUp(setting.cap) },
+    { ...crash, note: trialText.crash },
+    { ...end, note: heard ? trialText.heard(world.now - from.now) : trialText.gaveUp(setting.cap) },
   ];
-  const title = words.title(setting.label, seed);
+  const title = trialText.title(setting.label, seed);
   return { text: writeScenario(recordScenario({ run: world.run, end, title, notes })), from };
 }
 
 /** S1 leads, and all have heard from it together. */
-function beforeCrash(setting: RangeSetting, seed: number): World {
-  const world = createWorld(runOf(setting, seed), { checks: false });
+function beforeCrash(setting: TimeoutRangeSetting, seed: number): World {
+  const world = createWorld(createTrialRun(setting, seed), { checks: false });
   while (takeEvent(world)!.timer !== 'heartbeat');
-  advanceTo(world, world.now + spread(draw(seed, CRASH, 0), HEARTBEAT - 1));
+  advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH, 0), HEARTBEAT - 1));
   return world;
 }
 

@@ -3,7 +3,7 @@ import type { Micros } from '../../sim/types.ts';
 
 const ms = (time: Micros): string => `${Math.round(time / 1000)} ms`;
 
-export const words = {
+export const trialText = {
   title: (label: string, seed: number) => `Timeouts ${label}, trial ${seed}`,
   crash: 'S1 crashes. Its last heartbeat reset all four timers together. S4 and S5 alone can win.',
   heard: (took: Micros) => `All three have heard the new leader, ${ms(took)} after the crash.`,

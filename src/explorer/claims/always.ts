@@ -1,27 +1,29 @@
 /** What no run of any cluster shows. One search holds all of these, from servers that have just been installed. */
 import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
-import type { Known } from '../known.ts';
-import type { Taken } from '../types.ts';
-import { agree, copiesOf, goesOn, isUpToDate, leads, newestLeader } from '../facts.ts';
+import type { CommitGhost } from '../known.ts';
+import type { ModelStep } from '../types.ts';
+import { sharePrefix, countCopies, survivesStep, isUpToDate, isLeading, newestLeader } from '../facts.ts';
 
-export interface Always {
+export interface InvariantClaim {
   readonly says: string;
   /** What would refute it. */
-  readonly broken: (taken: Taken<Known>) => boolean;
+  readonly broken: (taken: ModelStep<CommitGhost>) => boolean;
 }
 
 /** Whether it is so of any server, before and after. */
 const ofAny = (
-  taken: Taken<Known>,
-  is: (before: Taken['before']['servers'][number], after: Taken['before']['servers'][number]) => boolean,
+  taken: ModelStep<CommitGhost>,
+  is: (before: ModelStep['before']['servers'][number], after: ModelStep['before']['servers'][number]) => boolean,
 ): boolean =>
   taken.after.servers.some((server, i) => server !== taken.before.servers[i] && is(taken.before.servers[i]!, server));
 
-export const ALWAYS = {
+export const INVARIANT_CLAIMS = {
   'one-leader-per-term': {
     says: 'No term ever has two leaders.',
     broken: ({ after }) =>
-      after.servers.some((server) => leads(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id),
+      after.servers.some(
+        (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
+      ),
   },
   'one-vote-per-term': {
     says: 'A server votes for one candidate in a term, whatever crashes.',
@@ -51,7 +53,7 @@ export const ALWAYS = {
     broken: (taken) =>
       ofAny(taken, (before, after) => {
         const sameTerm = before.persistent.currentTerm === after.persistent.currentTerm;
-        return leads(before) && !leads(after) && sameTerm && goesOn(taken, after.id);
+        return isLeading(before) && !isLeading(after) && sameTerm && survivesStep(taken, after.id);
       }),
   },
   'commits-with-a-majority': {
@@ -59,9 +61,10 @@ export const ALWAYS = {
     broken: (taken) =>
       ofAny(taken, (before, after) => {
         const { commitIndex } = after.volatile;
-        if (!leads(after) || commitIndex <= before.volatile.commitIndex) return false;
+        if (!isLeading(after) || commitIndex <= before.volatile.commitIndex) return false;
         return (
-          copiesOf(taken.after, after.persistent.log, commitIndex) < majorityOf(taken.after.servers.map(({ id }) => id))
+          countCopies(taken.after, after.persistent.log, commitIndex) <
+          majorityOf(taken.after.servers.map(({ id }) => id))
         );
       }),
   },
@@ -78,7 +81,8 @@ export const ALWAYS = {
     broken: ({ after }) => {
       const leader = newestLeader(after);
       return (
-        leader !== undefined && !agree(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
+        leader !== undefined &&
+        !sharePrefix(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
       );
     },
   },
@@ -86,14 +90,14 @@ export const ALWAYS = {
     says: 'No two servers ever advance commitIndex over different entries at the same index.',
     broken: ({ after }) =>
       after.servers.some(
-        ({ persistent, volatile }) => !agree(persistent.log, after.ghost.committed, volatile.commitIndex),
+        ({ persistent, volatile }) => !sharePrefix(persistent.log, after.ghost.committed, volatile.commitIndex),
       ),
   },
   'commit-index-grows': {
     says: 'While a server runs, its commitIndex never goes back.',
     broken: (taken) =>
       ofAny(taken, (before, after) => {
-        return after.volatile.commitIndex < before.volatile.commitIndex && goesOn(taken, after.id);
+        return after.volatile.commitIndex < before.volatile.commitIndex && survivesStep(taken, after.id);
       }),
   },
   'applies-what-is-committed': {
@@ -103,16 +107,19 @@ export const ALWAYS = {
   'followers-learn-of-commits': {
     says: 'A follower’s commitIndex never exceeds the highest commitIndex that a leader has had.',
     broken: (taken) =>
-      ofAny(taken, (_, after) => !leads(after) && after.volatile.commitIndex > lastIndex(taken.before.ghost.committed)),
+      ofAny(
+        taken,
+        (_, after) => !isLeading(after) && after.volatile.commitIndex > lastIndex(taken.before.ghost.committed),
+      ),
   },
   'leaders-only-append': {
     says: 'A leader never removes or changes an entry of its own log.',
     broken: (taken) =>
       ofAny(taken, ({ persistent, ...before }, after) => {
         return (
-          leads({ persistent, ...before }) &&
-          leads(after) &&
-          !agree(after.persistent.log, persistent.log, lastIndex(persistent.log))
+          isLeading({ persistent, ...before }) &&
+          isLeading(after) &&
+          !sharePrefix(after.persistent.log, persistent.log, lastIndex(persistent.log))
         );
       }),
   },
@@ -122,7 +129,7 @@ export const ALWAYS = {
       after.servers.some(({ persistent: { log: a } }, i) =>
         after.servers.slice(i + 1).some(({ persistent: { log: b } }) => {
           for (let index = Math.min(lastIndex(a), lastIndex(b)); index > 0; index--) {
-            if (termAt(a, index) === termAt(b, index)) return !agree(a, b, index);
+            if (termAt(a, index) === termAt(b, index)) return !sharePrefix(a, b, index);
           }
           return false;
         }),
@@ -143,7 +150,7 @@ export const ALWAYS = {
       const { choice } = taken;
       return ofAny(taken, (was, { id, persistent: { log } }) => {
         if (
-          agree(log, was.persistent.log, lastIndex(was.persistent.log)) &&
+          sharePrefix(log, was.persistent.log, lastIndex(was.persistent.log)) &&
           lastIndex(log) === lastIndex(was.persistent.log)
         )
           return false;
@@ -157,7 +164,7 @@ export const ALWAYS = {
     says: 'A server removes entries only when another one takes the place of the first of them.',
     broken: (taken) =>
       ofAny(taken, ({ persistent: { log: was } }, { persistent: { log } }) => {
-        return lastIndex(log) < lastIndex(was) && agree(log, was, lastIndex(log));
+        return lastIndex(log) < lastIndex(was) && sharePrefix(log, was, lastIndex(log));
       }),
   },
   'old-leaders-are-refused': {
@@ -171,4 +178,4 @@ export const ALWAYS = {
       );
     },
   },
-} as const satisfies Record<string, Always>;
+} as const satisfies Record<string, InvariantClaim>;

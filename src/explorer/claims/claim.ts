@@ -1,9 +1,9 @@
 /** What a claim of our texts is, and the moves in which its beginnings are told. */
 import type { ServerId } from '../../raft/index.ts';
-import type { Cue } from '../follow.ts';
-import type { Question } from '../search.ts';
+import type { ScriptedStep } from '../follow.ts';
+import type { StandaloneQuery } from '../search.ts';
 
-export interface Claim extends Question {
+export interface Claim extends StandaloneQuery {
   /** The claim in one sentence. */
   readonly says: string;
   /** `never`: a run that shows `is` refutes it. `can`: such a run proves it. */
@@ -11,21 +11,27 @@ export interface Claim extends Question {
 }
 
 /** What one server has to ask of another arrives, and so does the answer. */
-export const asks = (from: ServerId, to: ServerId): Cue => ({ do: 'request', flight: { from, to }, answer: 'arrives' });
+export const exchange = (from: ServerId, to: ServerId): ScriptedStep => ({
+  do: 'request',
+  flight: { from, to },
+  answer: 'arrives',
+});
 
 /** A server stands for election, and these voters answer. */
-export const stands = (server: ServerId, ...voters: readonly ServerId[]): readonly Cue[] => [
+export const campaign = (server: ServerId, ...voters: readonly ServerId[]): readonly ScriptedStep[] => [
   { do: 'timeout', server },
-  ...voters.map((to) => asks(server, to)),
+  ...voters.map((to) => exchange(server, to)),
 ];
 
-export const writes = (server: ServerId): readonly Cue[] => [{ do: 'write', server }];
+export const clientWrite = (server: ServerId): readonly ScriptedStep[] => [{ do: 'write', server }];
 
 /** A leader brings its log to these followers: it may be refused first, and a second time where the log is longer. */
-export const brings = (from: ServerId, ...followers: readonly ServerId[]): readonly Cue[] =>
-  followers.flatMap((to) => Array.from({ length: 3 }, () => asks(from, to)));
+export const replicate = (from: ServerId, ...followers: readonly ServerId[]): readonly ScriptedStep[] =>
+  followers.flatMap((to) => Array.from({ length: 3 }, () => exchange(from, to)));
 
-export const restarts = (server: ServerId): readonly Cue[] => [{ do: 'restart', server }];
+export const restart = (server: ServerId): readonly ScriptedStep[] => [{ do: 'restart', server }];
 
 /** What it has to say leaves, and is late. */
-export const sends = (from: ServerId, to: ServerId): readonly Cue[] => [{ do: 'send', flight: { from, to } }];
+export const sendDelayed = (from: ServerId, to: ServerId): readonly ScriptedStep[] => [
+  { do: 'send', flight: { from, to } },
+];

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Given, type MutantId, serverGiven } from '../../raft/index.ts';
-import type { Known } from '../known.ts';
-import type { Taken } from '../types.ts';
-import { clusterOf } from '../start.ts';
-import { search } from '../search.ts';
-import { deeper } from '../testing/deeper.ts';
-import { told } from '../testing/told.ts';
-import { ALWAYS, CLAIMS } from './index.ts';
+import type { CommitGhost } from '../known.ts';
+import type { ModelStep } from '../types.ts';
+import { createInitialCluster } from '../start.ts';
+import { runStandaloneSearch } from '../search.ts';
+import { extendedBounds } from '../testing/deeper.ts';
+import { runText } from '../testing/told.ts';
+import { INVARIANT_CLAIMS, CLAIMS } from './index.ts';
 
 const start = { servers: 3 };
 
 describe('what always holds', () => {
-  const all = Object.entries(ALWAYS);
+  const all = Object.entries(INVARIANT_CLAIMS);
   /** The first of them that a choice refutes. One that changes nothing refutes none. */
-  const refuted = (taken: Taken<Known>): string | undefined =>
+  const refuted = (taken: ModelStep<CommitGhost>): string | undefined =>
     taken.after === taken.before ? undefined : all.find(([, { broken }]) => broken(taken))?.[0];
 
   test.each([
@@ -21,12 +21,16 @@ describe('what always holds', () => {
     ['three terms and two entries', { term: 3, entries: 2, steps: 11 }],
     ['a message that comes late', { term: 2, entries: 1, flights: 1, steps: 11 }],
   ])('%s: no run refutes it', (_, bounds) => {
-    const { run } = search({ start, bounds: deeper(bounds), is: (taken) => refuted(taken) !== undefined });
-    expect(run && `${refuted(run.at(-1)!)}: ${told(run)}`).toBeNull();
+    const { run } = runStandaloneSearch({
+      start,
+      bounds: extendedBounds(bounds),
+      is: (taken) => refuted(taken) !== undefined,
+    });
+    expect(run && `${refuted(run.at(-1)!)}: ${runText(run)}`).toBeNull();
   });
 
   /** Without this rule, a run refutes it: the search would have found one. */
-  const HELD_BY: Readonly<Partial<Record<keyof typeof ALWAYS, MutantId>>> = {
+  const HELD_BY: Readonly<Partial<Record<keyof typeof INVARIANT_CLAIMS, MutantId>>> = {
     'one-leader-per-term': 'votesTwice',
     'one-vote-per-term': 'forgetsVote',
     'terms-only-grow': 'forgetsTerm',
@@ -45,16 +49,20 @@ describe('what always holds', () => {
   };
 
   test.each(Object.entries(HELD_BY))('%s: refuted with %s', (claim, rule) => {
-    const is = ALWAYS[claim as keyof typeof ALWAYS].broken;
+    const is = INVARIANT_CLAIMS[claim as keyof typeof INVARIANT_CLAIMS].broken;
     const servers = rule === 'halfIsEnough' ? 4 : 3;
-    const { run } = search({ start: { servers, unsafe: [rule] }, bounds: { term: 3, entries: 2, steps: 10 }, is });
+    const { run } = runStandaloneSearch({
+      start: { servers, unsafe: [rule] },
+      bounds: { term: 3, entries: 2, steps: 10 },
+      is,
+    });
     expect(run).not.toBeNull();
   });
 
   /** One server before and after a step that no rule takes. */
-  const changes = (before: Omit<Given, 'id'>, after: Omit<Given, 'id'>): Taken<Known> => {
+  const changes = (before: Omit<Given, 'id'>, after: Omit<Given, 'id'>): ModelStep<CommitGhost> => {
     const clusterWith = (given: Omit<Given, 'id'>) => {
-      return { ...clusterOf(start), servers: [serverGiven({ id: 1, ...given }, defaultOptions(3))] };
+      return { ...createInitialCluster(start), servers: [serverGiven({ id: 1, ...given }, defaultOptions(3))] };
     };
     return { before: clusterWith(before), choice: { do: 'timeout', server: 1 }, events: [], after: clusterWith(after) };
   };
@@ -65,12 +73,12 @@ describe('what always holds', () => {
     ['leaders-only-append', changes(leader, { ...leader, log: [1] })],
     ['followers-learn-of-commits', changes({ log: [1] }, { log: [1], commitIndex: 1 })],
   ] as const)('%s: refuted by a step that no rule takes', (claim, step) => {
-    expect(ALWAYS[claim].broken(step)).toBe(true);
+    expect(INVARIANT_CLAIMS[claim].broken(step)).toBe(true);
   });
 });
 
 test.each(Object.entries(CLAIMS))('%s', (_, claim) => {
-  const { run } = search({ ...claim, bounds: deeper(claim.bounds) });
+  const { run } = runStandaloneSearch({ ...claim, bounds: extendedBounds(claim.bounds) });
   if (claim.holds === 'can') expect(run, claim.says).not.toBeNull();
-  else expect(run && told(run), claim.says).toBeNull();
+  else expect(run && runText(run), claim.says).toBeNull();
 });

@@ -1,36 +1,36 @@
 /** What our texts say of the moment when an entry is safe, and of entries that are not. */
 import { entryAt, lastIndex, NOBODY, termAt } from '../../raft/index.ts';
-import type { Known } from '../known.ts';
-import type { Cluster } from '../types.ts';
-import { agree, leads, newestLeader, sameEntry } from '../facts.ts';
-import { asks, brings, type Claim, restarts, sends, stands, writes } from './claim.ts';
+import type { CommitGhost } from '../known.ts';
+import type { ModelCluster } from '../types.ts';
+import { sharePrefix, isLeading, newestLeader, sameEntry } from '../facts.ts';
+import { exchange, replicate, type Claim, restart, sendDelayed, campaign, clientWrite } from './claim.ts';
 
 /** Figure 8 up to (c), without its first entry: S1 has brought its entry of term 1 to others, and S5 has one of term 2. */
 const FIGURE_8 = [
-  ...stands(1, 2, 3),
-  ...writes(1),
-  ...stands(5),
-  ...stands(5, 3, 4),
-  ...writes(5),
-  ...restarts(5),
-  ...restarts(1),
-  ...stands(1, 2),
-  ...stands(1, 2, 3),
+  ...campaign(1, 2, 3),
+  ...clientWrite(1),
+  ...campaign(5),
+  ...campaign(5, 3, 4),
+  ...clientWrite(5),
+  ...restart(5),
+  ...restart(1),
+  ...campaign(1, 2),
+  ...campaign(1, 2, 3),
 ];
 
 /** The newest leader lacks an entry that a server has applied, after this many won elections at most. */
 const isLostAfter =
   (elections: number) =>
-  (after: Cluster<Known>): boolean => {
+  (after: ModelCluster<CommitGhost>): boolean => {
     const leader = newestLeader(after);
     return (
       leader !== undefined &&
       after.ghost.leaders.filter((id) => id !== NOBODY).length <= elections &&
-      !agree(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
+      !sharePrefix(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
     );
   };
 
-export const COMMITS = {
+export const COMMIT_CLAIMS = {
   'a-minority-may-lack-it': {
     says: 'An entry can be committed while a minority of the servers lacks it.',
     holds: 'can',
@@ -60,7 +60,7 @@ export const COMMITS = {
     says: 'An entry of an older term on four of five servers can still be replaced.',
     holds: 'can',
     start: { servers: 5 },
-    after: [...FIGURE_8, ...brings(1, 2, 3, 4)],
+    after: [...FIGURE_8, ...replicate(1, 2, 3, 4)],
     bounds: { term: 4, entries: 1 },
     reached: (after) => newestLeader(after)?.id === 5,
     named: true,
@@ -70,15 +70,15 @@ export const COMMITS = {
     holds: 'can',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [
-      ...stands(1, 3),
-      ...writes(1),
-      ...stands(2, 3),
-      ...stands(2, 3),
-      ...writes(2),
-      ...restarts(1),
-      ...stands(1, 3),
-      ...stands(1, 3),
-      ...brings(1, 3),
+      ...campaign(1, 3),
+      ...clientWrite(1),
+      ...campaign(2, 3),
+      ...campaign(2, 3),
+      ...clientWrite(2),
+      ...restart(1),
+      ...campaign(1, 3),
+      ...campaign(1, 3),
+      ...replicate(1, 3),
     ],
     bounds: { term: 4, entries: 1 },
     reached: isLostAfter(4),
@@ -87,7 +87,7 @@ export const COMMITS = {
     says: 'If leaders advance commitIndex just by counting replicas, three servers lose no applied entry within three successful elections.',
     holds: 'never',
     start: { servers: 3, unsafe: ['commitsByCount'] },
-    after: [...stands(1, 3), ...writes(1)],
+    after: [...campaign(1, 3), ...clientWrite(1)],
     bounds: { term: 4, entries: 1 },
     reached: isLostAfter(3),
   },
@@ -96,35 +96,35 @@ export const COMMITS = {
     holds: 'never',
     start: { servers: 3 },
     after: [
-      ...stands(1, 3),
-      ...writes(1),
-      ...stands(2, 3),
-      ...stands(2, 3),
-      ...writes(2),
-      ...sends(2, 3),
-      asks(1, 3),
-      ...stands(1, 3),
-      ...brings(1, 2, 3),
+      ...campaign(1, 3),
+      ...clientWrite(1),
+      ...campaign(2, 3),
+      ...campaign(2, 3),
+      ...clientWrite(2),
+      ...sendDelayed(2, 3),
+      exchange(1, 3),
+      ...campaign(1, 3),
+      ...replicate(1, 2, 3),
     ],
     bounds: { term: 5, entries: 2, flights: 1, steps: 7 },
-    reached: (after) => after.servers.some((server) => leads(server) && termAt(server.persistent.log, 1) !== 1),
+    reached: (after) => after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'held-by-all-can-be-lost': {
     says: 'An entry that all servers hold at one moment can be lost: a late message of an older leader may replace it.',
     holds: 'can',
     start: { servers: 5 },
     after: [
-      ...stands(1, 2, 3),
-      ...writes(1),
-      ...brings(1, 4),
-      ...stands(5, 2, 3),
-      ...stands(5, 2, 3),
-      ...writes(5),
-      ...sends(5, 4),
-      ...restarts(1),
-      ...stands(1, 2, 3),
-      ...stands(1, 2, 3),
-      ...brings(1, 2, 3, 5),
+      ...campaign(1, 2, 3),
+      ...clientWrite(1),
+      ...replicate(1, 4),
+      ...campaign(5, 2, 3),
+      ...campaign(5, 2, 3),
+      ...clientWrite(5),
+      ...sendDelayed(5, 4),
+      ...restart(1),
+      ...campaign(1, 2, 3),
+      ...campaign(1, 2, 3),
+      ...replicate(1, 2, 3, 5),
     ],
     bounds: { term: 4, entries: 1, flights: 1 },
     reached: (after) => {
@@ -136,24 +136,24 @@ export const COMMITS = {
     says: 'Once a majority has an entry of the leader’s own term, nobody who lacks the entries before it can win a later term.',
     holds: 'never',
     start: { servers: 5 },
-    after: [...FIGURE_8, ...writes(1), ...brings(1, 2, 3)],
+    after: [...FIGURE_8, ...clientWrite(1), ...replicate(1, 2, 3)],
     bounds: { term: 4, entries: 2, steps: 6 },
-    reached: (after) => after.servers.some((server) => leads(server) && termAt(server.persistent.log, 1) !== 1),
+    reached: (after) => after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'a-write-can-outlive-its-leader': {
     says: 'An entry that its leader could not commit before it crashed can be committed by a later one.',
     holds: 'can',
     start: { servers: 3 },
-    after: [...stands(1, 2, 3), ...writes(1)],
+    after: [...campaign(1, 2, 3), ...clientWrite(1)],
     bounds: { term: 2, entries: 2 },
-    reached: (after) => termAt(after.ghost.committed, 1) === 1 && leads(after.servers[1]!),
+    reached: (after) => termAt(after.ghost.committed, 1) === 1 && isLeading(after.servers[1]!),
     named: true,
   },
   'a-write-can-die-with-its-leader': {
     says: 'An entry that its leader could not commit before it crashed can be replaced.',
     holds: 'can',
     start: { servers: 3 },
-    after: [...stands(1, 2, 3), ...writes(1)],
+    after: [...campaign(1, 2, 3), ...clientWrite(1)],
     bounds: { term: 2, entries: 2 },
     reached: (after) => termAt(after.ghost.committed, 1) === 2,
   },
@@ -161,7 +161,7 @@ export const COMMITS = {
     says: 'After all servers have restarted, with no old message on its way, every commitIndex stays 0 until an entry of a new leader’s term is committed.',
     holds: 'never',
     start: { servers: 3, logs: ['1 1', '1 1', '1 1'], committed: 2 },
-    after: [...restarts(1), ...restarts(2), ...restarts(3)],
+    after: [...restart(1), ...restart(2), ...restart(3)],
     bounds: { term: 3, entries: 3 },
     reached: (after) =>
       after.servers.some(({ volatile }) => volatile.commitIndex > 0) && after.ghost.committed.length < 3,

@@ -1,24 +1,24 @@
 /** What our texts say of elections. */
 import { NOBODY } from '../../raft/index.ts';
-import { agree, elected, leads } from '../facts.ts';
-import { type Claim, stands } from './claim.ts';
+import { sharePrefix, electedIn, isLeading } from '../facts.ts';
+import { type Claim, campaign } from './claim.ts';
 
-const TIE = [...stands(1), ...stands(3), ...stands(1, 2).slice(1), ...stands(3, 4).slice(1)];
+const TIE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...campaign(3, 4).slice(1)];
 
-export const ELECTIONS = {
+export const ELECTION_CLAIMS = {
   'half-decides-nothing': {
     says: 'Half of the servers, by themselves, elect nobody and commit no new entry.',
     holds: 'never',
     start: { servers: 4 },
-    after: stands(1, 2, 3),
+    after: campaign(1, 2, 3),
     bounds: { term: 3, entries: 2, among: [1, 2] },
-    is: (taken) => elected(taken).length > 0 || taken.after.ghost.committed.length > 0,
+    is: (taken) => electedIn(taken).length > 0 || taken.after.ghost.committed.length > 0,
   },
   'majority-goes-on': {
     says: 'With two of five servers gone, the leader among them, the others can elect one, and it can commit.',
     holds: 'can',
     start: { servers: 5 },
-    after: stands(1, 2, 3),
+    after: campaign(1, 2, 3),
     bounds: { term: 2, entries: 1, among: [3, 4, 5] },
     reached: (after) => after.ghost.committed.length > 0,
   },
@@ -44,14 +44,14 @@ export const ELECTIONS = {
     start: { servers: 5 },
     after: TIE,
     bounds: { term: 1, entries: 0 },
-    is: (taken) => elected(taken).length > 0,
+    is: (taken) => electedIn(taken).length > 0,
   },
   'two-leaders-at-once': {
     says: 'Two servers can lead at the same time, in different terms.',
     holds: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 0 },
-    reached: (after) => after.servers.filter(leads).length > 1,
+    reached: (after) => after.servers.filter(isLeading).length > 1,
   },
   'a-voter-may-hold-more': {
     says: 'A server can vote for a log that lacks an entry of its own.',
@@ -62,7 +62,7 @@ export const ELECTIONS = {
       after.servers.some(({ persistent }, i) => {
         const { votedFor, log } = persistent;
         if (votedFor === NOBODY || votedFor === before.servers[i]!.persistent.votedFor) return false;
-        return !agree(after.servers[votedFor - 1]!.persistent.log, log, log.length);
+        return !sharePrefix(after.servers[votedFor - 1]!.persistent.log, log, log.length);
       }),
   },
   'a-late-yes-elects-a-server-behind': {
@@ -71,15 +71,16 @@ export const ELECTIONS = {
     start: { servers: 3 },
     bounds: { term: 2, entries: 1, flights: 1 },
     is: (taken) =>
-      elected(taken).some(
-        ({ persistent }) => !agree(persistent.log, taken.after.ghost.committed, taken.after.ghost.committed.length),
+      electedIn(taken).some(
+        ({ persistent }) =>
+          !sharePrefix(persistent.log, taken.after.ghost.committed, taken.after.ghost.committed.length),
       ),
   },
   'a-voter-of-the-loser-knows-more': {
     says: 'A server’s commitIndex can cover an entry that is missing from the log of the candidate it voted for.',
     holds: 'can',
     start: { servers: 5 },
-    after: [...stands(2, 1), ...stands(3, 4, 5)],
+    after: [...campaign(2, 1), ...campaign(3, 4, 5)],
     bounds: { term: 1, entries: 1 },
     reached: (after) =>
       after.servers.some(({ id, persistent, volatile }) => {
@@ -87,7 +88,7 @@ export const ELECTIONS = {
         return (
           votedFor !== id &&
           votedFor !== NOBODY &&
-          !agree(after.servers[votedFor - 1]!.persistent.log, log, volatile.commitIndex)
+          !sharePrefix(after.servers[votedFor - 1]!.persistent.log, log, volatile.commitIndex)
         );
       }),
   },
@@ -96,7 +97,7 @@ export const ELECTIONS = {
     holds: 'can',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 3, entries: 0 },
-    is: (taken) => elected(taken).some(({ id }) => id === 2),
+    is: (taken) => electedIn(taken).some(({ id }) => id === 2),
     named: true,
   },
   'the-last-log-cannot-win': {

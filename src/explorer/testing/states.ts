@@ -1,12 +1,12 @@
-import { Exploration } from '../exploration.ts';
-import { Space } from '../space.ts';
-import type { Cluster, Model } from '../types.ts';
+import { BreadthFirstSearch } from '../exploration.ts';
+import { StateSpace } from '../space.ts';
+import type { ModelCluster, RaftModel } from '../types.ts';
 
 /** Every state that a search sees, as a text each. */
-export function statesOf(model: Model<unknown>, textOf: (cluster: Cluster) => string): readonly string[] {
+export function statesOf(model: RaftModel<unknown>, textOf: (cluster: ModelCluster) => string): readonly string[] {
   const texts: string[] = [];
-  const reached = (cluster: Cluster) => (texts.push(textOf(cluster)), false);
-  new Exploration(new Space(model), { reached }, model.bounds.steps).advance(Infinity);
+  const reached = (cluster: ModelCluster) => (texts.push(textOf(cluster)), false);
+  new BreadthFirstSearch(new StateSpace(model), { reached }, model.bounds.steps).advance(Infinity);
   return texts;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Lesson, QuizItem } from '../types.ts';
-import { askedAs, dueOf } from './due.ts';
+import { quizVariantKey, dueQuizItems } from './due.ts';
 
 const item = (id: string, hard = false): QuizItem => ({
   id,
@@ -25,8 +25,8 @@ function due({ done, answers }: Past, hard = false): readonly string[] {
     .split(' ')
     .filter(Boolean)
     .map((one) => ({ question: one.replace('!', ''), right: !one.startsWith('!') }));
-  return dueOf([item('q01', hard)], lessons, { done: [...done], answers: given }).map(({ item, form }) =>
-    askedAs(item.id, form),
+  return dueQuizItems([item('q01', hard)], lessons, { done: [...done], answers: given }).map(({ item, form }) =>
+    quizVariantKey(item.id, form),
   );
 }
 

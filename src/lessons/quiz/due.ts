@@ -3,18 +3,18 @@
  * is met with the end of a lesson that names it, comes back two lessons later, and once more where most people get it
  * wrong. A wrong answer brings it back after one lesson, and does not count.
  */
-import type { Lesson, QuizForm, QuizItem } from '../types.ts';
+import type { Lesson, QuizVariant, QuizItem } from '../types.ts';
 
 /** A quiz item in the guise in which it is due. */
-export interface Due {
+export interface DueQuizItem {
   readonly item: QuizItem;
   /** From 0. */
   readonly form: number;
-  readonly asked: QuizForm;
+  readonly asked: QuizVariant;
 }
 
 /** "q07/2": the item and its form, from 1. */
-export const askedAs = (item: string, form: number): string => `${item}/${form + 1}`;
+export const quizVariantKey = (item: string, form: number): string => `${item}/${form + 1}`;
 
 interface Known {
   /** Ids of lessons that were gone through to their end. */
@@ -26,16 +26,20 @@ interface Known {
 const LESSONS_BETWEEN = 2;
 const LESSONS_AFTER_WRONG = 1;
 
-export function dueOf(items: readonly QuizItem[], lessons: readonly Lesson[], known: Known): readonly Due[] {
+export function dueQuizItems(
+  items: readonly QuizItem[],
+  lessons: readonly Lesson[],
+  known: Known,
+): readonly DueQuizItem[] {
   const met = new Set(lessons.filter(({ id }) => known.done.includes(id)).flatMap(({ quiz }) => quiz));
   return items.flatMap((item) => (met.has(item.id) ? due(item, known) : []));
 }
 
-function due(item: QuizItem, { done, answers }: Known): readonly Due[] {
+function due(item: QuizItem, { done, answers }: Known): readonly DueQuizItem[] {
   const mine = answers.filter(({ question }) => subject(question) === item.id);
   if (mine.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
   const form = mine.length % item.forms.length;
-  const asked: readonly Due[] = [{ item, form, asked: item.forms[form]! }];
+  const asked: readonly DueQuizItem[] = [{ item, form, asked: item.forms[form]! }];
   const last = mine.at(-1);
   if (last === undefined) return asked;
   const since = answers.slice(answers.lastIndexOf(last) + 1).map(({ question }) => subject(question));

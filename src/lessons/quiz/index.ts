@@ -4,7 +4,7 @@ import { availability } from './availability.ts';
 import { elections } from './elections.ts';
 import { leases } from './leases.ts';
 import { loss } from './loss.ts';
-import { members } from './members.ts';
+import { membership } from './members.ts';
 import { partitions } from './partitions.ts';
 import { reads } from './reads.ts';
 import { replication } from './replication.ts';
@@ -20,7 +20,7 @@ export const QUIZ: readonly QuizItem[] = [
   ...loss,
   ...availability,
   ...snapshots,
-  ...members,
+  ...membership,
   ...reads,
   ...sessions,
   ...leases,

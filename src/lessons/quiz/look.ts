@@ -2,7 +2,7 @@
  * What there is to see in the run that proves an answer, by the id of its question. It stands over the picture, where
  * there is room for two short lines.
  */
-export const LOOK: Readonly<Record<string, string>> = {
+export const PROOF_CAPTIONS: Readonly<Record<string, string>> = {
   q01: 'Three of five votes: S4 leads before the last two arrive.',
   q02: 'Two of four votes each, and no free vote is left in term 1.',
   q03: 'Equal timeouts: all ask at once, term after term.',

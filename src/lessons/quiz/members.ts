@@ -2,7 +2,7 @@
 import type { QuizItem } from '../types.ts';
 import threeToNine from './three-to-nine.json?raw';
 
-export const members: readonly QuizItem[] = [
+export const membership: readonly QuizItem[] = [
   {
     id: 'q31',
     proof: { run: { scenario: 'figure-10' }, at: 'two-leaders' },

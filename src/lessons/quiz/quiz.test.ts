@@ -1,8 +1,8 @@
 /** What holds for every quiz item. */
 import { expect, test } from 'vitest';
-import { stageOf } from '../testing/stage.ts';
+import { playLessonRun } from '../testing/stage.ts';
 import { LESSONS, QUIZ } from '../index.ts';
-import { LOOK } from './look.ts';
+import { PROOF_CAPTIONS } from './look.ts';
 
 test('each has an id of its own, and a lesson that it belongs to', () => {
   expect(QUIZ.length).toBeGreaterThan(10);
@@ -15,8 +15,8 @@ test('each has an id of its own, and a lesson that it belongs to', () => {
 });
 
 test('whoever opens the run that proves an answer reads what to look at, in two short lines', () => {
-  expect(Object.keys(LOOK).sort()).toEqual(QUIZ.map(({ id }) => id).sort());
-  for (const text of Object.values(LOOK)) expect(text.length, text).toBeLessThanOrEqual(64);
+  expect(Object.keys(PROOF_CAPTIONS).sort()).toEqual(QUIZ.map(({ id }) => id).sort());
+  for (const text of Object.values(PROOF_CAPTIONS)) expect(text.length, text).toBeLessThanOrEqual(64);
 });
 
 test.each(QUIZ.map((item) => [item.id, item] as const))(
@@ -38,7 +38,7 @@ test.each(QUIZ.map((item) => [item.id, item] as const))(
       expect(because).not.toBe('');
       for (const { wrong } of options) if (wrong !== null) expect(wrong.misconception && wrong.because).not.toBe('');
     }
-    const { problems, worldAt } = stageOf(item.proof.run);
+    const { problems, worldAt } = playLessonRun(item.proof.run);
     expect(problems).toEqual([]);
     expect(worldAt(item.proof.at).events).toBeGreaterThan(0);
   },

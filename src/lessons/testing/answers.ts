@@ -1,7 +1,7 @@
 /** Answers to a question: one that is right, and all that are wrong in a way of their own. */
-import type { Answer, Prompt, Question } from '../types.ts';
+import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../types.ts';
 
-export function rightAnswer(prompt: Prompt): Answer {
+export function rightAnswer(prompt: AnswerPrompt): LessonAnswer {
   switch (prompt.kind) {
     case 'choice':
       return { kind: 'choice', option: prompt.options.findIndex(({ wrong }) => wrong === null) };
@@ -19,7 +19,7 @@ export function rightAnswer(prompt: Prompt): Answer {
 }
 
 /** `servers`: of the cluster. What is foreseen first, then one that nobody has foreseen. */
-export function wrongAnswers(prompt: Prompt, servers: number): readonly Answer[] {
+export function wrongAnswers(prompt: AnswerPrompt, servers: number): readonly LessonAnswer[] {
   const all = Array.from({ length: servers }, (_, i) => i + 1);
   switch (prompt.kind) {
     case 'choice':
@@ -54,5 +54,7 @@ export function wrongAnswers(prompt: Prompt, servers: number): readonly Answer[]
 const isSame = (a: readonly number[], b: readonly number[]) =>
   a.length === b.length && a.every((one) => b.includes(one));
 
-export const rightLook = ({ observe }: Question): number => observe!.options.findIndex(({ right }) => right);
-export const wrongLook = ({ observe }: Question): number => observe!.options.findIndex(({ right }) => !right);
+export const rightObservation = ({ observe }: LessonQuestion): number =>
+  observe!.options.findIndex(({ right }) => right);
+export const wrongObservation = ({ observe }: LessonQuestion): number =>
+  observe!.options.findIndex(({ right }) => !right);

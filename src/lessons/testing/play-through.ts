@@ -1,25 +1,25 @@
 /** Goes through a lesson as the page does: the machine says where the run has to stand, and it really can stand there. */
-import { begin, happen, type Standing, standOf } from '../course.ts';
-import type { Answer, Lesson, Question } from '../types.ts';
-import { stagesOf } from './stage.ts';
+import { startLesson, reduceLesson, type LessonPosition, playbackTargetFor } from '../course.ts';
+import type { LessonAnswer, Lesson, LessonQuestion } from '../types.ts';
+import { playLessonRuns } from './stage.ts';
 
-export interface Reader {
-  answer(question: Question, servers: number): Answer;
+export interface ScriptedReader {
+  answer(question: LessonQuestion, servers: number): LessonAnswer;
   /** Which of the options, the `time`th time it is asked, from 0. */
-  look(question: Question, time: number): number;
+  look(question: LessonQuestion, time: number): number;
 }
 
 /** Where the reader stood, one standing after the other. Throws where something is not as it has to be. */
-export function playThrough(lesson: Lesson, reader: Reader): readonly Standing[] {
-  const stages = stagesOf(lesson);
-  const path: Standing[] = [];
-  let standing = begin(lesson);
+export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly LessonPosition[] {
+  const stages = playLessonRuns(lesson);
+  const path: LessonPosition[] = [];
+  let standing = startLesson(lesson);
   let present = -1;
   let run = '';
   while (standing.phase !== 'ended') {
     path.push(standing);
     if (path.length > 50 * lesson.steps.length) throw new Error(`${where(lesson, standing)}: it does not end.`);
-    const stand = standOf(lesson, standing);
+    const stand = playbackTargetFor(lesson, standing);
     const stage = stages.get(stand.run)!;
     const eventsAt = (place: string) => stage.worldAt(place).events;
     const held = stand.hold === null ? Infinity : eventsAt(stand.hold);
@@ -43,23 +43,23 @@ export function playThrough(lesson: Lesson, reader: Reader): readonly Standing[]
   return path;
 }
 
-const where = ({ id, steps }: Lesson, { step, phase }: Standing) => `${id}/${steps[step]!.id}, ${phase}`;
+const where = ({ id, steps }: Lesson, { step, phase }: LessonPosition) => `${id}/${steps[step]!.id}, ${phase}`;
 
-function onwards(lesson: Lesson, standing: Standing, reader: Reader, servers: number): Standing {
+function onwards(lesson: Lesson, standing: LessonPosition, reader: ScriptedReader, servers: number): LessonPosition {
   const { question } = lesson.steps[standing.step]!;
   const { observed } = standing;
   switch (standing.phase) {
     case 'going':
     case 'watching':
     case 'replaying':
-      return happen(lesson, standing, { kind: 'arrived' });
+      return reduceLesson(lesson, standing, { kind: 'arrived' });
     case 'doing':
-      return happen(lesson, standing, { kind: 'done' });
+      return reduceLesson(lesson, standing, { kind: 'done' });
     case 'asking':
-      return happen(lesson, standing, { kind: 'lock', answer: reader.answer(question!, servers) });
+      return reduceLesson(lesson, standing, { kind: 'lock', answer: reader.answer(question!, servers) });
     case 'observing':
-      return happen(lesson, standing, { kind: 'observe', option: reader.look(question!, observed.length) });
+      return reduceLesson(lesson, standing, { kind: 'observe', option: reader.look(question!, observed.length) });
     default:
-      return happen(lesson, standing, { kind: 'continue' });
+      return reduceLesson(lesson, standing, { kind: 'continue' });
   }
 }

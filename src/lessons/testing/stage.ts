@@ -1,30 +1,35 @@
 /** The runs of a lesson, really played, and what is true at their places. */
 import { lastIndex, termAt } from '../../raft/log.ts';
-import { endOf, messagesInFlight, type Moment, worldAt, type World } from '../../sim/index.ts';
-import { type MessageRef, readScenario, rehearse, type Rehearsal } from '../../scenarios/index.ts';
-import { entryNamed } from '../../scenarios/library/index.ts';
-import type { Lesson, Place, RunSource } from '../types.ts';
+import { endMoment, messagesInFlight, type Moment, worldAt, type World } from '../../sim/index.ts';
+import {
+  type MessageRef,
+  readScenario,
+  runScenarioWithHistory,
+  type ScenarioWithHistory,
+} from '../../scenarios/index.ts';
+import { findLibraryScenario } from '../../scenarios/library/index.ts';
+import type { Lesson, RunMarker, LessonRunSource } from '../types.ts';
 
-export interface Stage {
+export interface LessonRun {
   readonly problems: readonly string[];
   readonly servers: number;
-  readonly places: ReadonlyMap<Place, Moment>;
-  worldAt(place: Place): World;
+  readonly places: ReadonlyMap<RunMarker, Moment>;
+  worldAt(place: RunMarker): World;
 }
 
-export function stageOf(source: RunSource): Stage {
-  const text = 'text' in source ? source.text : entryNamed(source.scenario)?.text;
+export function playLessonRun(source: LessonRunSource): LessonRun {
+  const text = 'text' in source ? source.text : findLibraryScenario(source.scenario)?.text;
   if (text === undefined) throw new Error(`There is no scenario “${'scenario' in source ? source.scenario : ''}”.`);
   const read = readScenario(text);
   if (!read.ok) throw new Error(read.problems.map(({ problem }) => problem).join(' '));
-  return staged(rehearse(read.scenario));
+  return staged(runScenarioWithHistory(read.scenario));
 }
 
-function staged({ performance, history }: Rehearsal): Stage {
+function staged({ performance, history }: ScenarioWithHistory): LessonRun {
   const servers = history.world.nodes.length;
   const places = new Map(Object.entries(performance.places));
   places.set('start', { events: performance.run.options.servers, now: 0 });
-  places.set('end', endOf(history));
+  places.set('end', endMoment(history));
   return {
     problems: performance.failures.map(({ problem }) => problem),
     servers,
@@ -37,14 +42,14 @@ function staged({ performance, history }: Rehearsal): Stage {
   };
 }
 
-const known = new Map<Lesson, ReadonlyMap<string, Stage>>();
+const known = new Map<Lesson, ReadonlyMap<string, LessonRun>>();
 
 /** Of each run by its name, played once. */
-export function stagesOf(lesson: Lesson): ReadonlyMap<string, Stage> {
+export function playLessonRuns(lesson: Lesson): ReadonlyMap<string, LessonRun> {
   const stages =
     known.get(lesson) ??
     new Map(
-      Object.entries(lesson.runs).flatMap(([name, source]) => ('run' in source ? [] : [[name, stageOf(source)]])),
+      Object.entries(lesson.runs).flatMap(([name, source]) => ('run' in source ? [] : [[name, playLessonRun(source)]])),
     );
   known.set(lesson, stages);
   return stages;

@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const availability: Concept = {
+export const availability: GlossarySection = {
   title: 'Staying available',
   topics: [
     {

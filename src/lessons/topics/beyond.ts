@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const beyond: Concept = {
+export const beyondRaft: GlossarySection = {
   title: 'Not to be seen here yet',
   topics: [
     {

@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const clients: Concept = {
+export const clients: GlossarySection = {
   title: 'Clients',
   topics: [
     {

@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const elections: Concept = {
+export const elections: GlossarySection = {
   title: 'Elections',
   topics: [
     {

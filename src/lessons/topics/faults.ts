@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const faults: Concept = {
+export const faults: GlossarySection = {
   title: 'Faults',
   topics: [
     {

@@ -1,18 +1,18 @@
 /** The words of the textbook, concept by concept. */
 import { availability } from './availability.ts';
-import { beyond } from './beyond.ts';
+import { beyondRaft } from './beyond.ts';
 import { clients } from './clients.ts';
 import { elections } from './elections.ts';
 import { faults } from './faults.ts';
-import { members } from './members.ts';
+import { membership } from './members.ts';
 import { replication } from './replication.ts';
 import { safety } from './safety.ts';
 import { snapshots } from './snapshots.ts';
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
 export type * from './types.ts';
 
-export const CONCEPTS: readonly Concept[] = [
+export const GLOSSARY: readonly GlossarySection[] = [
   elections,
   replication,
   safety,
@@ -20,6 +20,6 @@ export const CONCEPTS: readonly Concept[] = [
   clients,
   availability,
   snapshots,
-  members,
-  beyond,
+  membership,
+  beyondRaft,
 ];

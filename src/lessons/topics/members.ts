@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const members: Concept = {
+export const membership: GlossarySection = {
   title: 'Changing the members',
   topics: [
     {

@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const replication: Concept = {
+export const replication: GlossarySection = {
   title: 'Replication',
   topics: [
     {

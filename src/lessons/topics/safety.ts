@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const safety: Concept = {
+export const safety: GlossarySection = {
   title: 'Safety',
   topics: [
     {

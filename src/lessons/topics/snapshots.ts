@@ -1,6 +1,6 @@
-import type { Concept } from './types.ts';
+import type { GlossarySection } from './types.ts';
 
-export const snapshots: Concept = {
+export const snapshots: GlossarySection = {
   title: 'Snapshots',
   topics: [
     {

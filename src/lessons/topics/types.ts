@@ -1,8 +1,8 @@
 /** Words of the textbook, whether or not our texts use them: what each means in Raft, and what here shows it. */
 import type { RuleId } from '../../raft/rule-ids.ts';
-import type { CommandName, DialId, OptionId } from '../../sim/index.ts';
+import type { CommandName, SettingId, OptionId } from '../../sim/index.ts';
 
-export interface Topic {
+export interface GlossaryEntry {
   /** As our texts call it. */
   readonly name: string;
   /** What else it is called, and what leads to it. */
@@ -12,20 +12,20 @@ export interface Topic {
   /** As rules have it: the extended paper, and the dissertation ("diss."). */
   readonly section: string;
   /** What to open first, the most telling of each kind first. */
-  readonly leads: readonly Lead[];
+  readonly leads: readonly GlossaryLink[];
 }
 
 /** A lesson or one of its steps, a scenario or a question by its id; a rule; a command, a dial or an option. */
-export type Lead =
+export type GlossaryLink =
   | `lesson/${string}`
   | `scenario/${string}`
   | `question/${string}`
   | `rule/${RuleId}`
-  | `act/${CommandName | DialId}`
+  | `act/${CommandName | SettingId}`
   | `act/option/${OptionId}`;
 
 /** Topics of one concept. */
-export interface Concept {
+export interface GlossarySection {
   readonly title: string;
-  readonly topics: readonly Topic[];
+  readonly topics: readonly GlossaryEntry[];
 }

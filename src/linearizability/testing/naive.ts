@@ -1,8 +1,8 @@
 /** The definition of linearizability, tried order by order. It shares no code with the checker. */
-import type { Operation, Value, Verdict } from '../types.ts';
+import type { HistoryOperation, RegisterValue, LinearizabilityVerdict } from '../types.ts';
 
 /** The value afterwards, and the results that are right. */
-function execute(operation: Operation, value: Value): [Value, ...unknown[]] {
+function execute(operation: HistoryOperation, value: RegisterValue): [RegisterValue, ...unknown[]] {
   switch (operation.op) {
     case 'get':
       return [value, value];
@@ -21,26 +21,34 @@ function execute(operation: Operation, value: Value): [Value, ...unknown[]] {
   }
 }
 
-const fits = (operation: Operation, results: readonly unknown[]): boolean =>
+const fits = (operation: HistoryOperation, results: readonly unknown[]): boolean =>
   !('result' in operation) || results.includes(operation.result);
-const isAnswered = (operation: Operation): boolean =>
+const isAnswered = (operation: HistoryOperation): boolean =>
   operation.return !== undefined && (operation.op !== 'get' || 'result' in operation);
-const endOf = (operation: Operation): number => operation.return ?? Infinity;
+const endOf = (operation: HistoryOperation): number => operation.return ?? Infinity;
 
 /** For one key. Operations that are not `trusted` may be left out, and their results do not count. */
-export function hasOrder(history: readonly Operation[], value: Value, trusted = history.filter(isAnswered)): boolean {
+export function hasOrder(
+  history: readonly HistoryOperation[],
+  value: RegisterValue,
+  trusted = history.filter(isAnswered),
+): boolean {
   if (trusted.length === 0) return true;
   return history.some((first) => {
     if (trusted.some((other) => endOf(other) < first.call)) return false;
     const [after, ...results] = execute(first, value);
     if (trusted.includes(first) ? !fits(first, results) : after === value) return false;
-    const isLeft = (other: Operation): boolean => other !== first && endOf(other) >= first.call;
+    const isLeft = (other: HistoryOperation): boolean => other !== first && endOf(other) >= first.call;
     return hasOrder(history.filter(isLeft), after, trusted.filter(isLeft));
   });
 }
 
 /** What is wrong with a verdict or its evidence; null if nothing is. Conflicts must be of small histories of one key. */
-export function faultOf(history: readonly Operation[], initial: Value, verdict: Verdict): string | null {
+export function faultOf(
+  history: readonly HistoryOperation[],
+  initial: RegisterValue,
+  verdict: LinearizabilityVerdict,
+): string | null {
   const { points } = verdict;
   const isWithin = (point: number | null, i: number): boolean =>
     point === null || (point >= history[i]!.call && point <= endOf(history[i]!));
@@ -58,7 +66,7 @@ export function faultOf(history: readonly Operation[], initial: Value, verdict: 
   if (placed.size < verdict.order.length) return 'an operation comes twice';
   if (history.some((operation, i) => isAnswered(operation) && !placed.has(i))) return 'an operation is missing';
   if (points.some((point, i) => (point !== null) !== placed.has(i))) return 'points and order differ';
-  const store = new Map<string, Value>();
+  const store = new Map<string, RegisterValue>();
   let now = -Infinity;
   for (const i of verdict.order) {
     const operation = history[i]!;

@@ -1,28 +1,28 @@
 /** Questions about one entry: whether it can be lost, overwritten, committed or applied. */
-import { leads } from '../../explorer/facts.ts';
+import { isLeading } from '../../explorer/facts.ts';
 import { NO_GHOST } from '../../explorer/known.ts';
-import type { Event, Taken } from '../../explorer/types.ts';
+import type { ModelEvent, ModelStep } from '../../explorer/types.ts';
 import { type Entry, entryAt, type Log, type Server } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/log.ts';
-import { heldAt, isCommitted, toArray, type World } from '../../sim/index.ts';
-import { at } from '../../sim/tail.ts';
-import type { EntryQuestion } from '../types.ts';
-import { type Aim, ALREADY_TRUE } from './aim.ts';
+import { entryHeldAt, isCommitted, toArray, type World } from '../../sim/index.ts';
+import { itemAt } from '../../sim/tail.ts';
+import type { EntryQuery } from '../types.ts';
+import { type SearchTarget, ALREADY_TRUE } from './aim.ts';
 import { entriesAt, existingEntry } from './entry-lookup.ts';
-import { type Watched, watching } from './watching.ts';
+import { type SafetyGhost, safetyObserver } from './watching.ts';
 
-export function entryLost(world: World, { index, term }: EntryQuestion): Aim<null> {
+export function entryLost(world: World, { index, term }: EntryQuery): SearchTarget<null> {
   const entry = existingEntry(world, index, term);
   // A snapshot does not show what it covers.
   const covering = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
-  const isReplaced = covering.some((log) => !sameEntry(heldAt(world, log, index) ?? entry, entry));
+  const isReplaced = covering.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
   return { observer: NO_GHOST, goal: { reached: ({ servers }) => isReplaced || isLost(entry, servers) } };
 }
 
 /** With a rule off, this includes an uncommitted entry that a commitIndex covered: a client may have seen it succeed. */
-export function committedLost(world: World): Aim<Watched> {
+export function committedLost(world: World): SearchTarget<SafetyGhost> {
   return {
-    observer: watching(world, [], ['ledger']),
+    observer: safetyObserver(world, [], ['ledger']),
     goal: {
       reached({ servers, ghost: { ghost } }) {
         const { items, length } = ghost.ledger;
@@ -30,7 +30,7 @@ export function committedLost(world: World): Aim<Watched> {
           const { entry } = items[i]!;
           if (isLost(entry, servers)) return true;
           // Log Matching (§5.3): all then hold those before it, too.
-          if (!world.astray && servers.every(({ persistent }) => holds(persistent.log, entry))) break;
+          if (!world.astray && servers.every(({ persistent }) => holdsEntry(persistent.log, entry))) break;
         }
         return false;
       },
@@ -38,41 +38,43 @@ export function committedLost(world: World): Aim<Watched> {
   };
 }
 
-export function entryOverwritten(world: World, question: EntryQuestion): Aim<null> {
+export function entryOverwritten(world: World, question: EntryQuery): SearchTarget<null> {
   const entry = existingEntry(world, question.index, question.term);
   return eventAt(question, (event) => overwrites(event, entry));
 }
 
-export function committedOverwritten(world: World): Aim<Watched> {
-  const is = ({ before, events }: Taken<Watched>): boolean =>
+export function committedOverwritten(world: World): SearchTarget<SafetyGhost> {
+  const is = ({ before, events }: ModelStep<SafetyGhost>): boolean =>
     events.some(
       (event) =>
         event.before.server.persistent.log !== event.after.server.persistent.log &&
         toArray(before.ghost.ghost.ledger).some(({ entry }) => overwrites(event, entry)),
     );
-  return { observer: watching(world, [], ['ledger']), goal: { is } };
+  return { observer: safetyObserver(world, [], ['ledger']), goal: { is } };
 }
 
-const overwrites = ({ input, before, after }: Event, entry: Entry): boolean =>
-  input.type === 'message' && holds(before.server.persistent.log, entry) && !holds(after.server.persistent.log, entry);
+const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean =>
+  input.type === 'message' &&
+  holdsEntry(before.server.persistent.log, entry) &&
+  !holdsEntry(after.server.persistent.log, entry);
 
-export function entryCommitted(world: World, question: EntryQuestion): Aim {
+export function entryCommitted(world: World, question: EntryQuery): SearchTarget {
   const { index, server } = question;
   const isEntry = matcherFor(world, question);
   if (server !== undefined) {
     return eventAt(question, ({ before: { server: before }, after: { server: after } }) => {
       // A leader that commits its own removal steps down in the same event.
       const asLeader =
-        leads(after) || (leads(before) && before.persistent.currentTerm === after.persistent.currentTerm);
+        isLeading(after) || (isLeading(before) && before.persistent.currentTerm === after.persistent.currentTerm);
       const covers = before.volatile.commitIndex < index && after.volatile.commitIndex >= index;
       return asLeader && covers && isEntry(entryAt(after.persistent.log, index));
     });
   }
-  const committed: Aim<Watched> = {
-    observer: watching(world, [], ['ledger']),
+  const committed: SearchTarget<SafetyGhost> = {
+    observer: safetyObserver(world, [], ['ledger']),
     goal: {
       reached({ ghost: { ghost } }) {
-        const entry = at(ghost.ledger, index - 1)?.entry;
+        const entry = itemAt(ghost.ledger, index - 1)?.entry;
         return isEntry(entry) && isCommitted({ ...world, ghost }, entry!);
       },
     },
@@ -80,14 +82,14 @@ export function entryCommitted(world: World, question: EntryQuestion): Aim {
   return committed;
 }
 
-export function entryApplied(world: World, question: EntryQuestion): Aim<null> {
+export function entryApplied(world: World, question: EntryQuery): SearchTarget<null> {
   const { index, server: asked } = question;
   const isEntry = matcherFor(world, question);
   const hasApplied = ({ id, status, server: { persistent, volatile } }: World['nodes'][number]): boolean =>
     (asked ?? id) === id &&
     status === 'up' &&
     volatile.lastApplied >= index &&
-    isEntry(heldAt(world, persistent.log, index));
+    isEntry(entryHeldAt(world, persistent.log, index));
   if (world.nodes.some(hasApplied)) return ALREADY_TRUE;
   return eventAt(
     question,
@@ -99,20 +101,20 @@ export function entryApplied(world: World, question: EntryQuestion): Aim<null> {
 }
 
 /** Looks for an event at the server that the question names, or at any server if it names none. */
-function eventAt({ server }: EntryQuestion, happens: (event: Event) => boolean): Aim<null> {
+function eventAt({ server }: EntryQuery, happens: (event: ModelEvent) => boolean): SearchTarget<null> {
   if (server === undefined) return { observer: NO_GHOST, goal: { happens } };
-  const goal = { happens: (event: Event) => event.after.server.id === server && happens(event) };
+  const goal = { happens: (event: ModelEvent) => event.after.server.id === server && happens(event) };
   return { observer: NO_GHOST, named: [server], goal };
 }
 
 /** Recognizes the entry. If no server holds it yet, a leader of its term may still create it. */
-function matcherFor(world: World, { index, term }: EntryQuestion): (entry: Entry | undefined) => boolean {
+function matcherFor(world: World, { index, term }: EntryQuery): (entry: Entry | undefined) => boolean {
   const existing = entriesAt(world, index).find((entry) => entry.term === term);
   return (entry) => entry !== undefined && (existing === undefined ? entry.term === term : sameEntry(entry, existing));
 }
 
 /** What a snapshot covers was committed before, and judged then. */
-export function holds(log: Log, entry: Entry): boolean {
+export function holdsEntry(log: Log, entry: Entry): boolean {
   const own = entryAt(log, entry.index);
   return own === undefined ? entry.index <= log.base.index : sameEntry(own, entry);
 }
@@ -123,7 +125,7 @@ function isLost(entry: Entry, servers: readonly Server[]): boolean {
     persistent: { log },
     volatile,
   } of servers) {
-    if (holds(log, entry)) isHeld = true;
+    if (holdsEntry(log, entry)) isHeld = true;
     else if (volatile.commitIndex >= entry.index && entryAt(log, entry.index) !== undefined) return true;
   }
   return !isHeld;

@@ -1,13 +1,20 @@
 /** Each answer must be about what was asked: the same entry, the same term, the same servers. */
 import { describe, expect, test } from 'vitest';
-import { brings, stands, writes } from '../../explorer/claims/claim.ts';
+import { replicate, campaign, clientWrite } from '../../explorer/claims/claim.ts';
 import { termAt } from '../../raft/index.ts';
-import { act, newestLeader, toArray, type World } from '../../sim/index.ts';
-import { type Bounds, boundsFor, openSearch, type Question, type Search, worldAfter } from '../index.ts';
-import { readQuestion } from '../parser/read-question.ts';
+import { executeCommand, newestLeader, toArray, type World } from '../../sim/index.ts';
+import {
+  type ModelCheckBounds,
+  defaultBoundsFor,
+  startModelCheck,
+  type ModelCheckQuery,
+  type ModelCheck,
+  worldAfter,
+} from '../index.ts';
+import { parseQuery } from '../parser/read-question.ts';
 import { runFrom } from '../starts.ts';
-import { answer, found, relived } from '../testing/asking.ts';
-import { questionText } from '../words.ts';
+import { checkQuery, findRun, replayFromStart } from '../testing/asking.ts';
+import { queryText } from '../words.ts';
 
 const withLogs = (...logs: string[]): World => worldAfter(runFrom({ servers: logs.length, logs }));
 const FIGURE_8 = withLogs('1 2', '1 2', '1 3');
@@ -16,23 +23,23 @@ const DOOMED = withLogs('2 3 4', '2 6', '2 6');
 const S3_BEHIND = withLogs('1 1', '1 1', '1');
 const EMPTY = withLogs('', '', '');
 const withCommittedEntry = (): World =>
-  worldAfter(runFrom({ servers: 3 }, [...stands(1, 2), ...writes(1), ...brings(1, 2)]));
+  worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
 
-function parse(text: string): Question {
-  const read = readQuestion(text);
+function parse(text: string): ModelCheckQuery {
+  const read = parseQuery(text);
   if (!read.ok) throw new Error(read.problem);
   return read.question;
 }
 
-function open(world: World, text: string): Search {
-  const opened = openSearch(world, parse(text), boundsFor(world, parse(text)));
+function open(world: World, text: string): ModelCheck {
+  const opened = startModelCheck(world, parse(text), defaultBoundsFor(world, parse(text)));
   if (!opened.ok) throw new Error(opened.problem);
   return opened.search;
 }
 
-const endOf = (world: World, text: string): World => relived(found(world, parse(text)));
-const can = (world: World, text: string, bounds: Partial<Bounds> = {}): boolean =>
-  answer(world, parse(text), { steps: 7, ...bounds }).ending?.kind === 'found';
+const endOf = (world: World, text: string): World => replayFromStart(findRun(world, parse(text)));
+const can = (world: World, text: string, bounds: Partial<ModelCheckBounds> = {}): boolean =>
+  checkQuery(world, parse(text), { steps: 7, ...bounds }).ending?.kind === 'found';
 const committedTerms = ({ ghost }: World): number[] => toArray(ghost!.ledger).map(({ entry }) => entry.term);
 
 describe('entries', () => {
@@ -65,7 +72,7 @@ describe('entries', () => {
   test('a committed entry is overwritten only with a rule off', () => {
     const world = withCommittedEntry();
     expect(can(world, 'a committed entry be overwritten', { term: 2 })).toBe(false);
-    act(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
+    executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(can(world, 'a committed entry be overwritten', { term: 2 })).toBe(true);
   });
 });
@@ -119,7 +126,7 @@ test.each([
   'a server reaches term 1',
   'S2 vote for S1',
 ])('needs no step when the start already answers “%s”', (text) =>
-  expect(found(withCommittedEntry(), parse(text)).steps).toEqual([]),
+  expect(findRun(withCommittedEntry(), parse(text)).steps).toEqual([]),
 );
 
 test.each([
@@ -132,7 +139,7 @@ test.each([
   ['S1 be leader', 'Can S1 still win an election?', 'Only a new election counts', withCommittedEntry()],
 ])('restates “%s” as “%s”', (text, restated, note, world) => {
   const { question, notes } = open(world, text);
-  expect([questionText(question), notes]).toEqual([restated, [expect.stringContaining(note)]]);
+  expect([queryText(question), notes]).toEqual([restated, [expect.stringContaining(note)]]);
 });
 
 test.each(['S3 win if S4 is down', 'S1 vote for S4', 'S4 vote for S1', 'S4 commit entry 2', 'S4 apply entry 9'])(

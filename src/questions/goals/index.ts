@@ -1,18 +1,18 @@
 /** Each kind of question, put to a prepared world. */
-import { knowing } from '../../explorer/known.ts';
+import { commitObserver } from '../../explorer/known.ts';
 import type { Claim } from '../../explorer/claims/claim.ts';
-import { claimNamed } from '../../explorer/claims/index.ts';
-import { beginningOf } from '../../explorer/search.ts';
+import { getClaim } from '../../explorer/claims/index.ts';
+import { clusterAfterScript } from '../../explorer/search.ts';
 import type { ReadWay, ServerId } from '../../raft/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
-import { counted, serverNames } from '../../sim/english.ts';
+import { pluralize, serverNames } from '../../sim/english.ts';
 import { type CheckId, CHECKS, type World } from '../../sim/index.ts';
-import { whyNotJudged } from '../judged.ts';
-import { newcomersWithin } from '../model.ts';
-import type { Bounds, Question, Sought } from '../types.ts';
-import { type Aim, demandServer, Unaskable } from './aim.ts';
-import { avoiding, isOrComesTrue } from './conditions.ts';
-import { votes, wins } from './elections.ts';
+import { whyUnsupported } from '../judged.ts';
+import { newServersWithin } from '../model.ts';
+import type { ModelCheckBounds, ModelCheckQuery, QueryGoal } from '../types.ts';
+import { type SearchTarget, requireServer, UnsupportedQueryError } from './aim.ts';
+import { avoidCondition, conditionTarget } from './conditions.ts';
+import { votesTarget, winsTarget } from './elections.ts';
 import {
   committedLost,
   committedOverwritten,
@@ -21,29 +21,36 @@ import {
   entryLost,
   entryOverwritten,
 } from './entries.ts';
-import { expected } from './expectations.ts';
-import { logsAre } from './logs.ts';
-import { staleRead } from './stale-read.ts';
-import { type Watched, watching } from './watching.ts';
+import { expectationTarget } from './expectations.ts';
+import { logsTarget } from './logs.ts';
+import { staleReadTarget } from './stale-read.ts';
+import { type SafetyGhost, safetyObserver } from './watching.ts';
 
 /** Takes a question from `resolveQuestion`. Throws `Unaskable`. */
-export function aimOf(world: World, question: Question, bounds: Bounds): Aim {
-  const reason = whyNotJudged(question);
-  if (reason !== null) throw new Unaskable(reason);
+export function targetForQuery(world: World, question: ModelCheckQuery, bounds: ModelCheckBounds): SearchTarget {
+  const reason = whyUnsupported(question);
+  if (reason !== null) throw new UnsupportedQueryError(reason);
   const aim = aimAt(world, question, bounds);
   const limited = question.down === undefined ? aim : keepingDown(aim, world, question.down, bounds);
-  return question.without === undefined ? limited : avoiding(limited, world, valid(world, question.without, bounds));
+  return question.without === undefined
+    ? limited
+    : avoidCondition(limited, world, valid(world, question.without, bounds));
 }
 
 /** The servers have already crashed. Taking no part in the search keeps them from restarting. */
-function keepingDown(aim: Aim, { nodes }: World, down: readonly ServerId[], bounds: Bounds): Aim {
-  const all = Array.from({ length: nodes.length + newcomersWithin(bounds) }, (_, i) => i + 1);
+function keepingDown(
+  aim: SearchTarget,
+  { nodes }: World,
+  down: readonly ServerId[],
+  bounds: ModelCheckBounds,
+): SearchTarget {
+  const all = Array.from({ length: nodes.length + newServersWithin(bounds) }, (_, i) => i + 1);
   const among = (aim.narrows?.among ?? all).filter((id) => !down.includes(id));
   return { ...aim, narrows: { ...aim.narrows, among } };
 }
 
-function aimAt(world: World, sought: Sought, bounds: Bounds): Aim {
-  if ('server' in sought) demandServer(world, sought.server, newcomersWithin(bounds));
+function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
+  if ('server' in sought) requireServer(world, sought.server, newServersWithin(bounds));
   switch (sought.kind) {
     case 'entryLost':
       return entryLost(world, sought);
@@ -58,37 +65,38 @@ function aimAt(world: World, sought: Sought, bounds: Bounds): Aim {
     case 'committedOverwritten':
       return committedOverwritten(world);
     case 'wins':
-      return wins(world, sought);
+      return winsTarget(world, sought);
     case 'votes':
-      demandServer(world, sought.candidate, newcomersWithin(bounds));
-      return votes(sought);
+      requireServer(world, sought.candidate, newServersWithin(bounds));
+      return votesTarget(sought);
     case 'breaks':
       return breaks(world, sought.property);
     case 'staleRead':
-      if (bounds.reads === 0) throw new Unaskable('It takes a read to see an old value, and the bounds allow none.');
-      return staleRead(world, sought.way as ReadWay);
+      if (bounds.reads === 0)
+        throw new UnsupportedQueryError('It takes a read to see an old value, and the bounds allow none.');
+      return staleReadTarget(world, sought.way as ReadWay);
     case 'condition': {
       const condition = valid(world, sought.condition, bounds);
       return condition.name === 'violation'
         ? breaks(world, condition.args['property'] as CheckId)
-        : isOrComesTrue(world, condition);
+        : conditionTarget(world, condition);
     }
     case 'expect':
-      return expected(world, sought.expect, sought.not === true, bounds);
+      return expectationTarget(world, sought.expect, sought.not === true, bounds);
     case 'logs':
-      return logsAre(world, sought.logs, bounds);
+      return logsTarget(world, sought.logs, bounds);
     case 'claim':
-      return claimed(world, claimNamed(sought.claim));
+      return claimed(world, getClaim(sought.claim));
   }
 }
 
-function claimed({ options: { voters } }: World, claim: Claim): Aim {
+function claimed({ options: { voters } }: World, claim: Claim): SearchTarget {
   const { entries = Infinity, among = voters } = claim.bounds;
   const assumes = [];
   if (entries > 0 && entries < Infinity)
-    assumes.push(`No write makes a log longer than ${counted(entries, 'entry', 'entries')}.`);
+    assumes.push(`No write makes a log longer than ${pluralize(entries, 'entry', 'entries')}.`);
   if (among !== voters) assumes.push(`Only ${serverNames(among)} take part.`);
-  const observer = knowing(beginningOf(claim).ghost);
+  const observer = commitObserver(clusterAfterScript(claim).ghost);
   return {
     observer,
     goal: claim,
@@ -99,17 +107,17 @@ function claimed({ options: { voters } }: World, claim: Claim): Aim {
   };
 }
 
-function breaks(world: World, property: CheckId | 'any'): Aim<Watched> {
+function breaks(world: World, property: CheckId | 'any'): SearchTarget<SafetyGhost> {
   // The commit rule fails no later than State Machine Safety does, and it needs no record of the applied entries.
   const properties =
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
-  return { observer: watching(world, properties), goal: { reached: ({ ghost }) => ghost.broken.length > 0 } };
+  return { observer: safetyObserver(world, properties), goal: { reached: ({ ghost }) => ghost.broken.length > 0 } };
 }
 
-function valid(world: World, given: NamedCondition, bounds: Bounds): NamedCondition {
+function valid(world: World, given: NamedCondition, bounds: ModelCheckBounds): NamedCondition {
   const parsed = parseCondition(given);
-  if (!parsed.ok) throw new Unaskable(parsed.problem);
+  if (!parsed.ok) throw new UnsupportedQueryError(parsed.problem);
   const { server } = parsed.condition.args;
-  if (server) demandServer(world, Number(server), newcomersWithin(bounds));
+  if (server) requireServer(world, Number(server), newServersWithin(bounds));
   return parsed.condition;
 }

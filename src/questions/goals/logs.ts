@@ -1,29 +1,29 @@
 /** Whether the servers can come to hold given logs. */
 import { NO_GHOST } from '../../explorer/known.ts';
-import type { Cluster, Taken } from '../../explorer/types.ts';
+import type { ModelCluster, ModelStep } from '../../explorer/types.ts';
 import { type Log, termAt } from '../../raft/index.ts';
-import { counted } from '../../sim/english.ts';
+import { pluralize } from '../../sim/english.ts';
 import type { World } from '../../sim/index.ts';
-import { entriesIn, type Terms } from '../logs/plan.ts';
-import type { Bounds } from '../types.ts';
-import { type Aim, Unaskable } from './aim.ts';
+import { countDistinctEntries, type PlannedLog } from '../logs/plan.ts';
+import type { ModelCheckBounds } from '../types.ts';
+import { type SearchTarget, UnsupportedQueryError } from './aim.ts';
 
-export function logsAre(
+export function logsTarget(
   { nodes, options, astray }: World,
-  logs: readonly Terms[],
-  { snapshots, writes, changes }: Bounds,
-): Aim {
+  logs: readonly PlannedLog[],
+  { snapshots, writes, changes }: ModelCheckBounds,
+): SearchTarget {
   if (logs.length !== nodes.length) {
-    throw new Unaskable(
-      `The question has ${counted(logs.length, 'log', 'logs')}, and the run ${counted(nodes.length, 'server', 'servers')}.`,
+    throw new UnsupportedQueryError(
+      `The question has ${pluralize(logs.length, 'log', 'logs')}, and the run ${pluralize(nodes.length, 'server', 'servers')}.`,
     );
   }
   if (snapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
-    throw new Unaskable(
+    throw new UnsupportedQueryError(
       'A snapshot does not show the terms of its entries. Ask for whole logs in a run without snapshots.',
     );
   }
-  const reached = ({ servers }: Cluster) =>
+  const reached = ({ servers }: ModelCluster) =>
     logs.every(
       (terms, i) => servers[i]!.persistent.log.length === terms.length && begins(servers[i]!.persistent.log, terms),
     );
@@ -32,13 +32,13 @@ export function logsAre(
   // Where each entry takes a write and none is to spare, a run that writes any other entry cannot get there.
   const isByWrites =
     !options.noop && !astray && changes === 0 && nodes.every(({ durable }) => durable.log.length === 0);
-  const wastes = ({ choice, after }: Taken) =>
+  const wastes = ({ choice, after }: ModelStep) =>
     choice.do === 'write' && !logs.some((terms) => begins(after.servers[choice.server - 1]!.persistent.log, terms));
-  return isByWrites && writes <= entriesIn(logs) ? { ...aim, avoids: wastes } : aim;
+  return isByWrites && writes <= countDistinctEntries(logs) ? { ...aim, avoids: wastes } : aim;
 }
 
 /** Whether `terms` begin with the whole log. */
-function begins(log: Log, terms: Terms): boolean {
+function begins(log: Log, terms: PlannedLog): boolean {
   for (let index = 1; index <= log.length; index++) if (termAt(log, index) !== terms[index - 1]) return false;
   return true;
 }

@@ -1,13 +1,13 @@
 /** Whether a read can miss a write that was answered before the read began (§8). */
-import { WRITE } from '../../explorer/acts.ts';
-import { feed } from '../../explorer/feed.ts';
-import { say } from '../../explorer/shape.ts';
-import type { Event } from '../../explorer/types.ts';
+import { PLACEHOLDER_WRITE } from '../../explorer/acts.ts';
+import { stepServer } from '../../explorer/feed.ts';
+import { addValue } from '../../explorer/shape.ts';
+import type { ModelEvent } from '../../explorer/types.ts';
 import { type Entry, entryAt, type ReadWay, termAt } from '../../raft/index.ts';
-import { MOST_CLIENTS } from '../../sim/dials.ts';
+import { MAX_CLIENTS } from '../../sim/dials.ts';
 import { toArray, type World } from '../../sim/index.ts';
-import { at } from '../../sim/tail.ts';
-import { type Aim, Unaskable } from './aim.ts';
+import { itemAt } from '../../sim/tail.ts';
+import { type SearchTarget, UnsupportedQueryError } from './aim.ts';
 
 type Write = Pick<Entry, 'index' | 'term'>;
 
@@ -17,13 +17,13 @@ interface Reading {
   readonly read: 'toCome' | 'begun' | 'stale';
 }
 
-export function staleRead(world: World, way: ReadWay): Aim<Reading> {
-  if (world.options.monotonicReads === true && world.clients.all.length === MOST_CLIENTS) {
-    throw new Unaskable(`The search reads as a new client, and this run has all ${MOST_CLIENTS} already.`);
+export function staleReadTarget(world: World, way: ReadWay): SearchTarget<Reading> {
+  if (world.options.monotonicReads === true && world.clients.all.length === MAX_CLIENTS) {
+    throw new UnsupportedQueryError(`The search reads as a new client, and this run has all ${MAX_CLIENTS} already.`);
   }
-  const toldIn = ({ before, input }: Event) => feed(before.server, input, world.options).told;
+  const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, world.options).told;
 
-  function after({ write, read }: Reading, event: Event): Reading {
+  function after({ write, read }: Reading, event: ModelEvent): Reading {
     const { log } = event.after.server.persistent;
     if (event.input.type === 'read') read = 'begun';
     for (const { answer } of toldIn(event)) {
@@ -45,7 +45,7 @@ export function staleRead(world: World, way: ReadWay): Aim<Reading> {
       first: { write: lastAnswered(world), read: 'toCome' },
       gistOf: (event) => (event.input.type === 'read' || toldIn(event).length > 0 ? event.id : null),
       after,
-      describe: (shape, { write, read }) => say(shape, write.index, write.term, read),
+      describe: (shape, { write, read }) => addValue(shape, write.index, write.term, read),
     },
     goal: { reached: ({ ghost }) => ghost.read === 'stale' },
   };
@@ -53,13 +53,13 @@ export function staleRead(world: World, way: ReadWay): Aim<Reading> {
 
 const setsKey = (entry: Entry | undefined): entry is Entry =>
   entry?.payload.kind === 'command' &&
-  entry.payload.command['op'] === WRITE.op &&
-  entry.payload.command['key'] === WRITE.key;
+  entry.payload.command['op'] === PLACEHOLDER_WRITE.op &&
+  entry.payload.command['key'] === PLACEHOLDER_WRITE.key;
 
 function lastAnswered({ clients, ghost }: World): Write {
   const done = toArray(clients.closed).filter(
     ({ outcome, way, remark }) => outcome === 'done' && way === null && remark === '',
   );
-  const entries = done.map(({ index }) => at(ghost!.ledger, index - 1)?.entry).filter(setsKey);
+  const entries = done.map(({ index }) => itemAt(ghost!.ledger, index - 1)?.entry).filter(setsKey);
   return entries.reduce<Write>((last, entry) => (entry.index > last.index ? entry : last), { index: 0, term: 0 });
 }

@@ -1,24 +1,32 @@
 /** The simulator's ghost and its checks, as the observer of a search. */
-import { describeMembers, entryShape, logShape } from '../../explorer/describe.ts';
-import { leads } from '../../explorer/facts.ts';
-import { include, keyOf, name, say, sayOfEach, type Shape, shaped } from '../../explorer/shape.ts';
-import type { Event, Observer } from '../../explorer/types.ts';
+import { addConfigurationShape, entryShape, logShape } from '../../explorer/describe.ts';
+import { isLeading } from '../../explorer/facts.ts';
+import {
+  addShapes,
+  shapeKey,
+  addServers,
+  addValue,
+  addPerServer,
+  type HashShape,
+  memoizeShape,
+} from '../../explorer/shape.ts';
+import type { ModelEvent, GhostObserver } from '../../explorer/types.ts';
 import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
 import { allTerms, type Ghost, type LeaderGhost } from '../../sim/checks/ghost.ts';
 import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
-import type { Tail } from '../../sim/tail.ts';
-import { retake, standInFor } from './stand-in.ts';
+import type { AppendOnlyList } from '../../sim/tail.ts';
+import { replayEvent, createProxyWorld } from './stand-in.ts';
 
-export interface Watched {
+export interface SafetyGhost {
   readonly ghost: Ghost;
   /** Of the properties that were asked about. */
   readonly broken: readonly CheckId[];
 }
 
 /** Who has led; what is committed, with all that decides it; which entries were ever made; which were applied first. */
-export type Memory = 'leaders' | 'ledger' | 'entries' | 'applied';
+export type GhostField = 'leaders' | 'ledger' | 'entries' | 'applied';
 
-const NEEDS: Readonly<Record<CheckId, readonly Memory[]>> = {
+const NEEDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
   electionSafety: ['leaders'],
   leaderAppendOnly: [],
   logMatching: ['entries'],
@@ -29,12 +37,12 @@ const NEEDS: Readonly<Record<CheckId, readonly Memory[]>> = {
 };
 
 /** Only what the properties need, and `more`, tells two ghosts apart. The rest of a ghost is not to be trusted. */
-export function watching(
+export function safetyObserver(
   prepared: World,
   properties: readonly CheckId[],
-  more: readonly Memory[] = [],
-): Observer<Watched> {
-  const world = standInFor(prepared);
+  more: readonly GhostField[] = [],
+): GhostObserver<SafetyGhost> {
+  const world = createProxyWorld(prepared);
   const keeps = new Set([...more, ...properties.flatMap((property) => NEEDS[property])]);
   const brokenNow = (before: readonly CheckId[]) =>
     properties.filter(
@@ -49,19 +57,19 @@ export function watching(
     first: { ghost: world.ghost!, broken: brokenNow([]) },
     gistOf: (event) => (keeps.size + properties.length === 0 ? null : gistOf(event, prepared)),
     after({ ghost, broken }, event) {
-      retake(world, ghost, event, keeps.has('applied'));
+      replayEvent(world, ghost, event, keeps.has('applied'));
       return { ghost: world.ghost!, broken: brokenNow(broken) };
     },
     describe(shape, { ghost, broken }) {
-      say(shape, ...broken);
-      if (keeps.has('ledger')) include(shape, rowsShape(ghost.ledger));
-      if (keeps.has('applied')) include(shape, rowsShape(ghost.applied));
+      addValue(shape, ...broken);
+      if (keeps.has('ledger')) addShapes(shape, rowsShape(ghost.ledger));
+      if (keeps.has('applied')) addShapes(shape, rowsShape(ghost.applied));
       const open = [...allTerms(ghost)].filter(({ term }) => term >= firstTerm).sort((a, b) => a.term - b.term);
       for (const { term, leaders, stretches } of open) {
-        if (keeps.has('entries')) for (const { created } of stretches) include(shape, rowsShape(created));
+        if (keeps.has('entries')) for (const { created } of stretches) addShapes(shape, rowsShape(created));
         for (const leader of keeps.has('leaders') || keeps.has('ledger') ? leaders : []) {
-          say(shape, term);
-          name(shape, leader.server);
+          addValue(shape, term);
+          addServers(shape, leader.server);
           if (keeps.has('ledger')) describeUncommitted(shape, leader, ghost.ledger.length);
         }
       }
@@ -74,7 +82,7 @@ const comparesStates = ({ facts }: Violation): boolean => facts['snapshot'] !== 
 
 /** All of an event that the checks look at. An acknowledgement counts even where it changes nothing at its sender. */
 function gistOf(
-  { id, input, before: { server: before }, after: { server: after }, answer }: Event,
+  { id, input, before: { server: before }, after: { server: after }, answer }: ModelEvent,
   start: World,
 ): string | number | null {
   const { to, message } = answer?.flight ?? {};
@@ -82,42 +90,44 @@ function gistOf(
   const acknowledges = matchIndex > start.ghost!.ledger.length;
   const isPublic =
     before.persistent.log !== after.persistent.log ||
-    leads(before) !== leads(after) ||
+    isLeading(before) !== isLeading(after) ||
     before.volatile.commitIndex < after.volatile.commitIndex ||
     before.volatile.lastApplied < after.volatile.lastApplied ||
     (start.astray && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!acknowledges && !isPublic) return null;
   // While the members change, the checks look at a leader in the middle of an event, too.
-  if (after.persistent.log.change && (leads(before) || leads(after))) return id;
+  if (after.persistent.log.change && (isLeading(before) || isLeading(after))) return id;
   return [after.id, input.type, acknowledges && [to, matchIndex], publicOf(before), publicOf(after)].join();
 }
 
 function publicOf(server: Server): string {
   const { persistent, volatile } = server;
   return [
-    leads(server),
+    isLeading(server),
     persistent.currentTerm,
     volatile.commitIndex,
     volatile.lastApplied,
-    keyOf(logShape(persistent.log)),
+    shapeKey(logShape(persistent.log)),
   ].join();
 }
 
-const rowsShape = shaped<Tail<{ entry: Entry; committedIn?: number; claimed?: boolean }>>((shape, rows) => {
-  for (const { entry, committedIn = 0, claimed = false } of toArray(rows)) {
-    say(shape, committedIn, claimed);
-    include(shape, entryShape(entry));
-  }
-});
+const rowsShape = memoizeShape<AppendOnlyList<{ entry: Entry; committedIn?: number; claimed?: boolean }>>(
+  (shape, rows) => {
+    for (const { entry, committedIn = 0, claimed = false } of toArray(rows)) {
+      addValue(shape, committedIn, claimed);
+      addShapes(shape, entryShape(entry));
+    }
+  },
+);
 
 /** The ledger is never overwritten, so only what lies behind it can still matter. */
-function describeUncommitted(shape: Shape, { log, acked, configuration }: LeaderGhost, committed: Index): void {
-  describeMembers(shape, configuration);
-  sayOfEach(
+function describeUncommitted(shape: HashShape, { log, acked, configuration }: LeaderGhost, committed: Index): void {
+  addConfigurationShape(shape, configuration);
+  addPerServer(
     shape,
     acked.map((index) => (index > committed ? index : 0)),
   );
   for (let index = Math.max(committed, log.base.index) + 1; index <= lastIndex(log); index++) {
-    include(shape, entryShape(entryAt(log, index)!));
+    addShapes(shape, entryShape(entryAt(log, index)!));
   }
 }

@@ -5,37 +5,42 @@
 import { majorityOf, type ServerId, type Term } from '../../raft/index.ts';
 import { isUpToDate } from '../../sim/logs/possible.ts';
 
-export type Terms = readonly Term[];
+export type PlannedLog = readonly Term[];
 
 export interface PlannedTerm {
   readonly term: Term;
   readonly leader: ServerId;
   readonly voters: readonly ServerId[];
   /** At the end of the term, S1 first. */
-  readonly logs: readonly Terms[];
+  readonly logs: readonly PlannedLog[];
 }
 
 const MOST_TRIES = 50_000;
 
 /** How many different entries the logs hold. */
-export const entriesIn = (logs: readonly Terms[]): number =>
+export const countDistinctEntries = (logs: readonly PlannedLog[]): number =>
   new Set(logs.flatMap((log) => log.map((term, i) => `${i} ${term}`))).size;
 
 /** How long two logs are the same. */
-function sharedBy(a: Terms, b: Terms): number {
+function sharedBy(a: PlannedLog, b: PlannedLog): number {
   const differs = a.findIndex((term, i) => b[i] !== term);
   return differs < 0 ? a.length : differs;
 }
 
-export const isSame = (a: Terms, b: Terms): boolean => a.length === b.length && sharedBy(a, b) === a.length;
+export const isSameLog = (a: PlannedLog, b: PlannedLog): boolean =>
+  a.length === b.length && sharedBy(a, b) === a.length;
 
 /** From empty logs. `oneByOne`: a message carries one entry, so a leader can pass on a part of what it was elected with. */
-export function planFor(wanted: readonly Terms[], lastTerm: Term, oneByOne: boolean): readonly PlannedTerm[] | null {
+export function planLogs(
+  wanted: readonly PlannedLog[],
+  lastTerm: Term,
+  oneByOne: boolean,
+): readonly PlannedTerm[] | null {
   const tried = new Set<string>();
   let tries = 0;
 
-  function from(term: Term, logs: readonly Terms[]): readonly PlannedTerm[] | null {
-    if (logs.every((log, i) => isSame(log, wanted[i]!))) return [];
+  function from(term: Term, logs: readonly PlannedLog[]): readonly PlannedTerm[] | null {
+    if (logs.every((log, i) => isSameLog(log, wanted[i]!))) return [];
     const key = `${term} ${logs.join(' ')}`;
     if (term > lastTerm || tried.has(key) || !wanted.every((log) => survives(upTo(log, term - 1), logs))) return null;
     tried.add(key);
@@ -55,14 +60,14 @@ export function planFor(wanted: readonly Terms[], lastTerm: Term, oneByOne: bool
   }
 
   /** `made`: the log of the term's leader at its end. The likeliest first: each gets what it is to keep. */
-  function* waysThrough(term: Term, logs: readonly Terms[], made: Terms | undefined): Generator<PlannedTerm> {
+  function* waysThrough(term: Term, logs: readonly PlannedLog[], made: PlannedLog | undefined): Generator<PlannedTerm> {
     const keeps = (i: number) => sharedBy(made ?? [], wanted[i]!);
     for (const i of [...logs.keys()].sort((a, b) => keeps(b) - keeps(a))) {
       const base = logs[i]!;
       const full = made ?? base;
       const willing = logs.flatMap((log, other) => (other !== i && isUpToDate(base, log) ? [other + 1] : []));
       const needed = majorityOf(logs) - 1;
-      if (willing.length < needed || !isSame(base, upTo(full, term - 1))) continue;
+      if (willing.length < needed || !isSameLog(base, upTo(full, term - 1))) continue;
       const lengths = wanted.map((log) => Math.max(sharedBy(full, log), oneByOne ? 0 : base.length));
       const options = logs.map((log, other) => {
         const held = sharedBy(log, full);
@@ -86,13 +91,13 @@ export function planFor(wanted: readonly Terms[], lastTerm: Term, oneByOne: bool
 /** Each term takes a timeout or more, and nobody watches a run of thousands of steps. */
 const MOST_TERMS = 100;
 
-const upTo = (log: Terms, term: Term): Terms => log.filter((own) => own <= term);
+const upTo = (log: PlannedLog, term: Term): PlannedLog => log.filter((own) => own <= term);
 
 /** Entries of past terms cannot be made again. */
-const survives = (needed: Terms, logs: readonly Terms[]): boolean =>
+const survives = (needed: PlannedLog, logs: readonly PlannedLog[]): boolean =>
   logs.some((log) => sharedBy(needed, log) === needed.length);
 
-function* combinations([first, ...others]: readonly (readonly Terms[])[]): Generator<readonly Terms[]> {
+function* combinations([first, ...others]: readonly (readonly PlannedLog[])[]): Generator<readonly PlannedLog[]> {
   if (first === undefined) yield [];
   else for (const one of first) for (const rest of combinations(others)) yield [one, ...rest];
 }

@@ -1,6 +1,6 @@
 /** Splits normalized text into the main question and its clauses: "while S1 is down" and "before S2 crashes". */
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
-import type { Question, Sought } from '../types.ts';
+import type { ModelCheckQuery, QueryGoal } from '../types.ts';
 import { matchCondition } from './condition-phrases.ts';
 import { matchGrammar } from './grammar.ts';
 
@@ -9,10 +9,10 @@ const DOWN = `(?:(?:even )?(?:if|when|while|with|though)|although) (${SERVERS}) 
 const DOWN_CLAUSE = new RegExp(`^${DOWN} | ${DOWN}(?=$| before | without )`);
 
 /** `matchMain` reads what is left without the clauses. Returns null unless every word is accounted for. */
-export function matchQuestion(
+export function matchQuery(
   normalized: string,
-  matchMain: (main: string) => Sought | null = matchSought,
-): Question | null {
+  matchMain: (main: string) => QueryGoal | null = matchSought,
+): ModelCheckQuery | null {
   const [clause, leading, trailing] = DOWN_CLAUSE.exec(normalized) ?? [];
   const rest = clause === undefined ? normalized : normalized.replace(clause, '');
   const servers = (leading ?? trailing)?.match(/\d+/g)?.map(Number);
@@ -26,7 +26,7 @@ export function matchQuestion(
   return sought && without && { ...sought, without, ...down };
 }
 
-function matchSought(normalized: string): Sought | null {
+function matchSought(normalized: string): QueryGoal | null {
   const sought = matchGrammar(normalized);
   if (sought !== null) return sought;
   const condition = matchCondition(normalized);
@@ -34,7 +34,7 @@ function matchSought(normalized: string): Sought | null {
 }
 
 /** Only conditions can be excluded. Returns null if no condition means exactly the same as the question. */
-function conditionOf(sought: Sought | null): NamedCondition | null {
+function conditionOf(sought: QueryGoal | null): NamedCondition | null {
   switch (sought?.kind) {
     case 'condition':
       return sought.condition;

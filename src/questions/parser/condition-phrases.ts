@@ -1,24 +1,24 @@
 /** Recognizes a condition by its sentence in "Run until", or by its name or label followed by its arguments. */
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
-import { conditionNamed, CONDITIONS } from '../../sim/conditions/index.ts';
+import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import type { CommandArgs } from '../../sim/index.ts';
 import { normalize } from './normalize.ts';
 
-export interface Arguments {
+export interface PhraseArguments {
   /** 0 for any server. */
   readonly server: number;
   readonly number: number;
 }
 
 /** The first server and the first number in normalized text, with defaults where it has none. */
-export const argumentsIn = (normalized: string): Arguments => ({
+export const argumentsIn = (normalized: string): PhraseArguments => ({
   server: Number(/\bs(\d+)\b/.exec(normalized)?.[1] ?? 0),
   number: Number(/\b\d+\b/.exec(normalized)?.[0] ?? 2),
 });
 
 /** Every condition, once for each choice that it offers. */
-export function conditionsWith({ server, number }: Arguments): readonly NamedCondition[] {
+export function conditionsWith({ server, number }: PhraseArguments): readonly NamedCondition[] {
   return (CONDITIONS as readonly ConditionDefinition[]).flatMap(({ id, params }) => {
     let all: readonly CommandArgs[] = [{}];
     for (const param of params) {
@@ -57,7 +57,7 @@ export function matchCondition(normalized: string): NamedCondition | null {
 }
 
 function phrasesFor({ name, args }: NamedCondition): readonly string[] {
-  const { words } = conditionNamed(name)!;
+  const { words } = findCondition(name)!;
   const values = Object.entries(args)
     .map(([param, value]) => (param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : value))
     .join(' ');

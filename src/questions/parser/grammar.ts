@@ -1,14 +1,14 @@
 /** The sentences that the model checker understands, as patterns over normalized text. A pattern must match every word. */
-import { WAYS } from '../../sim/clients/ways.ts';
+import { READ_MODES } from '../../sim/clients/ways.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import { CHECKS, type CommandArgs } from '../../sim/index.ts';
-import type { EntryQuestion, Sought } from '../types.ts';
+import type { EntryQuery, QueryGoal } from '../types.ts';
 import { normalize } from './normalize.ts';
 
 type Field = 'server' | 'candidate' | 'index' | 'term' | 'lacking' | 'lackingTerm';
 /** The numbers in a sentence. A rule reads only the fields that its patterns capture. */
 type Numbers = Readonly<Record<Field, number>>;
-type Rule = readonly [build: (numbers: Numbers) => Sought, ...patterns: string[]];
+type Rule = readonly [build: (numbers: Numbers) => QueryGoal, ...patterns: string[]];
 
 const number = (field: Field): string => `(?<${field}>[1-9]\\d{0,6})`;
 const entry = (noun: string, index: Field, term: Field): string =>
@@ -54,15 +54,15 @@ const nameOf = (...spellings: string[]): string =>
     .join('|')})`;
 
 const aboutEntry =
-  (kind: EntryQuestion['kind']) =>
-  (numbers: Numbers): Sought => ({ kind, ...numbers });
-const condition = (name: ConditionName, args: CommandArgs = {}): Sought => ({
+  (kind: EntryQuery['kind']) =>
+  (numbers: Numbers): QueryGoal => ({ kind, ...numbers });
+const condition = (name: ConditionName, args: CommandArgs = {}): QueryGoal => ({
   kind: 'condition',
   condition: { name, args },
 });
 const atServer =
   (name: ConditionName) =>
-  (numbers: Partial<Numbers>): Sought =>
+  (numbers: Partial<Numbers>): QueryGoal =>
     condition(name, { server: 0, ...numbers });
 
 const RULES: readonly Rule[] = [
@@ -133,7 +133,7 @@ const RULES: readonly Rule[] = [
     ...broken(`${nameOf(label, id)}(?: property)?`),
   ]),
   [() => ({ kind: 'staleRead' }), exists(STALE_READ)],
-  ...WAYS.map(({ id, how }): Rule => [
+  ...READ_MODES.map(({ id, how }): Rule => [
     () => ({ kind: 'staleRead', way: id }),
     `${exists(STALE_READ)} (?:${nameOf(how)}|(?:by|with|using) ${nameOf(id)})`,
   ]),
@@ -148,7 +148,7 @@ export const VOCABULARY: readonly string[] = [
   ...new Set(COMPILED.flatMap(({ pattern }) => pattern.source.replace(/<\w+>/g, '').match(/[a-z]{2,}/g) ?? [])),
 ];
 
-export function matchGrammar(normalized: string): Sought | null {
+export function matchGrammar(normalized: string): QueryGoal | null {
   for (const { build, pattern } of COMPILED) {
     const match = pattern.exec(normalized);
     if (match === null) continue;

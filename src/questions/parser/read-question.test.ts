@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { conditionNamed } from '../../sim/conditions/index.ts';
-import { questionText } from '../words.ts';
+import { findCondition } from '../../sim/conditions/index.ts';
+import { queryText } from '../words.ts';
 import { conditionsWith } from './condition-phrases.ts';
-import { readQuestion } from './read-question.ts';
+import { parseQuery } from './read-question.ts';
 
 function restated(text: string): string | null {
-  const read = readQuestion(text);
-  return read.ok ? questionText(read.question) : null;
+  const read = parseQuery(text);
+  return read.ok ? queryText(read.question) : null;
 }
 
 function rejection(text: string): { readonly problem: string; readonly suggestions?: readonly string[] } {
-  const read = readQuestion(text);
-  if (read.ok) throw new Error(`Accepted as: ${questionText(read.question)}`);
+  const read = parseQuery(text);
+  if (read.ok) throw new Error(`Accepted as: ${queryText(read.question)}`);
   return read;
 }
 
@@ -81,7 +81,7 @@ describe.each(Object.entries(WORDINGS))('%s', (question, wordings) => {
 
 test.each([0, 2])('accepts the sentence of every condition (server %i)', (server) => {
   const sentences = conditionsWith({ server, number: 3 }).map(({ name, args }) =>
-    conditionNamed(name)!.words.sentence(args),
+    findCondition(name)!.words.sentence(args),
   );
   expect(sentences.length).toBeGreaterThan(0);
   expect(sentences.filter((sentence) => restated(sentence) === null)).toEqual([]);

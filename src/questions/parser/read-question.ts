@@ -1,13 +1,13 @@
 /** Reads a question as people type it. Text with any word that is not understood is rejected, with suggestions. */
-import { readText } from '../../scenarios/format/text.ts';
-import { listed } from '../../sim/english.ts';
-import type { Question, Sought } from '../types.ts';
-import { matchQuestion } from './clauses.ts';
+import { parseJson } from '../../scenarios/format/text.ts';
+import { formatList } from '../../sim/english.ts';
+import type { ModelCheckQuery, QueryGoal } from '../types.ts';
+import { matchQuery } from './clauses.ts';
 import { normalize } from './normalize.ts';
 import { suggestionsFor } from './suggestions.ts';
 
 type Read =
-  | { readonly ok: true; readonly question: Question }
+  | { readonly ok: true; readonly question: ModelCheckQuery }
   | { readonly ok: false; readonly problem: string; readonly suggestions?: readonly string[] };
 
 const MAX_LENGTH = 10_000;
@@ -36,11 +36,11 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:and|or|both|then)\b/, 'Ask one question at a time.'],
 ];
 
-export function readQuestion(typed: string): Read {
+export function parseQuery(typed: string): Read {
   if (typed.length > MAX_LENGTH) return { ok: false, problem: `A question has ${MAX_LENGTH} characters at most.` };
   if (typed.includes('{')) return readExpectation(typed);
   const normalized = normalize(typed);
-  const question = matchQuestion(normalized);
+  const question = matchQuery(normalized);
   if (question !== null) return { ok: true, question };
   const hint = HINTS.find(([pattern]) => pattern.test(normalized))?.[1];
   const problem = hint === undefined ? rejection(typed) : `${rejection(typed)} ${hint}`;
@@ -57,18 +57,18 @@ function rejection(typed: string): string {
 function readExpectation(typed: string): Read {
   const start = typed.indexOf('{');
   const end = typed.lastIndexOf('}') + 1 || typed.length;
-  const json = readText(typed.slice(start, end));
+  const json = parseJson(typed.slice(start, end));
   if (!json.ok) {
     const example = 'Write it as in a scenario file: {"leader": "S3"}.';
     return { ok: false, problem: `The expectation is not valid. ${json.problems[0]!.problem} ${example}` };
   }
   const expect = { ...(json.value as Record<string, unknown>) };
-  function matchMain(main: string): Sought | null {
+  function matchMain(main: string): QueryGoal | null {
     if (/^\{ \}(?: come true| holds?)?$/.test(main)) return { kind: 'expect', expect, not: false };
     return /^(?:not \{ \}|\{ \} fails?)$/.test(main) ? { kind: 'expect', expect, not: true } : null;
   }
-  const question = matchQuestion(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
+  const question = matchQuery(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
   if (question !== null) return { ok: true, question };
   const forms = ['{...}', 'not {...}', '{...} before S1 crashes'].map((form) => `“${form}”`);
-  return { ok: false, problem: `${rejection(typed)} Ask about one expectation, as in ${listed(forms, 'or')}.` };
+  return { ok: false, problem: `${rejection(typed)} Ask about one expectation, as in ${formatList(forms, 'or')}.` };
 }

@@ -1,10 +1,10 @@
 /** Finds the supported questions that are closest to text that was not understood. */
 import { CHECKS } from '../../sim/index.ts';
-import { changes } from '../../sim/spelling.ts';
-import { whyNotJudged } from '../judged.ts';
-import type { Question } from '../types.ts';
-import { questionText } from '../words.ts';
-import { matchQuestion } from './clauses.ts';
+import { editDistance } from '../../sim/spelling.ts';
+import { whyUnsupported } from '../judged.ts';
+import type { ModelCheckQuery } from '../types.ts';
+import { queryText } from '../words.ts';
+import { matchQuery } from './clauses.ts';
 import { argumentsIn, conditionsWith } from './condition-phrases.ts';
 import { VOCABULARY } from './grammar.ts';
 import { normalize } from './normalize.ts';
@@ -40,14 +40,14 @@ export function suggestionsFor(normalized: string): readonly string[] {
   const reworded = NEAR_MISSES.reduce((text, [pattern, to]) => text.replace(pattern, to), words.join(' '));
   const close = closeQuestions(reworded.split(' '));
   const questions = close.length > 0 ? close : examplesLike(words);
-  return [...new Set(questions.map(questionText))].slice(0, MAX_SUGGESTIONS);
+  return [...new Set(questions.map(queryText))].slice(0, MAX_SUGGESTIONS);
 }
 
-const isSupported = (question: Question | null): question is Question =>
-  question !== null && whyNotJudged(question) === null;
+const isSupported = (question: ModelCheckQuery | null): question is ModelCheckQuery =>
+  question !== null && whyUnsupported(question) === null;
 
 /** The questions that remain when the spelling is corrected and as few adjacent words as possible are left out. */
-function closeQuestions(words: readonly string[]): readonly Question[] {
+function closeQuestions(words: readonly string[]): readonly ModelCheckQuery[] {
   const corrected = normalize(words.map(correctSpelling).join(' ')).split(' ');
   const versions = corrected.join(' ') === words.join(' ') ? [words] : [words, corrected];
   for (let omitted = 0; omitted < words.length - 1; omitted++) {
@@ -57,7 +57,7 @@ function closeQuestions(words: readonly string[]): readonly Question[] {
           version.toSpliced(i, omitted),
         ),
       )
-      .map((rest) => matchQuestion(rest.join(' ')))
+      .map((rest) => matchQuery(rest.join(' ')))
       .filter(isSupported);
     if (questions.length > 0) return questions;
   }
@@ -66,15 +66,16 @@ function closeQuestions(words: readonly string[]): readonly Question[] {
 
 function correctSpelling(word: string): string {
   if (!/^[a-z]{3,20}$/.test(word) || VOCABULARY.includes(word)) return word;
-  const within = (distance: number): string | undefined => VOCABULARY.find((known) => changes(word, known) <= distance);
+  const within = (distance: number): string | undefined =>
+    VOCABULARY.find((known) => editDistance(word, known) <= distance);
   return within(1) ?? (word.length > 6 ? within(2) : undefined) ?? word;
 }
 
 /** One question of each kind, ordered by how many words it shares with the text. The most common questions break ties. */
-function examplesLike(words: readonly string[]): readonly Question[] {
+function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
   const { server, number } = argumentsIn(words.join(' '));
   const index = number || 1;
-  const examples: readonly Question[] = [
+  const examples: readonly ModelCheckQuery[] = [
     { kind: 'wins', server: server || 1 },
     { kind: 'entryLost', index },
     { kind: 'breaks', property: 'any' },
@@ -83,13 +84,13 @@ function examplesLike(words: readonly string[]): readonly Question[] {
     { kind: 'committedLost' },
     { kind: 'votes', server: server || 1, candidate: server === 2 ? 1 : 2 },
     { kind: 'staleRead' },
-    ...CHECKS.map(({ id }): Question => ({ kind: 'breaks', property: id })),
-    ...conditionsWith({ server, number }).map((condition): Question => ({ kind: 'condition', condition })),
+    ...CHECKS.map(({ id }): ModelCheckQuery => ({ kind: 'breaks', property: id })),
+    ...conditionsWith({ server, number }).map((condition): ModelCheckQuery => ({ kind: 'condition', condition })),
   ];
   const typed = new Set(words.filter((word) => word.length > 3 || /\d/.test(word)).map(stem));
-  const shared = (question: Question): number =>
+  const shared = (question: ModelCheckQuery): number =>
     new Set(
-      normalize(questionText(question))
+      normalize(queryText(question))
         .split(' ')
         .map(stem)
         .filter((word) => typed.has(word)),

@@ -3,11 +3,11 @@ import { lastIndex } from '../../raft/index.ts';
 import {
   CLIENT,
   forkWorld,
-  heldAt,
+  entryHeldAt,
   messageTerm,
   type Moment,
-  type Node,
-  rowOf,
+  type SimNode,
+  describeEvent,
   type SimEvent,
   takeEvent,
   toArray,
@@ -16,27 +16,33 @@ import {
   type World,
 } from '../../sim/index.ts';
 import { logCell } from '../../sim/log-cell.ts';
-import { messageSort } from '../../sim/message-kind.ts';
-import type { Played } from '../types.ts';
-import { type ClusterState, type DrawnRun, type DrawnServer, type DrawnStep, MOST_ENTRIES } from './protocol.ts';
+import { summarizeMessage } from '../../sim/message-kind.ts';
+import type { WitnessRun } from '../types.ts';
+import {
+  type RunDiagramCluster,
+  type RunDiagram,
+  type RunDiagramServer,
+  type RunDiagramStep,
+  MAX_DIAGRAM_ENTRIES,
+} from './protocol.ts';
 
-export function drawRun(from: World, { run, start, steps, decisive }: Played): DrawnRun {
+export function buildRunDiagram(from: World, { run, start, steps, decisive }: WitnessRun): RunDiagram {
   const world = forkWorld(from);
   world.run = run;
   takeUntil(world, start);
-  const before = clusterIn(world);
-  const drawn = steps.map(({ choice, says, end }): DrawnStep => {
+  const before = buildDiagramCluster(world);
+  const drawn = steps.map(({ choice, says, end }): RunDiagramStep => {
     const events = takeUntil(world, end);
     const violations = toArray(world.violations);
     const rows = events
       .map((event) =>
-        rowOf(
+        describeEvent(
           event,
           violations.filter((violation) => violation.event === event.id),
         ),
       )
       .filter(({ fired }) => fired.length > 0);
-    return { choice, says, end, rows, messages: events.flatMap(arrivalIn), after: clusterIn(world) };
+    return { choice, says, end, rows, messages: events.flatMap(arrivalIn), after: buildDiagramCluster(world) };
   });
   const violation = mainViolation(
     toArray(world.violations)
@@ -51,24 +57,24 @@ function takeUntil(world: World, end: Moment): readonly SimEvent[] {
   return Array.from({ length: end.events - world.events }, () => takeEvent(world)!);
 }
 
-function arrivalIn({ envelope, lost, after }: SimEvent): DrawnStep['messages'] {
+function arrivalIn({ envelope, lost, after }: SimEvent): RunDiagramStep['messages'] {
   if (envelope === null || lost !== null || after === null || envelope.from === CLIENT) return [];
-  return [{ ...messageSort(envelope), term: messageTerm(envelope) }];
+  return [{ ...summarizeMessage(envelope), term: messageTerm(envelope) }];
 }
 
-export function clusterIn(world: World): ClusterState {
+export function buildDiagramCluster(world: World): RunDiagramCluster {
   const longest = Math.max(...world.nodes.map((node) => lastIndex(persistentOf(node).log)));
-  const length = Math.min(longest, MOST_ENTRIES);
+  const length = Math.min(longest, MAX_DIAGRAM_ENTRIES);
   const indices = Array.from({ length }, (_, i) => longest - length + 1 + i);
-  const servers = world.nodes.map((node): DrawnServer => {
+  const servers = world.nodes.map((node): RunDiagramServer => {
     const { id, status, server } = node;
     const { currentTerm, log } = persistentOf(node);
     const entries = indices
-      .flatMap((index) => heldAt(world, log, index) ?? [])
+      .flatMap((index) => entryHeldAt(world, log, index) ?? [])
       .map((entry) => logCell(entry, log, world));
     return { id, status, role: status === 'down' ? 'follower' : server.volatile.role.name, term: currentTerm, entries };
   });
   return { servers, longest };
 }
 
-const persistentOf = ({ status, durable, server }: Node) => (status === 'down' ? durable : server.persistent);
+const persistentOf = ({ status, durable, server }: SimNode) => (status === 'down' ? durable : server.persistent);

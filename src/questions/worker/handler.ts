@@ -1,16 +1,30 @@
 /** Request in, reply out. What cannot be done is answered with a sentence, and the worker lives on. */
-import type { Parsed } from '../../sim/index.ts';
-import { boundsFor, LEVELS, needOf, openSearch, playSteps, walk, whatNext } from '../index.ts';
-import type { Question, Search } from '../types.ts';
-import { clusterIn, drawRun } from './drawing.ts';
-import type { Level, Reply, Request, Service, Start } from './protocol.ts';
-import { begin, type Begun } from './starts.ts';
+import type { ParseResult } from '../../sim/index.ts';
+import {
+  defaultBoundsFor,
+  BREAK_IT_LEVELS,
+  getRuleNecessity,
+  startModelCheck,
+  playSteps,
+  walkSteps,
+  listNextOutcomes,
+} from '../index.ts';
+import type { ModelCheckQuery, ModelCheck } from '../types.ts';
+import { buildDiagramCluster, buildRunDiagram } from './drawing.ts';
+import type {
+  GameLevel,
+  ModelCheckerReply,
+  ModelCheckerMessage,
+  ModelCheckerService,
+  ModelCheckStart,
+} from './protocol.ts';
+import { createStartState, type StartState } from './starts.ts';
 
 /** States between two looks at the wall clock. */
 const PER_LOOK = 500;
 
-export function createHandler(wall: () => number): (request: Request) => Reply {
-  const service = createService(wall);
+export function createModelCheckerHandler(wall: () => number): (request: ModelCheckerMessage) => ModelCheckerReply {
+  const service = createModelCheckerService(wall);
   return ({ name, args }) => {
     try {
       return { ok: true, value: Reflect.apply(service[name], service, args) };
@@ -20,15 +34,19 @@ export function createHandler(wall: () => number): (request: Request) => Reply {
   };
 }
 
-function createService(wall: () => number): Service {
-  let last: { readonly key: string; readonly begun: Begun } | null = null;
-  let opened: { readonly search: Search; readonly start: Start; readonly question: Question; took: number } | null =
-    null;
+function createModelCheckerService(wall: () => number): ModelCheckerService {
+  let last: { readonly key: string; readonly begun: StartState } | null = null;
+  let opened: {
+    readonly search: ModelCheck;
+    readonly start: ModelCheckStart;
+    readonly question: ModelCheckQuery;
+    took: number;
+  } | null = null;
 
   /** A long run takes seconds to live again, and the page asks about the same start many times. */
-  function at(start: Start): Begun {
+  function at(start: ModelCheckStart): StartState {
     const key = JSON.stringify(start);
-    if (last?.key !== key) last = { key, begun: begin(start) };
+    if (last?.key !== key) last = { key, begun: createStartState(start) };
     return last.begun;
   }
 
@@ -37,14 +55,14 @@ function createService(wall: () => number): Service {
       const { searched, inquiry } = at(start);
       const question = asked ?? inquiry?.question ?? { kind: 'committedLost' };
       const isOwn = inquiry !== null && JSON.stringify(question) === JSON.stringify(inquiry.question);
-      const bounds = isOwn ? inquiry.bounds : boundsFor(searched, question);
-      return { cluster: clusterIn(searched), unsafe: searched.unsafe, question, bounds };
+      const bounds = isOwn ? inquiry.bounds : defaultBoundsFor(searched, question);
+      return { cluster: buildDiagramCluster(searched), unsafe: searched.unsafe, question, bounds };
     },
-    need: needOf,
+    need: getRuleNecessity,
     open({ start, question, bounds, after = [] }) {
-      const { search } = accepted(openSearch(at(start).searched, question, bounds, { after }));
+      const { search } = accepted(startModelCheck(at(start).searched, question, bounds, { after }));
       opened = { search, start, question, took: 0 };
-      const need = start.kind === 'rule' ? needOf(start.rule) : null;
+      const need = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
       const begins = need?.kind === 'search' ? [`It begins with ${need.from}.`] : [];
       return [...begins, ...search.notes, ...search.assumes];
     },
@@ -55,32 +73,32 @@ function createService(wall: () => number): Service {
       while (progress.ending === null && wall() - began < budget) progress = opened.search.advance(PER_LOOK);
       opened.took += wall() - began;
       const { ending } = progress;
-      const found = ending?.kind === 'found' ? drawRun(at(opened.start).world, ending.found) : null;
+      const found = ending?.kind === 'found' ? buildRunDiagram(at(opened.start).world, ending.found) : null;
       // On the way to given logs no step matters more than another.
       const drawn = found && opened.question.kind === 'logs' ? { ...found, decisive: null } : found;
       return { progress, took: opened.took, found: drawn };
     },
-    prospects: (start) => accepted(whatNext(at(start).searched)).prospects,
+    prospects: (start) => accepted(listNextOutcomes(at(start).searched)).prospects,
     play(start, choices) {
       const { world, searched } = at(start);
-      return drawRun(world, playSteps(searched, choices));
+      return buildRunDiagram(world, playSteps(searched, choices));
     },
     levels: () =>
-      LEVELS.flatMap((rule): Level[] => {
-        const need = needOf(rule);
+      BREAK_IT_LEVELS.flatMap((rule): GameLevel[] => {
+        const need = getRuleNecessity(rule);
         if (need.kind !== 'search') return [];
         const { question, bounds } = need.inquiry;
         return [{ rule, property: need.property, par: need.steps, question, bounds }];
       }),
     walk({ start, question, bounds, after = [] }) {
       const { world, searched } = at(start);
-      const { played, shows, next } = accepted(walk(searched, question, bounds, after)).walk;
-      return { run: drawRun(world, played), isBroken: shows, next };
+      const { played, shows, next } = accepted(walkSteps(searched, question, bounds, after)).walk;
+      return { run: buildRunDiagram(world, played), isBroken: shows, next };
     },
   };
 }
 
-function accepted<Value extends object>(parsed: Parsed<Value>): Value {
+function accepted<Value extends object>(parsed: ParseResult<Value>): Value {
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed;
 }

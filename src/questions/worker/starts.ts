@@ -1,26 +1,34 @@
 /** From a start as the page names it to the world that is searched. */
-import { act, catchUp, createHistory, forkWorld, type World } from '../../sim/index.ts';
-import { claimInquiry, logsInquiry, needOf, SMALL_CLUSTER, withAllRules, worldAfter } from '../index.ts';
-import type { Inquiry } from '../types.ts';
-import type { Start } from './protocol.ts';
+import { executeCommand, catchUp, createHistory, forkWorld, type World } from '../../sim/index.ts';
+import {
+  problemForClaim,
+  problemForLogs,
+  getRuleNecessity,
+  SMALL_CLUSTER_PROBLEM,
+  withAllRules,
+  worldAfter,
+} from '../index.ts';
+import type { ModelCheckProblem } from '../types.ts';
+import type { ModelCheckStart } from './protocol.ts';
 
-export interface Begun {
+export interface StartState {
   readonly world: World;
   /** The same, with the rule off that the start names. */
   readonly searched: World;
   /** What the start comes with; null for a moment of a run. */
-  readonly inquiry: Inquiry | null;
+  readonly inquiry: ModelCheckProblem | null;
 }
 
-export function begin(start: Start): Begun {
+export function createStartState(start: ModelCheckStart): StartState {
   const { world, inquiry } = worldOf(start);
   const searched = forkWorld(world);
   searched.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
-  if (start.off && !world.unsafe.includes(start.off)) act(searched, 'setRule', { rule: start.off, state: 'off' });
+  if (start.off && !world.unsafe.includes(start.off))
+    executeCommand(searched, 'setRule', { rule: start.off, state: 'off' });
   return { world, searched, inquiry };
 }
 
-function worldOf(start: Start): Omit<Begun, 'searched'> {
+function worldOf(start: ModelCheckStart): Omit<StartState, 'searched'> {
   if (start.kind !== 'moment') {
     const inquiry = inquiryOf(start);
     return { world: worldAfter(inquiry.run), inquiry };
@@ -32,16 +40,16 @@ function worldOf(start: Start): Omit<Begun, 'searched'> {
   return { world: history.world, inquiry: null };
 }
 
-function inquiryOf(start: Exclude<Start, { kind: 'moment' }>): Inquiry {
+function inquiryOf(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelCheckProblem {
   switch (start.kind) {
     case 'small':
-      return SMALL_CLUSTER;
+      return SMALL_CLUSTER_PROBLEM;
     case 'logs':
-      return logsInquiry(start.logs);
+      return problemForLogs(start.logs);
     case 'claim':
-      return claimInquiry(start.claim);
+      return problemForClaim(start.claim);
     case 'rule': {
-      const need = needOf(start.rule);
+      const need = getRuleNecessity(start.rule);
       if (need.kind !== 'search') throw new Error(need.why);
       return start.on ? withAllRules(need.inquiry) : need.inquiry;
     }

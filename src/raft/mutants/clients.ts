@@ -1,7 +1,7 @@
 /** Rules without which all five properties hold, and a client is misled all the same. */
 import type { Mutant } from './define.ts';
 
-export const CLIENTS = {
+export const CLIENT_MUTANTS = {
   executesRepeats: {
     rule: 'CL-3',
     number: 'M28',

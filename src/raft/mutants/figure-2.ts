@@ -5,7 +5,7 @@ import { persistentOf } from '../state.ts';
 import { NOBODY } from '../types.ts';
 import type { Mutant } from './define.ts';
 
-export const FIGURE_2 = {
+export const FIGURE_2_MUTANTS = {
   forgetsVote: {
     rule: 'PS-2',
     number: 'M01',

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
 import { appendEntriesResponse, installSnapshotResponse } from '../messages.ts';
-import { Cluster, type Sent } from '../testing/cluster.ts';
+import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { logOf, snapshotAt, termsOf } from '../testing/logs.ts';
 import {
   asksVote,
@@ -24,7 +24,7 @@ import {
 const options = { ...defaultOptions(3), noop: false };
 const compact = (index: number): Input => ({ type: 'compact', index, data: `all up to ${index}` });
 const log = ({ persistent }: Server) => termsOf(persistent.log);
-const isSnapshot = ({ message }: Sent) => message.type === 'InstallSnapshotRequest';
+const isSnapshot = ({ message }: SentMessage) => message.type === 'InstallSnapshotRequest';
 
 describe('taking a snapshot', () => {
   const applied = follower({ term: 2, log: '1 1 2 2', commitIndex: 3 });

@@ -1,7 +1,7 @@
 /** Reads that bypass the log (§8, diss. §6.4). An answer names the index of its state, which shows whether it is stale. */
 import { describe, expect, test } from 'vitest';
 import { type MutantId, rulesWith } from '../mutants.ts';
-import { MOST_READS } from '../read-index.ts';
+import { MAX_WAITING_READS } from '../read-index.ts';
 import { Cluster, LEASE } from '../testing/cluster.ts';
 import { bounce, tryElect, write } from '../testing/exposing.ts';
 import type { Options, ReadWay } from '../types.ts';
@@ -133,8 +133,8 @@ describe('ReadIndex', () => {
 
   test('a leader that is cut off keeps a bounded number of reads', () => {
     const cluster = settled();
-    const [oldest] = Array.from({ length: MOST_READS + 1 }, () => cluster.read(1, 'readIndex'));
-    expect(cluster.server(1).volatile.reads).toHaveLength(MOST_READS);
+    const [oldest] = Array.from({ length: MAX_WAITING_READS + 1 }, () => cluster.read(1, 'readIndex'));
+    expect(cluster.server(1).volatile.reads).toHaveLength(MAX_WAITING_READS);
     expect(cluster.answers.get(oldest!)).toMatchObject({ status: 'notLeader' });
   });
 });

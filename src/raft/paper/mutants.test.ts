@@ -4,15 +4,15 @@
  */
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants.ts';
-import { CLIENTS } from '../mutants/clients.ts';
+import { CLIENT_MUTANTS } from '../mutants/clients.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { EXPOSING, write } from '../testing/exposing.ts';
-import { EXPOSING_MEMBERS } from '../testing/exposing-members.ts';
-import { STALLING } from '../testing/stalling.ts';
+import { SAFETY_COUNTEREXAMPLES, write } from '../testing/exposing.ts';
+import { MEMBERSHIP_COUNTEREXAMPLES } from '../testing/exposing-members.ts';
+import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/stalling.ts';
 
 const titleOf = (off: MutantId): string => `${MUTANTS[off].number}: ${MUTANTS[off].label}`;
 
-const exposing = [...EXPOSING, ...EXPOSING_MEMBERS];
+const exposing = [...SAFETY_COUNTEREXAMPLES, ...MEMBERSHIP_COUNTEREXAMPLES];
 test.each(exposing.map((run) => [titleOf(run.off), run] as const))('%s', (_, { off, falls, setup, run }) => {
   const sound = new Cluster(setup);
   run(sound);
@@ -22,7 +22,7 @@ test.each(exposing.map((run) => [titleOf(run.off), run] as const))('%s', (_, { o
   expect([...mutant.oracle.broken]).toContain(falls);
 });
 
-const stuck = STALLING.map(
+const stuck = AVAILABILITY_COUNTEREXAMPLES.map(
   (run) => [`${titleOf(run.off)}: the cluster gets stuck, and nothing else falls`, run] as const,
 );
 test.each(stuck)('%s', (_, { off, setup, run, comesAbout }) => {
@@ -74,8 +74,8 @@ test(`${titleOf('lowersCommitIndex')}: below lastApplied, and nothing else falls
 });
 
 test('every rule that can be switched off has its run: here, in Figure 8, among the traps, or in §8', () => {
-  const here = [...exposing, ...STALLING].map(({ off }) => off);
+  const here = [...exposing, ...AVAILABILITY_COUNTEREXAMPLES].map(({ off }) => off);
   const harmless = ['fixedTimeouts', 'ignoresTermOfReplies', 'lowersCommitIndex'];
-  const elsewhere = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENTS)];
+  const elsewhere = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENT_MUTANTS)];
   expect([...here, ...harmless, ...elsewhere].sort()).toEqual([...MUTANT_IDS].sort());
 });

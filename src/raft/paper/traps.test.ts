@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, rules, type Rules, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse } from '../messages.ts';
 import { MUTANTS } from '../mutants.ts';
-import { Cluster, type Sent } from '../testing/cluster.ts';
+import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { termsOf } from '../testing/logs.ts';
 import {
   asksVote,
@@ -25,7 +25,7 @@ import {
 
 const options = { ...defaultOptions(5), noop: false };
 const without = (change: Partial<Rules>) => ({ ...options, rules: { ...rules, ...change } });
-const appends = (sent: Sent) => sent.message.type === 'AppendEntriesRequest';
+const appends = (sent: SentMessage) => sent.message.type === 'AppendEntriesRequest';
 
 describe('elections', () => {
   test('trap 1: a refused candidate, however often it asks, does not keep others from campaigning', () => {

@@ -1,7 +1,7 @@
 /** What clients can rely on: sessions, ReadIndex, leases. */
 import { clients, type RuleEntry } from './define.ts';
 
-export const CLIENTS_RULES = {
+export const CLIENT_RULES = {
   'CL-1': clients('§8, diss. §6.2', 'A server that cannot serve a client names the leader, if it knows one.'),
   'CL-2': clients('diss. §6.3', 'A client opens its session with an entry. The index of that entry is its id.'),
   'CL-3': clients(

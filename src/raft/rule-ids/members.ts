@@ -1,7 +1,7 @@
 /** Changing the members: one at a time, by joint consensus, by way of learners. */
 import { members, type RuleEntry } from './define.ts';
 
-export const MEMBERS_RULES = {
+export const MEMBERSHIP_RULES = {
   'MC-1': members(
     'diss. §4.1',
     'One voter more or less is a single step: any two majorities before and after it meet.',

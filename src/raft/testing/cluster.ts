@@ -25,13 +25,13 @@ import type {
 import { logOf, membersText, termsOf } from './logs.ts';
 import { Oracle } from './oracles.ts';
 
-export interface Sent {
+export interface SentMessage {
   readonly from: ServerId;
   readonly to: ServerId;
   readonly message: Message;
 }
 /** One input at one server, the rules that it met, and what the server asked for. */
-export interface Happened {
+export interface ClusterEvent {
   readonly server: ServerId;
   readonly input: Input;
   readonly effects: readonly Effect[];
@@ -49,7 +49,7 @@ interface Disk {
   held: Send[];
 }
 
-export interface Setup {
+export interface ClusterSetup {
   readonly servers: number;
   /** By server id - 1; servers start with an empty log where none is drawn. */
   readonly logs?: readonly string[];
@@ -68,9 +68,9 @@ export class Cluster {
   readonly options: Options;
   readonly oracle = new Oracle();
   /** In the order of sending. */
-  inFlight: Sent[] = [];
+  inFlight: SentMessage[] = [];
   readonly answers = new Map<RequestId, Answer>();
-  readonly history: Happened[] = [];
+  readonly history: ClusterEvent[] = [];
   /** By server id; what each has applied since it started. */
   readonly applied: Entry[][] = [];
   readonly slowDisks: boolean;
@@ -83,7 +83,7 @@ export class Cluster {
   private readonly waiting = new Set<ServerId>();
   private lastRequest = 0;
 
-  constructor({ servers, logs = [], term = 0, options = {}, slowDisks = false, newcomers = 0 }: Setup) {
+  constructor({ servers, logs = [], term = 0, options = {}, slowDisks = false, newcomers = 0 }: ClusterSetup) {
     this.options = { ...defaultOptions(servers), noop: false, ...options };
     this.slowDisks = slowDisks;
     for (const id of this.options.voters) {
@@ -209,13 +209,13 @@ export class Cluster {
   }
 
   /** Takes matching messages off the network: to lose them, or to deliver them later with `arrive`. */
-  take(matches: (sent: Sent) => boolean): Sent[] {
+  take(matches: (sent: SentMessage) => boolean): SentMessage[] {
     const taken = this.inFlight.filter(matches);
     this.inFlight = this.inFlight.filter((sent) => !taken.includes(sent));
     return taken;
   }
 
-  arrive(sent: readonly Sent[]): void {
+  arrive(sent: readonly SentMessage[]): void {
     for (const { from, to, message } of sent) if (this.up[to]) this.feed(to, { type: 'message', from, message });
   }
 
@@ -226,7 +226,7 @@ export class Cluster {
 
   /** Lets two servers talk until both are silent. */
   talk(a: ServerId, b: ServerId): void {
-    const between = (sent: Sent) => (sent.from === a && sent.to === b) || (sent.from === b && sent.to === a);
+    const between = (sent: SentMessage) => (sent.from === a && sent.to === b) || (sent.from === b && sent.to === a);
     while (this.inFlight.some(between)) this.arrive(this.take(between));
   }
 

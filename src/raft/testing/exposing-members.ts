@@ -1,12 +1,12 @@
 /** What falls when a rule for changing the members is off: the smallest runs that are known. */
 import type { Cluster } from './cluster.ts';
-import { bounce, type Exposing, tryElect, write } from './exposing.ts';
+import { bounce, type SafetyCounterexample, tryElect, write } from './exposing.ts';
 
 /**
  * Figure 10: three servers become five, and one of the new ones has heard of it, but not S2 and S3. {S2, S3} is a majority of
  * three, {S1, S4, S5} one of five, and no server is in both.
  */
-const growsByTwo: Pick<Exposing, 'falls' | 'setup' | 'run'> = {
+const growsByTwo: Pick<SafetyCounterexample, 'falls' | 'setup' | 'run'> = {
   falls: 'Election Safety',
   setup: { servers: 3, newcomers: 2 },
   run: (c: Cluster) => {
@@ -20,7 +20,7 @@ const growsByTwo: Pick<Exposing, 'falls' | 'setup' | 'run'> = {
   },
 };
 
-export const EXPOSING_MEMBERS: readonly Exposing[] = [
+export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   { off: 'switchesDirectly', ...growsByTwo },
   { off: 'countsUnion', ...growsByTwo },
   { off: 'newMembersDecide', ...growsByTwo },

@@ -1,13 +1,13 @@
 /** For each rule a short run that is harmless in Raft as published and breaks a safety property when that rule is off. */
 import { appendEntriesRequest } from '../messages.ts';
 import type { MutantId } from '../mutants.ts';
-import type { Cluster, Setup } from './cluster.ts';
-import type { Property } from './oracles.ts';
+import type { Cluster, ClusterSetup } from './cluster.ts';
+import type { SafetyProperty } from './oracles.ts';
 
-export interface Exposing {
+export interface SafetyCounterexample {
   readonly off: MutantId;
-  readonly falls: Property;
-  readonly setup: Setup;
+  readonly falls: SafetyProperty;
+  readonly setup: ClusterSetup;
   readonly run: (cluster: Cluster) => void;
 }
 
@@ -28,9 +28,9 @@ export function bounce(cluster: Cluster, id: number): void {
   cluster.restart(id);
 }
 
-const THREE: Setup = { servers: 3 };
+const THREE: ClusterSetup = { servers: 3 };
 
-export const EXPOSING: readonly Exposing[] = [
+export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   {
     off: 'forgetsVote',
     falls: 'Election Safety',

@@ -2,14 +2,14 @@
  * Logs drawn as small strings: '1 1 4' is three entries of terms 1, 1 and 4; '[2:1] 4' is a snapshot whose last included entry
  * has index 2 and term 1, and an entry of term 4 behind it.
  */
-import { logGiven } from '../given.ts';
+import { logFromSpec } from '../given.ts';
 import { compacted, type Log, type Snapshot } from '../log.ts';
 import type { Configuration } from '../types.ts';
 
 export function logOf(drawn: string): Log {
   const [, index = 0, term = 0, behind = drawn] = /^\[(\d+):(\d+)\](.*)$/.exec(drawn) ?? [];
   const terms = behind.split(' ').filter(Boolean).map(Number);
-  const whole = logGiven([...Array<number>(Number(index)).fill(Number(term)), ...terms]);
+  const whole = logFromSpec([...Array<number>(Number(index)).fill(Number(term)), ...terms]);
   return index === 0 ? whole : compacted(whole, snapshotAt(Number(index), Number(term)));
 }
 

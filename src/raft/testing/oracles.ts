@@ -2,7 +2,7 @@
 import { type Entry, entryAt, lastIndex, type Log, termAt } from '../log.ts';
 import type { Index, Server, ServerId, Term } from '../types.ts';
 
-export type Property =
+export type SafetyProperty =
   | 'Election Safety'
   | 'Leader Append-Only'
   | 'Log Matching'
@@ -11,7 +11,7 @@ export type Property =
 
 /** What a snapshot covers counts as present: it is committed, and the state machine holds what became of it. */
 export class Oracle {
-  readonly broken = new Set<Property>();
+  readonly broken = new Set<SafetyProperty>();
   private readonly leaderOf = new Map<Term, ServerId>();
   private readonly committed = new Map<Index, { entry: Entry; term: Term }>();
   private readonly applied = new Map<Index, Entry>();

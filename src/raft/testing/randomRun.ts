@@ -6,18 +6,18 @@ import * as fc from 'fast-check';
 import type { Options, ReadWay } from '../types.ts';
 import { Cluster } from './cluster.ts';
 
-export interface Choice {
+export interface RandomStep {
   readonly what: number;
   readonly who: number;
 }
 
-const choicesOf = (what: fc.Arbitrary<number>): fc.Arbitrary<Choice[]> =>
+const choicesOf = (what: fc.Arbitrary<number>): fc.Arbitrary<RandomStep[]> =>
   fc.array(fc.record({ what, who: fc.nat(999) }), { maxLength: 400, size: 'max' });
 
-export const choices = choicesOf(fc.nat(99));
+export const randomSteps = choicesOf(fc.nat(99));
 
 /** The members change more often than other things do. */
-export const choicesOfMembers = choicesOf(
+export const randomMembershipSteps = choicesOf(
   fc.oneof({ weight: 15, arbitrary: fc.nat(99) }, { weight: 1, arbitrary: fc.constant(99) }),
 );
 
@@ -35,7 +35,7 @@ export const anyOptions: fc.Arbitrary<Partial<Options>> = fc.record({
 
 /** With `newcomers` the members change as well. */
 export function randomRun(
-  steps: readonly Choice[],
+  steps: readonly RandomStep[],
   servers: number,
   options: Partial<Options> = {},
   newcomers = 0,
@@ -46,7 +46,7 @@ export function randomRun(
 }
 
 /** The same with a read now and then, in any way and at any server, while time passes. */
-export function randomRunWithReads(steps: readonly Choice[], options: Partial<Options>): Cluster {
+export function randomRunWithReads(steps: readonly RandomStep[], options: Partial<Options>): Cluster {
   const cluster = new Cluster({ servers: 3, options: { ...options, leases: true } });
   steps.forEach((choice, i) => {
     happen(cluster, choice);
@@ -57,7 +57,7 @@ export function randomRunWithReads(steps: readonly Choice[], options: Partial<Op
 }
 const WAYS: readonly ReadWay[] = ['any', 'leader', 'readIndex', 'lease', 'follower'];
 
-function happen(cluster: Cluster, { what, who }: Choice): void {
+function happen(cluster: Cluster, { what, who }: RandomStep): void {
   const { ids } = cluster;
   const server = ids[who % ids.length]!;
   // Whoever leads, of an old term too: elsewhere most of what a leader does would come to nothing.

@@ -12,7 +12,7 @@ import { defaultOptions } from '../options.ts';
 import type { Effect, Index, Input, Options, Server, ServerId, Step, Term, TimerKind } from '../types.ts';
 import { logOf, snapshotAt } from './logs.ts';
 
-export interface Drawn {
+export interface TestServerSpec {
   readonly id?: ServerId;
   readonly term?: Term;
   readonly votedFor?: ServerId;
@@ -23,12 +23,12 @@ export interface Drawn {
 }
 
 /** A follower, S1 unless said, all of whose state is on disk and applied up to commitIndex. */
-export function follower(drawn: Drawn = {}): Server {
+export function follower(drawn: TestServerSpec = {}): Server {
   return serverGiven(givenBy(drawn), defaultOptions(1));
 }
 
 /** A candidate of its term with its own vote counted. */
-export function candidate(options: Options, drawn: Drawn = {}): Server {
+export function candidate(options: Options, drawn: TestServerSpec = {}): Server {
   const { id = 1 } = drawn;
   return serverGiven({ ...givenBy({ votedFor: id, ...drawn }), role: 'candidate' }, options);
 }
@@ -36,13 +36,13 @@ export function candidate(options: Options, drawn: Drawn = {}): Server {
 /** A leader that knows the copies given in `matchIndex` by server id, and its own log to be on disk. */
 export function leader(
   options: Options,
-  drawn: Drawn & { readonly matchIndex?: Record<ServerId, Index> } = {},
+  drawn: TestServerSpec & { readonly matchIndex?: Record<ServerId, Index> } = {},
 ): Server {
   const { id = 1, matchIndex = {} } = drawn;
   return serverGiven({ ...givenBy({ votedFor: id, leaderId: id, ...drawn }), role: 'leader', matchIndex }, options);
 }
 
-function givenBy({ id = 1, term: currentTerm = 1, log = '', ...rest }: Drawn): Given {
+function givenBy({ id = 1, term: currentTerm = 1, log = '', ...rest }: TestServerSpec): Given {
   return { id, currentTerm, log: logOf(log), ...rest };
 }
 

@@ -4,18 +4,18 @@
  */
 import { timeoutNowRequest } from '../messages.ts';
 import type { MutantId } from '../mutants.ts';
-import type { Cluster, Setup } from './cluster.ts';
+import type { Cluster, ClusterSetup } from './cluster.ts';
 import { write } from './exposing.ts';
 
-export interface Stalling {
+export interface AvailabilityCounterexample {
   readonly off: MutantId;
-  readonly setup: Setup;
+  readonly setup: ClusterSetup;
   readonly run: (cluster: Cluster) => void;
   /** What Raft as published comes to by the end of the run. */
   readonly comesAbout: (cluster: Cluster) => boolean;
 }
 
-export const STALLING: readonly Stalling[] = [
+export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[] = [
   {
     // Trap 40: S2 has applied more than its leader knows, and taken a snapshot of it.
     off: 'refusesBelowSnapshot',

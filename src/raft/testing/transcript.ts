@@ -3,10 +3,10 @@ import type { Fired } from '../fired.ts';
 import type { Entry } from '../log.ts';
 import type { Message } from '../messages.ts';
 import type { ServerId } from '../types.ts';
-import type { Happened } from './cluster.ts';
+import type { ClusterEvent } from './cluster.ts';
 
 /** `names` are by server id. */
-export const transcript = (history: readonly Happened[], names: readonly string[]): string[] =>
+export const transcript = (history: readonly ClusterEvent[], names: readonly string[]): string[] =>
   history.flatMap(({ server, input, fired }) => {
     const rules = fired.map(describeFired).join(', ');
     const name = names[server]!;

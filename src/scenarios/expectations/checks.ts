@@ -10,12 +10,12 @@ import {
   type Violation,
 } from '../../sim/index.ts';
 import { isCoveredBy } from '../check-names.ts';
-import { listOf, word } from '../format/values.ts';
+import { listSchema, keywordSchema } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
 
 const NAMES = CHECKS.map(({ id }) => id);
 const names = (id: string, description: string) =>
-  v.pipe(listOf(`“${id}”`, word('A property', NAMES), NAMES.length), v.description(description));
+  v.pipe(listSchema(`“${id}”`, keywordSchema('A property', NAMES), NAMES.length), v.description(description));
 
 export const holds = defineExpectation({
   id: 'holds',

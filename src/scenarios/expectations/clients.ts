@@ -1,11 +1,11 @@
 /** What clients have been told. */
 import * as v from 'valibot';
-import type { Operation, Outcome } from '../../sim/clients/operation.ts';
+import type { SimOperation, OperationOutcome } from '../../sim/clients/operation.ts';
 import { toArray, type World } from '../../sim/index.ts';
-import { client, clientId, clientName, clients as someClients } from '../format/clients.ts';
-import { listOf, table, text, word } from '../format/values.ts';
+import { clientSchema, clientId, clientName, clientListSchema as someClients } from '../format/clients.ts';
+import { listSchema, recordSchema, textSchema, keywordSchema } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
-import { differs } from './parts.ts';
+import { describeMismatch } from './parts.ts';
 
 const OUTCOMES = ['pending', 'done', 'unknown', 'gaveUp'] as const;
 const MOST = 1000;
@@ -13,24 +13,29 @@ const MOST = 1000;
 export const clients = defineExpectation({
   id: 'clients',
   schema: v.pipe(
-    listOf('“clients”', word('An outcome', OUTCOMES), MOST),
+    listSchema('“clients”', keywordSchema('An outcome', OUTCOMES), MOST),
     v.description('What clients know of their writes and reads, in the order in which they were made.'),
   ),
   check: ({ world }, wanted) =>
-    differs('What clients know', list(wanted), list(operationsOf(world).map(({ outcome }) => outcome))),
+    describeMismatch('What clients know', list(wanted), list(operationsOf(world).map(({ outcome }) => outcome))),
 });
 
 export const answer = defineExpectation({
   id: 'answer',
   schema: v.pipe(
-    table('“answer”', client('Each name in “answer”'), v.nullable(text('An answer')), '{ "C1": "2" }'),
+    recordSchema(
+      '“answer”',
+      clientSchema('Each name in “answer”'),
+      v.nullable(textSchema('An answer')),
+      '{ "C1": "2" }',
+    ),
     v.description('What each client was told for its last operation; null for a read of a key without a value.'),
   ),
   check: ({ world }, wanted) =>
     Object.entries(wanted)
       .map(([name, value]) => {
         const last = operationsOf(world).findLast((operation) => operation.client === clientId(name));
-        return differs(`The answer to ${name}`, valueText(value), answerText(last));
+        return describeMismatch(`The answer to ${name}`, valueText(value), answerText(last));
       })
       .filter((sentence) => sentence !== '')
       .join(' '),
@@ -40,20 +45,24 @@ export const waiting = defineExpectation({
   id: 'waiting',
   schema: v.pipe(someClients('“waiting”'), v.description('These clients, and no others, wait for an answer.')),
   check: ({ world }, wanted) =>
-    differs('Who waits', namesText(wanted.map(clientId)), namesText(world.clients.open.map((one) => one.client))),
+    describeMismatch(
+      'Who waits',
+      namesText(wanted.map(clientId)),
+      namesText(world.clients.open.map((one) => one.client)),
+    ),
 });
 
 /** In the order of asking. */
-const operationsOf = ({ clients: { closed, open } }: World): Operation[] =>
+const operationsOf = ({ clients: { closed, open } }: World): SimOperation[] =>
   [...toArray(closed), ...open].sort((a, b) => a.id - b.id);
 
-const NO_ANSWER: Readonly<Record<Exclude<Outcome, 'done'>, string>> = {
+const NO_ANSWER: Readonly<Record<Exclude<OperationOutcome, 'done'>, string>> = {
   pending: 'missing: it still waits',
   unknown: 'missing: the outcome is unknown',
   gaveUp: 'missing: it has given up',
 };
 
-function answerText(operation: Operation | undefined): string {
+function answerText(operation: SimOperation | undefined): string {
   if (operation === undefined) return 'missing: it has asked nothing';
   const { outcome, remark, result } = operation;
   return outcome === 'done' ? valueText(remark === 'noValue' ? null : result) : NO_ANSWER[outcome];

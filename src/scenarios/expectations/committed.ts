@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { toArray } from '../../sim/index.ts';
 import { logSchema } from '../format/log-terms.ts';
 import { defineExpectation } from './define.ts';
-import { differs, quoted } from './parts.ts';
+import { describeMismatch, quoted } from './parts.ts';
 
 /** Whether or not anybody knows. An entry that a broken rule made somebody take for committed is not. */
 export const committed = defineExpectation({
@@ -12,6 +12,10 @@ export const committed = defineExpectation({
     const rows = ghost === null ? [] : toArray(ghost.ledger);
     const claimed = rows.findIndex((row) => row.claimed);
     const really = claimed < 0 ? rows : rows.slice(0, claimed);
-    return differs('What is committed', quoted(wanted), quoted(really.map(({ entry }) => entry.term).join(' ')));
+    return describeMismatch(
+      'What is committed',
+      quoted(wanted),
+      quoted(really.map(({ entry }) => entry.term).join(' ')),
+    );
   },
 });

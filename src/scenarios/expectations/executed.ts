@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { toArray, type World } from '../../sim/index.ts';
-import { applyEntry, commandText, EMPTY_MACHINE } from '../../sim/machine.ts';
-import { LARGEST, readAs, table, whole } from '../format/values.ts';
+import { applyEntry, clientCommandText, EMPTY_STATE_MACHINE } from '../../sim/machine.ts';
+import { MAX_NUMBER, lenientSchema, recordSchema, integerSchema } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
 
 /** A write as a log shows it. Blanks around its sign do not count. */
-const write = readAs(
+const write = lenientSchema(
   v.pipe(
     v.string(),
     v.regex(/^(\S+=.*|\S+\+1|del \S+)$/, ({ input }) => `A write is "x=1", "x+1" or "del x", not “${input}”.`),
@@ -17,7 +17,7 @@ const tidy = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
 export const executed = defineExpectation({
   id: 'executed',
   schema: v.pipe(
-    table('“executed”', write, whole('How often', 0, LARGEST), '{ "x+1": 1 }'),
+    recordSchema('“executed”', write, integerSchema('How often', 0, MAX_NUMBER), '{ "x+1": 1 }'),
     v.description('How often the committed entries execute each of these writes, whichever client has sent it.'),
   ),
   check({ world }, wanted) {
@@ -36,10 +36,11 @@ export const executed = defineExpectation({
 /** A repeat (CL-3) and a command without its session (CL-4) stand in the log, but are not executed. */
 function executedCommands({ ghost }: World): string[] {
   const texts: string[] = [];
-  let machine = EMPTY_MACHINE;
+  let machine = EMPTY_STATE_MACHINE;
   for (const { entry } of ghost === null ? [] : toArray(ghost.ledger)) {
     machine = applyEntry(machine, entry);
-    if (entry.payload.kind === 'command' && machine.remark === '') texts.push(tidy(commandText(entry.payload.command)));
+    if (entry.payload.kind === 'command' && machine.remark === '')
+      texts.push(tidy(clientCommandText(entry.payload.command)));
   }
   return texts;
 }

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { RULES } from '../../raft/rule-ids.ts';
-import { BY_HAND, play, problemsOf } from '../testing/scenarios.ts';
+import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
 import { EXPECTATIONS, type ExpectationName } from './index.ts';
 import { RULE_NAMES } from './rule-names.ts';
 
@@ -13,7 +13,7 @@ const STEPS = [
   { do: 'replicate', from: 'S1', to: 'S2' },
   { do: 'client', target: 'S1', key: 'y', value: '2' },
 ];
-const after = (expected: object) => problemsOf(play(BY_HAND, STEPS, expected));
+const after = (expected: object) => problemsOf(play(MANUAL_CLUSTER, STEPS, expected));
 const atTheEnd = (problem: string) => [`At the end: ${problem}`];
 
 const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, problem: string]> = {
@@ -75,7 +75,7 @@ test('holds: what was broken is told in its own words', () => {
     { do: 'elect', server: 'S1', via: ['S2'] },
     { do: 'elect', server: 'S3', via: ['S2'] },
   ];
-  const cluster = { ...BY_HAND, unsafe: ['votesTwice'] };
+  const cluster = { ...MANUAL_CLUSTER, unsafe: ['votesTwice'] };
   const played = play(cluster, twice, { holds: ['electionSafety'], breaks: ['electionSafety'] });
   expect(problemsOf(played)).toHaveLength(1);
   expect(problemsOf(played)[0]).toMatch(/^At the end: .*S1.*S3/);
@@ -91,7 +91,9 @@ test('every server that differs is told by itself, and one that does not exist',
 
 test('of a server that is down what its disk holds, and that it is down', () => {
   const down = [...STEPS, { do: 'crash', server: 'S1' }];
-  expect(problemsOf(play(BY_HAND, down, { role: { S1: 'down' }, leader: null, log: { S1: '1 1' } }))).toEqual([]);
+  expect(problemsOf(play(MANUAL_CLUSTER, down, { role: { S1: 'down' }, leader: null, log: { S1: '1 1' } }))).toEqual(
+    [],
+  );
 });
 
 test('what a broken rule made somebody take for committed is not', () => {
@@ -100,7 +102,7 @@ test('what a broken rule made somebody take for committed is not', () => {
     { do: 'replicate', from: 'S1', to: 'S2' },
   ];
   const initial = { S1: { currentTerm: 1, log: '1' } };
-  const played = play({ ...BY_HAND, initial, unsafe: ['commitsByCount'] }, steps, {
+  const played = play({ ...MANUAL_CLUSTER, initial, unsafe: ['commitsByCount'] }, steps, {
     commitIndex: { S1: 1 },
     committed: '',
   });

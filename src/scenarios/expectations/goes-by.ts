@@ -1,18 +1,22 @@
 import { configurationOf } from '../../raft/configuration.ts';
-import { members } from '../format/servers.ts';
+import { configurationSchema } from '../format/servers.ts';
 import { defineExpectation } from './define.ts';
-import { byServer, differs, membersText, ofEach } from './parts.ts';
+import { perServerSchema, describeMismatch, configurationText, checkEachServer } from './parts.ts';
 
 /** Servers may differ in it: that is what makes a change of the members hard. */
-export const goesBy = defineExpectation({
+export const serverConfiguration = defineExpectation({
   id: 'goesBy',
-  schema: byServer('goesBy', 'Who the voters are in the eyes of each server.', members('The members')),
+  schema: perServerSchema(
+    'goesBy',
+    'Who the voters are in the eyes of each server.',
+    configurationSchema('The members'),
+  ),
   check: (history, wanted) =>
-    ofEach(history, wanted, ({ server }, expected, name) =>
-      differs(
+    checkEachServer(history, wanted, ({ server }, expected, name) =>
+      describeMismatch(
         `Who decides in the eyes of ${name}`,
         expected || 'nobody',
-        membersText(configurationOf(server, history.world.options)),
+        configurationText(configurationOf(server, history.world.options)),
       ),
     ),
 });

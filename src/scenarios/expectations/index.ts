@@ -4,7 +4,7 @@ import { answer, clients, waiting } from './clients.ts';
 import { committed } from './committed.ts';
 import type { AnyExpectation } from './define.ts';
 import { executed } from './executed.ts';
-import { goesBy } from './goes-by.ts';
+import { serverConfiguration } from './goes-by.ts';
 import { leader } from './leader.ts';
 import { matchIndex, nextIndex } from './leader-slots.ts';
 import { leaders } from './leaders.ts';
@@ -32,7 +32,7 @@ export const EXPECTATIONS = [
   matchIndex,
   members,
   learners,
-  goesBy,
+  serverConfiguration,
   committed,
   store,
   clients,
@@ -49,6 +49,6 @@ export const EXPECTATIONS = [
 
 export type ExpectationName = (typeof EXPECTATIONS)[number]['id'];
 
-export function expectationNamed(name: string): AnyExpectation | undefined {
+export function findExpectation(name: string): AnyExpectation | undefined {
   return (EXPECTATIONS as readonly AnyExpectation[]).find(({ id }) => id === name);
 }

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
 import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../../sim/clients/history.ts';
-import { commandText } from '../../sim/machine.ts';
-import { yesNo } from '../format/values.ts';
+import { clientCommandText } from '../../sim/machine.ts';
+import { booleanSchema } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
 
 export const linearizable = defineExpectation({
   id: 'linearizable',
   schema: v.pipe(
-    yesNo('“linearizable”'),
+    booleanSchema('“linearizable”'),
     v.description('Whether one order of the operations explains all that clients have been told so far.'),
   ),
   check({ world }, wanted) {
@@ -18,6 +18,6 @@ export const linearizable = defineExpectation({
     if (verdict.kind === 'linearizable') return wanted ? '' : 'The history should not be linearizable, and it is.';
     if (!wanted) return '';
     const { client, command, returnedAt } = operations[verdict.conflict.operations.at(-1)!]!;
-    return `The history should be linearizable, and no order explains the answer to C${client}’s “${commandText(command)}” at ${returnedAt / 1000} ms.`;
+    return `The history should be linearizable, and no order explains the answer to C${client}’s “${clientCommandText(command)}” at ${returnedAt / 1000} ms.`;
   },
 });

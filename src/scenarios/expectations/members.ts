@@ -1,9 +1,9 @@
 /** Who belongs to the cluster: as the leader has it, and while nobody leads, as the newest entry says. */
 import * as v from 'valibot';
-import { configurationNow } from '../../sim/index.ts';
-import { members as membersSchema, servers } from '../format/servers.ts';
+import { currentConfiguration } from '../../sim/index.ts';
+import { configurationSchema as membersSchema, serverListSchema } from '../format/servers.ts';
 import { defineExpectation } from './define.ts';
-import { differs, membersText, namesText } from './parts.ts';
+import { describeMismatch, configurationText, serverListText } from './parts.ts';
 
 export const members = defineExpectation({
   id: 'members',
@@ -11,14 +11,20 @@ export const members = defineExpectation({
     membersSchema('“members”'),
     v.description('The voters of the cluster; "S1 S2 S3 -> S3 S4 S5" while old and new ones must both agree.'),
   ),
-  check: ({ world }, wanted) => differs('The members', wanted || 'nobody', membersText(configurationNow(world)), 'are'),
+  check: ({ world }, wanted) =>
+    describeMismatch('The members', wanted || 'nobody', configurationText(currentConfiguration(world)), 'are'),
 });
 
 export const learners = defineExpectation({
   id: 'learners',
-  schema: v.pipe(servers('“learners”'), v.description('Members that have no vote yet.')),
+  schema: v.pipe(serverListSchema('“learners”'), v.description('Members that have no vote yet.')),
   check({ world }, wanted) {
     const ids = wanted.map((name) => Number(name.slice(1))).sort((a, b) => a - b);
-    return differs('The learners', namesText(ids), namesText(configurationNow(world).learners), 'are');
+    return describeMismatch(
+      'The learners',
+      serverListText(ids),
+      serverListText(currentConfiguration(world).learners),
+      'are',
+    );
   },
 });

@@ -1,17 +1,19 @@
 /** Numbers of Figures 2 and 13 that every server has. */
-import type { Node } from '../../sim/index.ts';
-import { whole } from '../format/values.ts';
+import type { SimNode } from '../../sim/index.ts';
+import { integerSchema } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
-import { byServer, differs, logOf, ofEach } from './parts.ts';
+import { perServerSchema, describeMismatch, serverLog, checkEachServer } from './parts.ts';
 
 const HIGHEST = 1_000_000_000;
 
-function number<const Id extends string>(id: Id, description: string, of: (node: Node) => number) {
+function number<const Id extends string>(id: Id, description: string, of: (node: SimNode) => number) {
   return defineExpectation({
     id,
-    schema: byServer(id, description, whole(id, 0, HIGHEST)),
+    schema: perServerSchema(id, description, integerSchema(id, 0, HIGHEST)),
     check: (history, wanted) =>
-      ofEach(history, wanted, (node, expected, name) => differs(`${id} of ${name}`, expected, of(node))),
+      checkEachServer(history, wanted, (node, expected, name) =>
+        describeMismatch(`${id} of ${name}`, expected, of(node)),
+      ),
   });
 }
 
@@ -27,5 +29,5 @@ export const lastApplied = number('lastApplied', 'How far each server has applie
 export const lastIncludedIndex = number(
   'lastIncludedIndex',
   'The last entry that the snapshot of each server stands for; 0 where it has none.',
-  (node) => logOf(node).base.index,
+  (node) => serverLog(node).base.index,
 );

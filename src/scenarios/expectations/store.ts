@@ -1,19 +1,19 @@
 import * as v from 'valibot';
-import { table, text } from '../format/values.ts';
+import { recordSchema, textSchema } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
-import { byServer, differs, ofEach } from './parts.ts';
+import { perServerSchema, describeMismatch, checkEachServer } from './parts.ts';
 
 export const store = defineExpectation({
   id: 'store',
-  schema: byServer(
+  schema: perServerSchema(
     'store',
     'All that the key-value store of each server holds.',
-    table('A store', v.string(), text('A value')),
+    recordSchema('A store', v.string(), textSchema('A value')),
   ),
   check: (history, wanted) =>
-    ofEach(history, wanted, ({ machine: { keys, values } }, expected, name) => {
+    checkEachServer(history, wanted, ({ machine: { keys, values } }, expected, name) => {
       const pairs = Object.entries(expected).sort(([a], [b]) => (a < b ? -1 : 1));
-      return differs(`The store of ${name}`, written(pairs), written(keys.map((key, i) => [key, values[i]!])));
+      return describeMismatch(`The store of ${name}`, written(pairs), written(keys.map((key, i) => [key, values[i]!])));
     }),
 });
 

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
-import { server } from '../format/values.ts';
+import { serverSchema } from '../format/values.ts';
 import { defineExpectation } from './define.ts';
-import { byServer, differs, nameOf, ofEach } from './parts.ts';
+import { perServerSchema, describeMismatch, serverOrNobody, checkEachServer } from './parts.ts';
 
 export const votedFor = defineExpectation({
   id: 'votedFor',
-  schema: byServer(
+  schema: perServerSchema(
     'votedFor',
     'Whom each server has voted for in its term; null for nobody.',
-    v.nullable(server('votedFor')),
+    v.nullable(serverSchema('votedFor')),
   ),
   check: (history, wanted) =>
-    ofEach(history, wanted, (node, expected, name) =>
-      differs(`votedFor of ${name}`, expected ?? 'nobody', nameOf(node.server.persistent.votedFor)),
+    checkEachServer(history, wanted, (node, expected, name) =>
+      describeMismatch(`votedFor of ${name}`, expected ?? 'nobody', serverOrNobody(node.server.persistent.votedFor)),
     ),
 });

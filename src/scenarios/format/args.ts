@@ -1,36 +1,36 @@
 /** Arguments of commands, verbs and conditions: what a file may say for a parameter, there and back. */
 import * as v from 'valibot';
-import { LAST_SERVER } from '../../sim/commands/define.ts';
-import { dialOf, DIALS, FIRST_CLIENT, type Micros } from '../../sim/index.ts';
+import { MAX_SERVER_ID } from '../../sim/commands/define.ts';
+import { findSetting, SETTINGS, FIRST_CLIENT, type Micros } from '../../sim/index.ts';
 import type { VerbParam } from '../verbs/define.ts';
-import type { ActArgs, ActValue, MessageRef } from '../types.ts';
-import { client, clientId, clientName } from './clients.ts';
+import type { StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
+import { clientSchema, clientId, clientName } from './clients.ts';
 import { type FileMessage, MESSAGE_FORM, messageSchema, readMessage, writeMessage } from './messages.ts';
-import { servers } from './servers.ts';
+import { serverListSchema } from './servers.ts';
 import {
-  LARGEST,
-  listOf,
-  micros,
-  milli,
-  milliseconds,
-  onOff,
-  server,
+  MAX_NUMBER,
+  listSchema,
+  toMicros,
+  millisecondsSchema,
+  toMilliseconds,
+  onOffSchema,
+  serverSchema,
   serverId,
   serverName,
-  text,
-  whole,
-  word,
+  textSchema,
+  integerSchema,
+  keywordSchema,
 } from './values.ts';
 
 /** Whatever takes arguments: a command, a verb, a condition. */
-export interface Declared {
+export interface Parameterized {
   readonly id: string;
   readonly params: readonly VerbParam[];
 }
 export type FileArgs = Readonly<Record<string, unknown>>;
 
 /** What a file may say for the parameters, each under its name. */
-export function argEntries({ id, params }: Declared): v.ObjectEntries {
+export function argEntries({ id, params }: Parameterized): v.ObjectEntries {
   return Object.fromEntries(
     params.map((param) => {
       const schema = isDialValue(id, param) ? dialValue : v.pipe(paramSchema(param), v.description(hintOf(param)));
@@ -40,21 +40,21 @@ export function argEntries({ id, params }: Declared): v.ObjectEntries {
 }
 
 /** Of what `argEntries` has let pass. */
-export function readArgs({ id, params }: Declared, args: FileArgs): ActArgs {
+export function readArgs({ id, params }: Parameterized, args: FileArgs): StepActionArgs {
   const given = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
   const read = Object.fromEntries(given.map((param) => [param.name, readValue(param, args[param.name])]));
   if (!turnsDial(id) || !countsMillis(read['dial'])) return read;
-  return { ...read, value: micros(read['value'] as number) };
+  return { ...read, value: toMicros(read['value'] as number) };
 }
 
 /** What stands for nothing is left out: no server in particular, no servers, no index, "" and "none". */
-export function writeArgs({ id, params }: Declared, args: ActArgs): FileArgs {
+export function writeArgs({ id, params }: Parameterized, args: StepActionArgs): FileArgs {
   const told = params.filter((param) => defaultOf(param) === undefined || !isNothing(args[param.name]));
   const file = Object.fromEntries(told.map((param) => [param.name, writeValue(param, args[param.name]!)]));
   if (!turnsDial(id) || !countsMillis(args['dial'])) return file;
-  return { ...file, value: milliseconds(args['value'] as Micros) };
+  return { ...file, value: toMilliseconds(args['value'] as Micros) };
 }
-const isNothing = (value: ActValue | undefined): boolean =>
+const isNothing = (value: StepActionValue | undefined): boolean =>
   value === undefined ||
   value === 0 ||
   value === 'none' ||
@@ -64,9 +64,9 @@ const isNothing = (value: ActValue | undefined): boolean =>
 const turnsDial = (id: string): boolean => id === 'setDial' || id === 'setClientDial';
 /** A dial is turned in its own unit: milliseconds, or parts per thousand. */
 const isDialValue = (id: string, param: VerbParam): boolean => turnsDial(id) && param.name === 'value';
-const countsMillis = (dial: unknown): boolean => dialOf(String(dial))?.unit === 'ms';
+const countsMillis = (dial: unknown): boolean => findSetting(String(dial))?.unit === 'ms';
 const dialValue = v.pipe(
-  milli('Value', 0, milliseconds(Math.max(...DIALS.map(({ max }) => max)))),
+  millisecondsSchema('Value', 0, toMilliseconds(Math.max(...SETTINGS.map(({ max }) => max)))),
   v.description(
     'Milliseconds, except for those that count something else: parts per thousand, times a second, entries, clients, retries, sessions.',
   ),
@@ -77,25 +77,25 @@ function paramSchema(param: VerbParam): v.GenericSchema {
   switch (param.type) {
     case 'server':
     case 'target':
-      return server(name);
+      return serverSchema(name);
     case 'client':
-      return client(name);
+      return clientSchema(name);
     case 'message':
       return messageSchema;
     case 'duration':
-      return milli(name, milliseconds(param.min), milliseconds(param.max));
+      return millisecondsSchema(name, toMilliseconds(param.min), toMilliseconds(param.max));
     case 'integer':
-      return whole(name, param.min, param.max);
+      return integerSchema(name, param.min, param.max);
     case 'choice':
-      return param.choices.join() === 'on,off' ? onOff(name) : word(name, param.choices);
+      return param.choices.join() === 'on,off' ? onOffSchema(name) : keywordSchema(name, param.choices);
     case 'text':
-      return text(name);
+      return textSchema(name);
     case 'sides':
-      return listOf(name, servers('A side'), LAST_SERVER);
+      return listSchema(name, serverListSchema('A side'), MAX_SERVER_ID);
     case 'servers':
-      return servers(name);
+      return serverListSchema(name);
     case 'index':
-      return whole(name, 1, LARGEST);
+      return integerSchema(name, 1, MAX_NUMBER);
   }
 }
 
@@ -108,14 +108,14 @@ function hintOf(param: VerbParam): string {
   return `${param.label}.`;
 }
 
-function defaultOf(param: VerbParam): ActValue | undefined {
+function defaultOf(param: VerbParam): StepActionValue | undefined {
   if (param.type === 'client') return FIRST_CLIENT;
   if (param.type === 'target' || param.type === 'index') return 0;
   if (param.type === 'servers' && param.mayBeEmpty === true) return [];
   return 'default' in param ? param.default : undefined;
 }
 
-function readValue(param: VerbParam, value: unknown): ActValue {
+function readValue(param: VerbParam, value: unknown): StepActionValue {
   if (value === undefined) return defaultOf(param)!;
   switch (param.type) {
     case 'server':
@@ -126,17 +126,17 @@ function readValue(param: VerbParam, value: unknown): ActValue {
     case 'client':
       return clientId(value as string);
     case 'duration':
-      return micros(value as number);
+      return toMicros(value as number);
     case 'sides':
       return (value as string[][]).map((side) => side.map(serverId));
     case 'servers':
       return (value as string[]).map(serverId);
     default:
-      return value as ActValue;
+      return value as StepActionValue;
   }
 }
 
-function writeValue(param: VerbParam, value: ActValue): unknown {
+function writeValue(param: VerbParam, value: StepActionValue): unknown {
   switch (param.type) {
     case 'server':
     case 'target':
@@ -146,7 +146,7 @@ function writeValue(param: VerbParam, value: ActValue): unknown {
     case 'client':
       return clientName(value as number);
     case 'duration':
-      return milliseconds(value as Micros);
+      return toMilliseconds(value as Micros);
     case 'sides':
       return (value as number[][]).map((side) => side.map(serverName));
     case 'servers':

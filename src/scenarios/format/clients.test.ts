@@ -1,8 +1,8 @@
 /** What files say of clients: read, played, and written again. */
 import { expect, test } from 'vitest';
-import { digest } from '../../sim/index.ts';
-import { recordScenario, rehearse, writeScenario } from '../index.ts';
-import { BY_HAND, play, problemsOf, scenarioOf, scenarioWith } from '../testing/scenarios.ts';
+import { stateHash } from '../../sim/index.ts';
+import { recordScenario, runScenarioWithHistory, writeScenario } from '../index.ts';
+import { MANUAL_CLUSTER, play, problemsOf, scenarioOf, scenarioWith } from '../testing/scenarios.ts';
 
 const X_IS_1 = [{ do: 'elect', server: 'S1', via: ['S2'] }, { do: 'client', key: 'x', value: 1 }, { do: 'deliverAll' }];
 
@@ -37,7 +37,7 @@ test('a follower read goes message by message under the manual clock', () => {
     { do: 'deliver', message: { type: 'ReadIndexResponse', from: 'S1', to: 'S3' }, expect: { waiting: 'C2' } },
     { do: 'deliver', message: { type: 'ClientAnswer', from: 'S3', to: 'client' } },
   ];
-  expect(problemsOf(play(BY_HAND, steps, { answer: { c2: 1 }, waiting: [], linearizable: true }))).toEqual([]);
+  expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { c2: 1 }, waiting: [], linearizable: true }))).toEqual([]);
 });
 
 test('a message is told apart by its client', () => {
@@ -48,20 +48,20 @@ test('a message is told apart by its client', () => {
     deliver,
     deliver,
   ];
-  expect(problemsOf(play(BY_HAND, steps, { waiting: 'C3, c 1' }))).toEqual([
+  expect(problemsOf(play(MANUAL_CLUSTER, steps, { waiting: 'C3, c 1' }))).toEqual([
     'Step 8: No ClientAnswer from S1 to C2 is on its way.',
   ]);
-  expect(writeScenario(scenarioWith(BY_HAND, steps))).toContain('"from": "S1", "to": "C2"');
+  expect(writeScenario(scenarioWith(MANUAL_CLUSTER, steps))).toContain('"from": "S1", "to": "C2"');
 });
 
 test('a request over a cut link is told as such', () => {
   const steps = [...X_IS_1, { do: 'cutClient', servers: 'S1' }, { do: 'clientRead' }];
-  expect(problemsOf(play(BY_HAND, steps))).toEqual(['Step 5: The request does not reach S1.']);
+  expect(problemsOf(play(MANUAL_CLUSTER, steps))).toEqual(['Step 5: The request does not reach S1.']);
 });
 
 test('a wrong answer is named with its client', () => {
   const steps = [...X_IS_1, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
-  expect(problemsOf(play(BY_HAND, steps, { answer: { C2: '', C3: null }, linearizable: true }))).toEqual([
+  expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true }))).toEqual([
     'At the end: The answer to C2 should be “”, and is no value.',
     'At the end: The answer to C3 should be no value, and is missing: it has asked nothing.',
     expect.stringMatching(/should be linearizable, and no order explains the answer to C2’s “get x” at \d+ ms\.$/),
@@ -97,8 +97,8 @@ test('a run with every command for clients and clocks plays back from its record
   );
   const { world } = first.history;
   const recording = recordScenario({ run: world.run, end: { at: world.now, after: world.takenNow }, title: 'Again' });
-  const again = rehearse(scenarioOf(writeScenario(recording)));
+  const again = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
   expect(problemsOf(first)).toEqual([]);
   expect(again.performance.run).toEqual(world.run);
-  expect(digest(again.history.world)).toBe(digest(world));
+  expect(stateHash(again.history.world)).toBe(stateHash(world));
 });

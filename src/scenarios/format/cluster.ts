@@ -1,25 +1,25 @@
 /** The cluster of a file as the run that has no commands yet, and back. Files leave out what stands at its default. */
-import { DEFAULT_WAY, switchesFor } from '../../sim/clients/ways.ts';
+import { DEFAULT_READ_MODE, optionsRequiredBy } from '../../sim/clients/ways.ts';
 import {
   defaultRun,
-  DIALS,
-  dialOf,
-  type Dials,
+  SETTINGS,
+  findSetting,
+  type Settings,
   type InitialServer,
   parseRun,
   type Run,
-  runDials,
+  toRunSettings,
 } from '../../sim/index.ts';
 import type { FileCluster, FileServer } from './file.ts';
-import { termsOf } from './log-terms.ts';
-import type { Report } from './report.ts';
-import { micros, milliseconds, serverId, serverName } from './values.ts';
+import { parseLogTerms } from './log-terms.ts';
+import type { ProblemReporter } from './report.ts';
+import { toMicros, toMilliseconds, serverId, serverName } from './values.ts';
 
 export const DEFAULT_SERVERS = 5;
 const DEFAULT_SEED = 1;
 
 /** Null where something is wrong, which has been reported then. */
-export function readCluster(cluster: FileCluster, report: Report): Run | null {
+export function readCluster(cluster: FileCluster, report: ProblemReporter): Run | null {
   const {
     simulatorVersion,
     servers = DEFAULT_SERVERS,
@@ -36,10 +36,10 @@ export function readCluster(cluster: FileCluster, report: Report): Run | null {
     ...fresh,
     simulatorVersion: simulatorVersion ?? fresh.simulatorVersion,
     clock: clock ?? fresh.clock,
-    options: { ...fresh.options, ...switchesFor(options.reads ?? DEFAULT_WAY), ...options },
+    options: { ...fresh.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
   };
   const ruled = unsafe === undefined || unsafe.length === 0 ? bare : withOptions(bare, { unsafe });
-  const dialled = withOptions(ruled, { dials: runDials(readDials(dials ?? {})) });
+  const dialled = withOptions(ruled, { dials: toRunSettings(readDials(dials ?? {})) });
   const begun = Object.entries(initial).map(([name, server]) => ({ name, server: readServer(name, server) }));
   const whole = begun.length === 0 ? dialled : { ...dialled, initial: begun.map(({ server }) => server) };
 
@@ -68,8 +68,8 @@ export function writeCluster({ simulatorVersion, seed, clock, options, initial }
   const fresh = defaultRun(seed, servers);
   const changed = Object.entries(others).filter(([name, value]) => fresh.options[name as 'noop'] !== value);
   // What the way of reading would switch on must be said even where it is off.
-  const implied = Object.keys(switchesFor(options.reads ?? DEFAULT_WAY)).map((id) => [id, false] as const);
-  const turned = DIALS.filter(({ id, default: usual }) => (dials[id] ?? usual) !== usual);
+  const implied = Object.keys(optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE)).map((id) => [id, false] as const);
+  const turned = SETTINGS.filter(({ id, default: usual }) => (dials[id] ?? usual) !== usual);
   return {
     simulatorVersion,
     servers,
@@ -89,15 +89,17 @@ const withOptions = <R extends { readonly options: object }>(run: R, options: ob
   options: { ...run.options, ...options },
 });
 
-const countsMillis = (id: string): boolean => dialOf(id)?.unit === 'ms';
-const writeDial = (id: keyof Dials, value: number): number => (countsMillis(id) ? milliseconds(value) : value);
+const countsMillis = (id: string): boolean => findSetting(id)?.unit === 'ms';
+const writeDial = (id: keyof Settings, value: number): number => (countsMillis(id) ? toMilliseconds(value) : value);
 function readDials(dials: Readonly<Record<string, number>>): Record<string, number> {
-  return Object.fromEntries(Object.entries(dials).map(([id, value]) => [id, countsMillis(id) ? micros(value) : value]));
+  return Object.fromEntries(
+    Object.entries(dials).map(([id, value]) => [id, countsMillis(id) ? toMicros(value) : value]),
+  );
 }
 
 function readServer(name: string, { currentTerm, votedFor, log = '' }: FileServer): InitialServer {
   const vote = votedFor === undefined || votedFor === null ? 0 : serverId(votedFor);
-  return { id: serverId(name), currentTerm, votedFor: vote, log: termsOf(log) };
+  return { id: serverId(name), currentTerm, votedFor: vote, log: parseLogTerms(log) };
 }
 
 function writeServer({ id, currentTerm, votedFor, log }: InitialServer): [string, FileServer] {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { decode } from './decode.ts';
+import { decodeText } from './decode.ts';
 
 const TEXT = '{ "title": "Wer führt? 👩‍🏫" }\n';
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -17,7 +17,7 @@ describe('is read', () => {
     ['the line ends of old Macs', utf8(TEXT.replace('\n', '\r'))],
     ['UTF-16 with its mark, low bytes first', utf16(`\uFEFF${TEXT}`, true)],
     ['UTF-16 with its mark, high bytes first', utf16(`\uFEFF${TEXT}`, false)],
-  ])('%s', (_, bytes) => expect(decode(bytes)).toEqual({ ok: true, text: TEXT }));
+  ])('%s', (_, bytes) => expect(decodeText(bytes)).toEqual({ ok: true, text: TEXT }));
 });
 
 describe('is refused, with its place', () => {
@@ -26,6 +26,6 @@ describe('is refused, with its place', () => {
     ['UTF-16 without its mark', utf16(TEXT, true), 1, 2],
     ['a picture', Uint8Array.from([0x89, 0x50, 0x4e, 0x47]), 1, 1],
   ])('%s', (_, bytes, line, column) => {
-    expect(decode(bytes)).toMatchObject({ ok: false, problem: { line, column } });
+    expect(decodeText(bytes)).toMatchObject({ ok: false, problem: { line, column } });
   });
 });

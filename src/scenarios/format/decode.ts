@@ -1,7 +1,7 @@
 /** The bytes of a file as text: UTF-8, or UTF-16 where the first two bytes say so. Other encodings are not guessed at. */
 import type { TextProblem } from './problem.ts';
 
-export type Decoded =
+export type DecodedText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly problem: TextProblem };
 
@@ -12,8 +12,8 @@ declare const TextDecoder: new (
 ) => { decode(bytes: Uint8Array): string };
 
 /** Without a byte order mark, and with `\n` at the end of each line. */
-export function decode(bytes: Uint8Array): Decoded {
-  const encoding = encodingOf(bytes);
+export function decodeText(bytes: Uint8Array): DecodedText {
+  const encoding = detectEncoding(bytes);
   try {
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     if (!text.includes('\0')) return { ok: true, text: withNewlines(text) };
@@ -30,7 +30,7 @@ export function decode(bytes: Uint8Array): Decoded {
 const withNewlines = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
 /** Also for texts in which one byte that cannot be read does not matter. */
-export function encodingOf([first, second]: Uint8Array): string {
+export function detectEncoding([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }

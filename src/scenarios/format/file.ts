@@ -1,10 +1,10 @@
 /** A file whose shape is right: what `schema.ts` has let pass, before the registries had their final word. */
-import type { WayId } from '../../sim/clients/ways.ts';
+import type { ReadModeId } from '../../sim/clients/ways.ts';
 import type { OptionId, PresetId } from '../../sim/index.ts';
-import type { FileAbout } from '../about.ts';
+import type { FileMetadata } from '../about.ts';
 import type { FileArgs } from './args.ts';
 
-export interface File extends FileAbout {
+export interface ScenarioFile extends FileMetadata {
   readonly cluster?: FileCluster;
   readonly steps: readonly FileStep[];
   readonly expect?: FileExpect;
@@ -16,7 +16,7 @@ export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>
   readonly seed?: number;
   readonly clock?: 'auto' | 'manual';
   readonly preset?: PresetId;
-  readonly reads?: WayId;
+  readonly reads?: ReadModeId;
   readonly maxEntries?: number;
   /** Microseconds. */
   readonly writeJitter?: number;

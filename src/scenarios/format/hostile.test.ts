@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createDice, type Dice } from '../../sim/swarm.ts';
+import { createRandomSource, type RandomSource } from '../../sim/swarm.ts';
 import { cases } from '../../testing/cases.ts';
 import { readScenario } from './read.ts';
 import { examples } from './testing/examples.ts';
@@ -11,7 +11,7 @@ const BATCHES = 20;
 describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('hostile files, part %i', (batch) => {
   test('become a scenario or sentences, and nothing is thrown', () => {
     for (let i = batch; i < count; i += BATCHES) {
-      const dice = createDice(i);
+      const dice = createRandomSource(i);
       const text = hostile(examples[dice(examples.length - 1)]!, dice);
       expectAnswer(text);
     }
@@ -56,13 +56,13 @@ function expectAnswer(text: string): void {
 const isSentence = (problem: string): boolean => /^.+[.]$/su.test(problem) && problem.length < 1500;
 
 /** One to four things that go wrong with files, by accident or on purpose. */
-function hostile(text: string, dice: Dice): string {
+function hostile(text: string, dice: RandomSource): string {
   let result = text;
   for (let i = dice(3); i >= 0; i--) result = WAYS[dice(WAYS.length - 1)]!(result, dice);
   return result;
 }
 
-const anywhere = (text: string, dice: Dice): number => dice(text.length);
+const anywhere = (text: string, dice: RandomSource): number => dice(text.length);
 const SCRIPT = '<img src=x onerror=alert(1)>';
 const VALUES = [
   ...['null', 'true', '-1', '0.5', '1e308', '-1e-308', '9007199254740993', '99999999999999999999', '""', '[]', '{}'],
@@ -71,7 +71,7 @@ const VALUES = [
 ];
 const NAMES = ['server', 'do', 'at', 'n', 'after', 'when', 'condition', 'expect', 'ask', 'steps', '__proto__', SCRIPT];
 
-const WAYS: readonly ((text: string, dice: Dice) => string)[] = [
+const WAYS: readonly ((text: string, dice: RandomSource) => string)[] = [
   // Truncated.
   (text, dice) => text.slice(0, anywhere(text, dice)),
   // One character is another.
@@ -101,7 +101,7 @@ const WAYS: readonly ((text: string, dice: Dice) => string)[] = [
   (text, dice) => replaceOne(text, /(?<=: )[\d.]+/g, '['.repeat(dice(60)) + ']'.repeat(dice(60)), dice),
 ];
 
-function replaceOne(text: string, pattern: RegExp, by: string, dice: Dice): string {
+function replaceOne(text: string, pattern: RegExp, by: string, dice: RandomSource): string {
   const found = [...text.matchAll(pattern)];
   const one = found[dice(found.length - 1)];
   if (one === undefined) return text + by;

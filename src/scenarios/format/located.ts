@@ -1,13 +1,16 @@
 /** What became otherwise than a file says, at its place in the text of the file. */
-import type { Failure } from '../types.ts';
+import type { ScenarioFailure } from '../types.ts';
 import type { TextProblem } from './problem.ts';
-import { pathText, readText } from './text.ts';
+import { formatJsonPath, parseJson } from './text.ts';
 
 /** `text` is that of the scenario which was played. */
-export function located(text: string, failures: readonly Pick<Failure, 'path' | 'problem'>[]): TextProblem[] {
-  const read = failures.length > 0 ? readText(text) : null;
+export function locateFailure(
+  text: string,
+  failures: readonly Pick<ScenarioFailure, 'path' | 'problem'>[],
+): TextProblem[] {
+  const read = failures.length > 0 ? parseJson(text) : null;
   return failures.map(({ path, problem }) => {
     const place = read?.ok === true && path.length > 0 ? read.place(path, 'value') : { line: 0, column: 0 };
-    return { ...place, path: pathText(path), problem };
+    return { ...place, path: formatJsonPath(path), problem };
   });
 }

@@ -1,8 +1,8 @@
 /** A log in a scenario file: the terms of its entries from index 1 on, in any form that `parseLog` accepts, or as a list. */
 import * as v from 'valibot';
-import { isRecord, show } from '../../sim/commands/parse.ts';
+import { isRecord, showValue } from '../../sim/commands/parse.ts';
 import { type ParsedLog, parseLog } from '../../sim/logs/text/log.ts';
-import { count, isBare, readAs } from './values.ts';
+import { plainIntegerSchema, isScalar, lenientSchema } from './values.ts';
 
 const MAX_CHARACTERS = 8000;
 const MAX_TERM = 9_999_999;
@@ -25,7 +25,7 @@ function parseText(text: string, currentTerm = Infinity): ParsedLog {
 function normalize(value: unknown, currentTerm?: number): unknown {
   const parts = Array.isArray(value) ? value : [value];
   // 112 without quotes may be three terms or one.
-  if (!parts.every(isBare) || (typeof value === 'number' && value > 9)) return value;
+  if (!parts.every(isScalar) || (typeof value === 'number' && value > 9)) return value;
   const { log, problem } = parseText(parts.join(' '), Array.isArray(value) ? Infinity : currentTerm);
   return problem === '' ? log.join(' ') : value;
 }
@@ -33,13 +33,17 @@ function normalize(value: unknown, currentTerm?: number): unknown {
 export function logSchema(label: string) {
   const problem = ({ input }: { input: unknown }) => {
     const cause = typeof input === 'string' ? parseText(input).problem : '';
-    return `${label} must be the terms of its entries from index 1 on, such as "1 1 4", not “${show(input)}”. ${cause}`.trim();
+    return `${label} must be the terms of its entries from index 1 on, such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
   };
   const tooLong = ({ input }: { input: string }) =>
     `${label} may have at most ${MAX_CHARACTERS} characters, and this has ${input.length}.`;
   const schema = v.pipe(v.string(problem), v.maxLength(MAX_CHARACTERS, tooLong), v.regex(TERMS, problem));
-  const also = [v.pipe(v.string(), v.regex(/^[\d\s,;|()[\]{}-]*$/)), count(0, 9), v.array(count(0, MAX_TERM))];
-  return readAs(schema, normalize, v.union(also));
+  const also = [
+    v.pipe(v.string(), v.regex(/^[\d\s,;|()[\]{}-]*$/)),
+    plainIntegerSchema(0, 9),
+    v.array(plainIntegerSchema(0, MAX_TERM)),
+  ];
+  return lenientSchema(schema, normalize, v.union(also));
 }
 
 /** Reads a starting log such as "112" with the server's current term, which says whether it can be a single term. */
@@ -50,4 +54,4 @@ export function withLogForCurrentTerm(server: unknown): unknown {
 }
 
 /** The terms of a log that has passed `logSchema`. */
-export const termsOf = (log: string): number[] => (log === '' ? [] : log.split(' ').map(Number));
+export const parseLogTerms = (log: string): number[] => (log === '' ? [] : log.split(' ').map(Number));

@@ -1,10 +1,19 @@
 /** A message in a file: by its number, or by its type and its ends. */
 import * as v from 'valibot';
-import { show } from '../../sim/commands/parse.ts';
+import { showValue } from '../../sim/commands/parse.ts';
 import { CLIENT, type MessageId } from '../../sim/index.ts';
 import type { MessageRef } from '../types.ts';
-import { client, clientId, clientName } from './clients.ts';
-import { count, isBare, readAs, server, serverId, serverName, shape, word } from './values.ts';
+import { clientSchema, clientId, clientName } from './clients.ts';
+import {
+  plainIntegerSchema,
+  isScalar,
+  lenientSchema,
+  serverSchema,
+  serverId,
+  serverName,
+  objectSchema,
+  keywordSchema,
+} from './values.ts';
 
 const MESSAGE_TYPES = [
   'RequestVote',
@@ -24,17 +33,21 @@ const MESSAGE_TYPES = [
 
 export const MESSAGE_FORM = `"m7", or { "type": "RequestVote", "from": "S1", "to": "S3" }`;
 const messageProblem = ({ input }: { readonly input: unknown }): string =>
-  `A message is ${MESSAGE_FORM} with a type of ${MESSAGE_TYPES.join(', ')}, not “${show(input)}”.`;
+  `A message is ${MESSAGE_FORM} with a type of ${MESSAGE_TYPES.join(', ')}, not “${showValue(input)}”.`;
 
 /** A bare number is a server. */
-const end = v.union([server('An end'), client('An end'), v.literal('client')], messageProblem);
-const messageRef = shape('A message', { type: word('The type of a message', MESSAGE_TYPES), from: end, to: end });
+const end = v.union([serverSchema('An end'), clientSchema('An end'), v.literal('client')], messageProblem);
+const messageRef = objectSchema('A message', {
+  type: keywordSchema('The type of a message', MESSAGE_TYPES),
+  from: end,
+  to: end,
+});
 const messageNumber = v.pipe(v.string(messageProblem), v.regex(/^m[1-9]\d{0,8}$/, messageProblem));
 const SHORT_MESSAGE = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
-export const messageSchema = readAs(
+export const messageSchema = lenientSchema(
   v.union([messageNumber, messageRef], messageProblem),
-  (value) => (isBare(value) ? String(value).replace(SHORT_MESSAGE, 'm$1') : value),
-  v.union([v.pipe(v.string(), v.regex(SHORT_MESSAGE)), count(1, 999_999_999)]),
+  (value) => (isScalar(value) ? String(value).replace(SHORT_MESSAGE, 'm$1') : value),
+  v.union([v.pipe(v.string(), v.regex(SHORT_MESSAGE)), plainIntegerSchema(1, 999_999_999)]),
 );
 
 export type FileMessage = v.InferOutput<typeof messageSchema>;

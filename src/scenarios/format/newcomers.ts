@@ -1,14 +1,14 @@
 /** Servers that join on the way: which steps start them. They are numbered in turn, so a file can only name the next. */
 import type { ServerId } from '../../raft/types.ts';
-import type { Act, ActArgs } from '../types.ts';
-import type { Report } from './report.ts';
-import type { Path } from './text.ts';
+import type { StepAction, StepActionArgs } from '../types.ts';
+import type { ProblemReporter } from './report.ts';
+import type { JsonPath } from './text.ts';
 
 /** Steps that name the servers which they start themselves. */
-export const namesNewcomers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembers';
+export const namesNewServers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembers';
 
 /** How many servers there are after an act, and `servers` before it. */
-export function startedBy(act: Act | null, servers: number): number {
+export function serverCountAfter(act: StepAction | null, servers: number): number {
   if (act?.verb === 'addServer' || act?.verb === 'replaceServer') return servers + 1;
   return act?.verb === 'changeMembers'
     ? Math.max(servers, ...membersIn(act.args).map(({ server }) => server))
@@ -16,7 +16,12 @@ export function startedBy(act: Act | null, servers: number): number {
 }
 
 /** The arguments for the command: one that adds a server need not be told its name. */
-export function checkNewcomers({ verb, args }: Act, servers: number, path: Path, report: Report): ActArgs {
+export function checkNewServers(
+  { verb, args }: StepAction,
+  servers: number,
+  path: JsonPath,
+  report: ProblemReporter,
+): StepActionArgs {
   const next = servers + 1;
   const tooHigh = (server: ServerId, expected: ServerId) =>
     `There is no S${server} yet, and the next new server is S${expected}.`;
@@ -39,7 +44,7 @@ export function checkNewcomers({ verb, args }: Act, servers: number, path: Path,
 }
 
 /** Of arguments that were wrong there are none. */
-const membersIn = (args: ActArgs) =>
+const membersIn = (args: StepActionArgs) =>
   ['voters', 'learners'].flatMap((list) =>
     ((args[list] ?? []) as readonly ServerId[]).map((server) => ({ list, server })),
   );

@@ -8,7 +8,7 @@ const PARTS =
  * Typographic quotes around a text become straight ones. Blanks of other kinds, characters that nobody sees and the
  * fences of Markdown become blanks.
  */
-export function plain(text: string): string {
+export function toPlainText(text: string): string {
   return text.replaceAll(PARTS, (part) => {
     if (/^["/]/.test(part)) return part;
     return /^[“”„«]/.test(part) ? `"${part.slice(1, -1)}"` : ' '.repeat(part.length);
@@ -16,5 +16,5 @@ export function plain(text: string): string {
 }
 
 /** How Unicode names a character that nobody sees: U+200B. */
-export const codeOf = (character: string): string =>
+export const codePointLabel = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { CONDITIONS } from '../../sim/conditions/index.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import { VERBS } from '../verbs/index.ts';
-import { perform } from '../playing/perform.ts';
+import { runScenario } from '../playing/perform.ts';
 import { readScenario } from './read.ts';
-import { shown } from './testing/examples.ts';
+import { readmeExamples } from './testing/examples.ts';
 
 // The README promises that what it shows can be copied.
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
@@ -14,14 +14,14 @@ const words = (key: string): string[] =>
   inline.map((text) => new RegExp(`^\\{.*"${key}": "(\\w+)"`).exec(text)?.[1] ?? '');
 
 test('examples are found', () => {
-  expect(shown.length).toBe(5);
+  expect(readmeExamples.length).toBe(5);
   expect(inline.length).toBeGreaterThan(40);
 });
 
-test.each(shown)('a whole file is valid, and all goes as it says: %#', (text) => {
+test.each(readmeExamples)('a whole file is valid, and all goes as it says: %#', (text) => {
   const read = readScenario(text);
   expect(read.ok ? [] : read.problems).toEqual([]);
-  if (read.ok) expect(perform(read.scenario).failures).toEqual([]);
+  if (read.ok) expect(runScenario(read.scenario).failures).toEqual([]);
 });
 
 test.each(inline.filter((text) => !text.includes('...') && !text.startsWith('{ "type"')))('%s is valid', (text) => {

@@ -1,4 +1,4 @@
 /** Takes down what is wrong, and where in the file. */
-import type { Path } from './text.ts';
+import type { JsonPath } from './text.ts';
 
-export type Report = (path: Path, problem: string, of?: 'key' | 'value') => void;
+export type ProblemReporter = (path: JsonPath, problem: string, of?: 'key' | 'value') => void;

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { isRecord } from '../../sim/commands/parse.ts';
 
 /** For editors, which know the page's own form of a file. */
-export const SCRIPT = v.pipe(v.string(), v.regex(/^(add|remove|replace|joint)( |$)|^[a-zA-Z]+ S\d+$/));
+export const SHORTHAND_PATTERN = v.pipe(v.string(), v.regex(/^(add|remove|replace|joint)( |$)|^[a-zA-Z]+ S\d+$/));
 
 /** What commands are called in scripts. */
 const NAMES: ReadonlyMap<string, string> = new Map([
@@ -17,7 +17,7 @@ const NAMES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** What is no such line stays as it is. */
-export function readScript(step: unknown): unknown {
+export function expandShorthand(step: unknown): unknown {
   if (!isRecord(step) || typeof step['do'] !== 'string') return step;
   const [, word = '', rest = ''] = /^\s*([a-z]+)(?:\s+(\S.*?))?\s*$/i.exec(step['do']) ?? [];
   const name = NAMES.get(word.toLowerCase());

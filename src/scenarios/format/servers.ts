@@ -1,41 +1,44 @@
 /** Several servers at once, in the ways in which people name them. */
 import * as v from 'valibot';
-import { LAST_SERVER } from '../../sim/commands/define.ts';
-import { serverLimitNote, show } from '../../sim/commands/parse.ts';
-import { count, isBare, readAs, server, serverId, serverName } from './values.ts';
+import { MAX_SERVER_ID } from '../../sim/commands/define.ts';
+import { serverLimitNote, showValue } from '../../sim/commands/parse.ts';
+import { plainIntegerSchema, isScalar, lenientSchema, serverSchema, serverId, serverName } from './values.ts';
 
 /** Several servers, in whatever way people name them: "S3 S4 S5", "S3-S5", "{S3,S4,S5}", [3, "S4-S5"]. */
-export function servers(label: string) {
+export function serverListSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be servers such as "S1 S2 S3" or "S1-S3", not “${show(input)}”.${serverLimitNote(input)}`;
+    `${label} must be servers such as "S1 S2 S3" or "S1-S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
   const schema = v.pipe(
-    v.array(server(label), problem),
+    v.array(serverSchema(label), problem),
     v.maxLength(
-      LAST_SERVER,
-      ({ input }) => `${label} may have at most ${LAST_SERVER} items, and this has ${input.length}.`,
+      MAX_SERVER_ID,
+      ({ input }) => `${label} may have at most ${MAX_SERVER_ID} items, and this has ${input.length}.`,
     ),
   );
-  const also = v.union([v.pipe(v.string(), v.regex(/^(?:[Ss\d\s,;.{}–-]|and)*$/)), count(1, LAST_SERVER)]);
-  return readAs(schema, (value) => serversIn(value) ?? value, also);
+  const also = v.union([
+    v.pipe(v.string(), v.regex(/^(?:[Ss\d\s,;.{}–-]|and)*$/)),
+    plainIntegerSchema(1, MAX_SERVER_ID),
+  ]);
+  return lenientSchema(schema, (value) => serversIn(value) ?? value, also);
 }
 
 /** The members of the cluster: "S1 S2 S3"; "S1 S2 S3 -> S3 S4 S5" while old and new ones must both agree. */
-export function members(label: string) {
+export function configurationSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be servers such as "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" while old and new ones decide, not “${show(input)}”.${serverLimitNote(input)}`;
+    `${label} must be servers such as "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" while old and new ones decide, not “${showValue(input)}”.${serverLimitNote(input)}`;
   const read = (value: unknown) => {
     const groups = typeof value === 'string' ? value.split(/->|→/) : [value];
     const named = groups.map(serversIn);
     return named.includes(null) ? value : named.map((group) => inOrder(group!).join(' ')).join(' -> ');
   };
-  return readAs(
+  return lenientSchema(
     v.pipe(
       v.string(problem),
       v.regex(MEMBERS, problem),
       v.check((text) => !MEMBERS.test(text) || serverLimitNote(text) === '', problem),
     ),
     read,
-    v.union([v.string(), v.array(server(label))]),
+    v.union([v.string(), v.array(serverSchema(label))]),
   );
 }
 const MEMBERS = /^(S\d+( S\d+)*( -> S\d+( S\d+)*)?)?$/;
@@ -43,8 +46,8 @@ const inOrder = (names: readonly string[]): string[] => [...new Set(names)].sort
 
 /** Their names one by one; null where something else stands there. */
 function serversIn(value: unknown): readonly string[] | null {
-  if (!Array.isArray(value)) return isBare(value) ? joined(wordsOf(String(value)).map(rangeOf)) : null;
-  return joined(value.map((part: unknown) => (isBare(part) ? serversIn(part) : null)));
+  if (!Array.isArray(value)) return isScalar(value) ? joined(wordsOf(String(value)).map(rangeOf)) : null;
+  return joined(value.map((part: unknown) => (isScalar(part) ? serversIn(part) : null)));
 }
 
 const wordsOf = (text: string): readonly string[] =>
@@ -59,7 +62,7 @@ const wordsOf = (text: string): readonly string[] =>
 function rangeOf(word: string): readonly string[] | null {
   const [, first, last = first] = /^S?([1-9]\d?)(?:-S?([1-9]\d?))?$/i.exec(word) ?? [];
   const [from, to] = [Number(first), Number(last)];
-  if (!(from <= to && to <= LAST_SERVER)) return null;
+  if (!(from <= to && to <= MAX_SERVER_ID)) return null;
   return Array.from({ length: to - from + 1 }, (_, i) => serverName(from + i));
 }
 

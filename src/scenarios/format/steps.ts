@@ -1,24 +1,32 @@
 /** The steps of a file as those of a scenario. The final word has what carries them out: `sim` parses every argument. */
-import { LAST_SERVER } from '../../sim/commands/define.ts';
-import { commandNamed, paramProblem, parseCommand } from '../../sim/index.ts';
+import { MAX_SERVER_ID } from '../../sim/commands/define.ts';
+import { findCommand, paramProblem, parseCommand } from '../../sim/index.ts';
 import { CONDITIONS } from '../../sim/conditions/index.ts';
 import { parseCondition } from '../../sim/conditions/parse.ts';
-import type { Act, ActArgs, ActValue, Expectation, Question, Step, Wait } from '../types.ts';
+import type {
+  StepAction,
+  StepActionArgs,
+  StepActionValue,
+  ScenarioExpectation,
+  ScenarioQuestion,
+  ScenarioStep,
+  StepWait,
+} from '../types.ts';
 import type { VerbParam } from '../verbs/define.ts';
-import { type Declared, readArgs } from './args.ts';
+import { type Parameterized, readArgs } from './args.ts';
 import type { FileExpect, FileQuestion, FileStep } from './file.ts';
-import { checkNewcomers, namesNewcomers, startedBy } from './newcomers.ts';
-import type { Report } from './report.ts';
+import { checkNewServers, namesNewServers, serverCountAfter } from './newcomers.ts';
+import type { ProblemReporter } from './report.ts';
 import { DEFAULT_WITHIN, RENAMED_CONDITIONS, STEP_KINDS } from './schema.ts';
-import type { Path } from './text.ts';
-import { micros } from './values.ts';
+import type { JsonPath } from './text.ts';
+import { toMicros } from './values.ts';
 
-export const STEP_KIND_BY_NAME: ReadonlyMap<string, Declared> = new Map(STEP_KINDS.map((kind) => [kind.id, kind]));
-export const CONDITION_BY_NAME: ReadonlyMap<string, Declared> = new Map(
+export const STEP_KIND_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(STEP_KINDS.map((kind) => [kind.id, kind]));
+export const CONDITION_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(
   CONDITIONS.map((condition) => [condition.id, condition]),
 );
 
-export function readSteps(steps: readonly FileStep[], servers: number, report: Report): Step[] {
+export function readSteps(steps: readonly FileStep[], servers: number, report: ProblemReporter): ScenarioStep[] {
   let last = { at: 0, n: 0, step: -1 };
   const labelled = new Map<string, string>(EVERY_PLACE);
   let started = servers;
@@ -44,7 +52,7 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: R
       report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);
     }
     const read = readStep(step, started, path, report);
-    started = startedBy(read.act, started);
+    started = serverCountAfter(read.act, started);
     return read;
   });
 }
@@ -55,7 +63,7 @@ const EVERY_PLACE = [
   ['end', 'The end'],
 ] as const;
 
-function readStep(step: FileStep, servers: number, path: Path, report: Report): Step {
+function readStep(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): ScenarioStep {
   if (Object.keys(step).length === 0) {
     report(
       path,
@@ -72,7 +80,12 @@ function readStep(step: FileStep, servers: number, path: Path, report: Report): 
   };
 }
 
-function readWait({ at, n, after, when }: FileStep, servers: number, path: Path, report: Report): Wait | null {
+function readWait(
+  { at, n, after, when }: FileStep,
+  servers: number,
+  path: JsonPath,
+  report: ProblemReporter,
+): StepWait | null {
   const kinds = Object.entries({ at, after, when }).filter(([, value]) => value !== undefined);
   if (kinds.length > 1) {
     report([...path, kinds[1]![0]], 'A step waits for one thing: either at, or after, or when.', 'key');
@@ -80,8 +93,8 @@ function readWait({ at, n, after, when }: FileStep, servers: number, path: Path,
   if (n !== undefined && at === undefined) {
     report([...path, 'n'], '“n” counts events at the time “at”, which is missing here.', 'key');
   }
-  if (at !== undefined) return { kind: 'at', at: micros(at), after: n ?? 0 };
-  if (after !== undefined) return { kind: 'later', by: micros(after) };
+  if (at !== undefined) return { kind: 'at', at: toMicros(at), after: n ?? 0 };
+  if (after !== undefined) return { kind: 'later', by: toMicros(after) };
   if (when === undefined) return null;
   const { within = DEFAULT_WITHIN } = when;
   const condition = RENAMED_CONDITIONS.get(when.condition) ?? when.condition;
@@ -90,16 +103,16 @@ function readWait({ at, n, after, when }: FileStep, servers: number, path: Path,
   if (args === null) return null;
   const parsed = parseCondition({ name: condition, args });
   if (!parsed.ok) report(here, parsed.problem);
-  return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, within: micros(within) } : null;
+  return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, within: toMicros(within) } : null;
 }
 
-function readAct(step: FileStep, servers: number, path: Path, report: Report): Act | null {
+function readAct(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): StepAction | null {
   const verb = step.do;
   if (verb === undefined) return null;
-  const adds = namesNewcomers(verb);
-  const checked = checkedArgs(STEP_KIND_BY_NAME.get(verb)!, step, adds ? LAST_SERVER : servers, path, report);
-  if (checked === null || commandNamed(verb) === undefined) return { verb, args: checked ?? {} };
-  const args = adds ? checkNewcomers({ verb, args: checked }, servers, path, report) : checked;
+  const adds = namesNewServers(verb);
+  const checked = checkedArgs(STEP_KIND_BY_NAME.get(verb)!, step, adds ? MAX_SERVER_ID : servers, path, report);
+  if (checked === null || findCommand(verb) === undefined) return { verb, args: checked ?? {} };
+  const args = adds ? checkNewServers({ verb, args: checked }, servers, path, report) : checked;
   // A message that is named by what it is gets its number when the step is taken: any number stands for it here.
   const numbered = Object.entries(args).map(([name, value]) => [name, isMessageRef(value) ? 1 : value] as const);
   const parsed = parseCommand({ name: verb, args: Object.fromEntries(numbered) });
@@ -109,12 +122,12 @@ function readAct(step: FileStep, servers: number, path: Path, report: Report): A
 
 /** Null where one of them is wrong, which has been reported. */
 function checkedArgs(
-  declared: Declared,
+  declared: Parameterized,
   file: FileStep | NonNullable<FileStep['when']>,
   servers: number,
-  path: Path,
-  report: Report,
-): ActArgs | null {
+  path: JsonPath,
+  report: ProblemReporter,
+): StepActionArgs | null {
   const args = readArgs(declared, file);
   const problems = declared.params.flatMap((param) => {
     const value = args[param.name];
@@ -125,23 +138,27 @@ function checkedArgs(
   return problems.length === 0 ? args : null;
 }
 
-function argProblem(param: VerbParam, value: ActValue, servers: number): string | null {
+function argProblem(param: VerbParam, value: StepActionValue, servers: number): string | null {
   const stranger = serversIn(param, value).find((id) => id > servers);
   if (stranger !== undefined)
     return `There is no S${stranger}: the cluster has ${servers === 1 ? 'S1 alone' : `S1 to S${servers}`}.`;
   return param.type === 'index' || isMessageRef(value) ? null : paramProblem(param, value);
 }
 
-function serversIn({ type }: VerbParam, value: ActValue): readonly number[] {
+function serversIn({ type }: VerbParam, value: StepActionValue): readonly number[] {
   if (isMessageRef(value)) return [value.from, value.to];
   if (type === 'server' || type === 'target') return [value as number];
   return type === 'sides' || type === 'servers' ? (value as readonly number[]).flat() : [];
 }
 
-const isMessageRef = (value: ActValue): value is Extract<ActValue, { readonly type: string }> =>
+const isMessageRef = (value: StepActionValue): value is Extract<StepActionValue, { readonly type: string }> =>
   typeof value === 'object' && 'type' in value;
 
-function readQuestion({ question, answers, until = '' }: FileQuestion, path: Path, report: Report): Question {
+function readQuestion(
+  { question, answers, until = '' }: FileQuestion,
+  path: JsonPath,
+  report: ProblemReporter,
+): ScenarioQuestion {
   if (answers.length < 2) report([...path, 'answers'], 'A question has two answers or more.');
   if (!answers.some(({ right }) => right === true)) {
     report([...path, 'answers'], 'One answer at least must be right: give it "right": true.');
@@ -153,6 +170,6 @@ function readQuestion({ question, answers, until = '' }: FileQuestion, path: Pat
   };
 }
 
-export function readExpect(expect: FileExpect = {}): Expectation[] {
-  return Object.entries(expect).map(([name, value]) => ({ name, value }) as Expectation);
+export function readExpect(expect: FileExpect = {}): ScenarioExpectation[] {
+  return Object.entries(expect).map(([name, value]) => ({ name, value }) as ScenarioExpectation);
 }

@@ -7,8 +7,8 @@ import {
   parseTree,
   printParseErrorCode,
 } from 'jsonc-parser';
-import { show } from '../../sim/commands/parse.ts';
-import { plain } from './plain.ts';
+import { showValue } from '../../sim/commands/parse.ts';
+import { toPlainText } from './plain.ts';
 import type { TextProblem } from './problem.ts';
 
 /** What a file may have in characters; the longest script of the library has some ten thousand. */
@@ -18,21 +18,21 @@ const MOST_ERRORS = 100;
 /** A scenario nests seven deep. */
 const MOST_DEPTH = 32;
 
-export type Path = readonly (string | number)[];
-export interface Place {
+export type JsonPath = readonly (string | number)[];
+export interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
 
-export type Read =
-  | { readonly ok: true; readonly value: unknown; place(path: Path, of: 'key' | 'value'): Place }
+export type ParsedJson =
+  | { readonly ok: true; readonly value: unknown; place(path: JsonPath, of: 'key' | 'value'): TextPosition }
   | { readonly ok: false; readonly problems: readonly TextProblem[] };
 
-export function readText(raw: string): Read {
+export function parseJson(raw: string): ParsedJson {
   if (raw.length > MOST_TEXT) {
     return whole(`The file may have at most ${MOST_TEXT} characters, and this has ${raw.length}.`);
   }
-  const text = plain(raw);
+  const text = toPlainText(raw);
   if (text.trim() === '') return whole('The file is empty. A scenario begins with “{ "raftarium": 1, ... }”.');
   const tooDeep = depthProblem(text);
   if (tooDeep !== null) return { ok: false, problems: [tooDeep] };
@@ -45,11 +45,11 @@ export function readText(raw: string): Read {
 }
 
 /** `steps[3].server` */
-export function pathText(path: Path): string {
+export function formatJsonPath(path: JsonPath): string {
   return path.map((key, i) => (typeof key === 'number' ? `[${key}]` : i === 0 ? key : `.${key}`)).join('');
 }
 
-const whole = (problem: string): Read => ({ ok: false, problems: [{ line: 0, column: 0, path: '', problem }] });
+const whole = (problem: string): ParsedJson => ({ ok: false, problems: [{ line: 0, column: 0, path: '', problem }] });
 
 /** The parser calls itself for every level, so what would exhaust it is refused first. */
 function depthProblem(text: string): TextProblem | null {
@@ -94,7 +94,7 @@ function syntaxProblem(text: string, { error, offset }: ParseError): TextProblem
 function causeAt(text: string, offset: number): string | null {
   const [rest = ''] = text.slice(offset).split('\n', 1);
   if (text.slice(0, offset).trim() === '' && !rest.startsWith('{')) {
-    return `A scenario begins with “{”, and this begins with “${show(rest.trim())}”.`;
+    return `A scenario begins with “{”, and this begins with “${showValue(rest.trim())}”.`;
   }
   if (/^[“”„«»‘’]/.test(rest))
     return `This quote, ${rest[0]}, is typographic. Names and texts stand in straight ones, ".`;
@@ -113,15 +113,15 @@ function firstOfEachLine(problems: readonly TextProblem[]): TextProblem[] {
 /** Names that an object has twice: readers of JSON take the last, people mean both. */
 function twice(text: string, tree: Node): TextProblem[] {
   const found: TextProblem[] = [];
-  const look = (node: Node, path: Path): void => {
+  const look = (node: Node, path: JsonPath): void => {
     const seen = new Set<unknown>();
     for (const [i, child] of (node.children ?? []).entries()) {
       if (found.length === MOST_ERRORS) return;
       const [key, value] = node.type === 'object' ? child.children! : [undefined, child];
       const here = [...path, key === undefined ? i : String(key.value)];
       if (key !== undefined && seen.has(key.value)) {
-        const problem = `“${show(key.value)}” stands twice in this object. Once is allowed.`;
-        found.push({ ...placeAt(text, key.offset), path: pathText(here), problem });
+        const problem = `“${showValue(key.value)}” stands twice in this object. Once is allowed.`;
+        found.push({ ...placeAt(text, key.offset), path: formatJsonPath(here), problem });
       }
       seen.add(key?.value);
       if (value !== undefined) look(value, here);
@@ -143,7 +143,7 @@ function valueOf(node: Node): unknown {
 }
 
 /** Of the innermost part of the path that is there. */
-function placeIn(text: string, tree: Node, path: Path, of: 'key' | 'value'): Place {
+function placeIn(text: string, tree: Node, path: JsonPath, of: 'key' | 'value'): TextPosition {
   for (let length = path.length; length > 0; length--) {
     const node = findNodeAtLocation(tree, [...path.slice(0, length)]);
     if (node === undefined) continue;
@@ -153,7 +153,7 @@ function placeIn(text: string, tree: Node, path: Path, of: 'key' | 'value'): Pla
   return placeAt(text, tree.offset);
 }
 
-function placeAt(text: string, offset: number): Place {
+function placeAt(text: string, offset: number): TextPosition {
   const before = text.slice(0, offset);
   const begins = before.lastIndexOf('\n') + 1;
   return { line: before.split('\n').length, column: offset - begins + 1 };

@@ -3,26 +3,26 @@
  * milliseconds with decimals down to the microsecond, servers are "S1".
  */
 import * as v from 'valibot';
-import { serverLimitNote, show } from '../../sim/commands/parse.ts';
-import { LATEST } from '../../sim/history/moment.ts';
+import { serverLimitNote, showValue } from '../../sim/commands/parse.ts';
+import { MAX_RUN_TIME } from '../../sim/history/moment.ts';
 import type { Micros } from '../../sim/index.ts';
-import { unknownWord } from './nearest.ts';
-import { codeOf } from './plain.ts';
+import { unknownNameMessage } from './nearest.ts';
+import { codePointLabel } from './plain.ts';
 
 /** What a run may last, in milliseconds. */
-export const LONGEST = LATEST / 1000;
+export const MAX_DURATION_MS = MAX_RUN_TIME / 1000;
 /** The largest index or number that anybody writes. */
-export const LARGEST = 1_000_000_000;
+export const MAX_NUMBER = 1_000_000_000;
 const US = 1000;
 
-export const micros = (ms: number): Micros => Math.round(ms * US);
-export const milliseconds = (time: Micros): number => time / US;
+export const toMicros = (ms: number): Micros => Math.round(ms * US);
+export const toMilliseconds = (time: Micros): number => time / US;
 
 /**
  * A schema for what people write in several ways: `read` makes the one form of it that `schema` takes, and leaves alone
  * what it does not know. `also` says to editors what else may stand there.
  */
-export function readAs<Schema extends v.GenericSchema>(
+export function lenientSchema<Schema extends v.GenericSchema>(
   schema: Schema,
   read: (value: unknown) => unknown,
   also?: v.GenericSchema,
@@ -33,15 +33,15 @@ export function readAs<Schema extends v.GenericSchema>(
 
 const NUMBER = /^\s*-?\d+(\.\d+)?\s*$/;
 /** In quotes, too. */
-export function number<Schema extends v.GenericSchema>(schema: Schema): Schema {
+export function numberSchema<Schema extends v.GenericSchema>(schema: Schema): Schema {
   const read = (value: unknown) => (typeof value === 'string' && NUMBER.test(value) ? Number(value) : value);
-  return readAs(schema, read, v.pipe(v.string(), v.regex(NUMBER)));
+  return lenientSchema(schema, read, v.pipe(v.string(), v.regex(NUMBER)));
 }
 
-export function milli(label: string, min: number, max: number) {
+export function millisecondsSchema(label: string, min: number, max: number) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be milliseconds from ${min} to ${max}, such as 20 or 1288.5, not “${show(input)}”.`;
-  return number(
+    `${label} must be milliseconds from ${min} to ${max}, such as 20 or 1288.5, not “${showValue(input)}”.`;
+  return numberSchema(
     v.pipe(
       v.number(problem),
       v.minValue(min, problem),
@@ -54,102 +54,113 @@ export function milli(label: string, min: number, max: number) {
   );
 }
 
-export function whole(label: string, min: number, max: number) {
+export function integerSchema(label: string, min: number, max: number) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be a whole number from ${min} to ${max}, not “${show(input)}”.`;
-  return number(v.pipe(v.number(problem), v.integer(problem), v.minValue(min, problem), v.maxValue(max, problem)));
+    `${label} must be a whole number from ${min} to ${max}, not “${showValue(input)}”.`;
+  return numberSchema(
+    v.pipe(v.number(problem), v.integer(problem), v.minValue(min, problem), v.maxValue(max, problem)),
+  );
 }
 
 /** Capitals and small letters are the same, as in links. */
-export function word<const Words extends readonly string[]>(label: string, words: Words) {
-  const schema = v.picklist(words, ({ input }) => unknownWord(`${label} cannot be`, input, words));
+export function keywordSchema<const Words extends readonly string[]>(label: string, words: Words) {
+  const schema = v.picklist(words, ({ input }) => unknownNameMessage(`${label} cannot be`, input, words));
   const read = (value: unknown) => words.find((one) => one.toLowerCase() === String(value).toLowerCase()) ?? value;
-  return readAs(schema, (value) => (typeof value === 'string' ? read(value) : value));
+  return lenientSchema(schema, (value) => (typeof value === 'string' ? read(value) : value));
 }
 
 /** Control characters and halves of pairs. Signs without a shape of their own join emoji and letters. */
 const CONTROL = /(?!\n)[\p{Cc}\p{Cs}]/u;
 
 /** Lines of prose; in `line` no line may end. */
-export function prose(label: string, most: number) {
+export function proseSchema(label: string, most: number) {
   const schema = v.pipe(
-    v.string(({ input }) => `${label} must be text in double quotes, not “${show(input)}”.`),
+    v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`),
     v.maxLength(most, ({ input }) => `${label} may have at most ${most} characters, and this has ${input.length}.`),
     v.check(
       (text) => !CONTROL.test(text),
-      ({ input }) => `${label} must not contain control characters, and this has ${codeOf(CONTROL.exec(input)![0])}.`,
+      ({ input }) =>
+        `${label} must not contain control characters, and this has ${codePointLabel(CONTROL.exec(input)![0])}.`,
     ),
   );
   const read = (value: unknown) =>
     typeof value === 'string' ? value.replaceAll(/\r\n?/g, '\n').replaceAll('\t', ' ') : value;
-  return readAs(schema, read);
+  return lenientSchema(schema, read);
 }
 
-export function line(label: string, most: number) {
+export function lineSchema(label: string, most: number) {
   return v.pipe(
-    prose(label, most),
+    proseSchema(label, most),
     v.nonEmpty(`${label} must not be empty.`),
     v.check((text) => !text.includes('\n'), `${label} must fit on one line.`),
   );
 }
 
-export function yesNo(label: string) {
-  const schema = v.boolean(({ input }) => `${label} must be true or false, not “${show(input)}”.`);
+export function booleanSchema(label: string) {
+  const schema = v.boolean(({ input }) => `${label} must be true or false, not “${showValue(input)}”.`);
   const read = (value: unknown) => (isYes(value) ? true : isNo(value) ? false : value);
-  return readAs(schema, read, v.picklist(['true', 'false', 'on', 'off']));
+  return lenientSchema(schema, read, v.picklist(['true', 'false', 'on', 'off']));
 }
 const isYes = (value: unknown): boolean => value === true || value === 'true' || value === 'on';
 const isNo = (value: unknown): boolean => value === false || value === 'false' || value === 'off';
 
 /** The same as a word: of a switch that a command turns. */
-export function onOff(label: string) {
+export function onOffSchema(label: string) {
   const read = (value: unknown) => (isYes(value) ? 'on' : isNo(value) ? 'off' : value);
-  return readAs(word(label, ['on', 'off']), read, v.union([v.boolean(), v.picklist(['true', 'false'])]));
+  return lenientSchema(
+    keywordSchema(label, ['on', 'off']),
+    read,
+    v.union([v.boolean(), v.picklist(['true', 'false'])]),
+  );
 }
 
 /** A whole number needs no quotes. */
-export function text(label: string) {
-  const schema = v.string(({ input }) => `${label} must be text in double quotes, not “${show(input)}”.`);
+export function textSchema(label: string) {
+  const schema = v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`);
   const read = (value: unknown) => (Number.isSafeInteger(value) ? String(value) : value);
-  return readAs(schema, read, v.pipe(v.number(), v.integer()));
+  return lenientSchema(schema, read, v.pipe(v.number(), v.integer()));
 }
 
 /** One thing is a list of one. */
-export function listOf<Item extends v.GenericSchema>(label: string, item: Item, most: number) {
+export function listSchema<Item extends v.GenericSchema>(label: string, item: Item, most: number) {
   const schema = v.pipe(
     v.array(item),
     v.maxLength(most, ({ input }) => `${label} may have at most ${most} items, and this has ${input.length}.`),
   );
-  return readAs(schema, (value) => (Array.isArray(value) ? value : [value]), item);
+  return lenientSchema(schema, (value) => (Array.isArray(value) ? value : [value]), item);
 }
 
 /** What something is called by others. */
-export function label(what: string) {
+export function labelSchema(what: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${what} must be lower-case words or numbers with hyphens between them, such as "third-yes", not “${show(input)}”.`;
+    `${what} must be lower-case words or numbers with hyphens between them, such as "third-yes", not “${showValue(input)}”.`;
   return v.pipe(v.string(problem), v.maxLength(60, problem), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, problem));
 }
 
 /** An object with these names and no others. `label` is what has them: "A step". */
-export function shape<const Entries extends v.ObjectEntries>(label: string, entries: Entries) {
+export function objectSchema<const Entries extends v.ObjectEntries>(label: string, entries: Entries) {
   const names = Object.keys(entries);
   const schema = v.strictObject(entries, ({ expected, received, input }) => {
-    if (expected === 'never') return unknownWord(`${label} has no`, input, names);
+    if (expected === 'never') return unknownNameMessage(`${label} has no`, input, names);
     if (received === 'undefined') return `${label} needs ${expected}.`;
-    return `${label} must be an object in { }, not “${show(input)}”.`;
+    return `${label} must be an object in { }, not “${showValue(input)}”.`;
   });
   return withoutLists(schema);
 }
 
 /** An object with names of one kind, each with a value of one kind. `like`: how it may look. */
-export function table<Key extends v.GenericSchema<string, string>, Value extends v.GenericSchema>(
+export function recordSchema<Key extends v.GenericSchema<string, string>, Value extends v.GenericSchema>(
   label: string,
   key: Key,
   value: Value,
   like = '',
 ) {
   const such = like === '' ? '' : `, such as ${like}`;
-  const schema = v.record(key, value, ({ input }) => `${label} must be an object in { }${such}, not “${show(input)}”.`);
+  const schema = v.record(
+    key,
+    value,
+    ({ input }) => `${label} must be an object in { }${such}, not “${showValue(input)}”.`,
+  );
   const hasEachOnce = (input: unknown) => {
     const names = Object.keys(input ?? {}).map((name) => v.safeParse(key, name).output);
     return new Set(names).size === names.length;
@@ -163,25 +174,26 @@ export function table<Key extends v.GenericSchema<string, string>, Value extends
 
 /** The package would take a list for an object. */
 function withoutLists<Schema extends v.GenericSchema>(schema: Schema): Schema {
-  return readAs(schema, (value) => (Array.isArray(value) ? 'a list' : value));
+  return lenientSchema(schema, (value) => (Array.isArray(value) ? 'a list' : value));
 }
 
 const SERVER = /^S([1-9]|[1-4]\d|5[01])$/;
 const SHORT_SERVER = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
 
 /** Also `s1`, `S 1` and 1. */
-export function server(label: string) {
+export function serverSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be a server such as "S3", not “${show(input)}”.${serverLimitNote(input)}`;
+    `${label} must be a server such as "S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
   const schema = v.pipe(v.string(problem), v.regex(SERVER, problem));
-  const read = (value: unknown) => (isBare(value) ? String(value).replace(SHORT_SERVER, 'S$1') : value);
-  return readAs(schema, read, v.union([v.pipe(v.string(), v.regex(SHORT_SERVER)), count(1, 51)]));
+  const read = (value: unknown) => (isScalar(value) ? String(value).replace(SHORT_SERVER, 'S$1') : value);
+  return lenientSchema(schema, read, v.union([v.pipe(v.string(), v.regex(SHORT_SERVER)), plainIntegerSchema(1, 51)]));
 }
 
-export const isBare = (value: unknown): value is string | number =>
+export const isScalar = (value: unknown): value is string | number =>
   typeof value === 'string' || typeof value === 'number';
 /** Without quotes. */
-export const count = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+export const plainIntegerSchema = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
 /** Of what `server` has let pass. */
 export const serverId = (name: string): number => Number(name.slice(1));

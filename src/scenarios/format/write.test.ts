@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { advance, digest, momentOf } from '../../sim/index.ts';
+import { advance, stateHash, currentMoment } from '../../sim/index.ts';
 import { busyHistory } from '../../sim/testing/lives.ts';
-import { readScenario, recordScenario, rehearse, type Scenario, writeScenario } from '../index.ts';
+import { readScenario, recordScenario, runScenarioWithHistory, type Scenario, writeScenario } from '../index.ts';
 
 const SECOND = 1_000_000;
 
@@ -99,10 +99,10 @@ describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('what was done in lif
   const text = writeScenario(recordScenario({ run: world.run, end, title: 'A life' }));
 
   test('plays back from its file to the bit', () => {
-    const { performance, history } = rehearse(read(text));
+    const { performance, history } = runScenarioWithHistory(read(text));
     expect(performance.run).toEqual(world.run);
-    expect(performance.end).toEqual(momentOf(lived));
-    expect(digest(history.world)).toBe(digest(world));
+    expect(performance.end).toEqual(currentMoment(lived));
+    expect(stateHash(history.world)).toBe(stateHash(world));
   });
 
   test('is written the same again', () => expect(writeScenario(read(text))).toBe(text));

@@ -1,11 +1,11 @@
 /** A scenario as the text of a file; reading it gives the same scenario again. What stands at its default is left out. */
-import type { Expectation, Question, Scenario, Step } from '../types.ts';
+import type { ScenarioExpectation, ScenarioQuestion, Scenario, ScenarioStep } from '../types.ts';
 import { writeArgs } from './args.ts';
 import { writeCluster } from './cluster.ts';
 import type { FileExpect, FileQuestion } from './file.ts';
 import { printJson } from './print.ts';
 import { CONDITION_BY_NAME, STEP_KIND_BY_NAME } from './steps.ts';
-import { milliseconds } from './values.ts';
+import { toMilliseconds } from './values.ts';
 
 export function writeScenario(scenario: Scenario): string {
   const { title, goal, misconception, correction, minutes, sections, tasks, teacher, shows } = scenario;
@@ -25,7 +25,7 @@ export function writeScenario(scenario: Scenario): string {
   });
 }
 
-function writeStep({ wait, act, note, question, label, expect }: Step): object {
+function writeStep({ wait, act, note, question, label, expect }: ScenarioStep): object {
   return {
     ...writeWait(wait),
     ...(act === null ? {} : { do: act.verb, ...writeArgs(STEP_KIND_BY_NAME.get(act.verb)!, act.args) }),
@@ -36,21 +36,21 @@ function writeStep({ wait, act, note, question, label, expect }: Step): object {
   };
 }
 
-function writeWait(wait: Step['wait']): object {
+function writeWait(wait: ScenarioStep['wait']): object {
   if (wait === null) return {};
   switch (wait.kind) {
     case 'at':
-      return { at: milliseconds(wait.at), ...(wait.after === 0 ? {} : { n: wait.after }) };
+      return { at: toMilliseconds(wait.at), ...(wait.after === 0 ? {} : { n: wait.after }) };
     case 'later':
-      return { after: milliseconds(wait.by) };
+      return { after: toMilliseconds(wait.by) };
     case 'until': {
       const args = writeArgs(CONDITION_BY_NAME.get(wait.condition)!, wait.args);
-      return { when: { condition: wait.condition, ...args, within: milliseconds(wait.within) } };
+      return { when: { condition: wait.condition, ...args, within: toMilliseconds(wait.within) } };
     }
   }
 }
 
-function writeQuestion({ text, answers, until }: Question): FileQuestion {
+function writeQuestion({ text, answers, until }: ScenarioQuestion): FileQuestion {
   return {
     question: text,
     answers: answers.map((answer) => ({
@@ -62,7 +62,7 @@ function writeQuestion({ text, answers, until }: Question): FileQuestion {
   };
 }
 
-function writeExpect(expect: readonly Expectation[]): { readonly expect?: FileExpect } {
+function writeExpect(expect: readonly ScenarioExpectation[]): { readonly expect?: FileExpect } {
   if (expect.length === 0) return {};
   return { expect: Object.fromEntries(expect.map(({ name, value }) => [name, value])) };
 }

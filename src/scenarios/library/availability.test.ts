@@ -1,11 +1,11 @@
 /** What is said of the options of “Staying available”: their scenarios again, with every combination of them and with other seeds. */
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants.ts';
-import { act, advanceTo, createWorld, type OptionId, type World } from '../../sim/index.ts';
-import { perform } from '../playing/perform.ts';
+import { executeCommand, advanceTo, createWorld, type OptionId, type World } from '../../sim/index.ts';
+import { runScenario } from '../playing/perform.ts';
 import { play, scenarioOf } from '../testing/scenarios.ts';
-import type { Failure } from '../types.ts';
-import { entryNamed } from './index.ts';
+import type { ScenarioFailure } from '../types.ts';
+import { findLibraryScenario } from './index.ts';
 
 const SECOND = 1_000_000;
 /** With each of these S1 is elected first, whatever is on. */
@@ -15,7 +15,7 @@ interface File {
   readonly cluster: object;
   readonly steps: readonly { readonly do?: string; readonly expect?: unknown; readonly ask?: unknown }[];
 }
-const fileOf = (name: string): File => JSON.parse(entryNamed(name)!.text) as File;
+const fileOf = (name: string): File => JSON.parse(findLibraryScenario(name)!.text) as File;
 
 /** The scenario up to its last fault, as it would go with these options alone. */
 function brokenWorld(name: string, on: readonly OptionId[], seed: number): World {
@@ -36,7 +36,7 @@ function termsLed(world: World, seconds: number): ReadonlySet<number> {
   const led = new Set<number>();
   const end = world.now + seconds * SECOND;
   for (let round = 0; world.now < end; round++) {
-    if (round % 50 === 0) act(world, 'write', { op: 'set', key: 'x', value: String(round), target: 0 });
+    if (round % 50 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: String(round), target: 0 });
     advanceTo(world, world.now + SECOND / 200);
     for (const { status, server } of world.nodes) {
       if (status === 'up' && server.volatile.role.name === 'leader') led.add(server.persistent.currentTerm);
@@ -63,7 +63,7 @@ function fateOf(name: string, on: readonly OptionId[], seed: number): Fate {
   const led = termsLed(world, 5);
   if (led.size > 2) return 'restless';
   if (committed(world) === before) return 'stuck';
-  act(world, 'healAll', {});
+  executeCommand(world, 'healAll', {});
   return termsLed(world, 3).size > 1 ? 'one more election' : 'quiet';
 }
 
@@ -116,9 +116,9 @@ describe.each([
 });
 
 /** What a scenario finds wrong when these rules are off. */
-function failuresWithout(name: string, unsafe: readonly MutantId[]): readonly Failure[] {
+function failuresWithout(name: string, unsafe: readonly MutantId[]): readonly ScenarioFailure[] {
   const file = fileOf(name);
-  return perform(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).failures;
+  return runScenario(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).failures;
 }
 
 const TELLING: readonly (readonly [MutantId, string])[] = [

@@ -1,19 +1,19 @@
 /** What the scenarios about clients say of causes and cures: the same commands again, with one thing changed. */
 import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
-import type { CLIENTS } from '../../raft/mutants/clients.ts';
+import type { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
 import { roundsOf } from '../../raft/rounds.ts';
 import { clientHistory } from '../../sim/clients/history.ts';
-import { switchesFor, WAYS } from '../../sim/clients/ways.ts';
-import { advance, createHistory, DEFAULT_DIALS, type Run, type World } from '../../sim/index.ts';
-import { leaseDuration, ownTime } from '../../sim/own-clock.ts';
-import { perform } from '../playing/perform.ts';
+import { optionsRequiredBy, READ_MODES } from '../../sim/clients/ways.ts';
+import { advance, createHistory, DEFAULT_SETTINGS, type Run, type World } from '../../sim/index.ts';
+import { leaseDuration, serverTime } from '../../sim/own-clock.ts';
+import { runScenario } from '../playing/perform.ts';
 import { scenarioOf } from '../testing/scenarios.ts';
-import type { Performance } from '../types.ts';
-import { entryNamed } from './index.ts';
+import type { ScenarioResult } from '../types.ts';
+import { findLibraryScenario } from './index.ts';
 
 const MS = 1000;
-const played = (name: string): Performance => perform(scenarioOf(entryNamed(name)!.text));
+const played = (name: string): ScenarioResult => runScenario(scenarioOf(findLibraryScenario(name)!.text));
 
 /** What is wrong with the answers, and the last of them: to say nothing at all would be linearizable too. */
 function outcomeOf(name: string, changed: Partial<Run['options']> = {}): [verdict: string, last: string] {
@@ -32,7 +32,7 @@ function worldAt(name: string, label: string): World {
   return history.world;
 }
 
-const CAUGHT: Record<keyof typeof CLIENTS, { name: string; anomaly: string; wrong: string; right: string }> = {
+const CAUGHT: Record<keyof typeof CLIENT_MUTANTS, { name: string; anomaly: string; wrong: string; right: string }> = {
   readsUnconfirmed: { name: 'read-unconfirmed', anomaly: 'staleRead', wrong: '1', right: '2' },
   readsBeforeCommit: { name: 'new-leader-reads-early', anomaly: 'staleRead', wrong: '1', right: '2' },
   leasesWithoutLoyalty: { name: 'lease-without-loyalty', anomaly: 'staleRead', wrong: '1', right: '2' },
@@ -47,8 +47,8 @@ test.each(Object.entries(CAUGHT))('a client notices %s, and nothing with the rul
   expect(outcomeOf(caught.name, { unsafe: [] })).toEqual(['linearizable', caught.right]);
 });
 
-test.each(WAYS)('the stale read is cured by $id just if that way is called safe', ({ id, isSafe }) => {
-  expect(outcomeOf('stale-read', { reads: id, ...switchesFor(id) })).toEqual(
+test.each(READ_MODES)('the stale read is cured by $id just if that way is called safe', ({ id, isSafe }) => {
+  expect(outcomeOf('stale-read', { reads: id, ...optionsRequiredBy(id) })).toEqual(
     isSafe ? ['linearizable', '2'] : ['staleRead', '1'],
   );
 });
@@ -66,7 +66,7 @@ test.each(['lease-slow-clock', 'lease-fast-voters', 'lease-paused', 'lease-witho
 );
 
 test('a lease lasts 136 ms', () => {
-  expect(Math.round(leaseDuration(DEFAULT_DIALS) / MS)).toBe(136);
+  expect(Math.round(leaseDuration(DEFAULT_SETTINGS) / MS)).toBe(136);
 });
 
 test.each([
@@ -79,6 +79,6 @@ test.each([
   ['lease-restarted-voter', 's3-leads', [1]],
 ])('in %s at %s, the servers %j count on a lease', (name, label, holders) => {
   const world = worldAt(name, label);
-  const holding = world.nodes.filter((node) => ownTime(world, node) < roundsOf(node.server).leaseUntil);
+  const holding = world.nodes.filter((node) => serverTime(world, node) < roundsOf(node.server).leaseUntil);
   expect(holding.map(({ id }) => id)).toEqual(holders);
 });

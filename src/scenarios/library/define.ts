@@ -1,12 +1,12 @@
 import type { ClaimId } from '../../explorer/claims/index.ts';
 
 /** What the library says of a scenario beyond its file. */
-export interface Entry {
+export interface LibraryScenario {
   /** In links: `#figure-8`. */
   readonly name: string;
   /** As the catalogue of canonical scenarios counts them: 8 is Figure 8. Variants share it. */
   readonly number: number;
-  readonly pack: PackId;
+  readonly pack: ScenarioGroupId;
   /** The file as it stands in the repository; `readScenario` reads it. */
   readonly text: string;
   /** What its words say of all runs of Raft; none where "always" and "never" are meant of this run. */
@@ -14,7 +14,7 @@ export interface Entry {
 }
 
 /** In teaching order. */
-export const PACKS = [
+export const SCENARIO_GROUPS = [
   { id: 'basics', title: 'First steps' },
   { id: 'elections', title: 'Elections' },
   { id: 'logs', title: 'Logs' },
@@ -27,4 +27,4 @@ export const PACKS = [
   { id: 'retries', title: 'Retries and sessions' },
   { id: 'leases', title: 'Leases and clocks' },
 ] as const;
-export type PackId = (typeof PACKS)[number]['id'];
+export type ScenarioGroupId = (typeof SCENARIO_GROUPS)[number]['id'];

@@ -1,5 +1,5 @@
 /** The library: canonical scenarios, hand-ordered: by pack, and in teaching order within it. */
-import type { Entry } from './define.ts';
+import type { LibraryScenario } from './define.ts';
 import addBeforeRemove from './add-before-remove.json?raw';
 import addedBehind from './added-behind.json?raw';
 import backWithPrevote from './back-with-prevote.json?raw';
@@ -96,9 +96,9 @@ import twoCopies from './two-copies.json?raw';
 import twoServers from './two-servers.json?raw';
 import wholeClusterRestart from './whole-cluster-restart.json?raw';
 
-export { type Entry, type PackId, PACKS } from './define.ts';
+export { type LibraryScenario, type ScenarioGroupId, SCENARIO_GROUPS } from './define.ts';
 
-export const LIBRARY: readonly Entry[] = [
+export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   {
     name: 'normal-election',
     number: 1,
@@ -349,6 +349,6 @@ export const LIBRARY: readonly Entry[] = [
   { name: 'lease-restarted-voter', number: 14, pack: 'leases', text: leaseRestartedVoter },
 ];
 
-export function entryNamed(name: string): Entry | undefined {
-  return LIBRARY.find((entry) => entry.name === name);
+export function findLibraryScenario(name: string): LibraryScenario | undefined {
+  return SCENARIO_LIBRARY.find((entry) => entry.name === name);
 }

@@ -1,11 +1,11 @@
 /** The contract of the library: what is said of each scenario, and that it plays without a failure, as its golden file has it. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, digest } from '../../sim/index.ts';
-import { rehearse } from '../playing/perform.ts';
+import { advance, createHistory, stateHash } from '../../sim/index.ts';
+import { runScenarioWithHistory } from '../playing/perform.ts';
 import { generalSentences } from '../../testing/general.ts';
 import { scenarioOf } from '../testing/scenarios.ts';
 import { transcript } from '../testing/transcript.ts';
-import { entryNamed, LIBRARY, PACKS } from './index.ts';
+import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_GROUPS } from './index.ts';
 
 /** Present tense, active, at most so many words a sentence. */
 const MOST_WORDS = 16;
@@ -13,9 +13,9 @@ const MOST_WORDS = 16;
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
 const wordsOf = (sentence: string): number => sentence.split(/\s+/).length;
 
-describe.each(LIBRARY)('$name', ({ name, number, text, claims }) => {
+describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, text, claims }) => {
   const scenario = scenarioOf(text);
-  const { performance, history } = rehearse(scenario);
+  const { performance, history } = runScenarioWithHistory(scenario);
 
   test('every step is taken, and every expectation holds', () => {
     expect(performance.failures).toEqual([]);
@@ -26,7 +26,7 @@ describe.each(LIBRARY)('$name', ({ name, number, text, claims }) => {
     const again = createHistory(performance.run);
     advance(again, performance.end.now, { maxEvents: performance.end.events });
     expect([again.world.events, again.world.now]).toEqual([performance.end.events, performance.end.now]);
-    expect(digest(again.world)).toBe(digest(history.world));
+    expect(stateHash(again.world)).toBe(stateHash(history.world));
   });
 
   test('golden transcript', async () => {
@@ -73,25 +73,25 @@ describe.each(LIBRARY)('$name', ({ name, number, text, claims }) => {
 
 describe('the list', () => {
   test('names are for links, and no two scenarios share a name or a title', () => {
-    const names = LIBRARY.map(({ name }) => name);
+    const names = SCENARIO_LIBRARY.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     for (const name of names) expect(name).toMatch(/^[a-z]+(-[a-z0-9]+)*$/);
-    const titles = LIBRARY.map(({ text }) => scenarioOf(text).title);
+    const titles = SCENARIO_LIBRARY.map(({ text }) => scenarioOf(text).title);
     expect(new Set(titles).size).toBe(titles.length);
   });
 
   test('pack by pack, and no pack is empty', () => {
-    const packs = LIBRARY.map(({ pack }) => pack);
-    expect(packs.filter((pack, i) => pack !== packs[i - 1])).toEqual(PACKS.map(({ id }) => id));
+    const packs = SCENARIO_LIBRARY.map(({ pack }) => pack);
+    expect(packs.filter((pack, i) => pack !== packs[i - 1])).toEqual(SCENARIO_GROUPS.map(({ id }) => id));
   });
 
   test('01 to 31 are all there', () => {
-    const numbers = new Set(LIBRARY.map(({ number }) => number));
+    const numbers = new Set(SCENARIO_LIBRARY.map(({ number }) => number));
     expect([...numbers].sort((a, b) => a - b)).toEqual(Array.from({ length: 31 }, (_, i) => i + 1));
   });
 
   test('what it does not have has no name', () => {
-    expect(entryNamed('figure-8')?.number).toBe(8);
-    expect(entryNamed('figure-9')).toBeUndefined();
+    expect(findLibraryScenario('figure-8')?.number).toBe(8);
+    expect(findLibraryScenario('figure-9')).toBeUndefined();
   });
 });

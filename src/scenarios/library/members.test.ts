@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants.ts';
 import { toArray } from '../../sim/index.ts';
-import { rehearse } from '../playing/perform.ts';
+import { runScenarioWithHistory } from '../playing/perform.ts';
 import { scenarioOf } from '../testing/scenarios.ts';
-import { entryNamed } from './index.ts';
+import { findLibraryScenario } from './index.ts';
 
 interface File {
   readonly cluster: object;
@@ -12,8 +12,10 @@ interface File {
 
 /** The properties that the same script breaks when these rules are off, and no others. */
 function brokenBy(name: string, unsafe: readonly MutantId[]): readonly string[] {
-  const file = JSON.parse(entryNamed(name)!.text) as File;
-  const { history } = rehearse(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } })));
+  const file = JSON.parse(findLibraryScenario(name)!.text) as File;
+  const { history } = runScenarioWithHistory(
+    scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } })),
+  );
   return [...new Set(toArray(history.world.violations).map(({ check }) => check))];
 }
 
@@ -35,7 +37,7 @@ describe.each<readonly [name: string, rule: MutantId, property: string]>([
 });
 
 test('an entry that is applied after a membership change is attributed to the server that applied it', () => {
-  const { history } = rehearse(scenarioOf(entryNamed('bug-of-2015')!.text));
+  const { history } = runScenarioWithHistory(scenarioOf(findLibraryScenario('bug-of-2015')!.text));
   const violation = toArray(history.world.violations).find(
     ({ check, index }) => check === 'stateMachineSafety' && index === 2,
   );
@@ -48,9 +50,10 @@ test.each<readonly [name: string, rule: MutantId]>([
   ['added-behind', 'addsBehind'],
   ['three-in-a-row', 'addsBehind'],
 ])('%s goes as it says because of the broken rule %s alone', (name, rule) => {
-  const file = JSON.parse(entryNamed(name)!.text) as File;
+  const file = JSON.parse(findLibraryScenario(name)!.text) as File;
   const failures = (unsafe: readonly MutantId[]) =>
-    rehearse(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).performance.failures;
+    runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).performance
+      .failures;
   expect(failures([rule])).toEqual([]);
   expect(failures([])).not.toEqual([]);
 });

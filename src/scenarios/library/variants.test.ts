@@ -1,13 +1,16 @@
 /** Notes and lessons say what would happen if a scenario went differently. These runs check those statements. */
 import { describe, expect, test } from 'vitest';
 import { play, problemsOf } from '../testing/scenarios.ts';
-import { entryNamed } from './index.ts';
+import { findLibraryScenario } from './index.ts';
 
 type Step = Readonly<Record<string, unknown>>;
 
 /** Plays a library scenario up to a label, then the given steps. Returns the steps and expectations that failed. */
 function problemsAfter(name: string, label: string, steps: readonly Step[], cluster: object = {}): string[] {
-  const file = JSON.parse(entryNamed(name)!.text) as { readonly cluster: object; readonly steps: readonly Step[] };
+  const file = JSON.parse(findLibraryScenario(name)!.text) as {
+    readonly cluster: object;
+    readonly steps: readonly Step[];
+  };
   const last = file.steps.findIndex((step) => step.label === label);
   if (last < 0) throw new Error(`${name} has no step labeled ${label}.`);
   const opening = file.steps.slice(0, last + 1).map(({ ask: _, ...step }) => step);

@@ -2,26 +2,26 @@
 import {
   type ArgValue,
   CLIENT,
-  issue,
+  issueCommand,
   messagesInFlight,
   parseCommand,
-  refusalSentence,
+  commandRejectionText,
   type World,
 } from '../../sim/index.ts';
-import { clientOn, type Envelope } from '../../sim/envelope.ts';
-import type { Act, ActArgs, ActValue, MessageRef } from '../types.ts';
-import type { Stage } from '../verbs/define.ts';
-import { verbNamed } from '../verbs/index.ts';
-import { awaitTurn, type Play } from './play.ts';
+import { clientOfEnvelope, type Envelope } from '../../sim/envelope.ts';
+import type { StepAction, StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
+import type { VerbContext } from '../verbs/define.ts';
+import { findVerb } from '../verbs/index.ts';
+import { awaitTurn, type ScenarioRunState } from './play.ts';
 
 /** '' or why it was refused. */
-export function performAct(play: Play, { verb: name, args }: Act): string {
+export function runAction(play: ScenarioRunState, { verb: name, args }: StepAction): string {
   const stage = stageOf(play);
-  const verb = verbNamed(name);
+  const verb = findVerb(name);
   return verb === undefined ? stage.command(name, args) : verb.perform(stage, args);
 }
 
-function stageOf(play: Play): Stage {
+function stageOf(play: ScenarioRunState): VerbContext {
   return {
     get world() {
       return play.history.world;
@@ -31,19 +31,19 @@ function stageOf(play: Play): Stage {
 }
 
 /** What is refused by the world is an event all the same; what cannot even be asked for is none. */
-function command(play: Play, name: string, args: ActArgs): string {
+function command(play: ScenarioRunState, name: string, args: StepActionArgs): string {
   awaitTurn(play);
   if (play.over !== '') return play.over;
   const named = resolved(play.history.world, args);
   if (typeof named === 'string') return named;
   const parsed = parseCommand({ name, args: named });
   if (!parsed.ok) return parsed.problem;
-  const { refusal } = issue(play.history, name, parsed.command.args);
-  return refusal === null || play.recorded ? '' : refusalSentence(refusal);
+  const { refusal } = issueCommand(play.history, name, parsed.command.args);
+  return refusal === null || play.recorded ? '' : commandRejectionText(refusal);
 }
 
 /** Messages by their numbers now; a sentence where there is no such message. */
-function resolved(world: World, args: ActArgs): Record<string, ArgValue> | string {
+function resolved(world: World, args: StepActionArgs): Record<string, ArgValue> | string {
   const found: Record<string, ArgValue> = {};
   for (const [name, value] of Object.entries(args)) {
     if (!isRef(value)) {
@@ -58,12 +58,12 @@ function resolved(world: World, args: ActArgs): Record<string, ArgValue> | strin
   return found;
 }
 
-const isRef = (value: ActValue): value is MessageRef =>
+const isRef = (value: StepActionValue): value is MessageRef =>
   typeof value === 'object' && !Array.isArray(value) && 'type' in value;
 
 /** Requests between servers carry the kind of message in full. */
 function isMeant(ref: MessageRef, { from, to, body }: Envelope): boolean {
-  if (ref.client !== undefined && ref.client !== clientOn({ body })) return false;
+  if (ref.client !== undefined && ref.client !== clientOfEnvelope({ body })) return false;
   return from === ref.from && to === ref.to && (body.type === ref.type || body.type === `${ref.type}Request`);
 }
 

@@ -1,8 +1,15 @@
 /** Membership changes combined with other features, as scripted runs. */
 import { describe, expect, test } from 'vitest';
-import { deadlockOf } from '../../sim/deadlock.ts';
+import { findElectionDeadlock } from '../../sim/deadlock.ts';
 import { explain } from '../../sim/explain/index.ts';
-import { advance, type CommandArgs, issue, newestLeader, refusalSentence, toArray } from '../../sim/index.ts';
+import {
+  advance,
+  type CommandArgs,
+  issueCommand,
+  newestLeader,
+  commandRejectionText,
+  toArray,
+} from '../../sim/index.ts';
 import { play, problemsOf } from '../testing/scenarios.ts';
 
 const MANUAL = { clock: 'manual', servers: 3 };
@@ -57,12 +64,12 @@ describe('switching membersAtApply on', () => {
 
   test.each(SWITCHES)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
     const history = played(MANUAL, WAITING_AT_S3);
-    expect(refusalSentence(issue(history, name, args).refusal!)).toMatch(
+    expect(commandRejectionText(issueCommand(history, name, args).refusal!)).toMatch(
       /^Configuration entry 3 is still on its way to S3/,
     );
     // The message stays pending after the server resumes, until the server handles it.
-    issue(history, 'resume', { server: 3 });
-    expect(issue(history, name, args).refusal?.reason).toBe('configurationInFlight');
+    issueCommand(history, 'resume', { server: 3 });
+    expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
   });
 
   test.each(SWITCHES)('%s is rejected while they are in the network, and accepted once they are lost', (name, args) => {
@@ -76,9 +83,9 @@ describe('switching membersAtApply on', () => {
       { do: 'heartbeat', server: 'S1' },
       ...exchanges,
     ]);
-    expect(issue(history, name, args).refusal?.reason).toBe('configurationInFlight');
-    issue(history, 'partition', { sides: [[3]] });
-    expect(issue(history, name, args).refusal).toBeNull();
+    expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
+    issueCommand(history, 'partition', { sides: [[3]] });
+    expect(issueCommand(history, name, args).refusal).toBeNull();
   });
 
   test('is accepted if the pending entries come with a leaderCommit that covers them', () => {
@@ -92,7 +99,7 @@ describe('switching membersAtApply on', () => {
       { do: 'healAll' },
       { do: 'heartbeat', server: 'S1' },
     ];
-    expect(issue(played(MANUAL, steps), ...SWITCHES[0]!).refusal).toBeNull();
+    expect(issueCommand(played(MANUAL, steps), ...SWITCHES[0]!).refusal).toBeNull();
   });
 });
 
@@ -111,9 +118,9 @@ test('switching membersAtApply off is rejected until a deposed leader has steppe
     { do: 'timeout', server: 'S3' },
     { do: 'deliverAll', expect: { role: { S1: 'leader' }, commitIndex: { S1: 2, S2: 3, S3: 3 } } },
   ]);
-  const switchOff = () => issue(history, 'setOption', { option: 'membersAtApply', state: 'off' }).refusal;
+  const switchOff = () => issueCommand(history, 'setOption', { option: 'membersAtApply', state: 'off' }).refusal;
   expect(switchOff()).toEqual({ reason: 'staleLeader', facts: { server: 1 } });
-  issue(history, 'crash', { server: 1 });
+  issueCommand(history, 'crash', { server: 1 });
   expect(switchOff()).toBeNull();
 });
 
@@ -142,7 +149,7 @@ test.each<[string, CommandArgs]>([
     { do: 'pause', server: 'S1' },
   ]);
   for (const leader of [0, 1]) {
-    const { refusal, sent } = issue(history, name, { ...args, leader });
+    const { refusal, sent } = issueCommand(history, name, { ...args, leader });
     expect([refusal, sent]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
   }
 });
@@ -168,13 +175,13 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
   test('causes a deadlock if its last AppendEntries is lost', () => {
     const history = played(ETCD, [...STEP_DOWN, ...LOSE_AND_RUN]);
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
-    expect(deadlockOf(history.world)).toEqual(deadlock);
+    expect(findElectionDeadlock(history.world)).toEqual(deadlock);
     expect(explain(history, { about: 'leader' }).absence).toMatchObject({ deadlock });
-    expect(issue(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
+    expect(issueCommand(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
     advance(history, 60_000_000);
     const latest = { about: 'event', event: history.world.events - 1 } as const;
     expect(explain(history, latest).absence).toMatchObject({ deadlock });
-    expect([newestLeader(history.world), deadlockOf(history.world)]).toEqual([null, deadlock]);
+    expect([newestLeader(history.world), findElectionDeadlock(history.world)]).toEqual([null, deadlock]);
   });
 
   test.each([
@@ -182,7 +189,7 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
     ['its log is no longer than that of S2', [...STEP_DOWN.filter((step) => step.do !== 'client'), ...LOSE_AND_RUN]],
   ])('causes no deadlock if %s', (_, steps) => {
     const history = played(ETCD, steps);
-    expect(deadlockOf(history.world)).toBeNull();
+    expect(findElectionDeadlock(history.world)).toBeNull();
     advance(history, 5_000_000);
     expect(newestLeader(history.world)?.id).toBe(2);
   });

@@ -1,15 +1,15 @@
 /** Playing: when steps are taken, what they do, what is said of those that fail; and that nothing hangs. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, digest, eventsFrom, type SimEvent } from '../../sim/index.ts';
-import { BY_HAND, play, problemsOf, scenarioWith } from '../testing/scenarios.ts';
-import { type Rehearsal, perform } from './perform.ts';
+import { advance, createHistory, stateHash, eventsFrom, type SimEvent } from '../../sim/index.ts';
+import { MANUAL_CLUSTER, play, problemsOf, scenarioWith } from '../testing/scenarios.ts';
+import { type ScenarioWithHistory, runScenario } from './perform.ts';
 
 const AUTO = { servers: 3, seed: 1, noop: false } as const;
 const CRASH = { do: 'crash', server: 'S3' } as const;
 
-const commands = ({ performance }: Rehearsal) =>
+const commands = ({ performance }: ScenarioWithHistory) =>
   performance.run.commands.map(({ at, after, name }) => [at / 1000, after, name]);
-const events = ({ history }: Rehearsal): SimEvent[] => [...eventsFrom(history, 0)];
+const events = ({ history }: ScenarioWithHistory): SimEvent[] => [...eventsFrom(history, 0)];
 
 test('labels give moments just after their steps a name, and change no run', () => {
   const steps = [
@@ -37,7 +37,7 @@ describe('waits', () => {
 
   test('under the manual clock each act comes a millisecond after the one before', () => {
     const acts = [CRASH, { do: 'restart', server: 'S3' }, CRASH];
-    expect(commands(play(BY_HAND, acts)).map(([at]) => at)).toEqual([1, 2, 3]);
+    expect(commands(play(MANUAL_CLUSTER, acts)).map(([at]) => at)).toEqual([1, 2, 3]);
   });
 
   test('at: exactly there, before or between the events of that instant, whatever the clock', () => {
@@ -45,7 +45,7 @@ describe('waits', () => {
       { at: 0, n: 2, ...CRASH },
       { at: 7.5, do: 'restart', server: 'S3' },
     ];
-    for (const cluster of [AUTO, BY_HAND]) {
+    for (const cluster of [AUTO, MANUAL_CLUSTER]) {
       expect(commands(play(cluster, steps))).toEqual([
         [0, 2, 'crash'],
         [7.5, 0, 'restart'],
@@ -85,8 +85,8 @@ describe('waits', () => {
 
   test('when: what the step before has just done counts, what an earlier wait has met does not', () => {
     const starts = { when: { condition: 'startsElection', server: 'S1', within: 1000 } };
-    expect(problemsOf(play(BY_HAND, [{ do: 'timeout', server: 'S1' }, starts]))).toEqual([]);
-    expect(problemsOf(play(BY_HAND, [{ do: 'timeout', server: 'S1' }, starts, starts]))).toEqual([
+    expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, starts]))).toEqual([]);
+    expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, starts, starts]))).toEqual([
       'Step 3: It waited 1000 ms until S1 starts an election, in vain.',
     ]);
   });
@@ -94,7 +94,7 @@ describe('waits', () => {
 
 describe('acts', () => {
   test('a refused command is an event of the run, and its reason is told', () => {
-    const played = play(BY_HAND, [{ do: 'restart', server: 'S3' }, CRASH]);
+    const played = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S3' }, CRASH]);
     expect(problemsOf(played)).toEqual(['Step 1: S3 is running already.']);
     expect(played.performance.failures[0]).toMatchObject({ step: 0, event: 3 });
     expect(events(played).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
@@ -102,7 +102,7 @@ describe('acts', () => {
   });
 
   test('in a recording, where each step has its place, what was refused is refused again and is no failure', () => {
-    const played = play(BY_HAND, [
+    const played = play(MANUAL_CLUSTER, [
       { at: 1, do: 'restart', server: 'S3' },
       { at: 2, ...CRASH },
     ]);
@@ -113,17 +113,17 @@ describe('acts', () => {
   test('a message is named by what it is: the first of them that was sent', () => {
     const request = { type: 'RequestVote', from: 'S1', to: 'S2' };
     const timeout = { do: 'timeout', server: 'S1' };
-    const played = play(BY_HAND, [timeout, timeout, { do: 'deliver', message: request }]);
+    const played = play(MANUAL_CLUSTER, [timeout, timeout, { do: 'deliver', message: request }]);
     expect(played.performance.run.commands[2]).toMatchObject({ name: 'deliver', args: { message: 1 } });
-    const none = play(BY_HAND, [{ do: 'deliver', message: { ...request, type: 'AppendEntriesResponse' } }]);
+    const none = play(MANUAL_CLUSTER, [{ do: 'deliver', message: { ...request, type: 'AppendEntriesResponse' } }]);
     expect(problemsOf(none)).toEqual(['Step 1: No AppendEntriesResponse from S1 to S2 is on its way.']);
   });
 
   test('whatever a scenario says, what cannot even be asked for is a sentence', () => {
-    const scenario = scenarioWith(BY_HAND, [CRASH]);
+    const scenario = scenarioWith(MANUAL_CLUSTER, [CRASH]);
     const [step] = scenario.steps;
     const odd = ['fly', 'crash'].map((verb) => ({ ...step!, act: { verb, args: { planet: 3 } } }));
-    const { failures } = perform({ ...scenario, steps: odd });
+    const { failures } = runScenario({ ...scenario, steps: odd });
     expect(failures.map(({ step }) => step)).toEqual([0, 1]);
     expect(failures[0]!.problem).toContain('There is no command “fly”');
   });
@@ -137,13 +137,13 @@ describe('what comes of it', () => {
     { do: 'setClock', clock: 'auto' },
     { after: 300, ask: { question: 'Who leads?', answers: [{ text: 'S1', right: true }, { text: 'S2' }] } },
   ];
-  const played = play(BY_HAND, steps, { leader: 'S3' });
+  const played = play(MANUAL_CLUSTER, steps, { leader: 'S3' });
 
   test('a run that gives the same history again, to the bit', () => {
     const { performance, history } = played;
     const again = createHistory(performance.run);
     advance(again, performance.end.now, { maxEvents: performance.end.events });
-    expect(digest(again.world)).toBe(digest(history.world));
+    expect(stateHash(again.world)).toBe(stateHash(history.world));
     expect([again.world.events, again.world.now]).toEqual([performance.end.events, performance.end.now]);
   });
 
@@ -170,13 +170,13 @@ describe('what comes of it', () => {
   });
 
   test('of several servers each is told by itself, where the file speaks of it', () => {
-    const { failures } = play(BY_HAND, [], { log: { S1: '1', S2: '', S3: '3' }, fires: ['CM-1'] }).performance;
+    const { failures } = play(MANUAL_CLUSTER, [], { log: { S1: '1', S2: '', S3: '3' }, fires: ['CM-1'] }).performance;
     expect(failures.map(({ path }) => path.join(' '))).toEqual(['expect log S1', 'expect log S3', 'expect fires']);
     expect(failures[1]!.problem).toBe('At the end: The log of S3 should be “3”, and is empty.');
   });
 
   test('a step that fails is told as such', () => {
-    const { failures } = play(BY_HAND, [{ do: 'restart', server: 'S1' }]).performance;
+    const { failures } = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S1' }]).performance;
     expect(failures).toMatchObject([{ step: 0, path: ['steps', 0] }]);
   });
 
@@ -212,7 +212,7 @@ describe('bounds', () => {
   });
 
   test('acts count too, under either clock', () => {
-    for (const cluster of [AUTO, BY_HAND]) {
+    for (const cluster of [AUTO, MANUAL_CLUSTER]) {
       const turns = Array.from({ length: 50 }, (_, i) => ({ do: i % 2 === 0 ? 'crash' : 'restart', server: 'S1' }));
       const played = play(cluster, turns, {}, { mostEvents: 20 });
       expect(played.performance.end.events).toBe(20);

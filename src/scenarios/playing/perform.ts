@@ -1,34 +1,41 @@
 /** Plays a scenario: what comes of it is a run like any other, the very same each time. */
-import { endOf, type EventId, type History, type Moment, momentOf } from '../../sim/index.ts';
-import { expectationNamed } from '../expectations/index.ts';
-import type { StoryStep, Expectation, Failure, Performance, Scenario, Step } from '../types.ts';
-import { performAct } from './act.ts';
-import { awaitStart, createPlay, type Play, type PlayOptions } from './play.ts';
-import { awaitMoment } from './wait.ts';
+import { endMoment, type EventId, type History, type Moment, currentMoment } from '../../sim/index.ts';
+import { findExpectation } from '../expectations/index.ts';
+import type {
+  StoryStep,
+  ScenarioExpectation,
+  ScenarioFailure,
+  ScenarioResult,
+  Scenario,
+  ScenarioStep,
+} from '../types.ts';
+import { runAction } from './act.ts';
+import { awaitStart, createRunState, type ScenarioRunState, type ScenarioRunOptions } from './play.ts';
+import { waitForStep } from './wait.ts';
 
-export interface Rehearsal {
-  readonly performance: Performance;
+export interface ScenarioWithHistory {
+  readonly performance: ScenarioResult;
   /** At its end. */
   readonly history: History;
 }
 
-export const perform = (scenario: Scenario, options: PlayOptions = {}): Performance =>
-  rehearse(scenario, options).performance;
+export const runScenario = (scenario: Scenario, options: ScenarioRunOptions = {}): ScenarioResult =>
+  runScenarioWithHistory(scenario, options).performance;
 
 /** A step that fails does not end it: the next ones are taken as if it had not been there. */
-export function rehearse(scenario: Scenario, options: PlayOptions = {}): Rehearsal {
-  const play = createPlay(scenario, options);
+export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunOptions = {}): ScenarioWithHistory {
+  const play = createRunState(scenario, options);
   const { history } = play;
   const story: StoryStep[] = [];
   const places: Record<string, Moment> = {};
-  const failures: Failure[] = [];
-  const fail = (step: number, problem: string, within: Failure['path'] = []) => {
+  const failures: ScenarioFailure[] = [];
+  const fail = (step: number, problem: string, within: ScenarioFailure['path'] = []) => {
     if (problem === '') return;
     const where = step < 0 ? 'At the end' : `Step ${step + 1}`;
     const path = step < 0 ? within : ['steps', step, ...within];
     failures.push({ step, path, problem: `${where}: ${problem}`, event: history.world.events - 1 });
   };
-  const hold = (step: number, expected: readonly Expectation[]) => {
+  const hold = (step: number, expected: readonly ScenarioExpectation[]) => {
     for (const { name, value } of expected) {
       for (const [key, part] of partsOf(value)) {
         fail(step, unmet(history, { name, value: part }), ['expect', name, ...key]);
@@ -45,25 +52,30 @@ export function rehearse(scenario: Scenario, options: PlayOptions = {}): Rehears
       break;
     }
     if (step.note !== '' || step.question !== null) {
-      story.push({ index: i, moment: momentOf(history), note: step.note, question: step.question });
+      story.push({ index: i, moment: currentMoment(history), note: step.note, question: step.question });
     }
-    if (step.label !== '') places[step.label] = momentOf(history);
+    if (step.label !== '') places[step.label] = currentMoment(history);
     hold(i, step.expect);
   }
   if (play.over === '') {
     awaitStart(play);
     hold(-1, scenario.expect);
   }
-  return { performance: { run: history.end.run, end: endOf(history), story, places, failures }, history };
+  return { performance: { run: history.end.run, end: endMoment(history), story, places, failures }, history };
 }
 
 /** Waits and acts. The answer is the first event that it has done itself. */
-function take(play: Play, { wait, act }: Step, done: EventId, fail: (problem: string) => void): EventId {
-  fail(awaitMoment(play, wait, done));
+function take(
+  play: ScenarioRunState,
+  { wait, act }: ScenarioStep,
+  done: EventId,
+  fail: (problem: string) => void,
+): EventId {
+  fail(waitForStep(play, wait, done));
   const { world } = play.history;
   const first = world.events;
   if (act !== null && play.over === '') {
-    const problem = performAct(play, act);
+    const problem = runAction(play, act);
     if (play.over === '') fail(problem);
   }
   return first;
@@ -75,7 +87,7 @@ function partsOf(value: unknown): [key: string[], part: unknown][] {
   return Object.entries(value).map(([key, part]) => [[key], { [key]: part as unknown }]);
 }
 
-function unmet(history: History, { name, value }: Expectation): string {
-  const expectation = expectationNamed(name);
+function unmet(history: History, { name, value }: ScenarioExpectation): string {
+  const expectation = findExpectation(name);
   return expectation === undefined ? `There is no expectation “${name}”.` : expectation.check(history, value as never);
 }

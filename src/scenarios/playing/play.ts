@@ -1,7 +1,7 @@
 /** What a scenario that is being played has come to, and the bounds that nothing in it can pass. */
 import {
   catchUp,
-  CHOICE_TIME,
+  MANUAL_STEP_TIME,
   createHistory,
   type History,
   type HistoryOptions,
@@ -9,14 +9,14 @@ import {
 } from '../../sim/index.ts';
 import type { Scenario } from '../types.ts';
 
-export interface PlayOptions extends HistoryOptions {
+export interface ScenarioRunOptions extends HistoryOptions {
   /** Events after which a scenario is given up. */
   readonly mostEvents?: number;
   /** Asked now and then: true once whoever waits for the end waits no longer. */
   readonly exhausted?: () => boolean;
 }
 
-export interface Play {
+export interface ScenarioRunState {
   readonly history: History;
   readonly mostEvents: number;
   readonly exhausted: () => boolean;
@@ -32,16 +32,16 @@ export interface Play {
 const MOST_EVENTS = 2_000_000;
 const LONGEST: Micros = 3600 * 1_000_000;
 
-export function createPlay(
+export function createRunState(
   { start, steps }: Scenario,
-  { mostEvents = MOST_EVENTS, exhausted = () => false, ...options }: PlayOptions,
-): Play {
+  { mostEvents = MOST_EVENTS, exhausted = () => false, ...options }: ScenarioRunOptions,
+): ScenarioRunState {
   const recorded = steps.every(({ wait }) => wait?.kind === 'at');
   return { history: createHistory(start, options), mostEvents, exhausted, recorded, over: '', exact: false };
 }
 
 /** Lets time pass up to `time`, with all that happens until then. */
-export function passUntil(play: Play, time: Micros, maxEvents = Infinity): void {
+export function advanceTo(play: ScenarioRunState, time: Micros, maxEvents = Infinity): void {
   const { history, mostEvents, exhausted } = play;
   const { world } = history;
   const last = Math.min(mostEvents, world.events + maxEvents);
@@ -60,16 +60,16 @@ const tooManyEvents = (most: number): string =>
   `The scenario ends here: it has taken ${most} events, and no scenario may take more.`;
 
 /** Under the manual clock, where time does not pass by itself, an act comes a little later than the one before. */
-export function awaitTurn(play: Play): void {
+export function awaitTurn(play: ScenarioRunState): void {
   const { world } = play.history;
   if (world.events >= play.mostEvents) play.over = tooManyEvents(play.mostEvents);
   else if (play.exhausted()) play.over = takesTooLong(world.events);
-  else if (world.manual && !play.exact) passUntil(play, world.now + CHOICE_TIME);
+  else if (world.manual && !play.exact) advanceTo(play, world.now + MANUAL_STEP_TIME);
   play.exact = false;
 }
 
 /** Nothing is done before the servers have started: the first ones at time 0, others when they are added. */
-export function awaitStart(play: Play): void {
+export function awaitStart(play: ScenarioRunState): void {
   const { world } = play.history;
-  while (play.over === '' && world.nodes.some(({ booted }) => !booted)) passUntil(play, world.now, 1);
+  while (play.over === '' && world.nodes.some(({ booted }) => !booted)) advanceTo(play, world.now, 1);
 }

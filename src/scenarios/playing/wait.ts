@@ -1,24 +1,24 @@
 /** The moment at which a step is taken. */
-import { conditionNamed } from '../../sim/conditions/index.ts';
+import { findCondition } from '../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import {
   CHECKS,
   type CommandArgs,
-  eventNumbered,
+  eventById,
   type EventId,
   type Micros,
   type SimEvent,
   type World,
 } from '../../sim/index.ts';
-import { passTo } from '../../sim/take.ts';
+import { passTimeTo } from '../../sim/take.ts';
 import { isCoveredBy } from '../check-names.ts';
-import type { Wait } from '../types.ts';
-import { awaitStart, passUntil, type Play } from './play.ts';
+import type { StepWait } from '../types.ts';
+import { awaitStart, advanceTo, type ScenarioRunState } from './play.ts';
 
 const MS = 1000;
 
 /** Waits as a step says; `done`: the first event that the step before it has done. '' or what it waited for in vain. */
-export function awaitMoment(play: Play, wait: Wait | null, done: EventId): string {
+export function waitForStep(play: ScenarioRunState, wait: StepWait | null, done: EventId): string {
   if (wait?.kind !== 'at') awaitStart(play);
   switch (wait?.kind) {
     case undefined:
@@ -26,7 +26,7 @@ export function awaitMoment(play: Play, wait: Wait | null, done: EventId): strin
     case 'at':
       return awaitPlace(play, wait.at, wait.after);
     case 'later':
-      passUntil(play, play.history.world.now + wait.by);
+      advanceTo(play, play.history.world.now + wait.by);
       play.exact = wait.by > 0;
       return '';
     case 'until':
@@ -35,7 +35,7 @@ export function awaitMoment(play: Play, wait: Wait | null, done: EventId): strin
 }
 
 /** All events before `at`, then `after` of that very instant. */
-function awaitPlace(play: Play, at: Micros, after: number): string {
+function awaitPlace(play: ScenarioRunState, at: Micros, after: number): string {
   const { world } = play.history;
   play.exact = true;
   if (at < world.now) return `It should come at ${at / MS} ms, and it is ${world.now / MS} ms already.`;
@@ -43,14 +43,14 @@ function awaitPlace(play: Play, at: Micros, after: number): string {
     return `It should come after ${after} events at ${at / MS} ms, and there have been ${world.takenNow} already.`;
   }
   if (at > world.now) {
-    passUntil(play, at - 1);
-    if (play.over === '') passTo(world, at);
+    advanceTo(play, at - 1);
+    if (play.over === '') passTimeTo(world, at);
   }
-  if (play.over === '' && after > world.takenNow) passUntil(play, at, after - world.takenNow);
+  if (play.over === '' && after > world.takenNow) advanceTo(play, at, after - world.takenNow);
   return '';
 }
 
-type Until = Extract<Wait, { kind: 'until' }>;
+type Until = Extract<StepWait, { kind: 'until' }>;
 
 /** The sets of arguments that each end the wait: more than one if a name covers several checks. */
 function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] {
@@ -59,21 +59,21 @@ function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] 
 }
 
 /** What the step before it has done last may have made the condition true already. */
-function awaitCondition(play: Play, { condition: name, args, within }: Until, done: EventId): string {
+function awaitCondition(play: ScenarioRunState, { condition: name, args, within }: Until, done: EventId): string {
   const parsed = parseCondition({ name, args });
   if (!parsed.ok) return parsed.problem;
   const { condition } = parsed;
-  const { holds, words } = conditionNamed(condition.name)!;
+  const { holds, words } = findCondition(condition.name)!;
   const alternatives = alternativesOf(condition);
   const meets = (event: SimEvent | undefined, world: World) =>
     event !== undefined && alternatives.some((one) => holds(world, event, one));
   const { history } = play;
   const last = history.world.events - 1;
-  if (last >= done && meets(eventNumbered(history, last), history.world)) return '';
+  if (last >= done && meets(eventById(history, last), history.world)) return '';
   const deadline = history.world.now + within;
   while (play.over === '') {
     const { events } = history.world;
-    passUntil(play, deadline, 1);
+    advanceTo(play, deadline, 1);
     if (history.world.events === events) break;
     if (meets(history.world.draft, history.world)) return '';
   }

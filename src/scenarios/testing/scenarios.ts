@@ -1,7 +1,7 @@
 /** Scenarios for tests, from what a file would say. */
 import { readScenario } from '../format/read.ts';
-import { type Rehearsal, rehearse } from '../playing/perform.ts';
-import type { PlayOptions } from '../playing/play.ts';
+import { type ScenarioWithHistory, runScenarioWithHistory } from '../playing/perform.ts';
+import type { ScenarioRunOptions } from '../playing/play.ts';
 import type { Scenario } from '../types.ts';
 
 type Steps = readonly Readonly<Record<string, unknown>>[];
@@ -17,9 +17,14 @@ export function scenarioWith(cluster: object, steps: Steps, expect: object = {})
 }
 
 /** Three servers, no clock, no empty entries: what scripts are mostly told in. */
-export const BY_HAND = { servers: 3, clock: 'manual', noop: false } as const;
+export const MANUAL_CLUSTER = { servers: 3, clock: 'manual', noop: false } as const;
 
-export const play = (cluster: object, steps: Steps, expect: object = {}, options: PlayOptions = {}): Rehearsal =>
-  rehearse(scenarioWith(cluster, steps, expect), options);
+export const play = (
+  cluster: object,
+  steps: Steps,
+  expect: object = {},
+  options: ScenarioRunOptions = {},
+): ScenarioWithHistory => runScenarioWithHistory(scenarioWith(cluster, steps, expect), options);
 
-export const problemsOf = ({ performance }: Rehearsal): string[] => performance.failures.map(({ problem }) => problem);
+export const problemsOf = ({ performance }: ScenarioWithHistory): string[] =>
+  performance.failures.map(({ problem }) => problem);

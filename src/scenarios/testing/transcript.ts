@@ -2,13 +2,13 @@
 import type { Server } from '../../raft/index.ts';
 import type { Fired } from '../../raft/fired.ts';
 import type { Entry } from '../../raft/log.ts';
-import { clientOn, type Envelope } from '../../sim/envelope.ts';
+import { clientOfEnvelope, type Envelope } from '../../sim/envelope.ts';
 import { type ArgValue, eventsFrom, type History, type SimEvent, toArray } from '../../sim/index.ts';
 import { configurationText } from '../../sim/members.ts';
-import { termsIn } from '../expectations/parts.ts';
-import type { Performance } from '../types.ts';
+import { logTermsText } from '../expectations/parts.ts';
+import type { ScenarioResult } from '../types.ts';
 
-export function transcript({ performance, history }: { performance: Performance; history: History }): string {
+export function transcript({ performance, history }: { performance: ScenarioResult; history: History }): string {
   const lines: string[] = [];
   const violations = toArray(history.world.violations);
   const story = performance.story.slice();
@@ -51,7 +51,7 @@ const text = (value: ArgValue): string =>
     : String(value);
 
 function route(envelope: Envelope): string {
-  const client = clientOn(envelope);
+  const client = clientOfEnvelope(envelope);
   return [envelope.from, envelope.to].map((end) => (end === 0 && client > 1 ? `C${client}` : named(end))).join('->');
 }
 
@@ -105,7 +105,7 @@ function facts({ persistent, volatile }: Server): string[] {
     `T${currentTerm}`,
     volatile.role.name,
     `voted ${votedFor === 0 ? 'nobody' : named(votedFor)}`,
-    `log ${log.base.index === 0 ? '' : `after ${log.base.index}: `}${termsIn(log) || 'empty'}`,
+    `log ${log.base.index === 0 ? '' : `after ${log.base.index}: `}${logTermsText(log) || 'empty'}`,
     `commit ${volatile.commitIndex}`,
     `applied ${volatile.lastApplied}`,
   ];

@@ -1,9 +1,9 @@
-import { askForVotes, CANDIDACY, candidacy } from './campaigning.ts';
-import type { Verb } from './define.ts';
+import { requestVotes, CANDIDACY_PARAMS, runCandidacy } from './campaigning.ts';
+import type { ScenarioVerb } from './define.ts';
 
-export const campaign: Verb = {
+export const campaign: ScenarioVerb = {
   id: 'campaign',
-  params: CANDIDACY,
+  params: CANDIDACY_PARAMS,
   help: 'The server times out once and asks these voters alone, whatever they answer. Everything else waits.',
-  perform: (stage, args) => candidacy(stage, args, askForVotes),
+  perform: (stage, args) => runCandidacy(stage, args, requestVotes),
 };

@@ -1,19 +1,19 @@
 import type { ServerId } from '../../raft/types.ts';
 import { read } from '../../sim/commands/read.ts';
 import { write } from '../../sim/commands/write.ts';
-import { CLIENT, type Param, type World } from '../../sim/index.ts';
-import type { ActArgs } from '../types.ts';
-import type { Stage, Verb } from './define.ts';
-import { arrive, finishWrites, onTheWay, unable } from './messages.ts';
+import { CLIENT, type CommandParam, type World } from '../../sim/index.ts';
+import type { StepActionArgs } from '../types.ts';
+import type { VerbContext, ScenarioVerb } from './define.ts';
+import { deliverMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';
 
-export const client: Verb = {
+export const client: ScenarioVerb = {
   id: 'client',
   params: toLeader(write.params),
   help: 'A client writes, and its request reaches the server at once.',
   perform: (stage, args) => request(stage, 'write', args),
 };
 
-export const clientRead: Verb = {
+export const clientRead: ScenarioVerb = {
   id: 'clientRead',
   params: toLeader(read.params),
   help: 'A client reads, and its request reaches the server at once.',
@@ -21,19 +21,19 @@ export const clientRead: Verb = {
 };
 
 /** A script means the leader that there is; what the client knows of it is the command's. */
-function toLeader(params: readonly Param[]): Param[] {
+function toLeader(params: readonly CommandParam[]): CommandParam[] {
   return params.map((param) => (param.type === 'target' ? { ...param, zero: 'whoever leads' } : param));
 }
 
-function request(stage: Stage, command: 'write' | 'read', args: ActArgs): string {
+function request(stage: VerbContext, command: 'write' | 'read', args: StepActionArgs): string {
   const target = (args['target'] as ServerId) || leaderOf(stage.world);
   if (target === 0) return `Nobody leads, so there is nobody to ${command === 'write' ? 'write to' : 'read from'}.`;
   const since = stage.world.nextMessage;
-  const problem = unable(stage.world, target) || stage.command(command, { ...args, target });
+  const problem = whyUnavailable(stage.world, target) || stage.command(command, { ...args, target });
   if (problem !== '') return problem;
   const sent = onTheWay(stage.world, 'ClientRequest', CLIENT, target, since).at(-1);
   if (sent === undefined) return `The request does not reach S${target}.`;
-  return arrive(stage, sent) || finishWrites(stage, target);
+  return deliverMessage(stage, sent) || finishWrites(stage, target);
 }
 
 /** Of several the one in the highest term; 0 for nobody. */

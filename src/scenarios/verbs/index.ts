@@ -1,7 +1,7 @@
 /** All verbs, in the order in which the README explains them. */
 import { campaign } from './campaign.ts';
 import { client, clientRead } from './client.ts';
-import type { Verb } from './define.ts';
+import type { ScenarioVerb } from './define.ts';
 import { deliverAll } from './deliver-all.ts';
 import { elect } from './elect.ts';
 import { loseAll } from './lose-all.ts';
@@ -17,8 +17,8 @@ export const VERBS = [
   snapshot,
   deliverAll,
   loseAll,
-] as const satisfies readonly Verb[];
+] as const satisfies readonly ScenarioVerb[];
 
-export function verbNamed(name: string): Verb | undefined {
-  return (VERBS as readonly Verb[]).find(({ id }) => id === name);
+export function findVerb(name: string): ScenarioVerb | undefined {
+  return (VERBS as readonly ScenarioVerb[]).find(({ id }) => id === name);
 }

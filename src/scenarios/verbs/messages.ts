@@ -1,14 +1,14 @@
 /** What verbs have in common: messages are made to arrive, disks to finish, and it is said why that cannot be. */
-import { listed } from '../../sim/english.ts';
+import { formatList } from '../../sim/english.ts';
 import { notRunning } from '../../sim/commands/refusals.ts';
 import type { Envelope } from '../../sim/envelope.ts';
-import { messagesInFlight, type MessageId, nodeOf, refusalSentence, type World } from '../../sim/index.ts';
+import { messagesInFlight, type MessageId, nodeOf, commandRejectionText, type World } from '../../sim/index.ts';
 import type { ServerId } from '../../raft/types.ts';
-import type { Stage } from './define.ts';
+import type { VerbContext } from './define.ts';
 
 type Body = Envelope['body'];
 type Type = Body['type'];
-export type Carrying<T extends Type> = Envelope & { readonly body: Extract<Body, { type: T }> };
+export type InFlightMessage<T extends Type> = Envelope & { readonly body: Extract<Body, { type: T }> };
 
 /** What is on its way from one to the other, in the order of sending; `since`: the number of the first that counts. */
 export function onTheWay<T extends Type>(
@@ -17,26 +17,26 @@ export function onTheWay<T extends Type>(
   from: ServerId,
   to: ServerId,
   since: MessageId = 0,
-): Carrying<T>[] {
+): InFlightMessage<T>[] {
   return messagesInFlight(world).filter(
-    (envelope): envelope is Carrying<T> =>
+    (envelope): envelope is InFlightMessage<T> =>
       envelope.body.type === type && envelope.from === from && envelope.to === to && envelope.id >= since,
   );
 }
 
 /** Why a server cannot take part in anything; '' when it can. */
-export function unable(world: World, server: ServerId): string {
+export function whyUnavailable(world: World, server: ServerId): string {
   const refusal = notRunning(world, server);
-  return refusal === null ? '' : refusalSentence(refusal);
+  return refusal === null ? '' : commandRejectionText(refusal);
 }
 
 /** A message arrives, and what its receiver writes because of it gets to the disk. */
-export function arrive(stage: Stage, { id, to }: Envelope): string {
+export function deliverMessage(stage: VerbContext, { id, to }: Envelope): string {
   return stage.command('deliver', { message: id }) || finishWrites(stage, to);
 }
 
 /** Everything that a server's disk has under way; nothing for a client. */
-export function finishWrites(stage: Stage, server: ServerId): string {
+export function finishWrites(stage: VerbContext, server: ServerId): string {
   while (server > 0 && nodeOf(stage.world, server).writes.length > 0) {
     const problem = stage.command('completeWrite', { server });
     if (problem !== '') return problem;
@@ -45,7 +45,7 @@ export function finishWrites(stage: Stage, server: ServerId): string {
 }
 
 /** The first problem of several acts, which end there; '' when all are done. */
-export function inTurn<T>(items: readonly T[], act: (item: T) => string): string {
+export function firstProblem<T>(items: readonly T[], act: (item: T) => string): string {
   for (const item of items) {
     const problem = act(item);
     if (problem !== '') return problem;
@@ -54,8 +54,8 @@ export function inTurn<T>(items: readonly T[], act: (item: T) => string): string
 }
 
 /** "S2 and S3" */
-export const namesOf = (servers: readonly ServerId[]): string =>
-  listed(
+export const listServerNames = (servers: readonly ServerId[]): string =>
+  formatList(
     servers.map((server) => `S${server}`),
     'and',
   );

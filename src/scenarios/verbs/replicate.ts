@@ -2,16 +2,16 @@ import { lastIndex } from '../../raft/log.ts';
 import type { Index, Leader, ServerId, Term } from '../../raft/types.ts';
 import { nodeOf, type World } from '../../sim/index.ts';
 import { termOf } from './campaigning.ts';
-import type { Stage, Verb } from './define.ts';
-import { arrive, type Carrying, finishWrites, onTheWay, unable } from './messages.ts';
+import type { VerbContext, ScenarioVerb } from './define.ts';
+import { deliverMessage, type InFlightMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';
 
 /** Entries, or what the leader's snapshot has in place of them (SN-3). */
-type Request = Carrying<'AppendEntriesRequest' | 'InstallSnapshotRequest'>;
+type Request = InFlightMessage<'AppendEntriesRequest' | 'InstallSnapshotRequest'>;
 
 /** More refusals than a log may have entries: no script comes near. */
 const MOST_EXCHANGES = 2000;
 
-export const replicate: Verb = {
+export const replicate: ScenarioVerb = {
   id: 'replicate',
   params: [
     { name: 'from', type: 'server', label: 'Leader' },
@@ -21,12 +21,12 @@ export const replicate: Verb = {
   help: 'The leader sends AppendEntries and hears the answer, again after each refusal, until the follower has its log.',
   perform(stage, args) {
     const [from, to, upto] = [args['from'], args['to'], args['upto']] as [ServerId, ServerId, Index];
-    return unable(stage.world, from) || unable(stage.world, to) || bringLevel(stage, from, to, upto);
+    return whyUnavailable(stage.world, from) || whyUnavailable(stage.world, to) || bringLevel(stage, from, to, upto);
   },
 };
 
 /** What is on its way already goes first; it is not enough where it does not tell the commitIndex of now. */
-function bringLevel(stage: Stage, from: ServerId, to: ServerId, upto: Index): string {
+function bringLevel(stage: VerbContext, from: ServerId, to: ServerId, upto: Index): string {
   const commitIndex = nodeOf(stage.world, from).server.volatile.commitIndex;
   const term = termOf(stage.world, from);
   let told = false;
@@ -48,7 +48,7 @@ function bringLevel(stage: Stage, from: ServerId, to: ServerId, upto: Index): st
 }
 
 /** The core sends to all at once, when its heartbeat timer runs out. */
-function sendAgain(stage: Stage, from: ServerId, to: ServerId, target: Index): string {
+function sendAgain(stage: VerbContext, from: ServerId, to: ServerId, target: Index): string {
   const problem = stage.command('heartbeat', { server: from }) || finishWrites(stage, from);
   if (problem !== '') return problem;
   const sent = requests(stage.world, from, to, termOf(stage.world, from)).at(-1);
@@ -61,15 +61,15 @@ function sendAgain(stage: Stage, from: ServerId, to: ServerId, target: Index): s
 }
 
 /** There and back. */
-function exchange(stage: Stage, request: Request): string {
+function exchange(stage: VerbContext, request: Request): string {
   const { from, to } = request;
   const since = stage.world.nextMessage;
-  const problem = arrive(stage, request);
+  const problem = deliverMessage(stage, request);
   if (problem !== '') return problem;
   const answer =
     onTheWay(stage.world, 'AppendEntriesResponse', to, from, since)[0] ??
     onTheWay(stage.world, 'InstallSnapshotResponse', to, from, since)[0];
-  return answer === undefined ? `No answer from S${to} reaches S${from}.` : arrive(stage, answer);
+  return answer === undefined ? `No answer from S${to} reaches S${from}.` : deliverMessage(stage, answer);
 }
 
 /** In the order of sending. */

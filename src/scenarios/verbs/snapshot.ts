@@ -1,8 +1,8 @@
 import type { Index, ServerId } from '../../raft/types.ts';
-import type { Verb } from './define.ts';
+import type { ScenarioVerb } from './define.ts';
 import { finishWrites } from './messages.ts';
 
-export const snapshot: Verb = {
+export const snapshot: ScenarioVerb = {
   id: 'snapshot',
   params: [
     { name: 'server', type: 'server', label: 'Server' },

@@ -1,8 +1,8 @@
 /** What scripts say in a word: each verb does what the word means, by commands alone, or says why it cannot. */
 import { describe, expect, test } from 'vitest';
 import { eventsFrom, messagesInFlight } from '../../sim/index.ts';
-import type { Rehearsal } from '../playing/perform.ts';
-import { BY_HAND, play, problemsOf } from '../testing/scenarios.ts';
+import type { ScenarioWithHistory } from '../playing/perform.ts';
+import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
 import { VERBS } from './index.ts';
 
 const ELECT = { do: 'elect', server: 'S1', via: ['S2'] } as const;
@@ -10,13 +10,13 @@ const WRITE = { do: 'client', target: 'S1', key: 'x', value: '1' } as const;
 const TO_S2 = { do: 'replicate', from: 'S1', to: 'S2' } as const;
 const CRASH_S2 = { do: 'crash', server: 'S2' } as const;
 
-const happened = ({ history }: Rehearsal) =>
+const happened = ({ history }: ScenarioWithHistory) =>
   [...eventsFrom(history, 0)].flatMap(({ command, envelope }) =>
     command === null
       ? []
       : [envelope === null ? command.name : `${envelope.body.type} ${envelope.from}-${envelope.to}`],
   );
-const waiting = ({ history }: Rehearsal) =>
+const waiting = ({ history }: ScenarioWithHistory) =>
   messagesInFlight(history.world).map(({ body, from, to }) => `${body.type} ${from}-${to}`);
 
 test.each(VERBS)('$id: one sentence of help, and every parameter has a label', ({ help, params }) => {
@@ -26,7 +26,7 @@ test.each(VERBS)('$id: one sentence of help, and every parameter has a label', (
 
 describe('elect', () => {
   test('asks those it names and hears them; everything else waits, the first heartbeats too', () => {
-    const played = play(BY_HAND, [ELECT], { leader: 'S1', votedFor: { S2: 'S1', S3: null } });
+    const played = play(MANUAL_CLUSTER, [ELECT], { leader: 'S1', votedFor: { S2: 'S1', S3: null } });
     expect(problemsOf(played)).toEqual([]);
     expect(happened(played)).toEqual(['timeout', 'RequestVoteRequest 1-2', 'RequestVoteResponse 2-1']);
     expect(waiting(played)).toEqual(['RequestVoteRequest 1-3', 'AppendEntriesRequest 1-2', 'AppendEntriesRequest 1-3']);
@@ -34,21 +34,21 @@ describe('elect', () => {
 
   test('tries again when its term is used up at a voter, and the failed try stays visible', () => {
     const steps = [ELECT, { do: 'crash', server: 'S1' }, { do: 'elect', server: 'S3', via: ['S2'] }];
-    const played = play(BY_HAND, steps, { leader: 'S3', currentTerm: { S3: 2 }, leaders: { 2: 'S3' } });
+    const played = play(MANUAL_CLUSTER, steps, { leader: 'S3', currentTerm: { S3: 2 }, leaders: { 2: 'S3' } });
     expect(problemsOf(played)).toEqual([]);
     expect(happened(played).filter((name) => name === 'timeout')).toHaveLength(3);
   });
 
   test('one try tells how far behind it is: the second goes beyond any term', () => {
     const initial = { S2: { currentTerm: 900, votedFor: 'S3' } };
-    const played = play({ ...BY_HAND, initial }, [ELECT], { currentTerm: { S1: 901 } });
+    const played = play({ ...MANUAL_CLUSTER, initial }, [ELECT], { currentTerm: { S1: 901 } });
     expect(problemsOf(played)).toEqual([]);
     expect(happened(played).filter((name) => name === 'timeout')).toHaveLength(2);
   });
 
   test('does not insist where a voter refuses the log', () => {
     const initial = { S2: { currentTerm: 1, log: '1' } };
-    const played = play({ ...BY_HAND, initial }, [ELECT]);
+    const played = play({ ...MANUAL_CLUSTER, initial }, [ELECT]);
     expect(problemsOf(played)).toEqual(['Step 1: S1 does not win term 2 with the votes of S2.']);
   });
 
@@ -59,19 +59,19 @@ describe('elect', () => {
     [[{ do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 2: No answer from S2 reaches S1.'],
     [[ELECT], 'Step 2: S1 leads, so it waits for no other leader.'],
   ])('says why it cannot: %j', (before, problem) => {
-    expect(problemsOf(play(BY_HAND, [...before, ELECT]))).toEqual([problem]);
+    expect(problemsOf(play(MANUAL_CLUSTER, [...before, ELECT]))).toEqual([problem]);
   });
 
   test('a server is no voter of its own, and its own vote is not enough', () => {
-    expect(problemsOf(play(BY_HAND, [{ ...ELECT, via: ['S1'] }]))[0]).toContain('S1 votes for itself');
-    expect(problemsOf(play(BY_HAND, [{ ...ELECT, via: [] }]))).toEqual([
+    expect(problemsOf(play(MANUAL_CLUSTER, [{ ...ELECT, via: ['S1'] }]))[0]).toContain('S1 votes for itself');
+    expect(problemsOf(play(MANUAL_CLUSTER, [{ ...ELECT, via: [] }]))).toEqual([
       'Step 1: S1 does not win term 1 with its own vote alone: its voters stand under “via”.',
     ]);
-    expect(problemsOf(play({ ...BY_HAND, servers: 1 }, [{ ...ELECT, via: [] }], { leader: 'S1' }))).toEqual([]);
+    expect(problemsOf(play({ ...MANUAL_CLUSTER, servers: 1 }, [{ ...ELECT, via: [] }], { leader: 'S1' }))).toEqual([]);
   });
 
   test('disks write when it is their turn', () => {
-    const played = play({ ...BY_HAND, dials: { diskLatency: 10 } }, [ELECT], { leader: 'S1' });
+    const played = play({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, [ELECT], { leader: 'S1' });
     expect(problemsOf(played)).toEqual([]);
     expect(happened(played).filter((name) => name === 'completeWrite')).toHaveLength(2);
   });
@@ -87,23 +87,29 @@ describe('elect', () => {
 
 test('campaign: one try, whatever they answer', () => {
   const campaign = { do: 'campaign', server: 'S3', via: ['S2'] };
-  const played = play(BY_HAND, [ELECT, campaign], { role: { S1: 'leader', S3: 'candidate' }, votedFor: { S2: 'S1' } });
+  const played = play(MANUAL_CLUSTER, [ELECT, campaign], {
+    role: { S1: 'leader', S3: 'candidate' },
+    votedFor: { S2: 'S1' },
+  });
   expect(problemsOf(played)).toEqual([]);
   expect(happened(played).filter((name) => name === 'timeout')).toHaveLength(2);
 });
 
 describe('client', () => {
   test('the request arrives at once, at a follower as well', () => {
-    const led = play(BY_HAND, [ELECT, WRITE], { log: { S1: '1', S2: '' }, clients: ['pending'] });
+    const led = play(MANUAL_CLUSTER, [ELECT, WRITE], { log: { S1: '1', S2: '' }, clients: ['pending'] });
     expect(problemsOf(led)).toEqual([]);
-    const refused = play(BY_HAND, [ELECT, { ...WRITE, target: 'S3' }], { log: { S1: '', S3: '' }, refuses: ['LR-1'] });
+    const refused = play(MANUAL_CLUSTER, [ELECT, { ...WRITE, target: 'S3' }], {
+      log: { S1: '', S3: '' },
+      refuses: ['LR-1'],
+    });
     expect(problemsOf(refused)).toEqual([]);
   });
 
   test('where nobody is named, whoever leads in the highest term', () => {
     const steps = [ELECT, { do: 'elect', server: 'S3', via: ['S2'] }, { do: 'client', key: 'x', value: '1' }];
-    expect(problemsOf(play(BY_HAND, steps, { log: { S1: '', S3: '2' } }))).toEqual([]);
-    expect(problemsOf(play(BY_HAND, [{ do: 'client', key: 'x', value: '1' }]))).toEqual([
+    expect(problemsOf(play(MANUAL_CLUSTER, steps, { log: { S1: '', S3: '2' } }))).toEqual([]);
+    expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'client', key: 'x', value: '1' }]))).toEqual([
       'Step 1: Nobody leads, so there is nobody to write to.',
     ]);
   });
@@ -112,7 +118,7 @@ describe('client', () => {
 describe('replicate', () => {
   test('needed after an election even where the entry is: matchIndex starts at 0 (EL-5)', () => {
     const again = [{ do: 'crash', server: 'S1' }, { do: 'restart', server: 'S1' }, ELECT, TO_S2];
-    const played = play(BY_HAND, [ELECT, WRITE, TO_S2, ...again], {
+    const played = play(MANUAL_CLUSTER, [ELECT, WRITE, TO_S2, ...again], {
       matchIndex: { S1: { S2: 1, S3: 0 } },
       nextIndex: { S1: { S2: 2 } },
       mismatches: { S2: 0 },
@@ -126,7 +132,7 @@ describe('replicate', () => {
       [false, { S2: 4 }],
       [true, { S2: 1 }],
     ] as const) {
-      const played = play({ ...BY_HAND, initial, fastBacktrack }, [ELECT, TO_S2], {
+      const played = play({ ...MANUAL_CLUSTER, initial, fastBacktrack }, [ELECT, TO_S2], {
         log: { S2: '1 1 1 1' },
         mismatches,
       });
@@ -135,19 +141,19 @@ describe('replicate', () => {
   });
 
   test('tells the commitIndex of now, with a message of its own where none on the way does', () => {
-    const played = play(BY_HAND, [ELECT, WRITE, TO_S2, TO_S2], { commitIndex: { S1: 1, S2: 1, S3: 0 } });
+    const played = play(MANUAL_CLUSTER, [ELECT, WRITE, TO_S2, TO_S2], { commitIndex: { S1: 1, S2: 1, S3: 0 } });
     expect(problemsOf(played)).toEqual([]);
     // What was sent to S3 is still on its way, and does not tell.
-    const late = play(BY_HAND, [ELECT, WRITE, TO_S2, { ...TO_S2, to: 'S3' }], { commitIndex: { S3: 1 } });
+    const late = play(MANUAL_CLUSTER, [ELECT, WRITE, TO_S2, { ...TO_S2, to: 'S3' }], { commitIndex: { S3: 1 } });
     expect(problemsOf(late)).toEqual([]);
   });
 
   test('up to an index, where a message ends there', () => {
-    const one = { ...BY_HAND, maxEntries: 1 };
+    const one = { ...MANUAL_CLUSTER, maxEntries: 1 };
     const steps = [ELECT, WRITE, WRITE, WRITE, { ...TO_S2, upto: 2 }];
     expect(problemsOf(play(one, steps, { log: { S2: '1 1' }, commitIndex: { S1: 2 } }))).toEqual([]);
-    expect(problemsOf(play(BY_HAND, steps, { log: { S2: '1 1' } }))).toEqual([]);
-    const preset = { ...BY_HAND, initial: { S1: { currentTerm: 1, log: '1 1 1' } } };
+    expect(problemsOf(play(MANUAL_CLUSTER, steps, { log: { S2: '1 1' } }))).toEqual([]);
+    const preset = { ...MANUAL_CLUSTER, initial: { S1: { currentTerm: 1, log: '1 1 1' } } };
     expect(problemsOf(play(preset, [ELECT, { ...TO_S2, upto: 2 }]))[0]).toContain('maxEntries');
   });
 
@@ -158,12 +164,12 @@ describe('replicate', () => {
     [[ELECT, { do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 3: No answer from S2 reaches S1.'],
     [[ELECT, { do: 'elect', server: 'S3', via: ['S2'] }], 'Step 3: S1 does not lead, so it sends no entries.'],
   ])('says why it cannot: %j', (before, problem) => {
-    expect(problemsOf(play(BY_HAND, [...before, TO_S2]))).toEqual([problem]);
+    expect(problemsOf(play(MANUAL_CLUSTER, [...before, TO_S2]))).toEqual([problem]);
   });
 });
 
 test('deliverAll: until nothing is on its way, and disks have written', () => {
-  const cluster = { ...BY_HAND, dials: { diskLatency: 10 } };
+  const cluster = { ...MANUAL_CLUSTER, dials: { diskLatency: 10 } };
   const played = play(cluster, [ELECT, WRITE, { do: 'deliverAll' }], {
     log: { S1: '1', S2: '1', S3: '1' },
     clients: ['done'],
@@ -174,7 +180,7 @@ test('deliverAll: until nothing is on its way, and disks have written', () => {
 });
 
 test('loseAll: what one server has sent, and nothing else', () => {
-  const played = play(BY_HAND, [ELECT, { do: 'timeout', server: 'S3' }, { do: 'loseAll', from: 'S1' }]);
+  const played = play(MANUAL_CLUSTER, [ELECT, { do: 'timeout', server: 'S3' }, { do: 'loseAll', from: 'S1' }]);
   expect(problemsOf(played)).toEqual([]);
   expect(waiting(played)).toEqual(['RequestVoteRequest 3-1', 'RequestVoteRequest 3-2']);
 });
@@ -192,15 +198,15 @@ const HEAL = { do: 'healAll' } as const;
 
 describe('snapshot', () => {
   test('stands for the entries up to an index, or for all that is applied', () => {
-    const upto = play(BY_HAND, [...TEN, SNAPSHOT], { lastIncludedIndex: { S1: 8, S2: 0 }, log: { S1: '1 1' } });
+    const upto = play(MANUAL_CLUSTER, [...TEN, SNAPSHOT], { lastIncludedIndex: { S1: 8, S2: 0 }, log: { S1: '1 1' } });
     expect(problemsOf(upto)).toEqual([]);
-    const all = play(BY_HAND, [...TEN, { do: 'snapshot', server: 'S1' }], { lastIncludedIndex: { S1: 10 } });
+    const all = play(MANUAL_CLUSTER, [...TEN, { do: 'snapshot', server: 'S1' }], { lastIncludedIndex: { S1: 10 } });
     expect(problemsOf(all)).toEqual([]);
   });
 
   test('is on disk when the next step begins', () => {
     const steps = [...TEN, SNAPSHOT, { do: 'crash', server: 'S1' }];
-    const played = play({ ...BY_HAND, dials: { diskLatency: 10 } }, steps, { lastIncludedIndex: { S1: 8 } });
+    const played = play({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, steps, { lastIncludedIndex: { S1: 8 } });
     expect(problemsOf(played)).toEqual([]);
   });
 
@@ -213,13 +219,13 @@ describe('snapshot', () => {
     [[...TEN, SNAPSHOT, SNAPSHOT], 'Step 16: The snapshot of S1 holds all up to entry 8 already.'],
     [[CRASH_S2, { ...SNAPSHOT, server: 'S2' }], 'Step 2: S2 is down. Restart it first.'],
   ])('says why it cannot: %#', (steps, problem) => {
-    expect(problemsOf(play(BY_HAND, steps))).toEqual([problem]);
+    expect(problemsOf(play(MANUAL_CLUSTER, steps))).toEqual([problem]);
   });
 });
 
 describe('replicate, where the next entry is gone', () => {
   test('sends the snapshot part by part, and then what follows it', () => {
-    const played = play(BY_HAND, [...TEN, SNAPSHOT, HEAL, { ...TO_S2, to: 'S3' }], {
+    const played = play(MANUAL_CLUSTER, [...TEN, SNAPSHOT, HEAL, { ...TO_S2, to: 'S3' }], {
       lastIncludedIndex: { S3: 8 },
       log: { S3: '1 1' },
       commitIndex: { S3: 10 },
@@ -231,7 +237,7 @@ describe('replicate, where the next entry is gone', () => {
   });
 
   test('says that no less than the snapshot can be sent', () => {
-    expect(problemsOf(play(BY_HAND, [...TEN, SNAPSHOT, HEAL, { ...TO_S2, to: 'S3', upto: 5 }]))).toEqual([
+    expect(problemsOf(play(MANUAL_CLUSTER, [...TEN, SNAPSHOT, HEAL, { ...TO_S2, to: 'S3', upto: 5 }]))).toEqual([
       'Step 17: S1 has a snapshot in place of its entries up to 8, so it cannot send fewer.',
     ]);
   });
@@ -243,7 +249,7 @@ describe('elect, where voters are asked first or are loyal', () => {
   const MISS = { do: 'silence', server: 'S2' } as const;
 
   test('asks for pre-votes before votes, and for no votes without a majority', () => {
-    const cluster = { ...BY_HAND, preVote: true };
+    const cluster = { ...MANUAL_CLUSTER, preVote: true };
     const played = play(cluster, [ELECT], { leader: 'S1' });
     expect(problemsOf(played)).toEqual([]);
     expect(happened(played).slice(1)).toEqual([
@@ -260,7 +266,7 @@ describe('elect, where voters are asked first or are loyal', () => {
   });
 
   test.each([{ preVote: true }, { stickiness: true }])('says what keeps a voter: %j', (options) => {
-    const cluster = { ...BY_HAND, ...options };
+    const cluster = { ...MANUAL_CLUSTER, ...options };
     expect(problemsOf(play(cluster, [...LED, S3]))).toEqual([
       'Step 3: S3 does not win term 2 with the votes of S2. Who hears a leader votes for no other: let S2 miss it first, with “silence”.',
     ]);
@@ -288,7 +294,7 @@ describe('the members change', () => {
       { do: 'deliver', message: { type: 'RequestVote', from: 'S2', to: 'S1' } },
       { do: 'elect', server: 'S1', via: 'S3' },
     ];
-    const cluster = { ...BY_HAND, servers: 4 };
+    const cluster = { ...MANUAL_CLUSTER, servers: 4 };
     const bug = play({ ...cluster, unsafe: 'changesBeforeCommit' }, steps, { breaks: 'leaderCompleteness' });
     expect(problemsOf(bug)).toEqual([]);
     const [first] = problemsOf(play(cluster, steps, { holds: 'leaderCompleteness' }));

@@ -5,7 +5,7 @@ import { CLIENT, type CommandArgs, type Run } from '../types.ts';
 const counted = new WeakMap<Run, number>();
 
 /** How many clients take part in the line; 0 where one of them only writes, and nothing is sent twice. */
-export function clientsToCheck({ end: { run }, timeline }: History): number {
+export function countClientsToCheck({ end: { run }, timeline }: History): number {
   const count = counted.get(run) ?? clientsIn(run);
   counted.set(run, count);
   const { items } = timeline.marks.command;

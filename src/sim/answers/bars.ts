@@ -1,15 +1,15 @@
 /** The operations up to the present as the page draws and lists them, with the order that explains them. */
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import { isStale } from '../clients/staleness.ts';
 import type { History } from '../history/history.ts';
 import { countWhile } from '../history/sorted.ts';
 import type { EventId, Micros } from '../types.ts';
 import type { World } from '../world.ts';
-import { checkStretch, findingOf } from './finding.ts';
-import { barOf, endedOperations, isWrite } from './operations.ts';
-import { checkAnswers } from './ordering.ts';
-import { type Placed, placedBefore } from './record.ts';
-import type { Bar, OrderEnd, Stretch } from './types.ts';
+import { checkTimeRange, checkLinearizability } from './finding.ts';
+import { toOperationBar, endedOperations, isWrite } from './operations.ts';
+import { updateLinearization } from './ordering.ts';
+import { type LinearizedCall, countLinearizedBefore } from './record.ts';
+import type { OperationBar, LinearizationTail, CheckedTimeRange } from './types.ts';
 
 /** The eye cannot part more bars, and the answer stays about as small as a frame. */
 const MOST_BARS = 200;
@@ -19,7 +19,11 @@ const MOST_LISTED = 8;
 const MOST_WAITING = 3;
 
 /** The bars of `clients` that touch the stretch, in the order of their calls; null if there are too many. */
-export function barsIn(history: History, { from, to }: Stretch, clients: readonly number[]): Bar[] | null {
+export function operationBarsIn(
+  history: History,
+  { from, to }: CheckedTimeRange,
+  clients: readonly number[],
+): OperationBar[] | null {
   const { world } = history;
   const ended = endedOperations(world, ({ returnedAt }) => returnedAt < from);
   const all = [...ended, ...world.clients.open].filter(({ invokedAt }) => invokedAt <= to);
@@ -30,21 +34,22 @@ export function barsIn(history: History, { from, to }: Stretch, clients: readonl
   const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
   const timeOf = clockOf(history, all);
   const wrongAt = history.answers.conflict?.event ?? Infinity;
-  return shown.map((operation): Bar => {
-    if (operation.returnedBy > wrongAt && isStale(world, operation)) return { ...barOf(operation), stale: true };
+  return shown.map((operation): OperationBar => {
+    if (operation.returnedBy > wrongAt && isStale(world, operation))
+      return { ...toOperationBar(operation), stale: true };
     const point = hasEffect(operation) ? points.get(operation.id) : undefined;
-    return { ...barOf(operation), ...(point !== undefined && { point: timeOf(point) }) };
+    return { ...toOperationBar(operation), ...(point !== undefined && { point: timeOf(point) }) };
   });
 }
 
 /** A read that still waits may have a place already, because of an answer that lies ahead. */
-const hasEffect = (operation: Operation): boolean => isWrite(operation) || operation.outcome === 'done';
+const hasEffect = (operation: SimOperation): boolean => isWrite(operation) || operation.outcome === 'done';
 
 /** How much of an order the answers up to the present need. Writes behind the last of them owe their place to the future. */
-function neededIn(order: readonly Placed[], { events, clients }: World): number {
-  const isAnswered = ({ id, recorded }: Placed): boolean =>
+function neededIn(order: readonly LinearizedCall[], { events, clients }: World): number {
+  const isAnswered = ({ id, recorded }: LinearizedCall): boolean =>
     recorded.return !== undefined && clients.open.every((waiting) => waiting.id !== id);
-  let end = placedBefore(order, events);
+  let end = countLinearizedBefore(order, events);
   while (end > 0 && !isAnswered(order[end - 1]!)) end--;
   return end;
 }
@@ -52,18 +57,21 @@ function neededIn(order: readonly Placed[], { events, clients }: World): number 
 /** By the id of the operation. */
 function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
   const { world, answers } = history;
-  if (findingOf(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT) {
-    const { verdict, calls } = checkStretch(world, { from: 0, to: world.now });
+  if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT) {
+    const { verdict, calls } = checkTimeRange(world, { from: 0, to: world.now });
     return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
   }
   const placed = [...answers.keys.values()].flatMap(({ order }) =>
-    order.slice(placedBefore(order, first), Math.min(placedBefore(order, before), neededIn(order, world))),
+    order.slice(
+      countLinearizedBefore(order, first),
+      Math.min(countLinearizedBefore(order, before), neededIn(order, world)),
+    ),
   );
   return new Map(placed.map(({ id, point }) => [id, point]));
 }
 
 /** Turns the checker's clock into time, evenly between calls and ends. So a point stays in its bar and in its order. */
-function clockOf({ world }: History, operations: readonly Operation[]): (point: number) => Micros {
+function clockOf({ world }: History, operations: readonly SimOperation[]): (point: number) => Micros {
   const known = operations
     .flatMap(({ invokedBy, invokedAt, returnedBy, returnedAt, outcome }) => [
       { event: invokedBy, at: invokedAt },
@@ -78,8 +86,8 @@ function clockOf({ world }: History, operations: readonly Operation[]): (point: 
   };
 }
 
-export function orderEnd(history: History): OrderEnd {
-  checkAnswers(history);
+export function linearizationTail(history: History): LinearizationTail {
+  updateLinearization(history);
   const { world, answers } = history;
   const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
   const orders = [...answers.keys.values()].map(({ order }) => ({ order, end: neededIn(order, world) }));
@@ -90,12 +98,12 @@ export function orderEnd(history: History): OrderEnd {
     .filter(hasEffect);
   const earlier = orders.reduce((sum, { end }) => sum + end, -ends.length);
   return {
-    last: listed.slice(-MOST_LISTED).map(barOf),
+    last: listed.slice(-MOST_LISTED).map(toOperationBar),
     length: earlier + listed.length,
     waiting: world.clients.open
       .filter((one) => !listed.includes(one))
       .slice(0, MOST_WAITING)
-      .map(barOf),
+      .map(toOperationBar),
     wrongAhead: answers.conflict !== null && answers.conflict.event >= world.events ? answers.conflict.event : null,
   };
 }

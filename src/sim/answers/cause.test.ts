@@ -1,35 +1,35 @@
 import { expect, test } from 'vitest';
 import { replayWith } from '../branches/replay-with.ts';
 import { restoreBranches } from '../branches/restore.ts';
-import { digest } from '../digest.ts';
-import { createBranches, type History, keepBranches, present, type SwitchId, undo } from '../index.ts';
+import { stateHash } from '../digest.ts';
+import { createBranches, type History, serializeBranches, shownHistory, type WhatIfSwitch, undo } from '../index.ts';
 import {
-  CUT_OFF,
+  ISOLATE_LEADER,
   get,
   INCREMENT_AGAIN,
-  lineOf,
-  live,
+  scriptedHistory,
+  playScript,
   readAtOldLeader,
   ruleOff,
   set,
-  type Step,
+  type ScriptStep,
 } from '../testing/misled.ts';
-import { clientsToCheck } from './audience.ts';
-import { findingOf } from './finding.ts';
-import type { AnswerConflict } from './types.ts';
+import { countClientsToCheck } from './audience.ts';
+import { checkLinearizability } from './finding.ts';
+import type { LinearizabilityViolation } from './types.ts';
 
-function conflictIn(history: History): AnswerConflict | null {
-  const finding = findingOf(history);
+function conflictIn(history: History): LinearizabilityViolation | null {
+  const finding = checkLinearizability(history);
   return finding.kind === 'notLinearizable' ? finding.conflict : null;
 }
 
-const on = (option: string): Step => ['setOption', { option, state: 'on' }];
-const LEASE: Step = ['setReads', { way: 'lease' }];
-const underLease = (before: Step, ...after: Step[]): Step[] => [
+const on = (option: string): ScriptStep => ['setOption', { option, state: 'on' }];
+const LEASE: ScriptStep = ['setReads', { way: 'lease' }];
+const underLease = (before: ScriptStep, ...after: ScriptStep[]): ScriptStep[] => [
   LEASE,
   set('1', 1),
   120,
-  CUT_OFF,
+  ISOLATE_LEADER,
   before,
   450,
   set('2', 3, 2),
@@ -39,13 +39,13 @@ const underLease = (before: Step, ...after: Step[]): Step[] => [
   30,
 ];
 /** S3 is elected at once, after this was done to each of its voters. */
-const hurried = (...names: string[]): Step[] => [
+const hurried = (...names: string[]): ScriptStep[] => [
   LEASE,
   set('1', 1),
   120,
-  CUT_OFF,
+  ISOLATE_LEADER,
   ...[4, 5].flatMap((server) =>
-    names.map((name): Step => [name, name === 'restart' ? { server, lose: 'none' } : { server }]),
+    names.map((name): ScriptStep => [name, name === 'restart' ? { server, lose: 'none' } : { server }]),
   ),
   ['timeout', { server: 3 }],
   22,
@@ -55,7 +55,7 @@ const hurried = (...names: string[]): Step[] => [
   30,
 ];
 
-test.each<[string, readonly Step[], object, SwitchId]>([
+test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
   ['a read that names an unsafe way', readAtOldLeader('leader'), { way: 'leader' }, 'readIndex'],
   ['an unsafe way for all', [['setReads', { way: 'any' }], ...readAtOldLeader('usual')], { way: 'any' }, 'log'],
   [
@@ -92,21 +92,21 @@ test.each<[string, readonly Step[], object, SwitchId]>([
     'executesRepeats',
   ],
 ])('%s: the reason is found, and a replay with its cure has no conflict', (_, steps, reason, cure) => {
-  const branches = createBranches(lineOf(steps));
-  expect(conflictIn(present(branches))?.cause).toMatchObject({ server: 1, reason });
+  const branches = createBranches(scriptedHistory(steps));
+  expect(conflictIn(shownHistory(branches))?.cause).toMatchObject({ server: 1, reason });
 
   expect(replayWith(branches, cure, () => false).ok).toBe(true);
-  const cured = present(branches);
-  const restored = restoreBranches(cured.end.run, keepBranches(branches), () => false)!;
-  expect(digest(present(restored.branches).end)).toBe(digest(cured.end));
-  expect(conflictIn(live(cured, [300]))).toBeNull();
+  const cured = shownHistory(branches);
+  const restored = restoreBranches(cured.end.run, serializeBranches(branches), () => false)!;
+  expect(stateHash(shownHistory(restored.branches).end)).toBe(stateHash(cured.end));
+  expect(conflictIn(playScript(cured, [300]))).toBeNull();
 
   undo(branches);
-  expect(conflictIn(present(branches))).not.toBeNull();
+  expect(conflictIn(shownHistory(branches))).not.toBeNull();
 });
 
 test('a stale read comes with the write that it missed, whose value is told only while the key has it', () => {
-  const history = lineOf(readAtOldLeader('leader'));
+  const history = scriptedHistory(readAtOldLeader('leader'));
   expect(conflictIn(history)).toMatchObject({
     operations: [
       { client: 2, op: 'set', value: '2' },
@@ -115,14 +115,14 @@ test('a stale read comes with the write that it missed, whose value is told only
     newer: '2',
     cause: { kind: 'stale', successor: 3, applied: 2, lacked: 4 },
   });
-  expect(conflictIn(live(history, [set('3', 3, 2), 60]))).toMatchObject({ missed: { value: '2' }, newer: null });
+  expect(conflictIn(playScript(history, [set('3', 3, 2), 60]))).toMatchObject({ missed: { value: '2' }, newer: null });
 });
 
 test('an old value that a late copy has written again is no stale read', () => {
-  const history = lineOf([set('1', 1)]);
+  const history = scriptedHistory([set('1', 1)]);
   const message = history.world.nextMessage;
-  live(history, [['duplicate', { message: message - 1 }], ['hold', { message }], 60]);
-  expect(clientsToCheck(history)).toBe(1);
-  live(history, [set('2', 1), 60, ['release', { message }], 60, get('leader', 1), 60]);
+  playScript(history, [['duplicate', { message: message - 1 }], ['hold', { message }], 60]);
+  expect(countClientsToCheck(history)).toBe(1);
+  playScript(history, [set('2', 1), 60, ['release', { message }], 60, get('leader', 1), 60]);
   expect(conflictIn(history)?.cause).toMatchObject({ kind: 'twice', write: { value: '1' }, entries: [2, 4] });
 });

@@ -7,15 +7,15 @@ import { serialOf } from '../../raft/sessions.ts';
 import { type Command, type Index, NOBODY } from '../../raft/types.ts';
 import { allLeaders } from '../checks/ghost.ts';
 import { initialWrites } from '../clients/history.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import { creationOf, eventOf } from '../explain/reading.ts';
 import type { History } from '../history/history.ts';
-import { commandText } from '../machine.ts';
-import { at, toArray } from '../tail.ts';
+import { clientCommandText } from '../machine.ts';
+import { itemAt, toArray } from '../tail.ts';
 import type { SimEvent } from '../types.ts';
-import { barOf, isWrite, keyOf } from './operations.ts';
-import { whyStale } from './reason.ts';
-import type { Cause } from './types.ts';
+import { toOperationBar, isWrite, operationKey } from './operations.ts';
+import { findStaleReadReason } from './reason.ts';
+import type { AnomalyCause } from './types.ts';
 
 interface Write {
   readonly entry: Entry;
@@ -26,21 +26,23 @@ interface Write {
 const MOST_TRACED = 400;
 
 /** The read among `operations` whose server lacked a write that some client had been shown before the read began. */
-export function staleRead(
+export function findStaleReadCause(
   history: History,
-  operations: readonly Operation[],
-): { read: Operation; cause: Cause } | null {
+  operations: readonly SimOperation[],
+): { read: SimOperation; cause: AnomalyCause } | null {
   const ended = toArray(history.end.clients.closed);
   for (const read of operations.toReversed()) {
     if (isWrite(read) || read.way === 'log') continue;
-    const before = ended.filter((other) => other.returnedBy < read.invokedBy && keyOf(other) === keyOf(read));
+    const before = ended.filter(
+      (other) => other.returnedBy < read.invokedBy && operationKey(other) === operationKey(read),
+    );
     const initial = initialWrites(history.end, read.invokedBy).length;
     const shown = before.reduce((highest, { index }) => Math.max(highest, index), initial);
-    const lacked = writesTo(history, keyOf(read), read.index, shown).at(-1)?.entry;
+    const lacked = writesTo(history, operationKey(read), read.index, shown).at(-1)?.entry;
     if (lacked === undefined) continue;
     const answer = eventOf(history, read.answeredBy)!;
     const facts = { applied: read.index, lacked: lacked.index, successor: successorOf(history, answer) };
-    const reason = whyStale(history, read, answer, lacked);
+    const reason = findStaleReadReason(history, read, answer, lacked);
     return { read, cause: { kind: 'stale', ...placeOf(answer), ...facts, reason } };
   }
   return null;
@@ -55,9 +57,9 @@ function successorOf({ end }: History, { id, after }: SimEvent): number {
 }
 
 /** The write with two entries that shows in the answers of `operations`. */
-export function secondExecution(history: History, operations: readonly Operation[]): Cause | null {
+export function findDuplicateExecution(history: History, operations: readonly SimOperation[]): AnomalyCause | null {
   const last = operations.at(-1)!;
-  const writes = writesTo(history, keyOf(last), 0, Math.max(...operations.map(({ index }) => index)));
+  const writes = writesTo(history, operationKey(last), 0, Math.max(...operations.map(({ index }) => index)));
   const laterCopies = new Map<number, Write>();
   for (const write of suspects(writes, operations)) {
     const operation = operationBehind(history, write.entry);
@@ -68,8 +70,8 @@ export function secondExecution(history: History, operations: readonly Operation
     if (second === undefined || (serialOf(write.command) && serialOf(second.command))) continue;
     return {
       kind: 'twice',
-      ...placeOf(eventOf(history, at(history.end.ghost!.applied, second.entry.index - 1)!.event)!),
-      write: barOf(operation),
+      ...placeOf(eventOf(history, itemAt(history.end.ghost!.applied, second.entry.index - 1)!.event)!),
+      write: toOperationBar(operation),
       entries: [write.entry.index, second.entry.index],
       reason: operation.clientId === 0 ? { kind: 'noSession' } : { kind: 'rule', rule: 'executesRepeats' },
     };
@@ -78,7 +80,7 @@ export function secondExecution(history: History, operations: readonly Operation
 }
 
 /** The entries that say the same as one on which an answer rests, newest first. Most repeated writes do no harm. */
-function suspects(writes: readonly Write[], operations: readonly Operation[]): Write[] {
+function suspects(writes: readonly Write[], operations: readonly SimOperation[]): Write[] {
   const texts = new Set<string>();
   for (const { index, command } of operations) {
     if (command['op'] === 'set') continue;
@@ -88,18 +90,18 @@ function suspects(writes: readonly Write[], operations: readonly Operation[]): W
       i >= 0;
       i--
     ) {
-      texts.add(commandText(writes[i]!.command));
+      texts.add(clientCommandText(writes[i]!.command));
       if (writes[i]!.command['op'] !== 'increment') break;
     }
   }
   return writes
-    .filter(({ command }) => texts.has(commandText(command)))
+    .filter(({ command }) => texts.has(clientCommandText(command)))
     .slice(-MOST_TRACED)
     .reverse();
 }
 
 /** As it was when its client sent the request that became this entry. */
-function operationBehind(history: History, { index, term }: Entry): Operation | null {
+function operationBehind(history: History, { index, term }: Entry): SimOperation | null {
   let event = creationOf(history, index, term, history.end.events);
   // A copy was sent by the act that duplicated the original.
   do event = event?.envelope ? eventOf(history, event.envelope.sentBy) : null;
@@ -117,4 +119,8 @@ function writesTo({ end: { ghost } }: History, key: string, after: Index, last: 
   );
 }
 
-const placeOf = ({ id, at, server }: SimEvent): Pick<Cause, 'event' | 'at' | 'server'> => ({ event: id, at, server });
+const placeOf = ({ id, at, server }: SimEvent): Pick<AnomalyCause, 'event' | 'at' | 'server'> => ({
+  event: id,
+  at,
+  server,
+});

@@ -1,20 +1,20 @@
 /** Whether one order explains what the clients were told: up to the present, or within a stretch of time. */
 import { checkHistory } from '../../linearizability/check.ts';
 import { requestOf } from '../../linearizability/model.ts';
-import type { Verdict } from '../../linearizability/types.ts';
+import type { LinearizabilityVerdict } from '../../linearizability/types.ts';
 import type { History } from '../history/history.ts';
-import { valueIn } from '../machine.ts';
+import { readKey } from '../machine.ts';
 import { toArray } from '../tail.ts';
 import type { World } from '../world.ts';
-import { conflictOf, refutedBy } from './conflict.ts';
-import { callOf, initialCalls, isWrite } from './operations.ts';
-import { checkAnswers } from './ordering.ts';
-import type { Call } from './record.ts';
-import type { AnswerConflict, Finding, Stretch } from './types.ts';
+import { explainRefutation, toRefutation } from './conflict.ts';
+import { toCheckerCall, initialCheckerCalls, isWrite } from './operations.ts';
+import { updateLinearization } from './ordering.ts';
+import type { CheckerCall } from './record.ts';
+import type { LinearizabilityViolation, LinearizabilityResult, CheckedTimeRange } from './types.ts';
 
 /** Costs as much as the answers that have come since it was last asked. */
-export function findingOf(history: History): Finding {
-  checkAnswers(history);
+export function checkLinearizability(history: History): LinearizabilityResult {
+  updateLinearization(history);
   const { world, answers } = history;
   const { conflict, keys } = answers;
   if (conflict !== null && conflict.event < world.events) {
@@ -24,33 +24,36 @@ export function findingOf(history: History): Finding {
   return { kind: 'linearizable' };
 }
 
-function newerValue({ nodes, ghost }: World, { missed }: AnswerConflict): string | null {
+function newerValue({ nodes, ghost }: World, { missed }: LinearizabilityViolation): string | null {
   const newest = nodes.find(({ machine }) => machine.applied === ghost?.applied.length);
   if (!missed?.value || missed.op === 'delete' || newest === undefined) return null;
-  return valueIn(newest.machine, missed.key).result === missed.value ? missed.value : null;
+  return readKey(newest.machine, missed.key).result === missed.value ? missed.value : null;
 }
 
 /** About the answers within the stretch. Earlier writes count, since they made the values, but not what they were told. */
-export function findingIn(history: History, stretch: Stretch): Finding {
-  const { verdict, calls } = checkStretch(history.world, stretch);
+export function checkLinearizabilityIn(history: History, stretch: CheckedTimeRange): LinearizabilityResult {
+  const { verdict, calls } = checkTimeRange(history.world, stretch);
   if (verdict.kind === 'linearizable') return { kind: verdict.kind };
   if (verdict.kind === 'undecided') return { kind: verdict.kind, key: verdict.key };
-  return { kind: verdict.kind, conflict: conflictOf(history, refutedBy(verdict.conflict, calls)) };
+  return { kind: verdict.kind, conflict: explainRefutation(history, toRefutation(verdict.conflict, calls)) };
 }
 
-export function checkStretch(world: World, { from, to }: Stretch): { verdict: Verdict; calls: Call[] } {
+export function checkTimeRange(
+  world: World,
+  { from, to }: CheckedTimeRange,
+): { verdict: LinearizabilityVerdict; calls: CheckerCall[] } {
   const { clients } = world;
   const ended = toArray(clients.closed);
   const firstLate = ended.find(({ returnedAt }) => returnedAt > to)?.returnedBy;
   const calls = [...ended, ...clients.open]
     .filter((one) => one.outcome !== 'gaveUp' && one.invokedAt <= to && (isWrite(one) || one.returnedAt >= from))
-    .map((operation) => callOf(operation, firstLate))
+    .map((operation) => toCheckerCall(operation, firstLate))
     .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
-    .concat(initialCalls(world, firstLate));
+    .concat(initialCheckerCalls(world, firstLate));
   return { verdict: checkHistory(calls.map(({ recorded }) => recorded)), calls };
 }
 
-function withoutResult({ recorded, ...rest }: Call): Call {
+function withoutResult({ recorded, ...rest }: CheckerCall): CheckerCall {
   const { client, key, call, return: answered } = recorded;
   return {
     ...rest,

@@ -4,15 +4,15 @@
  * failure of the whole history is a conflict.
  */
 import { checkHistory } from '../../linearizability/check.ts';
-import { addTo } from '../../linearizability/collections.ts';
+import { addToGroup } from '../../linearizability/collections.ts';
 import { valueAfter } from '../../linearizability/model.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import type { History } from '../history/history.ts';
 import { countWhile } from '../history/sorted.ts';
 import type { EventId } from '../types.ts';
-import { conflictOf, type Refuted, refutedBy } from './conflict.ts';
-import { callOf, endedOperations, initialCalls, isWrite, keyOf } from './operations.ts';
-import { type Call, type KeyRecord, type Placed, placedBefore } from './record.ts';
+import { explainRefutation, type Refutation, toRefutation } from './conflict.ts';
+import { toCheckerCall, endedOperations, initialCheckerCalls, isWrite, operationKey } from './operations.ts';
+import { type CheckerCall, type KeyLinearization, type LinearizedCall, countLinearizedBefore } from './record.ts';
 
 /** Operations that are checked together when many have ended since the last look. */
 const AT_ONCE = 400;
@@ -23,22 +23,22 @@ type Line = Pick<History, 'answers' | 'end'>;
 
 /** What is new about one key. */
 interface News {
-  readonly ended: readonly Operation[];
+  readonly ended: readonly SimOperation[];
   /** Those that still wait. A write among them may have taken effect already. */
-  readonly open: readonly Call[];
+  readonly open: readonly CheckerCall[];
 }
 
 /** An order keeps its first `kept` places and goes on with `placed`. */
-type Extension = { readonly kept: number; readonly placed: readonly Placed[] } | Refuted | 'undecided';
+type Extension = { readonly kept: number; readonly placed: readonly LinearizedCall[] } | Refutation | 'undecided';
 
 /** Brings `history.answers` up to the end of what is known. `budget`: the checker's steps for one attempt. */
-export function checkAnswers(history: History, budget?: number): void {
-  const refuted = history.answers.conflict === null ? checkOn(history, budget) : null;
-  if (refuted !== null) history.answers.conflict = conflictOf(history, refuted);
+export function updateLinearization(history: History, budget?: number): void {
+  const refuted = history.answers.conflict === null ? extendLinearization(history, budget) : null;
+  if (refuted !== null) history.answers.conflict = explainRefutation(history, refuted);
 }
 
 /** Orders the answers that are new, up to the first that no order explains; null where there is no such. */
-export function checkOn(line: Line, budget?: number): Refuted | null {
+export function extendLinearization(line: Line, budget?: number): Refutation | null {
   const { answers, end } = line;
   while (answers.events < end.events) {
     const unchecked = endedOperations(end, ({ returnedBy }) => returnedBy < answers.events);
@@ -54,9 +54,9 @@ export function checkOn(line: Line, budget?: number): Refuted | null {
 }
 
 /** Records all answers before `event`, or none of them if they conflict. */
-function checkBefore(line: Line, unchecked: Operation[], event: EventId, budget?: number): Refuted | null {
+function checkBefore(line: Line, unchecked: SimOperation[], event: EventId, budget?: number): Refutation | null {
   const { answers } = line;
-  const extended: [KeyRecord, News, Exclude<Extension, Refuted>][] = [];
+  const extended: [KeyLinearization, News, Exclude<Extension, Refutation>][] = [];
   for (const [key, news] of newsBefore(line, unchecked, event)) {
     const record = answers.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
     answers.keys.set(key, record);
@@ -77,22 +77,22 @@ function checkBefore(line: Line, unchecked: Operation[], event: EventId, budget?
   return null;
 }
 
-function newsBefore({ end }: Line, unchecked: readonly Operation[], event: EventId): [string, News][] {
+function newsBefore({ end }: Line, unchecked: readonly SimOperation[], event: EventId): [string, News][] {
   const count = countWhile(unchecked, ({ returnedBy }) => returnedBy < event);
   if (count === 0) return [];
-  const byKey = new Map<string, Operation[]>();
-  for (const operation of unchecked.slice(0, count)) addTo(byKey, keyOf(operation), operation);
+  const byKey = new Map<string, SimOperation[]>();
+  for (const operation of unchecked.slice(0, count)) addToGroup(byKey, operationKey(operation), operation);
   const open = [...unchecked.slice(count), ...end.clients.open]
     .filter((operation) => operation.invokedBy < event)
-    .map((operation) => callOf(operation, event))
-    .concat(initialCalls(end, event));
+    .map((operation) => toCheckerCall(operation, event))
+    .concat(initialCheckerCalls(end, event));
   return [...byKey].map(([key, ended]) => [key, { ended, open: open.filter(({ recorded }) => recorded.key === key) }]);
 }
 
-function extend(record: KeyRecord, news: News, budget?: number): Extension {
+function extend(record: KeyLinearization, news: News, budget?: number): Extension {
   const { order } = record;
   // An operation may have got a place while it waited. Now its answer must fit too, so that place is opened again.
-  const settled = placedBefore(order, Math.min(...news.ended.map(({ invokedBy }) => invokedBy)));
+  const settled = countLinearizedBefore(order, Math.min(...news.ended.map(({ invokedBy }) => invokedBy)));
   for (let attempt = 0; ; attempt++) {
     const kept = Math.max(0, settled - REOPENED[attempt]!);
     const { point: floor, valueAfter: initial } = order[kept - 1] ?? { point: 0, valueAfter: null };
@@ -102,25 +102,30 @@ function extend(record: KeyRecord, news: News, budget?: number): Extension {
     if (verdict.kind === 'undecided') return 'undecided';
     if (verdict.kind === 'linearizable') {
       let value = initial;
-      const placed = verdict.order.map((i): Placed => {
+      const placed = verdict.order.map((i): LinearizedCall => {
         const { id, recorded, operation } = calls[i]!;
         value = valueAfter(recorded, value);
         return { id, recorded, operation, point: verdict.points[i]!, valueAfter: value };
       });
       return { kept, placed };
     }
-    if (kept === 0) return refutedBy(verdict.conflict, calls);
+    if (kept === 0) return toRefutation(verdict.conflict, calls);
   }
 }
 
 /** What may stand behind the first `kept` places, which end at `floor`. Writes given up before that wait for a wider attempt. */
-function callsBehind({ order, unknown }: KeyRecord, kept: number, floor: number, { ended, open }: News): Call[] {
+function callsBehind(
+  { order, unknown }: KeyLinearization,
+  kept: number,
+  floor: number,
+  { ended, open }: News,
+): CheckerCall[] {
   const recent = unknown.slice(countWhile(unknown, ({ returnedBy }) => returnedBy < floor));
-  const all = [...order.slice(kept), ...open, ...[...recent, ...ended].map((operation) => callOf(operation))];
-  const calls = new Map<number, Call>(all.map((call) => [call.id, call]));
+  const all = [...order.slice(kept), ...open, ...[...recent, ...ended].map((operation) => toCheckerCall(operation))];
+  const calls = new Map<number, CheckerCall>(all.map((call) => [call.id, call]));
   for (const { id, outcome } of ended) if (outcome === 'gaveUp') calls.delete(id);
   // No write takes effect twice.
   const earliest = all.reduce((least, { recorded }) => Math.min(least, recorded.call), Infinity);
-  for (let place = placedBefore(order, earliest); place < kept; place++) calls.delete(order[place]!.id);
+  for (let place = countLinearizedBefore(order, earliest); place < kept; place++) calls.delete(order[place]!.id);
   return [...calls.values()].sort((a, b) => a.id - b.id);
 }

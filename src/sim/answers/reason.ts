@@ -2,20 +2,25 @@
 import type { Entry } from '../../raft/log.ts';
 import type { MutantId } from '../../raft/mutants.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
-import type { Operation } from '../clients/operation.ts';
-import { wayOf } from '../clients/ways.ts';
+import type { SimOperation } from '../clients/operation.ts';
+import { readModeOf } from '../clients/ways.ts';
 import { eventOf } from '../explain/reading.ts';
 import type { History } from '../history/history.ts';
 import { worldAt } from '../history/past.ts';
-import { RIGHT_CLOCK } from '../node.ts';
+import { ACCURATE_CLOCK } from '../node.ts';
 import { leaseDuration } from '../own-clock.ts';
 import type { RunCommand, SimEvent } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
-import type { Reason } from './types.ts';
+import type { AnomalyReason } from './types.ts';
 
 /** `answer`: the event that served `read` from a store without the entry `lacked`. */
-export function whyStale(history: History, { way }: Operation, answer: SimEvent, lacked: Entry): Reason | null {
-  if (way !== null && !wayOf(way).isSafe) return { kind: 'way', way };
+export function findStaleReadReason(
+  history: History,
+  { way }: SimOperation,
+  answer: SimEvent,
+  lacked: Entry,
+): AnomalyReason | null {
+  if (way !== null && !readModeOf(way).isSafe) return { kind: 'way', way };
   const world = worldAfter(history, answer);
   // No later leader wrote it: whoever served the read had the entry, and did not know that it was committed.
   if (lacked.term <= answer.after!.persistent.currentTerm) {
@@ -25,7 +30,7 @@ export function whyStale(history: History, { way }: Operation, answer: SimEvent,
 }
 
 /** LL-1, LL-2: another leader was elected while the lease lasted. */
-function whyLeaseFailed(history: History, world: World, answer: SimEvent): Reason {
+function whyLeaseFailed(history: History, world: World, answer: SimEvent): AnomalyReason {
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
   let renewal = answer;
   while (!hasActed(renewal, 'LL-1')) renewal = eventOf(history, renewal.previous)!;
@@ -41,8 +46,8 @@ function whyLeaseFailed(history: History, world: World, answer: SimEvent): Reaso
   const isAdrift = (act: RunCommand): boolean => {
     const rate = Number(act.args['rate']);
     const holds = act.at >= began || then.nodes[Number(act.args['server']) - 1]?.clock.rate === rate;
-    const [slow, fast] = atLeader(act) ? [rate, RIGHT_CLOCK.rate] : [nodeOf(world, answer.server).clock.rate, rate];
-    return holds && rate !== RIGHT_CLOCK.rate && 1000 * fast > (1000 + then.dials.driftBound) * slow;
+    const [slow, fast] = atLeader(act) ? [rate, ACCURATE_CLOCK.rate] : [nodeOf(world, answer.server).clock.rate, rate];
+    return holds && rate !== ACCURATE_CLOCK.rate && 1000 * fast > (1000 + then.dials.driftBound) * slow;
   };
   const clock =
     last((act) => act.name === 'pause' && atLeader(act) && act.at >= began) ??
@@ -60,7 +65,7 @@ const endsLoyalty = ({ name, args }: RunCommand): boolean =>
   (args['option'] === 'stickiness' && args['state'] === 'off');
 
 const worldAfter = (history: History, { id, at }: SimEvent): World => worldAt(history, { events: id + 1, now: at });
-const ifOff = ({ unsafe }: World, rule: MutantId): Reason | null =>
+const ifOff = ({ unsafe }: World, rule: MutantId): AnomalyReason | null =>
   unsafe.includes(rule) ? { kind: 'rule', rule } : null;
 const hasActed = ({ fired }: SimEvent, id: RuleId): boolean =>
   fired.some(({ rule, verdict }) => rule === id && verdict === 'acted');

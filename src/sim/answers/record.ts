@@ -1,50 +1,53 @@
 /** What a line remembers of the check of its clients' answers, so that each answer is checked about once. */
-import type { Operation as Recorded, Value } from '../../linearizability/types.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { HistoryOperation as Recorded, RegisterValue } from '../../linearizability/types.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import { countWhile } from '../history/sorted.ts';
 import type { EventId } from '../types.ts';
-import type { AnswerConflict } from './types.ts';
+import type { LinearizabilityViolation } from './types.ts';
 
-export interface AnswerRecord {
+export interface LinearizationRecord {
   /** The answers in so many events have been checked. */
   events: number;
-  readonly keys: Map<string, KeyRecord>;
+  readonly keys: Map<string, KeyLinearization>;
   /** The first one. Nothing after it is checked: no later answer can mend a history. */
-  conflict: AnswerConflict | null;
+  conflict: LinearizabilityViolation | null;
 }
 
-export interface KeyRecord {
+export interface KeyLinearization {
   /** Explains all answers about this key. */
-  readonly order: Placed[];
+  readonly order: LinearizedCall[];
   /** Writes whose clients have stopped waiting, by when they did. */
-  readonly unknown: Operation[];
+  readonly unknown: SimOperation[];
   /** From this event on the checker could not tell; Infinity if it always could. */
   undecidedFrom: EventId;
 }
 
 /** An operation for the checker. Its clock counts events, since many of them may share an instant. */
-export interface Call {
+export interface CheckerCall {
   readonly id: number;
   readonly recorded: Recorded;
   /** Null for a write in the logs that the run began with. */
-  readonly operation: Operation | null;
+  readonly operation: SimOperation | null;
 }
 
-export interface Placed extends Call {
+export interface LinearizedCall extends CheckerCall {
   readonly point: number;
-  readonly valueAfter: Value;
+  readonly valueAfter: RegisterValue;
 }
 
-export const createAnswerRecord = (): AnswerRecord => ({ events: 0, keys: new Map(), conflict: null });
+export const createLinearizationRecord = (): LinearizationRecord => ({ events: 0, keys: new Map(), conflict: null });
 
 /** The start of an order explains the start of its history. */
-export const placedBefore = (order: readonly Placed[], event: EventId): number =>
+export const countLinearizedBefore = (order: readonly LinearizedCall[], event: EventId): number =>
   countWhile(order, ({ point }) => point < event);
 
 /** What was recorded before the event `id`. */
-export function forkAnswers({ events, keys, conflict }: AnswerRecord, id: EventId): AnswerRecord {
-  const before = ({ order, unknown, undecidedFrom }: KeyRecord): KeyRecord => ({
-    order: order.slice(0, placedBefore(order, id)),
+export function forkLinearizationRecord(
+  { events, keys, conflict }: LinearizationRecord,
+  id: EventId,
+): LinearizationRecord {
+  const before = ({ order, unknown, undecidedFrom }: KeyLinearization): KeyLinearization => ({
+    order: order.slice(0, countLinearizedBefore(order, id)),
     unknown: unknown.filter(({ returnedBy }) => returnedBy < id),
     undecidedFrom: undecidedFrom < id ? undecidedFrom : Infinity,
   });

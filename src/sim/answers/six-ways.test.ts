@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { digest } from '../digest.ts';
-import { busy, get, lineOf, readAtOldLeader, set } from '../testing/misled.ts';
-import { barsIn } from './bars.ts';
-import { sixWays } from './six-ways.ts';
+import { stateHash } from '../digest.ts';
+import { busyClients, get, scriptedHistory, readAtOldLeader, set } from '../testing/misled.ts';
+import { operationBarsIn } from './bars.ts';
+import { compareReadModes } from './six-ways.ts';
 
 const never = () => false;
-const table = (steps: Parameters<typeof lineOf>[0]) =>
-  sixWays(lineOf(steps), never)!.ways.map(({ way, read, verdict }) => [
+const table = (steps: Parameters<typeof scriptedHistory>[0]) =>
+  compareReadModes(scriptedHistory(steps), never)!.ways.map(({ way, read, verdict }) => [
     way,
     read!.value,
     read!.stale === true,
@@ -29,26 +29,34 @@ test('at a deposed leader two ways are stale; the others are silent, or right on
 });
 
 test('the line stays as it is, and its own way is marked', () => {
-  const history = lineOf([set('1', 1), 60, get('usual', 1), 60]);
-  const before = digest(history.end);
-  const { ways } = sixWays(history, never)!;
+  const history = scriptedHistory([set('1', 1), 60, get('usual', 1), 60]);
+  const before = stateHash(history.end);
+  const { ways } = compareReadModes(history, never)!;
   expect(ways.filter(({ isShown }) => isShown).map(({ way }) => way)).toEqual(['readIndex']);
-  expect(digest(history.end)).toBe(before);
+  expect(stateHash(history.end)).toBe(before);
 });
 
 test('busy clients are compared by their counts: a store answers sooner than a majority', () => {
-  const { read, ways } = sixWays(lineOf(busy('any', 0)), never)!;
+  const { read, ways } = compareReadModes(scriptedHistory(busyClients('any', 0)), never)!;
   const [any, , , readIndex] = ways;
   expect([read, any!.stale > 0, readIndex!.stale, any!.wait! < readIndex!.wait!]).toEqual([null, true, 0, true]);
 });
 
 test('a line that takes too long has no table', () => {
-  expect(sixWays(lineOf([...busy('any', 0), 20_000]), () => true)).toBeNull();
+  expect(compareReadModes(scriptedHistory([...busyClients('any', 0), 20_000]), () => true)).toBeNull();
 });
 
 test('stale reads after the first wrong answer are marked too, and a right one is not', () => {
-  const history = lineOf([...readAtOldLeader('leader'), set('3', 3), 60, get('leader', 1), 30, get('leader', 3), 30]);
-  const reads = barsIn(history, { from: 0, to: Infinity }, [1, 2])!.filter(({ op }) => op === 'get');
+  const history = scriptedHistory([
+    ...readAtOldLeader('leader'),
+    set('3', 3),
+    60,
+    get('leader', 1),
+    30,
+    get('leader', 3),
+    30,
+  ]);
+  const reads = operationBarsIn(history, { from: 0, to: Infinity }, [1, 2])!.filter(({ op }) => op === 'get');
   expect(reads.map(({ value, stale }) => [value, stale])).toEqual([
     ['1', undefined],
     ['1', true],

@@ -1,37 +1,37 @@
 /** The same line with each way of reading: the same start, the same acts, and what the clients are told. */
 import { checkHistory } from '../../linearizability/check.ts';
-import { lineWith } from '../branches/replay-with.ts';
+import { forkWithSwitch } from '../branches/replay-with.ts';
 import { clientHistory } from '../clients/history.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import { isStale } from '../clients/staleness.ts';
-import { WAY_IDS } from '../clients/ways.ts';
+import { READ_MODE_IDS } from '../clients/ways.ts';
 import { catchUp } from '../history/catch-up.ts';
 import { forkHistory } from '../history/fork.ts';
 import type { History } from '../history/history.ts';
 import { toArray } from '../tail.ts';
 import type { Micros } from '../types.ts';
 import type { World } from '../world.ts';
-import { findingOf } from './finding.ts';
-import { barOf, isWrite, keyOf } from './operations.ts';
-import type { SixWays, WayOutcome } from './types.ts';
+import { checkLinearizability } from './finding.ts';
+import { toOperationBar, isWrite, operationKey } from './operations.ts';
+import type { ReadModeComparison, ReadModeOutcome } from './types.ts';
 
 /** Each line goes so far beyond the present: a safe read may take some elections. */
 const BEYOND: Micros = 1_000_000;
 
 /** Null if it is `exhausted` before all six are lived. */
-export function sixWays(history: History, exhausted: () => boolean): SixWays | null {
+export function compareReadModes(history: History, exhausted: () => boolean): ReadModeComparison | null {
   const until = history.world.now + BEYOND;
   const read = readInQuestion(history);
-  const ways: WayOutcome[] = [];
-  for (const way of WAY_IDS) {
-    const other = lineWith(history, way)?.line;
+  const ways: ReadModeOutcome[] = [];
+  for (const way of READ_MODE_IDS) {
+    const other = forkWithSwitch(history, way)?.line;
     const line = other ?? asItIs(history);
     if (!catchUp(line, { events: Infinity, now: until }, exhausted)) return null;
     ways.push({ way, isShown: other === undefined, ...outcomeIn(line.world, read) });
   }
   // Clients that work by themselves do other things once an answer comes sooner or later.
   const isInAll = read !== undefined && ways.every((outcome) => outcome.read !== null);
-  return { until, read: isInAll ? barOf(read) : null, ways };
+  return { until, read: isInAll ? toOperationBar(read) : null, ways };
 }
 
 function asItIs(history: History): History {
@@ -40,26 +40,27 @@ function asItIs(history: History): History {
   return line;
 }
 
-const readsIn = ({ clients: { closed, open } }: World): Operation[] =>
+const readsIn = ({ clients: { closed, open } }: World): SimOperation[] =>
   [...toArray(closed), ...open].filter((operation) => !isWrite(operation)).sort((a, b) => a.id - b.id);
 
 /** The one that was told something wrong, else the last one. */
-function readInQuestion(history: History): Operation | undefined {
-  const finding = findingOf(history);
+function readInQuestion(history: History): SimOperation | undefined {
+  const finding = checkLinearizability(history);
   const reads = readsIn(history.world);
   return reads.find(({ id }) => finding.kind === 'notLinearizable' && id === finding.conflict.wrong.id) ?? reads.at(-1);
 }
 
-function outcomeIn(world: World, asked: Operation | undefined): Omit<WayOutcome, 'way' | 'isShown'> {
+function outcomeIn(world: World, asked: SimOperation | undefined): Omit<ReadModeOutcome, 'way' | 'isShown'> {
   const reads = readsIn(world);
   const waits = reads.flatMap(({ outcome, invokedAt, returnedAt }) =>
     outcome === 'done' ? returnedAt - invokedAt : [],
   );
   const same = reads.findLast(
-    (read) => read.client === asked?.client && read.invokedAt === asked.invokedAt && keyOf(read) === keyOf(asked),
+    (read) =>
+      read.client === asked?.client && read.invokedAt === asked.invokedAt && operationKey(read) === operationKey(asked),
   );
   return {
-    read: same === undefined ? null : { ...barOf(same), ...(isStale(world, same) && { stale: true }) },
+    read: same === undefined ? null : { ...toOperationBar(same), ...(isStale(world, same) && { stale: true }) },
     reads: reads.length,
     answered: waits.length,
     stale: reads.filter((read) => isStale(world, read)).length,

@@ -1,19 +1,19 @@
 /** What is told of the clients' history: its operations, and whether one order explains all their answers. */
 import type { MutantId } from '../../raft/mutants.ts';
 import type { Index, ServerId } from '../../raft/types.ts';
-import type { Outcome } from '../clients/operation.ts';
-import type { WayId } from '../clients/ways.ts';
+import type { OperationOutcome } from '../clients/operation.ts';
+import type { ReadModeId } from '../clients/ways.ts';
 import type { EventId, Micros, RunCommand } from '../types.ts';
 
 /** An operation from its call to its end, as it stands at the present. */
-export interface Bar {
+export interface OperationBar {
   readonly id: number;
   readonly client: number;
   readonly op: 'set' | 'get' | 'delete' | 'increment';
   readonly key: string;
   /** What a `set` writes, and what the others were told; null for no value or no answer. */
   readonly value: string | null;
-  readonly outcome: Outcome;
+  readonly outcome: OperationOutcome;
   /** How often it was sent again; absent for never. */
   readonly retries?: number;
   /** CL-4: it ended because its session was gone. */
@@ -29,40 +29,43 @@ export interface Bar {
   readonly point?: Micros;
 }
 
-export type Finding =
+export type LinearizabilityResult =
   | { readonly kind: 'linearizable' }
   /** The checker's budget ran out on this key, and no other key has a conflict. */
   | { readonly kind: 'undecided'; readonly key: string }
-  | { readonly kind: 'notLinearizable'; readonly conflict: AnswerConflict };
+  | { readonly kind: 'notLinearizable'; readonly conflict: LinearizabilityViolation };
 
 /**
  * About the history up to the present. unchecked: one client only writes, and repeats nothing. checking: the checker is
  * not loaded yet. `clients`: how many take part in the line at any time; 0 if it is unchecked.
  */
-export type ClientVerdict = { readonly clients: number } & (Finding | { readonly kind: 'unchecked' | 'checking' });
+export type ClientVerdict = { readonly clients: number } & (
+  | LinearizabilityResult
+  | { readonly kind: 'unchecked' | 'checking' }
+);
 
-export interface AnswerConflict {
+export interface LinearizabilityViolation {
   /** The answer with which the history went wrong. */
   readonly event: EventId;
   /** Those that no order explains, by their answers; the last few of `size`. */
-  readonly operations: readonly Bar[];
+  readonly operations: readonly OperationBar[];
   readonly size: number;
   /** Whether it is proved that none of them can be left out. */
   readonly minimal: boolean;
   /** A write in the logs that the run began with belongs to it too. It has no client, and so no bar. */
   readonly withInitial: boolean;
   /** The stale read if there is one, else the last answer. */
-  readonly wrong: Bar;
+  readonly wrong: OperationBar;
   /** The one that was answered before `wrong` was called, with a newer value. */
-  readonly missed: Bar | null;
+  readonly missed: OperationBar | null;
   /** The value of `missed`, as long as the key still has it. */
   readonly newer: string | null;
   /** Null if none was found, as where Raft itself has lost an entry. */
-  readonly cause: Cause | null;
+  readonly cause: AnomalyCause | null;
 }
 
 /** What happened in Raft. */
-export type Cause = { readonly event: EventId; readonly at: Micros; readonly server: ServerId } & (
+export type AnomalyCause = { readonly event: EventId; readonly at: Micros; readonly server: ServerId } & (
   | {
       readonly kind: 'stale';
       /** Its store ended at `applied`, and entry `lacked` had changed the key. */
@@ -70,52 +73,57 @@ export type Cause = { readonly event: EventId; readonly at: Micros; readonly ser
       readonly lacked: Index;
       /** If it took itself for the leader: who had been elected since. Else 0. */
       readonly successor: ServerId;
-      readonly reason: Reason | null;
+      readonly reason: AnomalyReason | null;
     }
-  | { readonly kind: 'twice'; readonly write: Bar; readonly entries: readonly [Index, Index]; readonly reason: Reason }
+  | {
+      readonly kind: 'twice';
+      readonly write: OperationBar;
+      readonly entries: readonly [Index, Index];
+      readonly reason: AnomalyReason;
+    }
 );
 
 /** Why it could happen. */
-export type Reason =
-  | { readonly kind: 'way'; readonly way: WayId }
+export type AnomalyReason =
+  | { readonly kind: 'way'; readonly way: ReadModeId }
   | { readonly kind: 'rule'; readonly rule: MutantId }
   /** `act` broke what a lease assumes. */
   | { readonly kind: 'lease'; readonly act: RunCommand | null }
   | { readonly kind: 'noSession' };
 
-export interface Stretch {
+export interface CheckedTimeRange {
   readonly from: Micros;
   readonly to: Micros;
 }
 
 /** The end of the order that explains the answers up to the present. */
-export interface OrderEnd {
-  readonly last: readonly Bar[];
+export interface LinearizationTail {
+  readonly last: readonly OperationBar[];
   readonly length: number;
   /** The oldest of those that wait and have no place in it. */
-  readonly waiting: readonly Bar[];
+  readonly waiting: readonly OperationBar[];
   /** The first wrong answer, if the line is known to have one after the present. */
   readonly wrongAhead: EventId | null;
 }
 
 /** One line with each way of reading, up to `until`. */
-export interface SixWays {
+export interface ReadModeComparison {
   readonly until: Micros;
   /** The read that is compared; null where it does not come about with every way. */
-  readonly read: Bar | null;
-  readonly ways: readonly WayOutcome[];
+  readonly read: OperationBar | null;
+  readonly ways: readonly ReadModeOutcome[];
 }
 
-export interface WayOutcome {
-  readonly way: WayId;
+export interface ReadModeOutcome {
+  readonly way: ReadModeId;
   /** The line that is shown reads so throughout. */
   readonly isShown: boolean;
   /** What becomes of the read that is compared. */
-  readonly read: Bar | null;
+  readonly read: OperationBar | null;
   readonly reads: number;
   readonly answered: number;
   readonly stale: number;
   /** The median, from call to answer; null without any. */
   readonly wait: Micros | null;
-  readonly verdict: Finding['kind'];
+  readonly verdict: LinearizabilityResult['kind'];
 }

@@ -1,27 +1,27 @@
 /** Doing something new: at the end of what is known a line goes on, before it a new one begins and the old one stays. */
-import { CHOICE_TIME } from '../choice-time.ts';
+import { MANUAL_STEP_TIME } from '../choice-time.ts';
 import { forkHistory } from '../history/fork.ts';
 import type { History } from '../history/history.ts';
-import { advance, atEnd, issue, momentOf } from '../history/moving.ts';
+import { advance, isAtEnd, issueCommand, currentMoment } from '../history/moving.ts';
 import type { CommandArgs, SimEvent } from '../types.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 
-export const MOST_BRANCHES = 32;
+export const MAX_BRANCHES = 32;
 
-export type Acted =
+export type IssueResult =
   | { readonly ok: true; readonly event: SimEvent }
   | { readonly ok: false; readonly problem: 'tooManyBranches' };
 
 /** Does something now; under the manual clock, where time does not pass by itself, a little later than the last act. */
-export function actNow(branches: Branches, name: string, args: CommandArgs): Acted {
+export function issueOnBranch(branches: Branches, name: string, args: CommandArgs): IssueResult {
   const branch = shownBranch(branches);
-  const goesOn = atEnd(branch.history);
-  if (!goesOn && branches.list.length >= MOST_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
-  const fork = momentOf(branch.history);
+  const goesOn = isAtEnd(branch.history);
+  if (!goesOn && branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
+  const fork = currentMoment(branch.history);
   const history = goesOn ? branch.history : forkHistory(branch.history);
   awaitStart(history);
-  if (history.world.manual) advance(history, history.world.now + CHOICE_TIME);
-  const event = issue(history, name, args);
+  if (history.world.manual) advance(history, history.world.now + MANUAL_STEP_TIME);
+  const event = issueCommand(history, name, args);
   branches.undone = [];
   branches.removed = [];
   if (!goesOn) openBranch(branches, { fork, act: event.command, history });

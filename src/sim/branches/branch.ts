@@ -1,10 +1,10 @@
 /** The lines of a run that exist side by side, and which of them is shown. */
-import { thinTogether } from '../history/checkpoint.ts';
-import { rest } from '../history/fork.ts';
+import { thinSharedCheckpoints } from '../history/checkpoint.ts';
+import { dropCaches } from '../history/fork.ts';
 import type { History } from '../history/history.ts';
 import { isBefore, type Moment } from '../history/moment.ts';
 import type { RunCommand } from '../types.ts';
-import { type BranchId, type BranchInfo, NO_BRANCH, type SwitchId } from './types.ts';
+import { type BranchId, type BranchInfo, NO_BRANCH, type WhatIfSwitch } from './types.ts';
 
 /** One line. A value: whatever changes makes a new one, so that what was can be had again. Its history lives on. */
 export interface Branch {
@@ -15,12 +15,12 @@ export interface Branch {
   readonly act: RunCommand | null;
   readonly history: History;
   /** Of a line whose many commands were one act: which act, and where one was before. */
-  readonly replay?: Replay;
+  readonly replay?: BranchReplay;
 }
 
-export interface Replay {
+export interface BranchReplay {
   /** The rule or option with which a line was lived again; null for a run that a search has found. */
-  readonly turnedOn: SwitchId | null;
+  readonly turnedOn: WhatIfSwitch | null;
   /** The branch that was shown, and where in it. */
   readonly from: BranchId;
   readonly at: Moment;
@@ -34,19 +34,19 @@ export interface Branches {
   shown: BranchId;
   nextId: BranchId;
   /** What `redo` brings back, the next one last; emptied by the next act. */
-  undone: readonly Undone[];
+  undone: readonly RedoEntry[];
   /** Branches that were removed since the last act: `undo` brings them back, the last one first. */
-  removed: readonly Removed[];
+  removed: readonly RemovedBranch[];
   /** What was told last, while it holds. */
   told: { readonly list: readonly Branch[]; readonly shown: BranchId; readonly infos: readonly BranchInfo[] } | null;
 }
 
 /** An act that was taken back, a removal, or a replay. */
-export type Undone =
+export type RedoEntry =
   | { readonly kind: 'removal'; readonly branch: BranchId }
   | {
       readonly kind: 'replay';
-      readonly turnedOn: Replay['turnedOn'];
+      readonly turnedOn: BranchReplay['turnedOn'];
       readonly had: Branch;
       /** Where in it one was. */
       readonly at: Moment;
@@ -65,12 +65,12 @@ export type Undone =
       readonly other: Branch | null;
     };
 
-interface Removed {
+interface RemovedBranch {
   readonly branch: BranchId;
   /** It and those that forked from it. */
   readonly gone: readonly Branch[];
   readonly shown: BranchId;
-  readonly undone: readonly Undone[];
+  readonly undone: readonly RedoEntry[];
 }
 
 export function createBranches(history: History): Branches {
@@ -79,31 +79,31 @@ export function createBranches(history: History): Branches {
   return { list: [first], shown: 1, nextId: 2, undone: [], removed: [], told: null };
 }
 
-export const branchNumbered = ({ list }: Branches, id: BranchId): Branch | undefined =>
+export const branchById = ({ list }: Branches, id: BranchId): Branch | undefined =>
   list.find((branch) => branch.id === id);
 
-export const shownBranch = (branches: Branches): Branch => branchNumbered(branches, branches.shown)!;
+export const shownBranch = (branches: Branches): Branch => branchById(branches, branches.shown)!;
 
 /** The line that is shown. */
-export const present = (branches: Branches): History => shownBranch(branches).history;
+export const shownHistory = (branches: Branches): History => shownBranch(branches).history;
 
 /**
  * The branch whose own part of the line of `branch` holds this moment: itself, or one that it comes from. The moment at
  * which it parts from its parent is still the parent's.
  */
-export function ownerOf(branches: Branches, branch: Branch, moment: Moment): Branch {
-  const parent = branchNumbered(branches, branch.parent);
-  return parent !== undefined && !isBefore(branch.fork, moment) ? ownerOf(branches, parent, moment) : branch;
+export function owningBranch(branches: Branches, branch: Branch, moment: Moment): Branch {
+  const parent = branchById(branches, branch.parent);
+  return parent !== undefined && !isBefore(branch.fork, moment) ? owningBranch(branches, parent, moment) : branch;
 }
 
 /** It and all that it comes from, the first branch last. */
 export function lineageOf(branches: Branches, branch: Branch): readonly Branch[] {
-  const parent = branchNumbered(branches, branch.parent);
+  const parent = branchById(branches, branch.parent);
   return parent === undefined ? [branch] : [branch, ...lineageOf(branches, parent)];
 }
 
 /** The last moment that two branches share; null for one and the same. */
-export function partingOf(branches: Branches, a: Branch, b: Branch): Moment | null {
+export function divergenceOf(branches: Branches, a: Branch, b: Branch): Moment | null {
   const ofA = lineageOf(branches, a);
   const ofB = lineageOf(branches, b);
   const common = ofA.findIndex((branch) => ofB.includes(branch));
@@ -112,18 +112,23 @@ export function partingOf(branches: Branches, a: Branch, b: Branch): Moment | nu
 }
 
 /** A line that is not looked at any more keeps only what cannot be made again at once. */
-export function leave({ list }: Branches, branch: Branch): void {
-  rest(branch.history);
-  thinTogether(list.map(({ history }) => history));
+export function releaseBranch({ list }: Branches, branch: Branch): void {
+  dropCaches(branch.history);
+  thinSharedCheckpoints(list.map(({ history }) => history));
 }
 
-export const byNumber = (list: readonly Branch[]): readonly Branch[] => [...list].sort((a, b) => a.id - b.id);
+export const sortById = (list: readonly Branch[]): readonly Branch[] => [...list].sort((a, b) => a.id - b.id);
 
 /** Lists and shows a line that parts from the shown one. Like any act, it ends what could be redone. */
 export function openBranch(branches: Branches, line: Omit<Branch, 'id' | 'name' | 'parent'>): void {
   const shown = shownBranch(branches);
-  leave(branches, shown);
-  const child: Branch = { id: branches.nextId++, name: '', parent: ownerOf(branches, shown, line.fork).id, ...line };
+  releaseBranch(branches, shown);
+  const child: Branch = {
+    id: branches.nextId++,
+    name: '',
+    parent: owningBranch(branches, shown, line.fork).id,
+    ...line,
+  };
   branches.undone = [];
   branches.removed = [];
   branches.list = [...branches.list, child];

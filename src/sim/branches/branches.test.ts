@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import {
-  actNow,
+  issueOnBranch,
   advance,
-  atEnd,
+  isAtEnd,
   type Branches,
   branchInfos,
-  branchNumbered,
+  branchById,
   canRedo,
   canUndo,
   type CommandArgs,
@@ -14,12 +14,12 @@ import {
   createWorld,
   advanceTo,
   defaultRun,
-  digest,
-  endOf,
-  events,
-  MOST_BRANCHES,
-  momentOf,
-  present,
+  stateHash,
+  endMoment,
+  listEvents,
+  MAX_BRANCHES,
+  currentMoment,
+  shownHistory,
   redo,
   removeBranch,
   renameBranch,
@@ -29,7 +29,7 @@ import {
   undo,
 } from '../index.ts';
 import { busyHistory, MS } from '../testing/lives.ts';
-import { compare } from './compare.ts';
+import { compareBranches } from './compare.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
 
@@ -41,23 +41,23 @@ function settled(): Branches {
 }
 
 function live(branches: Branches, ms: number): void {
-  advance(present(branches), present(branches).world.now + ms * MS);
+  advance(shownHistory(branches), shownHistory(branches).world.now + ms * MS);
 }
 
 function crash(branches: Branches, server: number): void {
-  expect(actNow(branches, 'crash', { server }).ok).toBe(true);
+  expect(issueOnBranch(branches, 'crash', { server }).ok).toBe(true);
 }
 
 const shape = (branches: Branches) => branchInfos(branches).map(({ id, parent, act }) => [id, parent, act?.name ?? '']);
-const state = (branches: Branches) => [digest(present(branches).world), momentOf(present(branches))];
-const names = (branches: Branches) => present(branches).world.run.commands.map(({ name }) => name);
+const state = (branches: Branches) => [stateHash(shownHistory(branches).world), currentMoment(shownHistory(branches))];
+const names = (branches: Branches) => shownHistory(branches).world.run.commands.map(({ name }) => name);
 
 describe('acting', () => {
   test('at the end of what is known goes on', () => {
     const branches = settled();
     crash(branches, 1);
     live(branches, 500);
-    actNow(branches, 'restart', { server: 1 });
+    issueOnBranch(branches, 'restart', { server: 1 });
     expect(shape(branches)).toEqual([[1, 0, '']]);
   });
 
@@ -67,8 +67,8 @@ describe('acting', () => {
     crash(branches, 2);
     live(branches, 1000);
     const old = state(branches);
-    seekTime(present(branches), 1500 * MS);
-    const fork = momentOf(present(branches));
+    seekTime(shownHistory(branches), 1500 * MS);
+    const fork = currentMoment(shownHistory(branches));
     crash(branches, 1);
     live(branches, 500);
     expect(shape(branches)).toEqual([
@@ -77,21 +77,21 @@ describe('acting', () => {
     ]);
     expect(branchInfos(branches)[1]!.fork).toEqual(fork);
     expect(names(branches)).toEqual(['crash']);
-    expect(present(branches).world.nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up', 'up', 'up']);
+    expect(shownHistory(branches).world.nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up', 'up', 'up']);
     showBranch(branches, 1);
-    expect(momentOf(present(branches)).now).toBe(2000 * MS);
-    seek(present(branches), endOf(present(branches)));
+    expect(currentMoment(shownHistory(branches)).now).toBe(2000 * MS);
+    seek(shownHistory(branches), endMoment(shownHistory(branches)));
     expect(state(branches)).toEqual(old);
   });
 
   test('where only time without events is lost, goes on all the same', () => {
     const branches = settled();
-    const { events: count } = endOf(present(branches));
-    seek(present(branches), { events: count, now: 0 });
-    expect(momentOf(present(branches)).now).toBeLessThan(1000 * MS);
+    const { events: count } = endMoment(shownHistory(branches));
+    seek(shownHistory(branches), { events: count, now: 0 });
+    expect(currentMoment(shownHistory(branches)).now).toBeLessThan(1000 * MS);
     crash(branches, 1);
     expect(shape(branches)).toEqual([[1, 0, '']]);
-    expect(atEnd(present(branches))).toBe(true);
+    expect(isAtEnd(shownHistory(branches))).toBe(true);
   });
 
   test('before a command that the run was opened with opens a branch without it', () => {
@@ -101,47 +101,47 @@ describe('acting', () => {
     crash(branches, 2);
     live(branches, 1000);
     expect(names(branches)).toEqual(['crash']);
-    expect(present(branches).world.nodes[0]!.status).toBe('up');
+    expect(shownHistory(branches).world.nodes[0]!.status).toBe('up');
     showBranch(branches, 1);
     live(branches, 1000);
-    expect(present(branches).world.nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up', 'up', 'up']);
+    expect(shownHistory(branches).world.nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up', 'up', 'up']);
   });
 
   test('in the shared past opens a branch of whoever lived it', () => {
     const branches = settled();
     live(branches, 1000);
-    seekTime(present(branches), 1500 * MS);
+    seekTime(shownHistory(branches), 1500 * MS);
     crash(branches, 1);
     live(branches, 1000);
-    seekTime(present(branches), 1200 * MS);
+    seekTime(shownHistory(branches), 1200 * MS);
     crash(branches, 2);
     expect(shape(branches)[2]).toEqual([3, 1, 'crash']);
   });
 
-  test(`of ${MOST_BRANCHES} branches none is given up for another`, () => {
+  test(`of ${MAX_BRANCHES} branches none is given up for another`, () => {
     const branches = settled();
-    for (let i = 1; i < MOST_BRANCHES; i++) {
+    for (let i = 1; i < MAX_BRANCHES; i++) {
       showBranch(branches, 1);
-      seekTime(present(branches), 500 * MS);
+      seekTime(shownHistory(branches), 500 * MS);
       crash(branches, 1);
     }
-    seekTime(present(branches), 400 * MS);
+    seekTime(shownHistory(branches), 400 * MS);
     const before = state(branches);
-    expect(actNow(branches, 'crash', { server: 2 })).toEqual({ ok: false, problem: 'tooManyBranches' });
-    expect([branchInfos(branches).length, state(branches)]).toEqual([MOST_BRANCHES, before]);
+    expect(issueOnBranch(branches, 'crash', { server: 2 })).toEqual({ ok: false, problem: 'tooManyBranches' });
+    expect([branchInfos(branches).length, state(branches)]).toEqual([MAX_BRANCHES, before]);
   });
 
   test('under the manual clock every act takes a millisecond, also in the past', () => {
     const branches = createBranches(createHistory({ ...defaultRun(1), clock: 'manual' }));
-    for (const server of [1, 2]) actNow(branches, 'timeout', { server });
-    const [first] = events(present(branches), { filter: 'key', limit: 1 }).rows;
+    for (const server of [1, 2]) issueOnBranch(branches, 'timeout', { server });
+    const [first] = listEvents(shownHistory(branches), { filter: 'key', limit: 1 }).rows;
     expect(first!.at).toBe(2 * MS);
-    seek(present(branches), { events: first!.id, now: 0 });
-    actNow(branches, 'timeout', { server: 3 });
+    seek(shownHistory(branches), { events: first!.id, now: 0 });
+    issueOnBranch(branches, 'timeout', { server: 3 });
     expect(names(branches)).toEqual(['timeout', 'timeout']);
-    expect(momentOf(present(branches)).now).toBe(2 * MS);
+    expect(currentMoment(shownHistory(branches)).now).toBe(2 * MS);
     undo(branches);
-    expect(momentOf(present(branches)).now).toBe(1 * MS);
+    expect(currentMoment(shownHistory(branches)).now).toBe(1 * MS);
   });
 });
 
@@ -149,12 +149,12 @@ describe('undo and redo', () => {
   test('an act at the end: back to just before it, and forth', () => {
     const branches = settled();
     const before = state(branches);
-    actNow(branches, 'write', WRITE);
+    issueOnBranch(branches, 'write', WRITE);
     const after = state(branches);
     expect(canUndo(branches)).toMatchObject({ kind: 'act', command: { name: 'write', at: 1000 * MS } });
     expect(undo(branches)).toBe(true);
     expect([state(branches), shape(branches)]).toEqual([before, [[1, 0, '']]]);
-    expect(present(branches).world.run.commands).toEqual([]);
+    expect(shownHistory(branches).world.run.commands).toEqual([]);
     expect([canUndo(branches), undo(branches)]).toEqual([null, false]);
     expect(canRedo(branches)).toMatchObject({ kind: 'act', command: { name: 'write' } });
     expect(redo(branches)).toBe(true);
@@ -167,7 +167,7 @@ describe('undo and redo', () => {
     crash(branches, 1);
     const after = state(branches);
     live(branches, 1000);
-    const end = endOf(present(branches));
+    const end = endMoment(shownHistory(branches));
     undo(branches);
     expect(shape(branches)).toEqual([
       [1, 0, ''],
@@ -176,7 +176,7 @@ describe('undo and redo', () => {
     expect(branchInfos(branches)[1]!.end).toEqual(end);
     redo(branches);
     expect([shape(branches), state(branches)]).toEqual([[[1, 0, '']], after]);
-    expect(endOf(present(branches))).toEqual(end);
+    expect(endMoment(shownHistory(branches))).toEqual(end);
   });
 
   test('what happened without the act is not lost by the redo, nor by another undo', () => {
@@ -184,7 +184,7 @@ describe('undo and redo', () => {
     crash(branches, 1);
     undo(branches);
     live(branches, 700);
-    const without = endOf(present(branches));
+    const without = endMoment(shownHistory(branches));
     redo(branches);
     expect(shape(branches)).toEqual([
       [1, 0, ''],
@@ -192,12 +192,12 @@ describe('undo and redo', () => {
     ]);
     undo(branches);
     expect(shape(branches)).toEqual([[1, 0, '']]);
-    expect(endOf(present(branches))).toEqual(without);
+    expect(endMoment(shownHistory(branches))).toEqual(without);
   });
 
   test('the act that made a branch leads back to the one it parted from', () => {
     const branches = settled();
-    seekTime(present(branches), 700 * MS);
+    seekTime(shownHistory(branches), 700 * MS);
     const before = state(branches);
     crash(branches, 1);
     const after = state(branches);
@@ -214,14 +214,14 @@ describe('undo and redo', () => {
     const branches = settled();
     crash(branches, 1);
     live(branches, 1000);
-    seekTime(present(branches), 1500 * MS);
+    seekTime(shownHistory(branches), 1500 * MS);
     crash(branches, 2);
     live(branches, 1000);
-    seekTime(present(branches), 1200 * MS);
+    seekTime(shownHistory(branches), 1200 * MS);
     const before = shape(branches);
     undo(branches);
     expect(branches.shown).toBe(1);
-    expect(present(branches).world.nodes.every(({ status }) => status === 'up')).toBe(true);
+    expect(shownHistory(branches).world.nodes.every(({ status }) => status === 'up')).toBe(true);
     expect(shape(branches)).toEqual([
       [1, 0, ''],
       [2, 3, 'crash'],
@@ -239,23 +239,23 @@ describe('undo and redo', () => {
     expect([canRedo(branches), redo(branches), names(branches)]).toEqual([null, false, ['crash']]);
   });
 
-  test(`makes no more than ${MOST_BRANCHES} branches: there is room again when one is removed`, () => {
+  test(`makes no more than ${MAX_BRANCHES} branches: there is room again when one is removed`, () => {
     const branches = settled();
-    for (let i = 1; i <= MOST_BRANCHES; i++) {
-      actNow(branches, 'write', WRITE);
+    for (let i = 1; i <= MAX_BRANCHES; i++) {
+      issueOnBranch(branches, 'write', WRITE);
       live(branches, 10);
-      expect(undo(branches)).toBe(i < MOST_BRANCHES);
+      expect(undo(branches)).toBe(i < MAX_BRANCHES);
     }
-    expect([branchInfos(branches).length, canUndo(branches)?.kind]).toEqual([MOST_BRANCHES, 'act']);
+    expect([branchInfos(branches).length, canUndo(branches)?.kind]).toEqual([MAX_BRANCHES, 'act']);
     removeBranch(branches, 2);
     branches.removed = [];
-    expect([undo(branches), branchInfos(branches).length]).toEqual([true, MOST_BRANCHES]);
+    expect([undo(branches), branchInfos(branches).length]).toEqual([true, MAX_BRANCHES]);
   });
 
   test('a cut takes its messages along, there and back', () => {
     const branches = createBranches(createHistory(defaultRun(1)));
     live(branches, 168);
-    actNow(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
+    issueOnBranch(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
     const after = state(branches);
     undo(branches);
     redo(branches);
@@ -264,22 +264,22 @@ describe('undo and redo', () => {
 
   test.each([1, 2, 3])('all the way back through a busy life, every state is the one it was (seed %i)', (seed) => {
     const branches = createBranches(busyHistory(seed, 25));
-    const { commands } = present(branches).world.run;
+    const { commands } = shownHistory(branches).world.run;
     const end = state(branches);
     for (let kept = commands.length - 1; kept >= 0; kept--) {
       undo(branches);
       const { at, after } = commands[kept]!;
-      const again = createWorld({ ...present(branches).world.run, commands: commands.slice(0, kept) });
+      const again = createWorld({ ...shownHistory(branches).world.run, commands: commands.slice(0, kept) });
       advanceTo(again, at - 1);
       while (again.now < at || again.takenNow < after) if (advanceTo(again, at, 1) === 0) break;
-      const { world } = present(branches);
+      const { world } = shownHistory(branches);
       expect(world.events).toBe(again.events);
       // Under the manual clock the time that an act took is taken back with it.
-      if (!world.manual) expect(digest(world)).toBe(digest(again));
+      if (!world.manual) expect(stateHash(world)).toBe(stateHash(again));
     }
-    expect(present(branches).world.run.commands).toEqual([]);
+    expect(shownHistory(branches).world.run.commands).toEqual([]);
     while (redo(branches));
-    seek(present(branches), endOf(present(branches)));
+    seek(shownHistory(branches), endMoment(shownHistory(branches)));
     expect([state(branches), shape(branches)]).toEqual([end, [[1, 0, '']]]);
   });
 });
@@ -289,10 +289,10 @@ describe('branches', () => {
   function three(): Branches {
     const branches = settled();
     live(branches, 1000);
-    seekTime(present(branches), 1200 * MS);
+    seekTime(shownHistory(branches), 1200 * MS);
     crash(branches, 1);
     live(branches, 1000);
-    seekTime(present(branches), 1600 * MS);
+    seekTime(shownHistory(branches), 1600 * MS);
     crash(branches, 2);
     live(branches, 1000);
     return branches;
@@ -307,7 +307,7 @@ describe('branches', () => {
     ]);
     const infos = branchInfos(branches);
     expect(infos[0]!.leader!.server).toBe(
-      events(present(branches), { filter: 'key', limit: 1e6 }).rows.findLast(({ happenings }) =>
+      listEvents(shownHistory(branches), { filter: 'key', limit: 1e6 }).rows.findLast(({ happenings }) =>
         happenings.some(({ what }) => what === 'becomesLeader'),
       )!.server,
     );
@@ -324,13 +324,13 @@ describe('branches', () => {
 
   test('are shown at the same time, or at their end', () => {
     const branches = three();
-    const { now } = momentOf(present(branches));
+    const { now } = currentMoment(shownHistory(branches));
     showBranch(branches, 1);
-    expect(momentOf(present(branches))).toEqual(endOf(present(branches)));
-    expect(momentOf(present(branches)).now).toBeLessThan(now);
-    seekTime(present(branches), 1300 * MS);
+    expect(currentMoment(shownHistory(branches))).toEqual(endMoment(shownHistory(branches)));
+    expect(currentMoment(shownHistory(branches)).now).toBeLessThan(now);
+    seekTime(shownHistory(branches), 1300 * MS);
     showBranch(branches, 3);
-    expect([branches.shown, momentOf(present(branches)).now]).toEqual([3, 1300 * MS]);
+    expect([branches.shown, currentMoment(shownHistory(branches)).now]).toEqual([3, 1300 * MS]);
   });
 
   test('are removed with those that come from them, and brought back', () => {
@@ -341,7 +341,7 @@ describe('branches', () => {
     expect([branches.shown, shape(branches)]).toEqual([1, [[1, 0, '']]]);
     expect(canUndo(branches)).toEqual({ kind: 'removal', branch: 2 });
     undo(branches);
-    expect([shape(branches), state(branches), branchNumbered(branches, 3)!.name]).toEqual([...before, 'late']);
+    expect([shape(branches), state(branches), branchById(branches, 3)!.name]).toEqual([...before, 'late']);
     expect(canRedo(branches)).toMatchObject({ kind: 'removal', branch: 2 });
     redo(branches);
     expect(shape(branches)).toEqual([[1, 0, '']]);
@@ -350,26 +350,26 @@ describe('branches', () => {
 
   test('are compared at the present time and at their ends, and neither is harmed', () => {
     const branches = three();
-    seekTime(present(branches), 2100 * MS);
+    seekTime(shownHistory(branches), 2100 * MS);
     const before = state(branches);
-    const compared = compare(branches, 1)!;
+    const compared = compareBranches(branches, 1)!;
     expect(compared).toMatchObject({ a: 3, b: 1, at: 2100 * MS, partAt: 1200 * MS, aEndsAt: null, bEndsAt: 2000 * MS });
     expect(compared.differences).toContainEqual(expect.objectContaining({ what: 'status', servers: [1, 2] }));
     expect(compared.same.length + new Set(compared.differences.map(({ what }) => what)).size).toBe(12);
-    expect(compare(branches, 2)).toMatchObject({ partAt: 1600 * MS, bEndsAt: null });
-    expect([compare(branches, 3), compare(branches, 9)]).toEqual([null, null]);
+    expect(compareBranches(branches, 2)).toMatchObject({ partAt: 1600 * MS, bEndsAt: null });
+    expect([compareBranches(branches, 3), compareBranches(branches, 9)]).toEqual([null, null]);
     expect(state(branches)).toEqual(before);
   });
 
   test('that have not parted yet differ in nothing, also between two events of one instant', () => {
     const branches = settled();
-    const { events: first } = momentOf(present(branches));
+    const { events: first } = currentMoment(shownHistory(branches));
     for (const server of [1, 2]) crash(branches, server);
     live(branches, 1000);
-    seekTime(present(branches), 1500 * MS);
+    seekTime(shownHistory(branches), 1500 * MS);
     crash(branches, 3);
-    seek(present(branches), { events: first + 1, now: 0 });
-    expect(compare(branches, 1)).toMatchObject({ at: 1000 * MS, differences: [] });
+    seek(shownHistory(branches), { events: first + 1, now: 0 });
+    expect(compareBranches(branches, 1)).toMatchObject({ at: 1000 * MS, differences: [] });
   });
 
   test('tell the first leader also when the track of its server has let its beginning go', () => {
@@ -384,10 +384,10 @@ describe('branches', () => {
   test('that are the same in all but time differ in nothing', () => {
     const branches = settled();
     live(branches, 1000);
-    seekTime(present(branches), 1500 * MS);
+    seekTime(shownHistory(branches), 1500 * MS);
     const args: CommandArgs = { a: 1, b: 2 };
-    actNow(branches, 'cut', args);
-    actNow(branches, 'healLink', args);
-    expect(compare(branches, 1)!.differences.filter(({ what }) => what !== 'messages')).toEqual([]);
+    issueOnBranch(branches, 'cut', args);
+    issueOnBranch(branches, 'healLink', args);
+    expect(compareBranches(branches, 1)!.differences.filter(({ what }) => what !== 'messages')).toEqual([]);
   });
 });

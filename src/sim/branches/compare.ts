@@ -1,10 +1,10 @@
 /** Two futures beside each other: at the same time, and at their ends. */
-import { differences } from '../explain/differences.ts';
+import { diffWorlds } from '../explain/differences.ts';
 import { isBefore } from '../history/moment.ts';
-import { endOf, momentOf } from '../history/moving.ts';
+import { endMoment, currentMoment } from '../history/moving.ts';
 import { worldAt, worldAtTime } from '../history/past.ts';
-import { branchNumbered, type Branches, partingOf, shownBranch } from './branch.ts';
-import type { BranchId, Comparison, Difference } from './types.ts';
+import { branchById, type Branches, divergenceOf, shownBranch } from './branch.ts';
+import type { BranchId, BranchComparison, BranchDifference } from './types.ts';
 
 /** What can be the same in both; that nobody has a snapshot would only be noise. */
 const WHAT = [
@@ -20,21 +20,21 @@ const WHAT = [
   'messages',
   'cuts',
   'violations',
-] as const satisfies readonly Difference['what'][];
+] as const satisfies readonly BranchDifference['what'][];
 
 /** The branch that is shown beside another, at the present time; null when there is no such other. */
-export function compare(branches: Branches, other: BranchId): Comparison | null {
+export function compareBranches(branches: Branches, other: BranchId): BranchComparison | null {
   const a = shownBranch(branches);
-  const b = branchNumbered(branches, other);
+  const b = branchById(branches, other);
   if (b === undefined || b === a) return null;
   const { world } = a.history;
   const at = world.now;
-  const moment = momentOf(a.history);
-  const parting = partingOf(branches, a, b);
+  const moment = currentMoment(a.history);
+  const parting = divergenceOf(branches, a, b);
   // Time does not tell where between the events of one instant; as long as both have the same events, their number does.
   const apart = parting === null || isBefore(parting, moment);
-  const found = differences(world, apart ? worldAtTime(b.history, at) : worldAt(b.history, moment));
-  const end = endOf(b.history).now;
+  const found = diffWorlds(world, apart ? worldAtTime(b.history, at) : worldAt(b.history, moment));
+  const end = endMoment(b.history).now;
   return {
     a: a.id,
     b: b.id,
@@ -44,6 +44,6 @@ export function compare(branches: Branches, other: BranchId): Comparison | null 
     partAt: parting?.now ?? 0,
     aEndsAt: null,
     bEndsAt: end < at ? end : null,
-    atEnds: differences(a.history.end, b.history.end),
+    atEnds: diffWorlds(a.history.end, b.history.end),
   };
 }

@@ -2,16 +2,16 @@
 import { catchUp } from '../history/catch-up.ts';
 import { forkHistory } from '../history/fork.ts';
 import type { Moment } from '../history/moment.ts';
-import { momentOf, seek } from '../history/moving.ts';
+import { currentMoment, seek } from '../history/moving.ts';
 import type { RunCommand } from '../types.ts';
-import { MOST_BRANCHES } from './act.ts';
+import { MAX_BRANCHES } from './act.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 
 /** Shows the new branch at the present, known up to `end`. False when there is no room for a branch. */
-export function follow(branches: Branches, commands: readonly RunCommand[], end: Moment): boolean {
-  if (branches.list.length >= MOST_BRANCHES) return false;
+export function openCounterexample(branches: Branches, commands: readonly RunCommand[], end: Moment): boolean {
+  if (branches.list.length >= MAX_BRANCHES) return false;
   const shown = shownBranch(branches);
-  const fork = momentOf(shown.history);
+  const fork = currentMoment(shown.history);
   const history = forkHistory(shown.history);
   const { world } = history;
   world.run = { ...world.run, commands: [...world.run.commands, ...commands] };

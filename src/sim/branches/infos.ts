@@ -1,8 +1,8 @@
 /** What is told of the branches. */
-import { endOf } from '../history/moving.ts';
-import { eventNumbered } from '../history/past.ts';
+import { endMoment } from '../history/moving.ts';
+import { eventById } from '../history/past.ts';
 import { countWhile } from '../history/sorted.ts';
-import { messageOfAct } from '../history/timeline-record.ts';
+import { messageOfCommand } from '../history/timeline-record.ts';
 import type { Branch, Branches } from './branch.ts';
 import type { BranchInfo } from './types.ts';
 
@@ -20,8 +20,8 @@ export function branchInfos(branches: Branches): readonly BranchInfo[] {
 
 function infoOf(branch: Branch): BranchInfo {
   const { id, name, parent, fork, act, history } = branch;
-  const message = act === null ? {} : messageOfAct(history.timeline, act, fork.events);
-  return { id, name, parent, fork, act, ...message, end: endOf(history), leader: leaderOf(branch) };
+  const message = act === null ? {} : messageOfCommand(history.timeline, act, fork.events);
+  return { id, name, parent, fork, act, ...message, end: endMoment(history), leader: leaderOf(branch) };
 }
 
 /** The first leader that was elected after the fork. */
@@ -34,6 +34,6 @@ function leaderOf({ history, fork }: Branch): BranchInfo['leader'] {
   const points = timeline.tracks[server - 1]!.items;
   // In a long run the track of a busy server has let its beginning go.
   const point = points[countWhile(points, (other) => other.event <= event) - 1];
-  const term = point?.term ?? eventNumbered(history, event)!.after!.persistent.currentTerm;
+  const term = point?.term ?? eventById(history, event)!.after!.persistent.currentTerm;
   return { server, term, at };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  actNow,
+  issueOnBranch,
   advance,
   type Branches,
   branchInfos,
@@ -8,11 +8,11 @@ import {
   createBranches,
   createHistory,
   defaultRun,
-  digest,
-  endOf,
-  type KeptBranches,
-  momentOf,
-  present,
+  stateHash,
+  endMoment,
+  type StoredBranches,
+  currentMoment,
+  shownHistory,
   redo,
   type Run,
   seek,
@@ -22,15 +22,15 @@ import {
   undo,
 } from '../index.ts';
 import { MS, runWith } from '../testing/lives.ts';
-import { anyCommand, createDice, randomArgs } from '../swarm.ts';
-import { keepBranches } from './keep.ts';
+import { randomCommand, createRandomSource, randomArgs } from '../swarm.ts';
+import { serializeBranches } from './keep.ts';
 import { parseBranches } from './parse.ts';
 import { restoreBranches } from './restore.ts';
 
 const never = () => false;
-const runOf = (branches: Branches): Run => ({ ...present(branches).end.run, commands: [] });
+const runOf = (branches: Branches): Run => ({ ...shownHistory(branches).end.run, commands: [] });
 /** Through the browser's storage. */
-const stored = (branches: Branches): unknown => JSON.parse(JSON.stringify(keepBranches(branches)));
+const stored = (branches: Branches): unknown => JSON.parse(JSON.stringify(serializeBranches(branches)));
 
 function restored(branches: Branches, exhausted = never) {
   const run = runOf(branches);
@@ -41,16 +41,16 @@ function restored(branches: Branches, exhausted = never) {
 
 /** Acts, undone acts, futures of futures, stopped anywhere. */
 function busyBranches(seed: number): Branches {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const run = runWith({ loss: 10, jitter: 2 * MS, diskLatency: dice(1) * 3 * MS }, 3 + dice(2), seed);
   const branches = createBranches(createHistory({ ...run, clock: seed % 4 === 0 ? 'manual' : 'auto' }));
   for (let i = 0; i < 120; i++) {
-    const history = present(branches);
-    const definition = anyCommand(dice);
+    const history = shownHistory(branches);
+    const definition = randomCommand(dice);
     const move = dice(9);
     if (move < 3) advance(history, history.world.now + dice(200 * MS));
-    else if (move < 5) actNow(branches, definition.id, randomArgs(history.world, definition, dice));
-    else if (move === 5) seek(history, { events: dice(endOf(history).events), now: 0 });
+    else if (move < 5) issueOnBranch(branches, definition.id, randomArgs(history.world, definition, dice));
+    else if (move === 5) seek(history, { events: dice(endMoment(history).events), now: 0 });
     else if (move === 6) undo(branches);
     else if (move === 7) redo(branches);
     else if (move === 8) showBranch(branches, 1 + dice(branches.nextId - 1));
@@ -73,16 +73,16 @@ describe('branches that are kept and made again', () => {
       for (const { id } of branchInfos(before)) {
         const [a, b] = [before, after].map((branches) => {
           showBranch(branches, id);
-          seek(present(branches), endOf(present(branches)));
-          const { world } = present(branches);
-          return [momentOf(present(branches)), digest(world), world.run, canUndo(branches)];
+          seek(shownHistory(branches), endMoment(shownHistory(branches)));
+          const { world } = shownHistory(branches);
+          return [currentMoment(shownHistory(branches)), stateHash(world), world.run, canUndo(branches)];
         });
         expect(b).toEqual(a);
       }
       for (let undone = true; undone;) {
         const [a, b] = [before, after].map((branches) => [
           undo(branches),
-          digest(present(branches).world),
+          stateHash(shownHistory(branches).world),
           branchInfos(branches),
         ]);
         expect(b).toEqual(a);
@@ -93,27 +93,27 @@ describe('branches that are kept and made again', () => {
 
   test('keep what they are known less far of as commands still to come', () => {
     const before = createBranches(createHistory(defaultRun(1)));
-    advance(present(before), 60_000 * MS);
-    seekTime(present(before), 1000 * MS);
-    actNow(before, 'crash', { server: 1 });
-    advance(present(before), 60_000 * MS);
-    actNow(before, 'crash', { server: 2 });
+    advance(shownHistory(before), 60_000 * MS);
+    seekTime(shownHistory(before), 1000 * MS);
+    issueOnBranch(before, 'crash', { server: 1 });
+    advance(shownHistory(before), 60_000 * MS);
+    issueOnBranch(before, 'crash', { server: 2 });
     const { branches: after, shortened } = restored(before, () => true);
     expect(shortened).toEqual([1, 2]);
-    expect(endOf(present(after)).now).toBeLessThan(60_000 * MS);
-    expect(present(after).world.run.commands).toHaveLength(2);
-    advance(present(after), 60_000 * MS);
-    expect(digest(present(after).world)).toBe(digest(present(before).world));
+    expect(endMoment(shownHistory(after)).now).toBeLessThan(60_000 * MS);
+    expect(shownHistory(after).world.run.commands).toHaveLength(2);
+    advance(shownHistory(after), 60_000 * MS);
+    expect(stateHash(shownHistory(after).world)).toBe(stateHash(shownHistory(before).world));
   });
 
   test('whose fork is not reached in time are named, and so are theirs', () => {
     const before = createBranches(createHistory(defaultRun(1)));
-    advance(present(before), 60_000 * MS);
-    seekTime(present(before), 50_000 * MS);
-    actNow(before, 'crash', { server: 1 });
-    advance(present(before), 60_000 * MS);
-    seekTime(present(before), 55_000 * MS);
-    actNow(before, 'crash', { server: 2 });
+    advance(shownHistory(before), 60_000 * MS);
+    seekTime(shownHistory(before), 50_000 * MS);
+    issueOnBranch(before, 'crash', { server: 1 });
+    advance(shownHistory(before), 60_000 * MS);
+    seekTime(shownHistory(before), 55_000 * MS);
+    issueOnBranch(before, 'crash', { server: 2 });
     showBranch(before, 1);
     const { branches: after, lost } = restored(before, () => true);
     expect([lost, branchInfos(after).map(({ id }) => id), after.nextId]).toEqual([[2, 3], [1], 4]);
@@ -124,13 +124,13 @@ describe('branches that are kept and made again', () => {
 });
 
 describe('stored branches that are none', () => {
-  function two(): KeptBranches {
+  function two(): StoredBranches {
     const branches = createBranches(createHistory(defaultRun(1)));
-    advance(present(branches), 1000 * MS);
-    seekTime(present(branches), 500 * MS);
-    actNow(branches, 'crash', { server: 1 });
+    advance(shownHistory(branches), 1000 * MS);
+    seekTime(shownHistory(branches), 500 * MS);
+    issueOnBranch(branches, 'crash', { server: 1 });
     showBranch(branches, 1);
-    return keepBranches(branches);
+    return serializeBranches(branches);
   }
   const changed = (changes: object): unknown => {
     const { list, ...rest } = two();

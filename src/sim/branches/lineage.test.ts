@@ -1,16 +1,16 @@
 /** However branches are made, taken back and exchanged, each comes from one that is listed and that has its past. */
 import { describe, expect, test } from 'vitest';
 import {
-  actNow,
+  issueOnBranch,
   advance,
   type Branches,
   branchInfos,
   createBranches,
   createHistory,
   defaultRun,
-  endOf,
-  momentOf,
-  present,
+  endMoment,
+  currentMoment,
+  shownHistory,
   randomChoice,
   redo,
   removeBranch,
@@ -24,9 +24,9 @@ import {
   worldAt,
 } from '../index.ts';
 import { MS, runWith } from '../testing/lives.ts';
-import { anyCommand, createDice, type Dice, randomArgs } from '../swarm.ts';
+import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../swarm.ts';
 import { isBefore } from '../history/moment.ts';
-import { branchNumbered } from './branch.ts';
+import { branchById } from './branch.ts';
 import { cases } from '../../testing/cases.ts';
 
 const shape = (branches: Branches) => branchInfos(branches).map(({ id, parent, name }) => [id, parent, name]);
@@ -35,23 +35,23 @@ function expectToHangTogether(branches: Branches): void {
   const infos = branchInfos(branches);
   expect(infos.map(({ id }) => id)).toContain(branches.shown);
   for (const { id, parent, fork } of infos) {
-    const { history } = branchNumbered(branches, id)!;
-    expect(isBefore(endOf(history), fork)).toBe(false);
+    const { history } = branchById(branches, id)!;
+    expect(isBefore(endMoment(history), fork)).toBe(false);
     if (id === 1) expect(parent).toBe(0);
     else {
-      const from = branchNumbered(branches, parent)!;
-      expect(endOf(from.history).events).toBeGreaterThanOrEqual(fork.events);
+      const from = branchById(branches, parent)!;
+      expect(endMoment(from.history).events).toBeGreaterThanOrEqual(fork.events);
       expect(isBefore(fork, from.fork)).toBe(false);
       expect(worldAt(from.history, fork).trail).toBe(worldAt(history, fork).trail);
     }
   }
 }
 
-function move(branches: Branches, dice: Dice): void {
-  const history = present(branches);
+function move(branches: Branches, dice: RandomSource): void {
+  const history = shownHistory(branches);
   const { world } = history;
   const any = 1 + dice(branches.nextId - 1);
-  const definition = anyCommand(dice);
+  const definition = randomCommand(dice);
   const choice = world.manual ? randomChoice(world) : null;
   const moves = [
     () => undo(branches),
@@ -61,14 +61,14 @@ function move(branches: Branches, dice: Dice): void {
     () => showBranch(branches, any),
     () => dice(3) === 0 && removeBranch(branches, any),
     () => renameBranch(branches, any, `named ${any}`),
-    () => actNow(branches, definition.id, randomArgs(world, definition, dice)),
-    () => actNow(branches, definition.id, randomArgs(world, definition, dice)),
-    () => choice !== null && actNow(branches, choice.name, choice.args),
+    () => issueOnBranch(branches, definition.id, randomArgs(world, definition, dice)),
+    () => issueOnBranch(branches, definition.id, randomArgs(world, definition, dice)),
+    () => choice !== null && issueOnBranch(branches, choice.name, choice.args),
     () => advance(history, world.now + dice(300 * MS)),
     () => stepEvent(history),
     () => stepBack(history),
-    () => seekTime(history, dice(endOf(history).now)),
-    () => seek(history, { events: dice(endOf(history).events), now: dice(1) * dice(endOf(history).now) }),
+    () => seekTime(history, dice(endMoment(history).now)),
+    () => seek(history, { events: dice(endMoment(history).events), now: dice(1) * dice(endMoment(history).now) }),
   ];
   moves[dice(moves.length - 1)]!();
 }
@@ -76,7 +76,7 @@ function move(branches: Branches, dice: Dice): void {
 test.each(Array.from({ length: cases(4) }, (_, i) => 1 + i))(
   'after any moves, and a redo undoes an undo (seed %i)',
   (seed) => {
-    const dice = createDice(seed * 7919);
+    const dice = createRandomSource(seed * 7919);
     const run = runWith({ jitter: dice(1) * 3 * MS, diskLatency: dice(1) * 3 * MS }, 1 + dice(4), seed);
     const branches = createBranches(createHistory({ ...run, clock: dice(2) === 0 ? 'manual' : 'auto' }));
     for (let i = 0; i < 300; i++) {
@@ -95,18 +95,18 @@ describe('what came from a line that goes', () => {
   /** Crashed at one second, known for two, shown where the crash is the next event. */
   function crashed(): Branches {
     const branches = createBranches(createHistory(defaultRun(1)));
-    advance(present(branches), 1000 * MS);
-    actNow(branches, 'crash', { server: 1 });
-    advance(present(branches), 2000 * MS);
+    advance(shownHistory(branches), 1000 * MS);
+    issueOnBranch(branches, 'crash', { server: 1 });
+    advance(shownHistory(branches), 2000 * MS);
     return branches;
   }
 
   test('an act between a cut and the messages it stopped keeps the line with the cut listed', () => {
     const branches = createBranches(createHistory(defaultRun(1)));
-    advance(present(branches), 168 * MS);
-    actNow(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
-    stepBack(present(branches));
-    actNow(branches, 'crash', { server: 1 });
+    advance(shownHistory(branches), 168 * MS);
+    issueOnBranch(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
+    stepBack(shownHistory(branches));
+    issueOnBranch(branches, 'crash', { server: 1 });
     showBranch(branches, 1);
     undo(branches);
     expect(shape(branches)).toEqual([
@@ -118,12 +118,12 @@ describe('what came from a line that goes', () => {
 
   test('a branch that parts where another does comes from the same parent', () => {
     const branches = crashed();
-    seekTime(present(branches), 1500 * MS);
-    const fork = momentOf(present(branches));
-    actNow(branches, 'crash', { server: 2 });
-    advance(present(branches), 2000 * MS);
-    seek(present(branches), fork);
-    actNow(branches, 'crash', { server: 3 });
+    seekTime(shownHistory(branches), 1500 * MS);
+    const fork = currentMoment(shownHistory(branches));
+    issueOnBranch(branches, 'crash', { server: 2 });
+    advance(shownHistory(branches), 2000 * MS);
+    seek(shownHistory(branches), fork);
+    issueOnBranch(branches, 'crash', { server: 3 });
     expect(shape(branches)).toEqual([
       [1, 0, ''],
       [2, 1, ''],
@@ -134,8 +134,8 @@ describe('what came from a line that goes', () => {
   test('a name and a number that were given are had again', () => {
     const branches = crashed();
     undo(branches);
-    advance(present(branches), 3000 * MS);
-    seekTime(present(branches), 1500 * MS);
+    advance(shownHistory(branches), 3000 * MS);
+    seekTime(shownHistory(branches), 1500 * MS);
     redo(branches);
     const [, [id] = []] = shape(branches);
     renameBranch(branches, id as number, 'without the crash');
@@ -149,10 +149,10 @@ describe('what came from a line that goes', () => {
 
   test('what could be redone about removed branches waits until they are back', () => {
     const branches = crashed();
-    seekTime(present(branches), 1500 * MS);
-    actNow(branches, 'crash', { server: 2 });
-    advance(present(branches), 1800 * MS);
-    actNow(branches, 'crash', { server: 3 });
+    seekTime(shownHistory(branches), 1500 * MS);
+    issueOnBranch(branches, 'crash', { server: 2 });
+    advance(shownHistory(branches), 1800 * MS);
+    issueOnBranch(branches, 'crash', { server: 3 });
     undo(branches);
     removeBranch(branches, 2);
     undo(branches);
@@ -165,9 +165,9 @@ describe('what came from a line that goes', () => {
 
 test('under the manual clock, what happened in the millisecond of an act is taken back with it', () => {
   const branches = createBranches(createHistory({ ...defaultRun(1), clock: 'manual' }));
-  actNow(branches, 'timeout', { server: 1 });
-  seek(present(branches), { events: 0, now: 0 });
-  actNow(branches, 'timeout', { server: 2 });
+  issueOnBranch(branches, 'timeout', { server: 1 });
+  seek(shownHistory(branches), { events: 0, now: 0 });
+  issueOnBranch(branches, 'timeout', { server: 2 });
   undo(branches);
-  expect([branches.shown, momentOf(present(branches)).now]).toEqual([1, 0]);
+  expect([branches.shown, currentMoment(shownHistory(branches)).now]).toEqual([1, 0]);
 });

@@ -4,12 +4,12 @@ import { isBefore } from '../history/moment.ts';
 import { parseMoment } from '../parse-moment.ts';
 import { parseRun } from '../parse-run.ts';
 import type { Run } from '../types.ts';
-import { LONGEST_NAME } from './change.ts';
-import { type BranchId, type KeptBranch, type KeptBranches, NO_BRANCH } from './types.ts';
+import { MAX_BRANCH_NAME_LENGTH } from './change.ts';
+import { type BranchId, type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
 
 interface ParsedBranches {
   /** Null when the branch that was shown is not among them. */
-  readonly kept: KeptBranches | null;
+  readonly kept: StoredBranches | null;
   /** A sentence for everything that is left out. */
   readonly problems: readonly string[];
 }
@@ -20,7 +20,7 @@ const HIGHEST_NUMBER = 1_000_000_000;
 export function parseBranches(raw: unknown, run: Run): ParsedBranches {
   if (!isRecord(raw) || !Array.isArray(raw['list'])) return { kept: null, problems: ['The branches are not a list.'] };
   const problems: string[] = [];
-  const read: KeptBranch[] = [];
+  const read: StoredBranch[] = [];
   for (const item of raw['list'] as readonly unknown[]) {
     const branch = readBranch(item, run);
     if (typeof branch === 'string') problems.push(branch);
@@ -40,7 +40,7 @@ export function parseBranches(raw: unknown, run: Run): ParsedBranches {
 }
 
 /** A branch, or the sentence that says why it is none. */
-function readBranch(raw: unknown, run: Run): KeptBranch | string {
+function readBranch(raw: unknown, run: Run): StoredBranch | string {
   if (!isRecord(raw) || !isInteger(raw['id'], 1, HIGHEST_NUMBER)) return 'A branch has no number.';
   const { id, name, parent, acted, shared } = raw;
   const wrong = (what: string) => `Branch ${id}: ${what}`;
@@ -57,17 +57,17 @@ function readBranch(raw: unknown, run: Run): KeptBranch | string {
   if (!isInteger(shared, 0, HIGHEST_NUMBER) || !begins || commands.some(({ at }) => at < fork.now)) {
     return wrong('its commands do not fit its fork.');
   }
-  const given = [...name.trim()].slice(0, LONGEST_NAME).join('');
+  const given = [...name.trim()].slice(0, MAX_BRANCH_NAME_LENGTH).join('');
   return { id, name: given, parent, fork, acted, end, shared, commands };
 }
 
 /** Why there is no way from the first branch to this one; '' when there is. */
-function lineageProblem(all: readonly KeptBranch[], branch: KeptBranch): string {
+function lineageProblem(all: readonly StoredBranch[], branch: StoredBranch): string {
   const seen = new Set<BranchId>();
-  for (let at: KeptBranch | undefined = branch; at !== undefined;) {
+  for (let at: StoredBranch | undefined = branch; at !== undefined;) {
     if (seen.has(at.id)) return `Branch ${branch.id} comes from itself.`;
     seen.add(at.id);
-    const { parent }: KeptBranch = at;
+    const { parent }: StoredBranch = at;
     if (parent === NO_BRANCH) return at === rootOf(all) ? '' : `Branch ${branch.id} shares nothing with the first.`;
     at = all.find(({ id }) => id === parent);
   }
@@ -75,4 +75,4 @@ function lineageProblem(all: readonly KeptBranch[], branch: KeptBranch): string 
 }
 
 /** All lines of a run have their start in common. */
-const rootOf = (all: readonly KeptBranch[]) => all.find(({ parent }) => parent === NO_BRANCH);
+const rootOf = (all: readonly StoredBranch[]) => all.find(({ parent }) => parent === NO_BRANCH);

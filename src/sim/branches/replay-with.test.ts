@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  actNow,
+  issueOnBranch,
   advance,
   branchInfos,
   canRedo,
@@ -8,14 +8,14 @@ import {
   createBranches,
   createHistory,
   defaultRun,
-  digest,
-  endOf,
+  stateHash,
+  endMoment,
   type History,
-  issue,
-  keepBranches,
+  issueCommand,
+  serializeBranches,
   messagesInFlight,
-  MOST_BRANCHES,
-  present,
+  MAX_BRANCHES,
+  shownHistory,
   redo,
   type Run,
   seekTime,
@@ -33,9 +33,9 @@ const offRun: Run = { ...handRun, options: { ...handRun.options, unsafe: ['votes
 function hand(run: Run) {
   const history = createHistory(run);
   advance(history, 0);
-  const act: typeof issue = (_, name, args) => {
+  const act: typeof issueCommand = (_, name, args) => {
     advance(history, history.world.now + MS);
-    return issue(history, name, args);
+    return issueCommand(history, name, args);
   };
   const deliver = (from: number, to: number) => {
     const message = messagesInFlight(history.world).find((one) => one.from === from && one.to === to)!;
@@ -45,10 +45,10 @@ function hand(run: Run) {
 }
 
 /** S2 votes for both candidates of term 1, so that both lead it. `before`: what is done first. */
-function twoLeaders(run: Run, before: (act: typeof issue, history: History) => void = () => undefined): History {
+function twoLeaders(run: Run, before: (act: typeof issueCommand, history: History) => void = () => undefined): History {
   const { history, act, deliver } = hand(run);
-  issue(history, 'timeout', { server: 1 });
-  issue(history, 'timeout', { server: 3 });
+  issueCommand(history, 'timeout', { server: 1 });
+  issueCommand(history, 'timeout', { server: 3 });
   before(act, history);
   deliver(1, 2);
   deliver(2, 1);
@@ -68,11 +68,11 @@ test('off from the start: the branch switches it on first, then the same is done
   const branches = createBranches(history);
   seekTime(history, 2 * MS);
   expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: true });
-  const line = present(branches);
+  const line = shownHistory(branches);
   expect(line.world.unsafe).toEqual(['commitsByCount']);
   expect(line.end.violations.length).toBe(0);
   expect(line.world.now).toBe(2 * MS);
-  expect(endOf(line).now).toBe(endOf(history).now);
+  expect(endMoment(line).now).toBe(endMoment(history).now);
   // What was done in the instant of the switch comes one event later; all else stands where it stood.
   const [first, second, third, ...others] = namesOf(line);
   expect([first, second, third]).toEqual(['setRule votesTwice on 0.3', 'timeout 1 0.4', 'timeout 3 0.5']);
@@ -89,13 +89,13 @@ test('switched off on the way: the branch parts there, and does not', () => {
   const history = twoLeaders(handRun, (act, line) => {
     act(line, 'setRule', { rule: 'votesTwice', state: 'off' });
     // In the very same instant.
-    issue(line, 'crash', { server: 2 });
-    issue(line, 'restart', { server: 2 });
+    issueCommand(line, 'crash', { server: 2 });
+    issueCommand(line, 'restart', { server: 2 });
   });
   expect(history.world.violations.length).toBe(1);
   const branches = createBranches(history);
   expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: true });
-  const line = present(branches);
+  const line = shownHistory(branches);
   expect(line.end.violations.length).toBe(0);
   expect(namesOf(line)).toEqual(
     namesOf(history)
@@ -117,7 +117,7 @@ function awayAndBack(change: readonly (readonly [ms: number, state: 'on' | 'off'
   ] as const;
   for (const [ms, name, args] of [...acts].sort((a, b) => a[0] - b[0])) {
     advance(history, ms * MS);
-    issue(history, name, args);
+    issueCommand(history, name, args);
   }
   advance(history, 3000 * MS);
   return history;
@@ -129,7 +129,7 @@ test('an option: the same is done with it on, from the start, or from where it w
   expect(Math.min(...termsAtEnd(history))).toBeGreaterThan(5);
   const branches = createBranches(history);
   expect(replayWith(branches, 'preVote', never)).toEqual({ ok: true });
-  expect(termsAtEnd(present(branches))).toEqual([1, 1, 1]);
+  expect(termsAtEnd(shownHistory(branches))).toEqual([1, 1, 1]);
   expect(branchInfos(branches)[1]!.act).toMatchObject({ name: 'setOption', args: { option: 'preVote', state: 'on' } });
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'preVote' });
 
@@ -141,30 +141,34 @@ test('an option: the same is done with it on, from the start, or from where it w
   );
   expect(replayWith(left, 'preVote', never)).toEqual({ ok: true });
   expect(branchInfos(left)[1]).toMatchObject({ fork: { now: 300 * MS }, act: null });
-  expect(termsAtEnd(present(left))).toEqual([1, 1, 1]);
+  expect(termsAtEnd(shownHistory(left))).toEqual([1, 1, 1]);
   expect(replayWith(left, 'preVote', never)).toEqual({ ok: false, problem: 'isOn' });
 });
 
 test('such a branch can be kept and had again', () => {
   const branches = createBranches(twoLeaders(offRun));
   replayWith(branches, 'votesTwice', never);
-  const again = restoreBranches(offRun, keepBranches(branches), never)!.branches;
-  expect(digest(present(again).end)).toBe(digest(present(branches).end));
+  const again = restoreBranches(offRun, serializeBranches(branches), never)!.branches;
+  expect(stateHash(shownHistory(again).end)).toBe(stateHash(shownHistory(branches).end));
 });
 
 test.each(['manual', 'auto'] as const)('undo takes the whole replay back, redo has it again: %s clock', (clock) => {
   const history = clock === 'manual' ? twoLeaders(offRun) : createHistory({ ...offRun, clock });
   if (clock === 'auto') {
     advance(history, 900 * MS);
-    issue(history, 'crash', { server: 2 });
+    issueCommand(history, 'crash', { server: 2 });
     advance(history, 1500 * MS);
   }
   const branches = createBranches(history);
   seekTime(history, clock === 'manual' ? 3 * MS : 1000 * MS);
-  const told = () => [digest(present(branches).world), branches.shown, branchInfos(branches).map(({ id }) => id)];
+  const told = () => [
+    stateHash(shownHistory(branches).world),
+    branches.shown,
+    branchInfos(branches).map(({ id }) => id),
+  ];
   const before = told();
   replayWith(branches, 'votesTwice', never);
-  seekTime(present(branches), 2 * MS);
+  seekTime(shownHistory(branches), 2 * MS);
   const replayed = told();
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
   expect([undo(branches), told()]).toEqual([true, before]);
@@ -176,13 +180,13 @@ test.each(['manual', 'auto'] as const)('undo takes the whole replay back, redo h
 test('what was done in a replay is taken back before it, and a branch that came from it stays', () => {
   const branches = createBranches(twoLeaders(offRun));
   replayWith(branches, 'votesTwice', never);
-  actNow(branches, 'crash', { server: 2 });
+  issueOnBranch(branches, 'crash', { server: 2 });
   expect(canUndo(branches)).toMatchObject({ kind: 'act', command: { name: 'crash' } });
   undo(branches);
   expect(canUndo(branches)).toMatchObject({ kind: 'replay' });
-  seekTime(present(branches), 2 * MS);
-  actNow(branches, 'crash', { server: 3 });
-  actNow(branches, 'crash', { server: 1 });
+  seekTime(shownHistory(branches), 2 * MS);
+  issueOnBranch(branches, 'crash', { server: 3 });
+  issueOnBranch(branches, 'crash', { server: 1 });
   undo(branches);
   showBranch(branches, 2);
   undo(branches);
@@ -198,6 +202,6 @@ test('where the rule is on, or there are too many branches, it says so', () => {
   const branches = createBranches(twoLeaders(handRun, () => undefined));
   expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: false, problem: 'isOn' });
   const many = createBranches(twoLeaders(offRun));
-  many.list = Array.from({ length: MOST_BRANCHES }, (_, i) => ({ ...many.list[0]!, id: i + 1 }));
+  many.list = Array.from({ length: MAX_BRANCHES }, (_, i) => ({ ...many.list[0]!, id: i + 1 }));
   expect(replayWith(many, 'votesTwice', never)).toEqual({ ok: false, problem: 'tooManyBranches' });
 });

@@ -1,55 +1,55 @@
 /** What would have become of a line, with a rule or an option on, or another way of reading: the same start, the same acts. */
 import { isMutantId } from '../../raft/mutants.ts';
-import { isWayId } from '../clients/ways.ts';
-import { commandNamed } from '../commands/index.ts';
+import { isReadModeId } from '../clients/ways.ts';
+import { findCommand } from '../commands/index.ts';
 import { catchUp } from '../history/catch-up.ts';
 import { forkHistory } from '../history/fork.ts';
 import type { History } from '../history/history.ts';
 import type { Moment } from '../history/moment.ts';
-import { endOf, issue, momentBefore, momentOf, seekTime } from '../history/moving.ts';
+import { endMoment, issueCommand, momentBefore, currentMoment, seekTime } from '../history/moving.ts';
 import type { RunCommand } from '../types.ts';
 import type { World } from '../world.ts';
-import { MOST_BRANCHES } from './act.ts';
+import { MAX_BRANCHES } from './act.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 import { renameBranch } from './change.ts';
-import type { SwitchId } from './types.ts';
+import type { WhatIfSwitch } from './types.ts';
 
-export type Replayed = { readonly ok: true } | { readonly ok: false; readonly problem: 'tooManyBranches' | 'isOn' };
+export type ReplayResult = { readonly ok: true } | { readonly ok: false; readonly problem: 'tooManyBranches' | 'isOn' };
 
 /**
  * Lives the shown line again as a branch of its own, up to the end of what is known or until `exhausted`, and shows it
  * at the same time. Where it was off from the start, the branch begins by switching it on; else it parts where it was
  * switched off, and does not.
  */
-export function replayWith(branches: Branches, id: SwitchId, exhausted: () => boolean): Replayed {
-  if (branches.list.length >= MOST_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
+export function replayWith(branches: Branches, id: WhatIfSwitch, exhausted: () => boolean): ReplayResult {
+  if (branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
   const shown = shownBranch(branches);
   const { history } = shown;
-  const at = momentOf(history);
-  const other = lineWith(history, id);
+  const at = currentMoment(history);
+  const other = forkWithSwitch(history, id);
   if (other === null) return { ok: false, problem: 'isOn' };
   const { fork, act, line } = other;
-  catchUp(line, { events: Infinity, now: endOf(history).now }, exhausted);
+  catchUp(line, { events: Infinity, now: endMoment(history).now }, exhausted);
   seekTime(line, history.world.now);
   const replay = { turnedOn: id, from: shown.id, at, commands: line.end.run.commands.length };
   openBranch(branches, { fork, act, history: line, replay });
   // Without an act of its own it would be called “As it was”.
   const { name, args } = switchOn(id);
-  if (act === null && isWayId(id)) renameBranch(branches, branches.shown, commandNamed(name)!.name(args, ''));
+  if (act === null && isReadModeId(id)) renameBranch(branches, branches.shown, findCommand(name)!.name(args, ''));
   return { ok: true };
 }
 
 /** That line, standing where it parts, with all its acts ahead; null when it is on throughout. */
-export function lineWith(
+export function forkWithSwitch(
   history: History,
-  id: SwitchId,
+  id: WhatIfSwitch,
 ): { fork: Moment; act: RunCommand | null; line: History } | null {
   const fork = partingOf(history, id);
   if (fork === null) return null;
   const line = forkHistory(history, fork);
   const isOff = isOffIn(line.world, id);
   const { name, args } = switchOn(id);
-  const act = isOff ? issue(line, name, args).command : null;
+  const act = isOff ? issueCommand(line, name, args).command : null;
   const { world } = line;
   const rest = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
   world.run = { ...world.run, commands: [...world.run.commands, ...without(id, rest, isOff ? fork.now : -1)] };
@@ -57,13 +57,15 @@ export function lineWith(
 }
 
 /** Once all servers have started, or just before it is switched off; null when it is on throughout. */
-function partingOf(history: History, id: SwitchId): Moment | null {
+function partingOf(history: History, id: WhatIfSwitch): Moment | null {
   const { checkpoints, commandEvents, end } = history;
   const { world } = checkpoints[0]!;
   const start = { events: Math.min(world.nodes.length, end.events), now: 0 };
   const switches = commandEvents.flatMap((event, place) => {
     const command = end.run.commands[place]!;
-    const off = isWayId(id) ? namesOtherWay(command, id) : isSwitch(command, id) && command.args['state'] === 'off';
+    const off = isReadModeId(id)
+      ? namesOtherWay(command, id)
+      : isSwitch(command, id) && command.args['state'] === 'off';
     return off || isSwitch(command, id) ? [{ event, off }] : [];
   });
   if (isOffIn(world, id) && switches[0]?.event !== start.events) return start;
@@ -71,27 +73,27 @@ function partingOf(history: History, id: SwitchId): Moment | null {
   return off === undefined ? null : momentBefore(history, off.event);
 }
 
-function isOffIn({ unsafe, options, clients }: World, id: SwitchId): boolean {
-  if (isWayId(id)) return clients.reads !== id;
+function isOffIn({ unsafe, options, clients }: World, id: WhatIfSwitch): boolean {
+  if (isReadModeId(id)) return clients.reads !== id;
   return isMutantId(id) ? unsafe.includes(id) : options[id] !== true;
 }
 
-function switchOn(id: SwitchId): Pick<RunCommand, 'name' | 'args'> {
-  if (isWayId(id)) return { name: 'setReads', args: { way: id } };
+function switchOn(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
+  if (isReadModeId(id)) return { name: 'setReads', args: { way: id } };
   return isMutantId(id)
     ? { name: 'setRule', args: { rule: id, state: 'on' } }
     : { name: 'setOption', args: { option: id, state: 'on' } };
 }
 
-const isSwitch = ({ name, args }: RunCommand, id: SwitchId): boolean =>
-  name === switchOn(id).name && (isWayId(id) || (args['rule'] ?? args['option']) === id);
+const isSwitch = ({ name, args }: RunCommand, id: WhatIfSwitch): boolean =>
+  name === switchOn(id).name && (isReadModeId(id) || (args['rule'] ?? args['option']) === id);
 
 /** For all clients, or for a single read. */
-const namesOtherWay = ({ args: { way } }: RunCommand, id: SwitchId): boolean =>
-  isWayId(id) && isWayId(way) && way !== id;
+const namesOtherWay = ({ args: { way } }: RunCommand, id: WhatIfSwitch): boolean =>
+  isReadModeId(id) && isReadModeId(way) && way !== id;
 
 /** All but the switches of this one, each at its place: what went before it at its instant is one more or fewer. */
-function without(id: SwitchId, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
+function without(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
   const kept: RunCommand[] = [];
   let shift = 1;
   let instant = addedAt;

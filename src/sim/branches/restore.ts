@@ -1,14 +1,14 @@
 /** Makes branches again from what was kept of them. */
 import { catchUp } from '../history/catch-up.ts';
-import { thinTogether } from '../history/checkpoint.ts';
-import { forkHistory, rest } from '../history/fork.ts';
+import { thinSharedCheckpoints } from '../history/checkpoint.ts';
+import { forkHistory, dropCaches } from '../history/fork.ts';
 import { createHistory, type History, type HistoryOptions } from '../history/history.ts';
-import { endOf } from '../history/moving.ts';
+import { endMoment } from '../history/moving.ts';
 import type { Run } from '../types.ts';
-import { type Branch, type Branches, byNumber } from './branch.ts';
-import { type BranchId, type KeptBranch, type KeptBranches, NO_BRANCH } from './types.ts';
+import { type Branch, type Branches, sortById } from './branch.ts';
+import { type BranchId, type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
 
-export interface Restored {
+export interface RestoredBranches {
   readonly branches: Branches;
   /** Branches that could not be had again: their fork was not reached. */
   readonly lost: readonly BranchId[];
@@ -22,10 +22,10 @@ export interface Restored {
  */
 export function restoreBranches(
   run: Run,
-  { list: all, shown, next }: KeptBranches,
+  { list: all, shown, next }: StoredBranches,
   exhausted: () => boolean,
   options: HistoryOptions = {},
-): Restored | null {
+): RestoredBranches | null {
   const lines = new Map<BranchId, Branch>();
   const lost: BranchId[] = [];
   const shortened: BranchId[] = [];
@@ -37,19 +37,19 @@ export function restoreBranches(
     }
     const { id, name, parent, fork, commands } = branch;
     if (!catchUp(history, branch.end, exhausted)) shortened.push(id);
-    if (id !== shown) rest(history);
+    if (id !== shown) dropCaches(history);
     lines.set(id, { id, name, parent, fork, act: branch.acted ? commands[0]! : null, history });
   }
   if (!lines.has(shown)) return null;
-  const list = byNumber([...lines.values()]);
-  thinTogether(list.map(({ history }) => history));
+  const list = sortById([...lines.values()]);
+  thinSharedCheckpoints(list.map(({ history }) => history));
   const branches: Branches = { list, shown, nextId: next, undone: [], removed: [], told: null };
   return { branches, lost, shortened };
 }
 
 /** Parents before those that fork from them; before all others what the one that is shown comes from. */
-function inOrder(all: readonly KeptBranch[], shown: BranchId): readonly KeptBranch[] {
-  const ordered: KeptBranch[] = [];
+function inOrder(all: readonly StoredBranch[], shown: BranchId): readonly StoredBranch[] {
+  const ordered: StoredBranch[] = [];
   function add(id: BranchId): void {
     const branch = all.find((one) => one.id === id);
     if (branch === undefined || ordered.includes(branch)) return;
@@ -61,10 +61,10 @@ function inOrder(all: readonly KeptBranch[], shown: BranchId): readonly KeptBran
 }
 
 /** The line of a branch up to its fork; null when its parent is not known so far, or is another there. */
-function begun(run: Run, parent: Branch | undefined, branch: KeptBranch, options: HistoryOptions): History | null {
+function begun(run: Run, parent: Branch | undefined, branch: StoredBranch, options: HistoryOptions): History | null {
   const { fork, shared, commands } = branch;
   if (branch.parent === NO_BRANCH) return createHistory({ ...run, commands }, options);
-  if (parent === undefined || endOf(parent.history).events < fork.events) return null;
+  if (parent === undefined || endMoment(parent.history).events < fork.events) return null;
   const history = forkHistory(parent.history, fork);
   const { world } = history;
   if (world.nextCommand !== shared) return null;

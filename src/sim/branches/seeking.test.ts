@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import {
-  actNow,
+  issueOnBranch,
   type Branches,
   branchInfos,
   COMMANDS,
   createBranches,
   createHistory,
-  digest,
-  endOf,
+  stateHash,
+  endMoment,
   messagesInFlight,
-  momentOf,
+  currentMoment,
   nextEventTime,
-  present,
+  shownHistory,
   redo,
   seek,
   seekTime,
@@ -24,7 +24,7 @@ import {
 } from '../index.ts';
 import { MS, runWith } from '../testing/lives.ts';
 import { cases } from '../../testing/cases.ts';
-import { anyCommand, createDice, type Dice, randomArgs } from '../swarm.ts';
+import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../swarm.ts';
 
 /** All that a picture of the world is made of, part by part. */
 function partsOf(world: World): Record<string, unknown> {
@@ -44,7 +44,7 @@ function partsOf(world: World): Record<string, unknown> {
   );
   const { open, closed } = world.clients;
   return {
-    digest: digest(world),
+    digest: stateHash(world),
     ...Object.fromEntries(servers),
     // What comes by itself: a command that is known to come had not been given when this was first seen.
     due: nextEventTime({ ...world, run: { ...world.run, commands: [] }, nextCommand: 0 }),
@@ -84,29 +84,29 @@ function hash(text: string): number {
 }
 
 /** A life of so many events with an act every now and then, seen event by event. */
-function livedThrough(seed: number, events: number, dice: Dice, see: (world: World) => void): Branches {
+function livedThrough(seed: number, events: number, dice: RandomSource, see: (world: World) => void): Branches {
   const run = runWith({ loss: 20, jitter: 3 * MS, diskLatency: dice(1) * 3 * MS }, 3 + 2 * dice(1), seed);
   const branches = createBranches(createHistory(run));
-  see(present(branches).world);
-  while (present(branches).world.events < events) {
+  see(shownHistory(branches).world);
+  while (shownHistory(branches).world.events < events) {
     if (dice(150) === 0) actRandomly(branches, dice);
-    else if (stepEvent(present(branches)) === null) actRandomly(branches, dice);
-    see(present(branches).world);
+    else if (stepEvent(shownHistory(branches)) === null) actRandomly(branches, dice);
+    see(shownHistory(branches).world);
   }
   return branches;
 }
 
-function actRandomly(branches: Branches, dice: Dice): void {
+function actRandomly(branches: Branches, dice: RandomSource): void {
   // Half are writes, so that there is something to lose.
-  const definition = dice(1) === 0 ? COMMANDS.find(({ id }) => id === 'write')! : anyCommand(dice);
-  actNow(branches, definition.id, randomArgs(present(branches).world, definition, dice));
+  const definition = dice(1) === 0 ? COMMANDS.find(({ id }) => id === 'write')! : randomCommand(dice);
+  issueOnBranch(branches, definition.id, randomArgs(shownHistory(branches).world, definition, dice));
 }
 
 describe('wherever one goes, everything is as it was when it was first seen', () => {
   const seeds = Array.from({ length: cases(2) }, (_, i) => 1 + i);
   test.each(seeds)('seeks, steps, acts in the past, undo, redo, other branches (seed %i)', (seed) => {
     const [events, moves] = seed % 2 === 1 ? [2000, 1500] : [1000, 1500];
-    const dice = createDice(seed);
+    const dice = createRandomSource(seed);
     const seen = new Map<string, string>();
     let compared = 0;
     const see = (world: World) => {
@@ -120,8 +120,8 @@ describe('wherever one goes, everything is as it was when it was first seen', ()
     const branches = livedThrough(seed, events, dice, see);
     let most = 1;
     for (let i = 0; i < moves; i++) {
-      const history = present(branches);
-      const end = endOf(history);
+      const history = shownHistory(branches);
+      const end = endMoment(history);
       switch (dice(19)) {
         case 0:
           undo(branches);
@@ -156,13 +156,15 @@ describe('wherever one goes, everything is as it was when it was first seen', ()
         default:
           seek(history, { events: dice(end.events), now: 0 });
       }
-      see(present(branches).world);
+      see(shownHistory(branches).world);
       const infos = branchInfos(branches);
       most = Math.max(most, infos.length);
       const ids = infos.map(({ id }) => id);
       expect(ids).toContain(branches.shown);
       for (const { id, parent } of infos) expect(id === 1 ? [0] : ids).toContain(parent);
-      expect(momentOf(present(branches)).events).toBeLessThanOrEqual(endOf(present(branches)).events);
+      expect(currentMoment(shownHistory(branches)).events).toBeLessThanOrEqual(
+        endMoment(shownHistory(branches)).events,
+      );
     }
     expect(compared).toBeGreaterThan(moves / 2);
     expect(most).toBeGreaterThan(3);

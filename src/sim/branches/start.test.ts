@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import {
-  actNow,
+  issueOnBranch,
   advance,
-  choices,
+  listChoices,
   createBranches,
   createHistory,
   defaultRun,
-  momentOf,
-  present,
+  currentMoment,
+  shownHistory,
   seek,
   undo,
 } from '../index.ts';
@@ -19,12 +19,12 @@ test.each([0, 3, 5])(
   'who takes the clock into his hands after %i servers have started finds all timers to choose',
   (n) => {
     const branches = createBranches(createHistory(defaultRun(1)));
-    advance(present(branches), 1000 * MS);
-    seek(present(branches), { events: n, now: 0 });
-    expect(actNow(branches, 'setClock', { clock: 'manual' }).ok).toBe(true);
-    expect(momentOf(present(branches))).toEqual({ events: 6, now: 0 });
-    expect(choices(present(branches).world)).toHaveLength(5);
+    advance(shownHistory(branches), 1000 * MS);
+    seek(shownHistory(branches), { events: n, now: 0 });
+    expect(issueOnBranch(branches, 'setClock', { clock: 'manual' }).ok).toBe(true);
+    expect(currentMoment(shownHistory(branches))).toEqual({ events: 6, now: 0 });
+    expect(listChoices(shownHistory(branches).world)).toHaveLength(5);
     expect(undo(branches)).toBe(true);
-    expect(present(branches).world.manual).toBe(false);
+    expect(shownHistory(branches).world.manual).toBe(false);
   },
 );

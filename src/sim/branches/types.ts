@@ -1,17 +1,17 @@
 /** What is told about the futures of a run that exist side by side. */
 import type { MutantId } from '../../raft/mutants.ts';
 import type { ServerId, Term } from '../../raft/types.ts';
-import type { WayId } from '../clients/ways.ts';
+import type { ReadModeId } from '../clients/ways.ts';
 import type { Moment } from '../history/moment.ts';
 import type { OptionId } from '../options.ts';
-import type { MessageSort, Micros, RunCommand } from '../types.ts';
+import type { MessageSummary, Micros, RunCommand } from '../types.ts';
 
 /** Branches are numbered from 1; a number is never given twice, so "branch 2" means the same for ever. */
 export type BranchId = number;
 export const NO_BRANCH: BranchId = 0;
 
 /** What a line can be lived again with: a rule or an option on, or a way of reading. No two share a name. */
-export type SwitchId = MutantId | OptionId | WayId;
+export type WhatIfSwitch = MutantId | OptionId | ReadModeId;
 
 /** One future: a run of its own that shares everything before `fork` with its parent. */
 export interface BranchInfo {
@@ -25,7 +25,7 @@ export interface BranchInfo {
   /** What made it; null for the first, and for the one that goes on as if nothing had been done. */
   readonly act: RunCommand | null;
   /** What that was done to, where it is a message. */
-  readonly message?: MessageSort;
+  readonly message?: MessageSummary;
   /** How far it is known. */
   readonly end: Moment;
   /** The first leader that was elected after the fork; null when none was. */
@@ -33,7 +33,7 @@ export interface BranchInfo {
 }
 
 /** A branch as it is kept: what its parent was up to the fork, and these commands, are all there is to know. */
-export interface KeptBranch {
+export interface StoredBranch {
   readonly id: BranchId;
   readonly name: string;
   readonly parent: BranchId;
@@ -46,15 +46,15 @@ export interface KeptBranch {
   /** Those that follow. */
   readonly commands: readonly RunCommand[];
 }
-export interface KeptBranches {
-  readonly list: readonly KeptBranch[];
+export interface StoredBranches {
+  readonly list: readonly StoredBranch[];
   readonly shown: BranchId;
   /** The number of the next branch. */
   readonly next: BranchId;
 }
 
 /** What differs between two branches at the same time, most telling first. Values are as Figure 2 names them. */
-export interface Difference {
+export interface BranchDifference {
   readonly what:
     | 'status'
     | 'role'
@@ -78,19 +78,19 @@ export interface Difference {
   readonly b: string | number;
 }
 
-export interface Comparison {
+export interface BranchComparison {
   readonly a: BranchId;
   readonly b: BranchId;
   /** The time of both; a branch that ends earlier is compared as it ends, see `endsAt`. */
   readonly at: Micros;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly BranchDifference[];
   /** Of the kinds of difference those that are equal in both everywhere. */
-  readonly same: readonly Difference['what'][];
+  readonly same: readonly BranchDifference['what'][];
   /** Where the two part. */
   readonly partAt: Micros;
   /** Of a branch that ends before `at`: its end; else null. */
   readonly aEndsAt: Micros | null;
   readonly bEndsAt: Micros | null;
   /** The same list at the ends of both. */
-  readonly atEnds: readonly Difference[];
+  readonly atEnds: readonly BranchDifference[];
 }

@@ -2,25 +2,25 @@
  * Taking acts back and doing them again. What an undo leaves behind is a line like any other: it is listed as a branch
  * when anything happened in it after the act. A redo exchanges the two lines again, so neither loses anything.
  */
-import { forkHistory, rest } from '../history/fork.ts';
+import { forkHistory, dropCaches } from '../history/fork.ts';
 import type { History } from '../history/history.ts';
 import { isBefore, type Moment } from '../history/moment.ts';
 import { seek } from '../history/moving.ts';
-import { eventNumbered, eventsFrom, worldAt } from '../history/past.ts';
-import { messageOfAct } from '../history/timeline-record.ts';
-import type { EventId, MessageSort, RunCommand } from '../types.ts';
-import { type Branch, branchNumbered, type Branches, byNumber, shownBranch, type Undone } from './branch.ts';
-import { MOST_BRANCHES } from './act.ts';
+import { eventById, eventsFrom, worldAt } from '../history/past.ts';
+import { messageOfCommand } from '../history/timeline-record.ts';
+import type { EventId, MessageSummary, RunCommand } from '../types.ts';
+import { type Branch, branchById, type Branches, sortById, shownBranch, type RedoEntry } from './branch.ts';
+import { MAX_BRANCHES } from './act.ts';
 import { removeBranch } from './change.ts';
-import { type BranchId, NO_BRANCH, type SwitchId } from './types.ts';
+import { type BranchId, NO_BRANCH, type WhatIfSwitch } from './types.ts';
 import { redoReplay, undoableReplay, undoReplay } from './undo-replay.ts';
 
 /** What an undo or a redo would be about, so that its button can say so. */
 export type Undoable =
-  | { readonly kind: 'act'; readonly command: RunCommand; readonly message?: MessageSort }
+  | { readonly kind: 'act'; readonly command: RunCommand; readonly message?: MessageSummary }
   | { readonly kind: 'removal'; readonly branch: BranchId }
-  | { readonly kind: 'replay'; readonly turnedOn: SwitchId | null };
-type UndoneAct = Extract<Undone, { kind: 'act' }>;
+  | { readonly kind: 'replay'; readonly turnedOn: WhatIfSwitch | null };
+type UndoneAct = Extract<RedoEntry, { kind: 'act' }>;
 
 export function canUndo(branches: Branches): Undoable | null {
   const removed = branches.removed.at(-1);
@@ -30,7 +30,7 @@ export function canUndo(branches: Branches): Undoable | null {
   const { world, commandEvents, timeline } = shownBranch(branches).history;
   const command = world.run.commands[world.nextCommand - 1];
   if (command === undefined) return null;
-  return { kind: 'act', command, ...messageOfAct(timeline, command, commandEvents[world.nextCommand - 1]!) };
+  return { kind: 'act', command, ...messageOfCommand(timeline, command, commandEvents[world.nextCommand - 1]!) };
 }
 
 export function canRedo({ undone }: Branches): Undoable | null {
@@ -38,7 +38,7 @@ export function canRedo({ undone }: Branches): Undoable | null {
   if (last?.kind === 'replay') return { kind: 'replay', turnedOn: last.turnedOn };
   if (last?.kind !== 'act') return last ?? null;
   const { command, had } = last;
-  return { kind: 'act', command, ...messageOfAct(had.history.timeline, command, had.fork.events) };
+  return { kind: 'act', command, ...messageOfCommand(had.history.timeline, command, had.fork.events) };
 }
 
 /** Returns to just before the last act at or before the present, or a replay; false when there is none, or no room for its line. */
@@ -71,7 +71,7 @@ export function redo(branches: Branches): boolean {
   const last = branches.undone.at(-1);
   if (last === undefined) return false;
   if (last.kind === 'act' && !hasRoomToRedo(branches, last)) return false;
-  if (last.kind === 'replay' && isFull(branches) && branchNumbered(branches, last.had.id) === undefined) return false;
+  if (last.kind === 'replay' && isFull(branches) && branchById(branches, last.had.id) === undefined) return false;
   branches.undone = branches.undone.slice(0, -1);
   // What is left to be redone may be about branches that go with it: it comes back together with them.
   if (last.kind === 'removal') return removeBranch(branches, last.branch);
@@ -81,7 +81,7 @@ export function redo(branches: Branches): boolean {
   }
   if (last.without === NO_BRANCH) list(branches, last.had);
   else exchangeBack(branches, last);
-  branches.shown = (branchNumbered(branches, last.shown) ?? shownBranch(branches)).id;
+  branches.shown = (branchById(branches, last.shown) ?? shownBranch(branches)).id;
   seek(shownBranch(branches).history, last.after);
   return true;
 }
@@ -91,7 +91,7 @@ function bringBack(branches: Branches): boolean {
   const last = branches.removed.at(-1);
   if (last === undefined) return false;
   branches.removed = branches.removed.slice(0, -1);
-  branches.list = byNumber([...branches.list, ...last.gone]);
+  branches.list = sortById([...branches.list, ...last.gone]);
   if (last.gone.some(({ id }) => id === last.shown)) branches.shown = last.shown;
   branches.undone = [...last.undone, { kind: 'removal', branch: last.branch }];
   return true;
@@ -101,7 +101,7 @@ function bringBack(branches: Branches): boolean {
 function depart(branches: Branches, branch: Branch, undone: UndoneAct): UndoneAct {
   if (!isWanted(branches, branch, undone.after, branch.fork))
     branches.list = branches.list.filter(({ id }) => id !== branch.id);
-  rest(branch.history);
+  dropCaches(branch.history);
   branches.shown = branch.parent;
   seek(shownBranch(branches).history, branch.fork);
   return undone;
@@ -132,7 +132,7 @@ function exchange(
   if (isListed) adopt(branches, branch.id, had.id, before);
   if (known !== undefined) dissolve(branches, known.id, branch.id);
   replace(branches, { ...branch, history });
-  rest(had.history);
+  dropCaches(had.history);
   if (isListed) list(branches, had);
   branches.shown = branch.id;
   seek(history, before);
@@ -141,7 +141,7 @@ function exchange(
 
 /** The inverse: the branch has its act again. What has become of it without the act stays as a branch of its own. */
 function exchangeBack(branches: Branches, { had, without, other }: UndoneAct): void {
-  const branch = branchNumbered(branches, without)!;
+  const branch = branchById(branches, without)!;
   const { history } = branch;
   if (isWanted(branches, branch, had.fork)) {
     const { id, name } = other ?? { id: branches.nextId++, name: '' };
@@ -150,14 +150,14 @@ function exchangeBack(branches: Branches, { had, without, other }: UndoneAct): v
   }
   if (had.id !== NO_BRANCH) dissolve(branches, had.id, branch.id);
   replace(branches, { ...branch, history: had.history });
-  rest(history);
+  dropCaches(history);
 }
 
-const isFull = ({ list }: Branches): boolean => list.length >= MOST_BRANCHES;
+const isFull = ({ list }: Branches): boolean => list.length >= MAX_BRANCHES;
 
 function hasRoomToRedo(branches: Branches, { had, without }: UndoneAct): boolean {
-  if (!isFull(branches) || branchNumbered(branches, had.id) !== undefined) return true;
-  return without !== NO_BRANCH && !isWanted(branches, branchNumbered(branches, without)!, had.fork);
+  if (!isFull(branches) || branchById(branches, had.id) !== undefined) return true;
+  return without !== NO_BRANCH && !isWanted(branches, branchById(branches, without)!, had.fork);
 }
 
 /** Gives a branch's children that part from it after `moment` to another. */
@@ -179,29 +179,29 @@ function replace(branches: Branches, branch: Branch): void {
 }
 
 function list(branches: Branches, branch: Branch): void {
-  if (branchNumbered(branches, branch.id) === undefined) branches.list = byNumber([...branches.list, branch]);
+  if (branchById(branches, branch.id) === undefined) branches.list = sortById([...branches.list, branch]);
 }
 
 /** The branch in whose own part of the line the event lies. */
 function actorOf(branches: Branches, branch: Branch, id: EventId): Branch {
-  const parent = branchNumbered(branches, branch.parent);
+  const parent = branchById(branches, branch.parent);
   return parent !== undefined && id < branch.fork.events ? actorOf(branches, parent, id) : branch;
 }
 
 /** Under the manual clock time passes for the sake of an act alone, so it is taken back with it. */
 function beforeAct(history: History, id: EventId): Moment {
   const { manual, now } = worldAt(history, { events: id, now: 0 });
-  return { events: id, now: manual ? now : eventNumbered(history, id)!.at };
+  return { events: id, now: manual ? now : eventById(history, id)!.at };
 }
 
 /** All that is the same without the act, and under the manual clock the time that it took, where others may fork. */
 function withoutAct(history: History, id: EventId): History {
-  return forkHistory(history, { events: id, now: eventNumbered(history, id)!.at });
+  return forkHistory(history, { events: id, now: eventById(history, id)!.at });
 }
 
 /** With the messages that a cut stopped. */
 function afterAct(history: History, id: EventId): Moment {
-  const { at } = eventNumbered(history, id)!;
+  const { at } = eventById(history, id)!;
   let events = id + 1;
   for (const event of eventsFrom(history, id + 1)) {
     if (event.at !== at || event.cause !== id || event.lost !== 'cut') break;

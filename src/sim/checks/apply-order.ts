@@ -1,8 +1,8 @@
 import { NO_EVENT } from '../types.ts';
-import type { Check } from './define.ts';
+import type { CheckDefinition } from './define.ts';
 
 /** Figure 2's rule for lastApplied. A server can break it without applying an entry that differs from another server's. */
-export const applyOrder: Check<'applyOrder'> = {
+export const applyOrder: CheckDefinition<'applyOrder'> = {
   id: 'applyOrder',
   label: 'Apply order',
   section: '§5.3',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { MutantId } from '../../raft/mutants.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   CHECKS,
   CLIENT,
@@ -43,14 +43,14 @@ function byHand(off: MutantId, logs: readonly (readonly number[])[] = []) {
   advanceTo(world, 1000);
   const between = (from: number, to: number) =>
     messagesInFlight(world).find((message) => message.from === from && message.to === to);
-  const deliver = (from: number, to: number) => act(world, 'deliver', { message: between(from, to)!.id }).id;
+  const deliver = (from: number, to: number) => executeCommand(world, 'deliver', { message: between(from, to)!.id }).id;
   const elect = (server: number, voter: number) => {
-    act(world, 'timeout', { server });
+    executeCommand(world, 'timeout', { server });
     deliver(server, voter);
     return deliver(voter, server);
   };
   const write = (server: number, value: string) => {
-    act(world, 'write', { op: 'set', key: 'x', value, target: server });
+    executeCommand(world, 'write', { op: 'set', key: 'x', value, target: server });
     return deliver(CLIENT, server);
   };
   const replicate = (leader: number, follower: number) => {
@@ -65,12 +65,12 @@ function byHand(off: MutantId, logs: readonly (readonly number[])[] = []) {
 /** Mutant M01: a voter restarts, has forgotten its vote, and votes again in the same term. */
 test('two leaders of one term are reported with both elections', () => {
   const { world, deliver } = byHand('forgetsVote');
-  act(world, 'timeout', { server: 1 });
-  act(world, 'timeout', { server: 3 });
+  executeCommand(world, 'timeout', { server: 1 });
+  executeCommand(world, 'timeout', { server: 3 });
   deliver(1, 2);
   const first = deliver(2, 1);
-  act(world, 'crash', { server: 2 });
-  act(world, 'restart', { server: 2 });
+  executeCommand(world, 'crash', { server: 2 });
+  executeCommand(world, 'restart', { server: 2 });
   deliver(3, 2);
   const second = deliver(2, 3);
   const [violation, ...more] = toArray(world.violations);
@@ -116,10 +116,10 @@ test('two entries of one index and term are found when the second is made, where
 test('two snapshots within one event break nothing: after a pause the first ends all that the disk has written', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const world = settledWorld(runWith({ diskLatency: 20 * MS, writeRate: 100, compactAfter: 1 }, 1, seed));
-    act(world, 'pause', { server: 1 });
+    executeCommand(world, 'pause', { server: 1 });
     advanceTo(world, world.now + 50 * MS);
-    act(world, 'setDial', { dial: 'diskLatency', value: 0 });
-    act(world, 'resume', { server: 1 });
+    executeCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
+    executeCommand(world, 'resume', { server: 1 });
     advanceTo(world, world.now + 50 * MS);
     expect(toArray(world.violations)).toEqual([]);
   }

@@ -1,12 +1,12 @@
 import { type Entry, entryAt, sameEntry } from '../../raft/log.ts';
 import type { Persistent } from '../../raft/types.ts';
-import { at } from '../tail.ts';
+import { itemAt } from '../tail.ts';
 import { NO_EVENT, type Violation } from '../types.ts';
-import type { Check } from './define.ts';
+import type { CheckDefinition } from './define.ts';
 import { type Ghost, type LeaderGhost, leaderGhost } from './ghost.ts';
 
 /** Fails at Figure 8 (c), where commitIndex advances too early. State Machine Safety holds until (d). */
-export const commitRule: Check<'commitRule'> = {
+export const commitRule: CheckDefinition<'commitRule'> = {
   id: 'commitRule',
   label: 'Commit rule',
   section: '§5.3, §5.4.2',
@@ -22,7 +22,7 @@ export const commitRule: Check<'commitRule'> = {
       const { log, currentTerm } = after.persistent;
       const { commitIndex } = after.volatile;
       for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= commitIndex; index++) {
-        const row = at(ghost.ledger, index - 1);
+        const row = itemAt(ghost.ledger, index - 1);
         const entry = entryAt(log, index);
         if (row !== undefined && entry !== undefined && sameEntry(row.entry, entry)) continue;
         const against = row?.event ?? NO_EVENT;

@@ -2,10 +2,10 @@
 import type { Entry, Snapshot } from '../../raft/log.ts';
 import type { Index, Server, ServerId } from '../../raft/types.ts';
 import type { CheckId, EventId, Violation } from '../types.ts';
-import type { Ghost, Row } from './ghost.ts';
+import type { Ghost, CommittedRecord } from './ghost.ts';
 
 /** What an event changed at one server. */
-export interface Change {
+export interface ServerChange {
   readonly ghost: Ghost;
   readonly server: ServerId;
   readonly before: Server;
@@ -17,7 +17,7 @@ export interface Change {
 type Found = Omit<Violation, 'check' | 'event'>;
 
 /** A safety property or an early check: its text, and how it is checked. */
-export interface Check<Id extends string = string> {
+export interface CheckDefinition<Id extends string = string> {
   readonly id: Id;
   readonly label: string;
   readonly section: string;
@@ -27,21 +27,21 @@ export interface Check<Id extends string = string> {
   readonly headline: (violation: Violation) => string;
   /** The same as a sentence, with who and where. */
   readonly sentence: (violation: Violation) => string;
-  readonly watch: Watch;
+  readonly watch: CheckHooks;
 }
 
 /** When a check looks, and what at. Each moment comes before the ghost has taken note of it. */
-export interface Watch {
+export interface CheckHooks {
   /** The server has become leader. */
-  readonly elected?: (change: Change) => void;
+  readonly elected?: (change: ServerChange) => void;
   /** Its log differs from index `from` on, or ends before it. */
-  readonly logChanged?: (change: Change, from: Index) => void;
+  readonly logChanged?: (change: ServerChange, from: Index) => void;
   /** It has taken or installed a snapshot. */
-  readonly snapshotChanged?: (change: Change, snapshot: Snapshot) => void;
+  readonly snapshotChanged?: (change: ServerChange, snapshot: Snapshot) => void;
   /** An entry is truly committed that was not before. */
-  readonly rowWritten?: (change: Change, index: Index, row: Row) => void;
+  readonly rowWritten?: (change: ServerChange, index: Index, row: CommittedRecord) => void;
   /** Its commitIndex has grown. */
-  readonly commitAdvanced?: (change: Change) => void;
+  readonly commitAdvanced?: (change: ServerChange) => void;
   /** It has applied an entry; `expected` was the next index in order. */
-  readonly applied?: (change: Change, entry: Entry, expected: Index) => void;
+  readonly applied?: (change: ServerChange, entry: Entry, expected: Index) => void;
 }

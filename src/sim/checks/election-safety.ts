@@ -1,7 +1,7 @@
-import type { Check } from './define.ts';
+import type { CheckDefinition } from './define.ts';
 import { termGhost } from './ghost.ts';
 
-export const electionSafety: Check<'electionSafety'> = {
+export const electionSafety: CheckDefinition<'electionSafety'> = {
   id: 'electionSafety',
   label: 'Election safety',
   section: '§5.2',

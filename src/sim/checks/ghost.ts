@@ -4,19 +4,19 @@
  */
 import { type Entry, type Log, lastIndex, termAt } from '../../raft/log.ts';
 import type { Configuration, Index, Persistent, Server, ServerId, Term } from '../../raft/types.ts';
-import { append, at, emptyTail, type Tail } from '../tail.ts';
+import { appendItem, itemAt, emptyList, type AppendOnlyList } from '../tail.ts';
 import type { EventId } from '../types.ts';
 
 export interface Ghost {
   /** The terms that something may still happen to; changed in place, hence copied by a fork. */
   terms: TermGhost[];
   /** The others. One of them that comes back to life is taken out again. */
-  past: Tail<TermGhost>;
+  past: AppendOnlyList<TermGhost>;
   highestTerm: Term;
   /** Row i - 1: the entry that is truly committed at index i. Never overwritten. */
-  ledger: Tail<Row>;
+  ledger: AppendOnlyList<CommittedRecord>;
   /** Position i - 1: what was applied first at index i, and where. */
-  applied: Tail<Application>;
+  applied: AppendOnlyList<Application>;
   /** By server: its log equals the ledger up to here, and perhaps further. */
   verified: Int32Array;
   /** By server: what its disk held after the last event. */
@@ -57,7 +57,7 @@ export interface LeaderGhost {
 /** Entries of one term from index `first` on, without a gap. */
 interface Stretch {
   readonly first: Index;
-  created: Tail<Created>;
+  created: AppendOnlyList<Created>;
 }
 
 interface Created {
@@ -66,7 +66,7 @@ interface Created {
   readonly event: EventId;
 }
 
-export interface Row {
+export interface CommittedRecord {
   readonly entry: Entry;
   /** The term of the leader whose acknowledgements did it; of the server that claimed it. */
   readonly committedIn: Term;
@@ -93,10 +93,10 @@ const MOST_LIVE_TERMS = 8;
 export function createGhost(servers: number): Ghost {
   return {
     terms: [],
-    past: emptyTail(),
+    past: emptyList(),
     highestTerm: 0,
-    ledger: emptyTail(),
-    applied: emptyTail(),
+    ledger: emptyList(),
+    applied: emptyList(),
     verified: new Int32Array(servers + 1),
     durable: new Array<Persistent | null>(servers + 1).fill(null),
     watched: null,
@@ -106,7 +106,7 @@ export function createGhost(servers: number): Ghost {
 }
 
 /** One more server. What it acknowledges counts like all else, once it is a member. */
-export function widenGhost(ghost: Ghost): void {
+export function addServerToGhost(ghost: Ghost): void {
   ghost.durable.push(null);
   ghost.verified = widened(ghost.verified, ghost.durable.length);
   for (const term of ghost.terms) widenTerm(term, ghost.durable.length);
@@ -177,7 +177,7 @@ export function* allLeaders(ghost: Ghost): Generator<LeaderGhost> {
 /** The entry that was created at `index` in a term, with its maker and its event. */
 export function createdAt({ stretches }: TermGhost, index: Index): Created | undefined {
   for (const { first, created } of stretches) {
-    if (index >= first && index < first + created.length) return at(created, index - first);
+    if (index >= first && index < first + created.length) return itemAt(created, index - first);
   }
   return undefined;
 }
@@ -187,8 +187,8 @@ export function recordEntry(ghost: Ghost, entry: Entry, server: ServerId, event:
   const term = termGhost(ghost, entry.term) ?? addTerm(ghost, entry.term);
   if (createdAt(term, entry.index) !== undefined) return;
   let stretch = term.stretches.find(({ first, created }) => first + created.length === entry.index);
-  if (stretch === undefined) term.stretches.push((stretch = { first: entry.index, created: emptyTail() }));
-  stretch.created = append(stretch.created, { entry, server, event });
+  if (stretch === undefined) term.stretches.push((stretch = { first: entry.index, created: emptyList() }));
+  stretch.created = appendItem(stretch.created, { entry, server, event });
 }
 
 /** A server that forgets its term may lead it twice: what was acknowledged to it before still counts. */
@@ -234,5 +234,5 @@ function revive(ghost: Ghost, term: Term): TermGhost | null {
 
 function admit(ghost: Ghost, term: TermGhost): void {
   ghost.terms.push(term);
-  if (ghost.terms.length > MOST_LIVE_TERMS) ghost.past = append(ghost.past, ghost.terms.shift()!);
+  if (ghost.terms.length > MOST_LIVE_TERMS) ghost.past = appendItem(ghost.past, ghost.terms.shift()!);
 }

@@ -2,7 +2,7 @@
 import type { Violation } from '../types.ts';
 import { applyOrder } from './apply-order.ts';
 import { commitRule } from './commit-rule.ts';
-import type { Check } from './define.ts';
+import type { CheckDefinition } from './define.ts';
 import { electionSafety } from './election-safety.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
@@ -19,7 +19,7 @@ export const CHECKS = [...PROPERTIES, ...EARLY_CHECKS] as const;
 
 export type CheckId = (typeof CHECKS)[number]['id'];
 
-export function checkOf(id: CheckId): Check {
+export function checkOf(id: CheckId): CheckDefinition {
   return CHECKS.find((check) => check.id === id)!;
 }
 

@@ -1,10 +1,10 @@
 import { lastIndex, termAt } from '../../raft/log.ts';
 import type { Server } from '../../raft/types.ts';
-import type { Check } from './define.ts';
+import type { CheckDefinition } from './define.ts';
 import { createdAt, termGhost } from './ghost.ts';
 import { NO_EVENT } from '../types.ts';
 
-export const leaderAppendOnly: Check<'leaderAppendOnly'> = {
+export const leaderAppendOnly: CheckDefinition<'leaderAppendOnly'> = {
   id: 'leaderAppendOnly',
   label: 'Leader append-only',
   section: '§5.3',

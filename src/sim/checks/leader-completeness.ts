@@ -1,9 +1,9 @@
 import { entryAt, sameEntry } from '../../raft/log.ts';
-import { at } from '../tail.ts';
-import type { Check } from './define.ts';
-import { allLeaders, type Row } from './ghost.ts';
+import { itemAt } from '../tail.ts';
+import type { CheckDefinition } from './define.ts';
+import { allLeaders, type CommittedRecord } from './ghost.ts';
 
-export const leaderCompleteness: Check<'leaderCompleteness'> = {
+export const leaderCompleteness: CheckDefinition<'leaderCompleteness'> = {
   id: 'leaderCompleteness',
   label: 'Leader completeness',
   section: '§5.4',
@@ -24,7 +24,7 @@ export const leaderCompleteness: Check<'leaderCompleteness'> = {
       const { currentTerm, log } = after.persistent;
       // What a snapshot covers counts as present.
       for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= ghost.ledger.length; index++) {
-        const row = at(ghost.ledger, index - 1)!;
+        const row = itemAt(ghost.ledger, index - 1)!;
         const entry = entryAt(log, index);
         if (row.committedIn >= currentTerm || (entry !== undefined && sameEntry(entry, row.entry))) continue;
         const facts = factsOf(row);
@@ -45,7 +45,7 @@ export const leaderCompleteness: Check<'leaderCompleteness'> = {
   },
 };
 
-const factsOf = ({ committedIn, entry, claimed }: Row) => ({
+const factsOf = ({ committedIn, entry, claimed }: CommittedRecord) => ({
   committedIn,
   entryTerm: entry.term,
   claimed: claimed ? 1 : 0,

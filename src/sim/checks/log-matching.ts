@@ -1,8 +1,8 @@
 import { entryAt, lastIndex, sameEntry, termAt } from '../../raft/log.ts';
-import type { Check } from './define.ts';
+import type { CheckDefinition } from './define.ts';
 import { createdAt, termGhost } from './ghost.ts';
 
-export const logMatching: Check<'logMatching'> = {
+export const logMatching: CheckDefinition<'logMatching'> = {
   id: 'logMatching',
   label: 'Log matching',
   section: '§5.3',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId } from '../../raft/mutants.ts';
 import {
-  act,
+  executeCommand,
   COMMANDS,
   createWorld,
   defaultRun,
@@ -12,12 +12,12 @@ import {
   type World,
 } from '../index.ts';
 import { cases } from '../../testing/cases.ts';
-import { OPTION_IDS, runSwitches } from '../options.ts';
-import { createOracle, logsMatch } from '../testing/oracle.ts';
-import { anyCommand, createDice, type Dice, randomArgs } from '../swarm.ts';
+import { OPTION_IDS, toRunOptions } from '../options.ts';
+import { createSafetyOracle, logsMatch } from '../testing/oracle.ts';
+import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../swarm.ts';
 
 /** Logs such as Raft can bring about: each begins like one before it, and goes on in a term of its own. */
-function someLogs(dice: Dice, servers: number): InitialServer[] {
+function someLogs(dice: RandomSource, servers: number): InitialServer[] {
   const logs: number[][] = [[]];
   for (let id = 1; id <= servers; id++) {
     const other = logs[dice(logs.length - 1)]!;
@@ -50,7 +50,7 @@ function compare(
   steps: number,
   { rivals = false, usual = USUAL }: { readonly rivals?: boolean; readonly usual?: readonly string[] } = {},
 ): World {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const run: Run = defaultRun(seed, rivals ? 3 : 1 + dice(4));
   const dials = {
     ...run.options.dials,
@@ -60,11 +60,11 @@ function compare(
     writeRate: dice(1) * dice(40),
     compactAfter: dice(1) * dice(6),
   };
-  const switches = runSwitches(OPTION_IDS.filter(() => dice(1) === 0));
+  const switches = toRunOptions(OPTION_IDS.filter(() => dice(1) === 0));
   const options = { ...run.options, ...switches, maxEntries: 1 + dice(3), dials };
   const initial = dice(1) === 0 && !rivals ? [] : someLogs(dice, run.options.servers);
   const world = createWorld({ ...run, options: { ...options, unsafe }, initial });
-  const oracle = createOracle(world);
+  const oracle = createSafetyOracle(world);
   // Where Log Matching has fallen, index and term no longer name an entry, and "committed" has no clear meaning.
   const fallen = () => oracle.violations.some((violation) => violation.includes('logMatching'));
   const look = () => {
@@ -82,14 +82,14 @@ function compare(
   };
   if (rivals) {
     while (world.events < world.nodes.length) oracle.observe(takeEvent(world)!);
-    for (const server of [1, 2]) oracle.observe(act(world, 'timeout', { server }));
+    for (const server of [1, 2]) oracle.observe(executeCommand(world, 'timeout', { server }));
   }
   for (let step = 0; step < steps && !fallen(); step++) {
     if (dice(7) === 0) {
-      const name = rivals ? 'write' : (usual[dice(2 * usual.length - 1)] ?? anyCommand(dice).id);
+      const name = rivals ? 'write' : (usual[dice(2 * usual.length - 1)] ?? randomCommand(dice).id);
       const definition = COMMANDS.find(({ id }) => id === name)!;
       const args = randomArgs(world, definition, dice);
-      oracle.observe(act(world, name, 'leader' in args && dice(3) > 0 ? { ...args, leader: 0 } : args));
+      oracle.observe(executeCommand(world, name, 'leader' in args && dice(3) > 0 ? { ...args, leader: 0 } : args));
     } else {
       const event = takeEvent(world);
       if (event !== null) oracle.observe(event);

@@ -1,9 +1,9 @@
 import { sameEntry } from '../../raft/log.ts';
-import { machineFrom } from '../machine.ts';
-import { at } from '../tail.ts';
-import type { Check } from './define.ts';
+import { restoreStateMachine } from '../machine.ts';
+import { itemAt } from '../tail.ts';
+import type { CheckDefinition } from './define.ts';
 
-export const stateMachineSafety: Check<'stateMachineSafety'> = {
+export const stateMachineSafety: CheckDefinition<'stateMachineSafety'> = {
   id: 'stateMachineSafety',
   label: 'State machine safety',
   section: '§5.4.3',
@@ -18,14 +18,14 @@ export const stateMachineSafety: Check<'stateMachineSafety'> = {
     /** The entries that a snapshot covers are gone, so the check compares the state that they produced (§7). */
     snapshotChanged: ({ ghost, server, report }, snapshot) => {
       const { index, term } = snapshot;
-      const first = at(ghost.applied, index - 1);
-      if (first === undefined || first.content === machineFrom(snapshot).content) return;
+      const first = itemAt(ghost.applied, index - 1);
+      if (first === undefined || first.content === restoreStateMachine(snapshot).content) return;
       const facts = { snapshot: 1 };
       report('stateMachineSafety', { against: first.event, servers: [server, first.server], index, term, facts });
     },
     applied: ({ ghost, server, report }, entry) => {
       const { index, term } = entry;
-      const first = at(ghost.applied, index - 1);
+      const first = itemAt(ghost.applied, index - 1);
       if (first === undefined || sameEntry(first.entry, entry)) return;
       const facts = { otherTerm: first.entry.term };
       report('stateMachineSafety', { against: first.event, servers: [server, first.server], index, term, facts });

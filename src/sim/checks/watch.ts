@@ -8,11 +8,11 @@ import { agreedIndex } from '../../raft/quorum.ts';
 import { configurationOf, majorityOf } from '../../raft/configuration.ts';
 import type { AppendEntriesResponse } from '../../raft/messages.ts';
 import type { Index, Server, ServerId } from '../../raft/types.ts';
-import type { Node } from '../node.ts';
-import { append } from '../tail.ts';
-import { Mark, NO_EVENT, type Violation } from '../types.ts';
+import type { SimNode } from '../node.ts';
+import { appendItem } from '../tail.ts';
+import { EventMark, NO_EVENT, type Violation } from '../types.ts';
 import type { World } from '../world.ts';
-import type { Change, Watch } from './define.ts';
+import type { ServerChange, CheckHooks } from './define.ts';
 import {
   beginLeadership,
   endLeadership,
@@ -20,11 +20,11 @@ import {
   type LeaderGhost,
   leaderGhost,
   recordEntry,
-  type Row,
+  type CommittedRecord,
 } from './ghost.ts';
 import { CHECKS } from './index.ts';
 
-const WATCHES: readonly Watch[] = CHECKS.map(({ watch }) => watch);
+const WATCHES: readonly CheckHooks[] = CHECKS.map(({ watch }) => watch);
 /** Who looks at which moment. */
 const ELECTED = WATCHES.flatMap(({ elected }) => elected ?? []);
 const LOG_CHANGED = WATCHES.flatMap(({ logChanged }) => logChanged ?? []);
@@ -37,7 +37,7 @@ const APPLIED = WATCHES.flatMap(({ applied }) => applied ?? []);
 const MOST_VIOLATIONS = 200;
 
 /** The logs that servers start with, before the first event. */
-export function watchStart(world: World, ghost: Ghost): void {
+export function checkStartingLogs(world: World, ghost: Ghost): void {
   for (const { id, server, durable } of world.nodes) {
     ghost.durable[id] = durable;
     const { log } = server.persistent;
@@ -48,7 +48,7 @@ export function watchStart(world: World, ghost: Ghost): void {
 /** A server tells `to` that their logs agree. Called when the answer leaves, so it is durable by now. */
 export function noteAcknowledgement(
   ghost: Ghost,
-  { id }: Node,
+  { id }: SimNode,
   to: ServerId,
   { term, matchIndex }: AppendEntriesResponse,
 ): void {
@@ -60,13 +60,13 @@ export function noteAcknowledgement(
  * Looks at what has happened at `node` since it was last looked at, or since its event began: at the end of the event, and
  * on the way where entries are about to go, or where who decides may change from step to step.
  */
-export function watch(world: World, ghost: Ghost, node: Node): void {
+export function checkServer(world: World, ghost: Ghost, node: SimNode): void {
   const before = ghost.watched ?? world.draft.before!;
   ghost.watched = node.server;
   watchSince(world, ghost, node, before);
 }
 
-function watchSince(world: World, ghost: Ghost, node: Node, before: Server): void {
+function watchSince(world: World, ghost: Ghost, node: SimNode, before: Server): void {
   const after = node.server;
   const durableChanged = node.durable !== ghost.durable[node.id];
   const acknowledged = ghost.acknowledgements.length > 0;
@@ -102,7 +102,7 @@ function isPrivate({ persistent, volatile }: Server, after: Server): boolean {
   );
 }
 
-function changeOf(world: World, ghost: Ghost, server: number, before: Server, after: Server): Change {
+function changeOf(world: World, ghost: Ghost, server: number, before: Server, after: Server): ServerChange {
   const event = world.events;
   return {
     ghost,
@@ -129,11 +129,11 @@ function addViolation(world: World, violation: Violation): void {
       other.servers[1] === servers[1],
   );
   if (known || length === MOST_VIOLATIONS) return;
-  world.violations = append(world.violations, violation);
-  world.draft.marks |= Mark.violation;
+  world.violations = appendItem(world.violations, violation);
+  world.draft.marks |= EventMark.violation;
 }
 
-function watchRole(change: Change, world: World): void {
+function watchRole(change: ServerChange, world: World): void {
   const { ghost, before, after, server, event } = change;
   const was = before.volatile.role.name === 'leader' ? before.persistent.currentTerm : 0;
   const is = after.volatile.role.name === 'leader' ? after.persistent.currentTerm : 0;
@@ -147,7 +147,7 @@ function watchRole(change: Change, world: World): void {
   beginLeadership(ghost, after, configurationOf(after, world.options), event);
 }
 
-function watchLog(change: Change): void {
+function watchLog(change: ServerChange): void {
   const { ghost, before, after, server, event } = change;
   const { log } = after.persistent;
   if (log === before.persistent.log) return;
@@ -174,13 +174,13 @@ function firstDifference(before: Log, after: Log): Index {
 }
 
 /** The leader's own copy counts from the moment its disk has it (PS-3). */
-function countOwnCopy(change: Change, { id, durable }: Node): void {
+function countOwnCopy(change: ServerChange, { id, durable }: SimNode): void {
   change.ghost.durable[id] = durable;
   const leader = leaderGhost(change.ghost, id, durable.currentTerm);
   if (leader !== undefined) countCopy(change, leader, id, 0, lastIndex(durable.log), durable.log);
 }
 
-function countAcknowledgements(change: Change, { id, durable }: Node): void {
+function countAcknowledgements(change: ServerChange, { id, durable }: SimNode): void {
   const { ghost } = change;
   for (let i = 0; i < ghost.acknowledgements.length; i += 3) {
     const leader = leaderGhost(ghost, ghost.acknowledgements[i]!, ghost.acknowledgements[i + 1]!)!;
@@ -197,7 +197,7 @@ function countAcknowledgements(change: Change, { id, durable }: Node): void {
  * and `durable` says what of that is on its disk.
  */
 function countCopy(
-  change: Change,
+  change: ServerChange,
   leader: LeaderGhost,
   server: ServerId,
   seen: Index,
@@ -216,7 +216,7 @@ function countCopy(
  * MC-2: who decides for a leader may change with its log, and fewer may be needed than before. One that has just resigned
  * because it is no member any more may have committed by that (MC-9).
  */
-function watchMembers(change: Change, { options, draft }: World): void {
+function watchMembers(change: ServerChange, { options, draft }: World): void {
   const { ghost, server, before, after } = change;
   const { currentTerm } = after.persistent;
   const led = before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm;
@@ -229,7 +229,7 @@ function watchMembers(change: Change, { options, draft }: World): void {
   commitAgreed(change, leader);
 }
 
-function commitAgreed(change: Change, leader: LeaderGhost): void {
+function commitAgreed(change: ServerChange, leader: LeaderGhost): void {
   const { term, log, committed } = leader;
   const agreed = agreedBy(leader);
   if (agreed <= committed) return;
@@ -265,14 +265,14 @@ function lastCopy({ term, log }: LeaderGhost, durable: Log, known: Index, index:
   return known;
 }
 
-function writeRow(change: Change, row: Row): void {
+function writeRow(change: ServerChange, row: CommittedRecord): void {
   const { ghost } = change;
   for (const look of ROW_WRITTEN) look(change, ghost.ledger.length + 1, row);
-  ghost.ledger = append(ghost.ledger, row);
+  ghost.ledger = appendItem(ghost.ledger, row);
 }
 
 /** What has no row by now is believed without cause: it gets a row that says so. */
-function watchCommit(change: Change): void {
+function watchCommit(change: ServerChange): void {
   const { ghost, server, after, event } = change;
   const { log, currentTerm } = after.persistent;
   const { commitIndex } = after.volatile;
@@ -292,12 +292,12 @@ function isVerified({ ledger }: Ghost, log: Log, index: Index): boolean {
   return entry !== undefined && index <= ledger.length && sameEntry(entry, ledger.items[index - 1]!.entry);
 }
 
-function watchApplications(change: Change): void {
+function watchApplications(change: ServerChange): void {
   const { ghost, server, event } = change;
   for (const { entry, content, expected } of ghost.applications) {
     for (const look of APPLIED) look(change, entry, expected);
     if (entry.index === ghost.applied.length + 1) {
-      ghost.applied = append(ghost.applied, { entry, content, server, event });
+      ghost.applied = appendItem(ghost.applied, { entry, content, server, event });
     }
   }
   ghost.applications = [];

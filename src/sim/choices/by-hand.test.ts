@@ -1,13 +1,13 @@
 /** Going through Raft without a clock: every event is one of the choices, as the reader of the page makes them. */
 import { describe, expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
-  type Choice,
-  choices,
+  type NextEventChoice,
+  listChoices,
   createWorld,
   defaultRun,
-  digest,
+  stateHash,
   messageInFlight,
   messageKind,
   type MessageKind,
@@ -16,34 +16,34 @@ import {
   type World,
 } from '../index.ts';
 import type { TimerKind } from '../../raft/types.ts';
-import { runSwitches } from '../options.ts';
+import { toRunOptions } from '../options.ts';
 import { leaderOf } from '../testing/lives.ts';
-import { CHOICE_TIME } from './index.ts';
+import { MANUAL_STEP_TIME } from './index.ts';
 
 function byHand(servers: number, diskLatency = 0, on: readonly OptionId[] = ['noop', 'fastBacktrack']): World {
   const run = defaultRun(1, servers);
   const dials = { ...run.options.dials, diskLatency };
-  const options = { ...run.options, ...runSwitches(on), dials };
+  const options = { ...run.options, ...toRunOptions(on), dials };
   const world = createWorld({ ...run, options, clock: 'manual' });
   advanceTo(world, 0);
   return world;
 }
 
 /** Chooses the one choice that `wanted` means. */
-function choose(world: World, wanted: (choice: Choice) => boolean): Choice {
-  const [found, ...others] = choices(world).filter(wanted);
+function choose(world: World, wanted: (choice: NextEventChoice) => boolean): NextEventChoice {
+  const [found, ...others] = listChoices(world).filter(wanted);
   if (found === undefined || others.length > 0) throw new Error(`${others.length + 1} choices instead of one`);
-  advanceTo(world, world.now + CHOICE_TIME);
-  const event = act(world, found.acts[0]!.name, found.acts[0]!.args);
+  advanceTo(world, world.now + MANUAL_STEP_TIME);
+  const event = executeCommand(world, found.acts[0]!.name, found.acts[0]!.args);
   expect([event.refusal, event.id]).toEqual([null, found.then.id]);
   return found;
 }
 
-function fire(world: World, server: number, timer: TimerKind = 'election'): Choice {
+function fire(world: World, server: number, timer: TimerKind = 'election'): NextEventChoice {
   return choose(world, ({ what }) => what.kind === 'timer' && what.server === server && what.timer === timer);
 }
 
-function deliver(world: World, kind: MessageKind, from: number, to: number): Choice {
+function deliver(world: World, kind: MessageKind, from: number, to: number): NextEventChoice {
   return choose(world, ({ what }) => {
     if (what.kind !== 'message') return false;
     const envelope = messageInFlight(world, what.message)!;
@@ -51,13 +51,13 @@ function deliver(world: World, kind: MessageKind, from: number, to: number): Cho
   });
 }
 
-function complete(world: World, server: number): Choice {
+function complete(world: World, server: number): NextEventChoice {
   return choose(world, ({ what }) => what.kind === 'write' && what.server === server);
 }
 
-const told = ({ then }: Choice): readonly string[] => then.happenings.map(({ what }) => what);
+const told = ({ then }: NextEventChoice): readonly string[] => then.happenings.map(({ what }) => what);
 const kinds = (world: World): string[] =>
-  choices(world).map(({ what }) =>
+  listChoices(world).map(({ what }) =>
     what.kind === 'message' ? messageKind(messageInFlight(world, what.message)!) : what.kind,
   );
 
@@ -65,7 +65,7 @@ test('servers start by themselves, then only their timers can run out', () => {
   const world = byHand(5);
   expect(world.events).toBe(5);
   expect(kinds(world)).toEqual(Array(5).fill('timer'));
-  expect(choices(world).every(({ dueAt }) => dueAt === Infinity)).toBe(true);
+  expect(listChoices(world).every(({ dueAt }) => dueAt === Infinity)).toBe(true);
 });
 
 test('an election', () => {
@@ -98,8 +98,8 @@ test('a split vote: two candidates with two votes each, and a server that hears 
   ]);
   // S3 is the one that could still decide; it crashes, so nobody wins term 1 and the next one must.
   expect(s3!.persistent.currentTerm).toBe(0);
-  advanceTo(world, world.now + CHOICE_TIME);
-  act(world, 'crash', { server: 3 });
+  advanceTo(world, world.now + MANUAL_STEP_TIME);
+  executeCommand(world, 'crash', { server: 3 });
   expect(told(fire(world, 5))).toContain('startsElection');
   for (const voter of [2, 4]) {
     choose(world, ({ what }) => {
@@ -131,13 +131,13 @@ describe('a commit, with disks that write only when told to', () => {
   });
 
   test('an entry is committed when two disks have it, and the leader hears', () => {
-    advanceTo(world, world.now + CHOICE_TIME);
-    act(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+    advanceTo(world, world.now + MANUAL_STEP_TIME);
+    executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
     deliver(world, 'clientRequest', 0, 1);
     const index = world.nodes[0]!.server.persistent.log.length;
     while (world.nodes[0]!.writes.length > 0) complete(world, 1);
     while (world.nodes[1]!.server.persistent.log.length < index) {
-      const request = choices(world).find(({ what }) => {
+      const request = listChoices(world).find(({ what }) => {
         const envelope = what.kind === 'message' ? messageInFlight(world, what.message)! : null;
         return envelope?.to === 2 && messageKind(envelope) === 'append';
       })!;
@@ -147,7 +147,7 @@ describe('a commit, with disks that write only when told to', () => {
     expect(kinds(world)).not.toContain('stored');
     while (world.nodes[1]!.writes.length > 0) complete(world, 2);
     while (kinds(world).includes('stored')) {
-      const answer = choices(world)[kinds(world).indexOf('stored')]!;
+      const answer = listChoices(world)[kinds(world).indexOf('stored')]!;
       choose(world, ({ what }) => sameMessage(what, answer.what));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBe(index);
@@ -158,7 +158,7 @@ describe('a commit, with disks that write only when told to', () => {
     const again = createWorld(world.run);
     advanceTo(again, world.now);
     while (again.events < world.events) takeEvent(again);
-    expect(digest(again)).toBe(digest(world));
+    expect(stateHash(again)).toBe(stateHash(world));
   });
 });
 
@@ -185,7 +185,7 @@ describe('staying available', () => {
     expect(told(deliver(world, 'preVoteRequest', 3, 2))).toContain('refusesPreVote');
     expect(told(fire(world, 2, 'silence'))).toContain('missesLeader');
     fire(world, 3);
-    const again = choices(world).filter(({ then }) => then.happenings.some(({ what }) => what === 'wouldVote'));
+    const again = listChoices(world).filter(({ then }) => then.happenings.some(({ what }) => what === 'wouldVote'));
     expect(again.length).toBeGreaterThan(0);
   });
 
@@ -200,8 +200,8 @@ describe('staying available', () => {
   test.each([[[]], [['checkQuorum']]] as const)('a transfer that is not done is given up, with %j', (on) => {
     const world = led(on);
     deliver(world, 'stored', 2, 1);
-    advanceTo(world, world.now + CHOICE_TIME);
-    act(world, 'transfer', { server: 1, to: 3 });
+    advanceTo(world, world.now + MANUAL_STEP_TIME);
+    executeCommand(world, 'transfer', { server: 1, to: 3 });
     expect(told(fire(world, 1))).toContain('leadsOn');
     expect(leaderOf(world)).toBe(1);
   });
@@ -209,8 +209,8 @@ describe('staying available', () => {
   test('a transfer that is done', () => {
     const world = led([]);
     deliver(world, 'stored', 3, 1);
-    advanceTo(world, world.now + CHOICE_TIME);
-    act(world, 'transfer', { server: 1, to: 3 });
+    advanceTo(world, world.now + MANUAL_STEP_TIME);
+    executeCommand(world, 'transfer', { server: 1, to: 3 });
     expect(told(deliver(world, 'timeoutNow', 1, 3))).toContain('startsElection');
     deliver(world, 'voteRequest', 3, 1);
     expect(told(deliver(world, 'voteGranted', 1, 3))).toContain('becomesLeader');
@@ -220,8 +220,8 @@ describe('staying available', () => {
 test('a new server catches up by hand: each round is a choice, and so is that it takes too long', () => {
   const world = byHand(1);
   fire(world, 1);
-  advanceTo(world, world.now + CHOICE_TIME);
-  expect(act(world, 'addServer', { as: 'voter', leader: 0 }).refusal).toBeNull();
+  advanceTo(world, world.now + MANUAL_STEP_TIME);
+  expect(executeCommand(world, 'addServer', { as: 'voter', leader: 0 }).refusal).toBeNull();
   // It starts by itself, with nothing that it waits for.
   expect(kinds(world)).toEqual(['heartbeat', 'timer', 'timer']);
   expect(world.nodes[1]!.booted).toBe(false);
@@ -232,8 +232,8 @@ test('a new server catches up by hand: each round is a choice, and so is that it
   fire(world, 1, 'silence');
   expect(rounds()).toMatchObject({ name: 'leader', extras: { changes: [], catchUp: null } });
   expect(kinds(world)).not.toContain('silence');
-  advanceTo(world, world.now + CHOICE_TIME);
-  act(world, 'promote', { server: 2, leader: 0 });
+  advanceTo(world, world.now + MANUAL_STEP_TIME);
+  executeCommand(world, 'promote', { server: 2, leader: 0 });
   for (const [kind, from, to] of [
     ['heartbeat', 1, 2],
     ['mismatch', 2, 1],
@@ -243,8 +243,8 @@ test('a new server catches up by hand: each round is a choice, and so is that it
     const held = world.held.filter((envelope) => {
       return envelope.from === from && envelope.to === to && messageKind(envelope) === kind;
     });
-    advanceTo(world, world.now + CHOICE_TIME);
-    act(world, 'deliver', { message: held.at(-1)!.id });
+    advanceTo(world, world.now + MANUAL_STEP_TIME);
+    executeCommand(world, 'deliver', { message: held.at(-1)!.id });
   }
   expect(world.nodes[0]!.server.persistent.log.change?.payload).toMatchObject({ configuration: { voters: [1, 2] } });
 });
@@ -257,10 +257,10 @@ test('a snapshot, part by part', () => {
   // The first heartbeat carries the no-op.
   deliver(world, 'append', 1, 2);
   deliver(world, 'stored', 2, 1);
-  advanceTo(world, world.now + CHOICE_TIME);
-  expect(act(world, 'compact', { server: 1, upTo: 0 }).refusal).toBeNull();
+  advanceTo(world, world.now + MANUAL_STEP_TIME);
+  expect(executeCommand(world, 'compact', { server: 1, upTo: 0 }).refusal).toBeNull();
   const lost = world.held.find(({ to, body }) => to === 3 && body.type === 'AppendEntriesRequest')!;
-  act(world, 'drop', { message: lost.id });
+  executeCommand(world, 'drop', { message: lost.id });
   fire(world, 1, 'heartbeat');
   // An empty store is two signs long, and travels in as many parts.
   expect(told(deliver(world, 'snapshot', 1, 3))).toContain('takesPart');
@@ -270,6 +270,6 @@ test('a snapshot, part by part', () => {
   expect(world.nodes.map(({ server }) => server.persistent.log.base.index)).toEqual([1, 0, 1]);
 });
 
-function sameMessage(a: Choice['what'], b: Choice['what']): boolean {
+function sameMessage(a: NextEventChoice['what'], b: NextEventChoice['what']): boolean {
   return a.kind === 'message' && b.kind === 'message' && a.message === b.message;
 }

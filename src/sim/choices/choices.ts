@@ -2,43 +2,43 @@
  * What can happen next, as commands that make it happen. Of a clock that runs these are the events that the queue holds
  * and a client's patience, which no command ends; of a manual clock, all there is.
  */
-import { CHOICE_TIME } from '../choice-time.ts';
-import { refusalOf, act } from '../commands/take-command.ts';
-import { rowOf } from '../describe/describe.ts';
+import { MANUAL_STEP_TIME } from '../choice-time.ts';
+import { commandRejection, executeCommand } from '../commands/take-command.ts';
+import { describeEvent } from '../describe/describe.ts';
 import { messagesInFlight } from '../network.ts';
 import type { Envelope } from '../envelope.ts';
 import type { TimerKind } from '../../raft/types.ts';
-import type { Node } from '../node.ts';
+import type { SimNode } from '../node.ts';
 import { advanceTo } from '../take.ts';
 import { timerOf, TIMERS } from '../timers.ts';
 import { toArray } from '../tail.ts';
 import type { EventRow, Micros } from '../types.ts';
 import { forkWorld, type World } from '../world.ts';
-import type { Choice } from './types.ts';
+import type { NextEventChoice } from './types.ts';
 
 /** More are not told: nobody reads them. */
-export const MOST_CHOICES = 100;
+export const MAX_CHOICES = 100;
 
 /** A choice before it has been tried. */
-export type Enabled = Omit<Choice, 'then'>;
+export type EnabledChoice = Omit<NextEventChoice, 'then'>;
 
 /** Messages by arrival, or by number while they are held; then disk writes and timers, each by due time. */
-export function choices(world: World): readonly Choice[] {
+export function listChoices(world: World): readonly NextEventChoice[] {
   const trial = forkWorld(world);
   // What the run still holds is not to happen first, when its present lies in the past of what is known.
   trial.run = { ...world.run, commands: [] };
   trial.nextCommand = 0;
-  return enabled(world).map((choice) => ({ ...choice, then: outcomeOf(trial, choice) }));
+  return enabledChoices(world).map((choice) => ({ ...choice, then: outcomeOf(trial, choice) }));
 }
 
 /** At most `MOST_CHOICES`; where there are more, messages of late arrival give way. */
-export function enabled(world: World): readonly Enabled[] {
+export function enabledChoices(world: World): readonly EnabledChoice[] {
   const others = [...writes(world), ...timers(world)];
-  const room = Math.max(MOST_CHOICES / 2, MOST_CHOICES - others.length);
-  return [...messages(world).slice(0, room), ...others].slice(0, MOST_CHOICES);
+  const room = Math.max(MAX_CHOICES / 2, MAX_CHOICES - others.length);
+  return [...messages(world).slice(0, room), ...others].slice(0, MAX_CHOICES);
 }
 
-function messages(world: World): Enabled[] {
+function messages(world: World): EnabledChoice[] {
   return messagesInFlight(world)
     .sort((a, b) => order(a.deliverAt, b.deliverAt) || a.id - b.id)
     .map(({ id: message, deliverAt }: Envelope) => ({
@@ -52,7 +52,7 @@ function messages(world: World): Enabled[] {
 }
 
 /** Each disk finishes its oldest write first. A write fails only together with its server. */
-function writes({ nodes, manual }: World): Enabled[] {
+function writes({ nodes, manual }: World): EnabledChoice[] {
   return nodes
     .filter((node) => node.writes.length > 0)
     .sort((a, b) => a.writes[0]!.dueAt - b.writes[0]!.dueAt || a.writeSeq - b.writeSeq)
@@ -66,7 +66,7 @@ function writes({ nodes, manual }: World): Enabled[] {
     }));
 }
 
-function timers(world: World): Enabled[] {
+function timers(world: World): EnabledChoice[] {
   return world.nodes
     .flatMap((node) =>
       TIMERS.map((kind) => ({ node, kind, act: actOf(world, node, kind), timer: timerOf(node, kind) })),
@@ -81,12 +81,13 @@ function timers(world: World): Enabled[] {
 }
 
 /** A leader's election timer starts no election: it ends a transfer (LT-4), and has the quorum checked (CQ-1). */
-function actOf({ options }: World, { server }: Node, kind: TimerKind): string {
+function actOf({ options }: World, { server }: SimNode, kind: TimerKind): string {
   if (kind !== 'election') return kind;
   return server.volatile.role.name === 'leader' && options.checkQuorum === true ? 'checkQuorum' : 'timeout';
 }
 
-const canFire = (world: World, { id }: Node, act: string): boolean => refusalOf(world, act, { server: id }) === null;
+const canFire = (world: World, { id }: SimNode, act: string): boolean =>
+  commandRejection(world, act, { server: id }) === null;
 
 function shareLeft(now: Micros, setAt: Micros, deadline: Micros): number {
   return deadline <= now ? 0 : (deadline - now) / (deadline - setAt);
@@ -96,11 +97,11 @@ function shareLeft(now: Micros, setAt: Micros, deadline: Micros): number {
 const order = (a: Micros, b: Micros): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** What the usual act would bring about, tried on a copy. */
-function outcomeOf(trial: World, { acts: [usual] }: Enabled): EventRow {
+function outcomeOf(trial: World, { acts: [usual] }: EnabledChoice): EventRow {
   const world = forkWorld(trial);
-  if (world.manual) advanceTo(world, world.now + CHOICE_TIME);
-  const event = act(world, usual!.name, usual!.args);
-  return rowOf(
+  if (world.manual) advanceTo(world, world.now + MANUAL_STEP_TIME);
+  const event = executeCommand(world, usual!.name, usual!.args);
+  return describeEvent(
     event,
     toArray(world.violations).filter((violation) => violation.event === event.id),
   );

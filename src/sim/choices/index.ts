@@ -1,5 +1,5 @@
 /** The door of this folder. */
-export { CHOICE_TIME } from '../choice-time.ts';
-export { choices, MOST_CHOICES } from './choices.ts';
+export { MANUAL_STEP_TIME } from '../choice-time.ts';
+export { listChoices, MAX_CHOICES } from './choices.ts';
 export { randomChoice } from './random.ts';
-export type { Choice, ChosenThing } from './types.ts';
+export type { NextEventChoice, ChoiceSubject } from './types.ts';

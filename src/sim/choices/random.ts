@@ -1,8 +1,8 @@
 /** The dice of the manual clock. */
-import { draw, Purpose, spread, streamOf } from '../random.ts';
+import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../random.ts';
 import type { CommandArgs } from '../types.ts';
 import type { World } from '../world.ts';
-import { type Enabled, enabled } from './choices.ts';
+import { type EnabledChoice, enabledChoices } from './choices.ts';
 
 /**
  * A timer is drawn once in so many times while anything else can happen: timeouts are long against messages (§5.6), and
@@ -15,15 +15,15 @@ const ONE_IN = 32;
  * number of events taken: the same moment of a run always gives the same act.
  */
 export function randomChoice(world: World): { readonly name: string; readonly args: CommandArgs } | null {
-  const possible = enabled(world);
+  const possible = enabledChoices(world);
   const timers = possible.filter(({ what }) => what.kind === 'timer');
   const others = possible.filter(({ what }) => what.kind !== 'timer');
   const aTimer = timers.length > 0 && (others.length === 0 || roll(world, 0, ONE_IN) === 0);
-  const drawnFrom: readonly Enabled[] = aTimer ? timers : others;
+  const drawnFrom: readonly EnabledChoice[] = aTimer ? timers : others;
   return drawnFrom[roll(world, 1, drawnFrom.length)]?.acts[0] ?? null;
 }
 
 /** From 0 to `sides` - 1. */
 function roll({ run, events }: World, die: number, sides: number): number {
-  return spread(draw(run.seed, streamOf(Purpose.choice, die, 0), events), sides - 1);
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.choice, die, 0), events), sides - 1);
 }

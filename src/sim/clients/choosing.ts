@@ -1,26 +1,26 @@
 /** What a client leaves to chance, and whom it asks (CL-1). */
 import type { ServerId } from '../../raft/types.ts';
-import { draw, Purpose, spread, streamOf } from '../random.ts';
+import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../random.ts';
 import type { World } from '../world.ts';
-import type { Client } from './state.ts';
-import type { WayId } from './ways.ts';
+import type { SimClient } from './state.ts';
+import type { ReadModeId } from './ways.ts';
 
 /** A number from 0 to `max`. Each client draws from a stream of its own. */
-export const choose = ({ run }: World, client: Client, max: number): number =>
-  spread(draw(run.seed, streamOf(Purpose.clientChoice, client.id - 1, 0), client.draws++), max);
+export const drawForClient = ({ run }: World, client: SimClient, max: number): number =>
+  scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.clientChoice, client.id - 1, 0), client.draws++), max);
 
 /** Whether only a leader can serve a read of this way, or a write. */
-export const needsLeader = (way: WayId | null): boolean => way !== 'any' && way !== 'follower';
+export const needsLeader = (way: ReadModeId | null): boolean => way !== 'any' && way !== 'follower';
 
-export function firstServer(world: World, client: Client, way: WayId | null): ServerId {
+export function firstServer(world: World, client: SimClient, way: ReadModeId | null): ServerId {
   if (needsLeader(way)) return client.leader || anotherServer(world, client, 0);
   return anotherServer(world, client, way === 'follower' ? client.leader : 0);
 }
 
 /** Any server but `not`, that one only when it is alone. */
-export function anotherServer(world: World, client: Client, not: ServerId): ServerId {
+export function anotherServer(world: World, client: SimClient, not: ServerId): ServerId {
   const others = not === 0 ? world.nodes.length : world.nodes.length - 1;
   if (others === 0) return not;
-  const choice = 1 + choose(world, client, others - 1);
+  const choice = 1 + drawForClient(world, client, others - 1);
   return not !== 0 && choice >= not ? choice + 1 : choice;
 }

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
   commandSentence,
   createWorld,
   forkWorld,
   messagesInFlight,
-  type Operation,
+  type SimOperation,
   toArray,
   type World,
 } from '../index.ts';
-import { at } from '../tail.ts';
+import { itemAt } from '../tail.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
-import { DEFAULT_DIALS } from '../dials.ts';
-import { MOST_ATTEMPTS } from './client.ts';
-import { knowledgeOf } from './knowledge.ts';
+import { DEFAULT_SETTINGS } from '../dials.ts';
+import { MAX_ATTEMPTS } from './client.ts';
+import { clientStatusOf } from './knowledge.ts';
 
-const only = (world: World): Operation => at(world.clients.closed, 0) ?? world.clients.open[0]!;
+const only = (world: World): SimOperation => itemAt(world.clients.closed, 0) ?? world.clients.open[0]!;
 
 describe('a client', () => {
   test('finds the leader by redirect', () => {
@@ -37,7 +37,7 @@ describe('a client', () => {
     const [follower, leader] = [followerOf(world), leaderOf(world)];
     const known: unknown[] = [];
     const look = () => {
-      const now = knowledgeOf(only(world));
+      const now = clientStatusOf(only(world));
       if (JSON.stringify(now) !== JSON.stringify(known.at(-1))) known.push(now);
     };
     write(world, 'x', '1', follower);
@@ -53,7 +53,7 @@ describe('a client', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1', 1);
     const until = (state: string) => {
-      while (knowledgeOf(only(world)).state !== state) advanceTo(world, world.now + MS);
+      while (clientStatusOf(only(world)).state !== state) advanceTo(world, world.now + MS);
     };
     until('looks');
     until('tries');
@@ -65,10 +65,10 @@ describe('a client', () => {
     write(world, 'x', '1');
     advanceTo(world, world.now + 200 * MS);
     const former = leaderOf(world);
-    act(world, 'pause', { server: former });
+    executeCommand(world, 'pause', { server: former });
     advanceTo(world, world.now + 1000 * MS);
     expect(leaderOf(world)).not.toBe(former);
-    const { command } = act(world, 'write', { op: 'set', key: 'x', value: '2' });
+    const { command } = executeCommand(world, 'write', { op: 'set', key: 'x', value: '2' });
     expect(world.clients.open[0]!.asked).toBe(former);
     expect(commandSentence('write', command!.args)).toBe('A client sends x=2 to whoever it thinks leads.');
   });
@@ -76,7 +76,7 @@ describe('a client', () => {
   test('tries another server when the one it asked is down', () => {
     const world = settledWorld();
     const follower = followerOf(world);
-    act(world, 'crash', { server: follower });
+    executeCommand(world, 'crash', { server: follower });
     write(world, 'x', '1', follower);
     advanceTo(world, world.now + 500 * MS);
     expect(only(world).outcome).toBe('done');
@@ -84,7 +84,7 @@ describe('a client', () => {
 
   test('waits out an election', () => {
     const world = settledWorld();
-    act(world, 'crash', { server: leaderOf(world) });
+    executeCommand(world, 'crash', { server: leaderOf(world) });
     write(world, 'x', '1');
     advanceTo(world, world.now + 2000 * MS);
     expect(only(world).outcome).toBe('done');
@@ -95,7 +95,7 @@ describe('a client', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1');
     advanceTo(world, 5000 * MS);
-    expect(only(world)).toMatchObject({ outcome: 'gaveUp', attempts: MOST_ATTEMPTS });
+    expect(only(world)).toMatchObject({ outcome: 'gaveUp', attempts: MAX_ATTEMPTS });
     expect(world.nodes.every(({ server }) => server.persistent.log.length === 0)).toBe(true);
   });
 
@@ -104,20 +104,20 @@ describe('a client', () => {
     write(world, 'x', '1', leaderOf(world));
     while (!messagesInFlight(world).some(({ body }) => body.type === 'ClientAnswer')) advanceTo(world, world.now + MS);
     const answer = messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!;
-    act(world, 'drop', { message: answer.id });
-    advanceTo(world, world.now + DEFAULT_DIALS.clientTimeout);
+    executeCommand(world, 'drop', { message: answer.id });
+    advanceTo(world, world.now + DEFAULT_SETTINGS.clientTimeout);
     expect(only(world)).toMatchObject({ outcome: 'unknown', result: '', attempts: 1 });
-    expect(only(world).returnedAt - only(world).askedAt).toBe(DEFAULT_DIALS.clientTimeout);
+    expect(only(world).returnedAt - only(world).askedAt).toBe(DEFAULT_SETTINGS.clientTimeout);
     expect(world.nodes[0]!.machine.values).toEqual(['1']);
   });
 
   test('is told by a deposed leader that nobody knows', () => {
     const world = settledWorld();
     const leader = leaderOf(world);
-    act(world, 'partition', { sides: [[leader]] });
+    executeCommand(world, 'partition', { sides: [[leader]] });
     write(world, 'x', '1', leader);
     advanceTo(world, world.now + 500 * MS);
-    act(world, 'healAll', {});
+    executeCommand(world, 'healAll', {});
     advanceTo(world, world.now + 300 * MS);
     expect(only(world)).toMatchObject({ outcome: 'unknown', attempts: 1 });
     expect(world.nodes.every(({ machine }) => machine.keys.length === 0)).toBe(true);
@@ -128,9 +128,9 @@ describe('a client', () => {
     write(world, 'x', '1');
     advanceTo(world, world.now + 500 * MS);
     const server = leaderOf(world);
-    act(world, 'partition', { sides: [[server]] });
+    executeCommand(world, 'partition', { sides: [[server]] });
     write(world, 'x', '2');
-    advanceTo(world, world.now + DEFAULT_DIALS.clientTimeout + 500 * MS);
+    advanceTo(world, world.now + DEFAULT_SETTINGS.clientTimeout + 500 * MS);
     write(world, 'x', '3');
     advanceTo(world, world.now + 500 * MS);
     expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
@@ -139,7 +139,7 @@ describe('a client', () => {
   test('answers for a copy of its request that the user made: certainty is gone', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1');
-    act(world, 'duplicate', { message: messagesInFlight(world)[0]!.id });
+    executeCommand(world, 'duplicate', { message: messagesInFlight(world)[0]!.id });
     advanceTo(world, 5000 * MS);
     expect(only(world).outcome).toBe('unknown');
   });

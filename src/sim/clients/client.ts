@@ -4,27 +4,33 @@
  * (§8). Where it cannot know, the outcome is *unknown*.
  */
 import type { Command, Index, RequestId, ServerId } from '../../raft/types.ts';
-import type { ClientAnswer, Envelope } from '../envelope.ts';
+import type { ClientResponse, Envelope } from '../envelope.ts';
 import { transmit } from '../network.ts';
-import { Due, push, removeWhere } from '../queue.ts';
-import { append } from '../tail.ts';
-import { CLIENT, type EventId, Mark, type Micros, NO_EVENT } from '../types.ts';
+import { DueKind, enqueue, removeWhere } from '../queue.ts';
+import { appendItem } from '../tail.ts';
+import { CLIENT, type EventId, EventMark, type Micros, NO_EVENT } from '../types.ts';
 import type { World } from '../world.ts';
 import { anotherServer, firstServer, needsLeader } from './choosing.ts';
-import type { Operation, Outcome, Search } from './operation.ts';
-import { mustQueue, numbered, requestFor } from './requests.ts';
-import { type Client, clientOf, dialFor } from './state.ts';
-import type { WayId } from './ways.ts';
-import { keepsBeat, nextCommand, planWork } from './workload.ts';
+import type { SimOperation, OperationOutcome, PendingStep } from './operation.ts';
+import { mustQueue, withSequenceNum, requestFor } from './requests.ts';
+import { type SimClient, clientOf, clientSetting } from './state.ts';
+import type { ReadModeId } from './ways.ts';
+import { isOpenLoop, nextWorkloadCommand, scheduleNextOperation } from './workload.ts';
 
 /** Pause before another server is tried where nobody named a leader: an election takes about that long. */
 const RETRY_PAUSE: Micros = 50_000;
 /** After so many requests for one operation the client gives up. */
-export const MOST_ATTEMPTS = 20;
+export const MAX_ATTEMPTS = 20;
 
 /** `target` is a server, or 0 for the client's own choice: that one may be down by now. `way`: null for a write. */
-export function invoke(world: World, client: Client, command: Command, target: ServerId, way: WayId | null): void {
-  const operation: Operation = {
+export function invokeOperation(
+  world: World,
+  client: SimClient,
+  command: Command,
+  target: ServerId,
+  way: ReadModeId | null,
+): void {
+  const operation: SimOperation = {
     id: world.clients.nextOperation++,
     client: client.id,
     command,
@@ -56,18 +62,18 @@ export function invoke(world: World, client: Client, command: Command, target: S
 }
 
 /** Its next operation is due that nobody has asked for by hand. */
-export function work(world: World, client: Client): void {
-  const command = nextCommand(world, client);
+export function startWorkloadOperation(world: World, client: SimClient): void {
+  const command = nextWorkloadCommand(world, client);
   world.draft.cause = client.worksSince;
-  if (!keepsBeat(world, client)) client.busyWith = world.clients.nextOperation;
-  invoke(world, client, command, 0, command['op'] === 'get' ? world.clients.reads : null);
-  planWork(world, client, world.now);
+  if (!isOpenLoop(world, client)) client.busyWith = world.clients.nextOperation;
+  invokeOperation(world, client, command, 0, command['op'] === 'get' ? world.clients.reads : null);
+  scheduleNextOperation(world, client, world.now);
 }
 
 /** An answer has arrived. One to a request that is no longer waited for changes nothing. */
-export function receive(world: World, { body, from, sentBy }: Envelope): void {
+export function receiveResponse(world: World, { body, from, sentBy }: Envelope): void {
   if (body.type !== 'ClientAnswer') return;
-  const operation = openRequest(world, body.request);
+  const operation = findOpenOperation(world, body.request);
   if (operation === undefined) {
     world.draft.operation = endedRequest(world, body.request);
     return;
@@ -83,7 +89,13 @@ export function receive(world: World, { body, from, sentBy }: Envelope): void {
   }
 }
 
-function hearResult(world: World, operation: Operation, body: ClientAnswer, index: Index, answeredBy: EventId): void {
+function hearResult(
+  world: World,
+  operation: SimOperation,
+  body: ClientResponse,
+  index: Index,
+  answeredBy: EventId,
+): void {
   const client = clientOf(world.clients, operation.client);
   const { result, remark = '' } = body;
   if (needsLeader(operation.way)) client.leader = operation.asked;
@@ -94,7 +106,7 @@ function hearResult(world: World, operation: Operation, body: ClientAnswer, inde
 }
 
 /** CL-2: the write that asked for the session sets out, and so do those that were queued behind it. */
-function beginSession(world: World, client: Client, operation: Operation, clientId: Index): void {
+function beginSession(world: World, client: SimClient, operation: SimOperation, clientId: Index): void {
   client.clientId = clientId;
   ask(world, operation, operation.asked, 'asks');
   const first = world.draft.operation;
@@ -104,24 +116,24 @@ function beginSession(world: World, client: Client, operation: Operation, client
 }
 
 /** CL-4: this request was not executed. If an earlier one may have been, a new session would not know of it. */
-function loseSession(world: World, client: Client, operation: Operation): void {
+function loseSession(world: World, client: SimClient, operation: SimOperation): void {
   if (client.clientId === operation.clientId) {
     client.clientId = 0;
     client.sequenceNum = 0;
   }
-  if (operation.doubtful || operation.attempts >= MOST_ATTEMPTS) giveUp(world, { ...operation, remark: 'expired' });
+  if (operation.doubtful || operation.attempts >= MAX_ATTEMPTS) giveUp(world, { ...operation, remark: 'expired' });
   else ask(world, { ...operation, registers: true, clientId: 0, sequenceNum: 0 }, operation.asked, 'asks');
 }
 
 /** The server asked is down: like a refused connection, this is known at once and certain. */
 export function connectionRefused(world: World, envelope: Envelope): void {
   const { body, to } = envelope;
-  const operation = body.type === 'ClientRequest' ? openRequest(world, body.request) : undefined;
+  const operation = body.type === 'ClientRequest' ? findOpenOperation(world, body.request) : undefined;
   if (operation !== undefined) tryElsewhere(world, operation, to, 0);
 }
 
 /** The answer has taken too long. The request or the answer may be lost, or late: the client cannot know. */
-export function losePatience(world: World, operation: Operation): void {
+export function timeOutRequest(world: World, operation: SimOperation): void {
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
   if (operation.search === 'queued') giveUp(world, operation);
@@ -129,20 +141,20 @@ export function losePatience(world: World, operation: Operation): void {
 }
 
 /** To read or to register once more does no harm, so that needs no retries. */
-function repeatOrEnd(world: World, operation: Operation): void {
+function repeatOrEnd(world: World, operation: SimOperation): void {
   const { way, registers, retries, attempts, asked, target } = operation;
   const client = clientOf(world.clients, operation.client);
   // CL-1: whoever stays silent or has stepped down is not asked first again: it may be cut off, or stand still.
   if (client.leader === asked) client.leader = 0;
-  const mayRepeat = way !== null || registers || retries < dialFor(world.dials, client, 'retries');
-  if (!mayRepeat || attempts >= MOST_ATTEMPTS) return end(world, operation, registers ? 'gaveUp' : 'unknown');
+  const mayRepeat = way !== null || registers || retries < clientSetting(world.dials, client, 'retries');
+  if (!mayRepeat || attempts >= MAX_ATTEMPTS) return end(world, operation, registers ? 'gaveUp' : 'unknown');
   // Whoever sends a read to one server wants to know what that server says.
   const server = way !== null && asked === target ? target : client.leader || anotherServer(world, client, asked);
   ask(world, registers ? operation : { ...operation, doubtful: true, retries: retries + 1 }, server, 'repeats');
 }
 
 /** The pause after a refusal is over. */
-export function retry(world: World, operation: Operation): void {
+export function retryOperation(world: World, operation: SimOperation): void {
   const client = clientOf(world.clients, operation.client);
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
@@ -150,44 +162,44 @@ export function retry(world: World, operation: Operation): void {
 }
 
 /** The patience with a request begins. */
-export function awaitAnswer(world: World, { client, request }: Operation): void {
-  const timeout = dialFor(world.dials, clientOf(world.clients, client), 'clientTimeout');
-  push(world.queue, world.now + timeout, world.seq++, Due.clientTimeout, request, null);
+export function startRequestTimer(world: World, { client, request }: SimOperation): void {
+  const timeout = clientSetting(world.dials, clientOf(world.clients, client), 'clientTimeout');
+  enqueue(world.queue, world.now + timeout, world.seq++, DueKind.clientTimeout, request, null);
 }
 
 /** Every pause after a refusal is over: under the manual clock none is made. */
-export function retryNow(world: World): void {
+export function retryAllNow(world: World): void {
   const { kind, data } = world.queue;
   const requests: RequestId[] = [];
-  removeWhere(world.queue, (slot) => kind[slot] === Due.clientRetry && requests.push(data[slot]!) > 0);
+  removeWhere(world.queue, (slot) => kind[slot] === DueKind.clientRetry && requests.push(data[slot]!) > 0);
   for (const request of requests.sort((a, b) => a - b)) {
-    push(world.queue, world.now, world.seq++, Due.clientRetry, request, null);
+    enqueue(world.queue, world.now, world.seq++, DueKind.clientRetry, request, null);
   }
 }
 
 /** The operation that waits for an answer to `request`. */
-export function openRequest(world: World, request: RequestId): Operation | undefined {
+export function findOpenOperation(world: World, request: RequestId): SimOperation | undefined {
   return world.clients.open.find((operation) => operation.request === request);
 }
 
 /** The operation whose last request this was, long over when its answer comes; null when it was an earlier attempt's. */
-function endedRequest(world: World, request: RequestId): Operation | null {
+function endedRequest(world: World, request: RequestId): SimOperation | null {
   const { items, length } = world.clients.closed;
   for (let i = length - 1; i >= 0; i--) if (items[i]!.request === request) return items[i]!;
   return null;
 }
 
 /** The user has made a copy of a request: from now on a refusal of one does not speak for the other. */
-export function doubt(world: World, request: RequestId): void {
-  const operation = openRequest(world, request);
+export function markDuplicated(world: World, request: RequestId): void {
+  const operation = findOpenOperation(world, request);
   if (operation !== undefined) update(world, { ...operation, doubtful: true });
 }
 
-function ask(world: World, operation: Operation, server: ServerId, search: Search): void {
+function ask(world: World, operation: SimOperation, server: ServerId, search: PendingStep): void {
   const { clients } = world;
-  const ready = numbered(clientOf(clients, operation.client), operation);
+  const ready = withSequenceNum(clientOf(clients, operation.client), operation);
   const isQueued = mustQueue(clients, ready);
-  const asking: Operation = {
+  const asking: SimOperation = {
     ...ready,
     attempts: operation.attempts + (isQueued ? 0 : 1),
     asked: server,
@@ -197,40 +209,40 @@ function ask(world: World, operation: Operation, server: ServerId, search: Searc
     askedBy: world.events,
   };
   update(world, asking);
-  world.draft.marks |= Mark.client;
+  world.draft.marks |= EventMark.client;
   if (!isQueued) transmit(world, CLIENT, server, requestFor(world, asking));
-  if (!world.manual) awaitAnswer(world, asking);
+  if (!world.manual) startRequestTimer(world, asking);
 }
 
-function tryElsewhere(world: World, operation: Operation, refusedBy: ServerId, hint: ServerId): void {
+function tryElsewhere(world: World, operation: SimOperation, refusedBy: ServerId, hint: ServerId): void {
   const client = clientOf(world.clients, operation.client);
   client.leader = hint === refusedBy ? 0 : hint;
-  if (operation.attempts >= MOST_ATTEMPTS) return giveUp(world, operation);
+  if (operation.attempts >= MAX_ATTEMPTS) return giveUp(world, operation);
   if (client.leader !== 0) return ask(world, operation, client.leader, 'sentOn');
   if (world.manual) return ask(world, operation, anotherServer(world, client, refusedBy), 'tries');
   // A new number for the attempt to come, so that the patience with the refused one runs out unnoticed.
   const request = world.clients.nextRequest++;
   update(world, { ...operation, search: 'looks', request, askedAt: world.now, askedBy: world.events });
-  push(world.queue, world.now + RETRY_PAUSE, world.seq++, Due.clientRetry, request, null);
+  enqueue(world.queue, world.now + RETRY_PAUSE, world.seq++, DueKind.clientRetry, request, null);
 }
 
-const giveUp = (world: World, operation: Operation): void =>
+const giveUp = (world: World, operation: SimOperation): void =>
   end(world, operation, operation.doubtful ? 'unknown' : 'gaveUp');
 
-function end(world: World, operation: Operation, outcome: Outcome): void {
+function end(world: World, operation: SimOperation, outcome: OperationOutcome): void {
   const { clients } = world;
   const client = clientOf(clients, operation.client);
-  world.draft.marks |= Mark.client;
+  world.draft.marks |= EventMark.client;
   clients.open = clients.open.filter(({ id }) => id !== operation.id);
   const ended = { ...operation, outcome, returnedAt: world.now, returnedBy: world.events };
-  clients.closed = append(clients.closed, ended);
+  clients.closed = appendItem(clients.closed, ended);
   world.draft.operation = ended;
   if (client.busyWith !== operation.id) return;
   client.busyWith = 0;
-  planWork(world, client, operation.invokedAt);
+  scheduleNextOperation(world, client, operation.invokedAt);
 }
 
-function update(world: World, operation: Operation): void {
+function update(world: World, operation: SimOperation): void {
   const { open } = world.clients;
   open[open.findLastIndex(({ id }) => id === operation.id)] = operation;
   world.draft.operation = operation;

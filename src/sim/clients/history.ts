@@ -1,13 +1,13 @@
 /** What the clients have seen so far, as a history that can be checked for linearizability. */
-import type { Action, Operation as Recorded } from '../../linearizability/types.ts';
-import { at, toArray } from '../tail.ts';
+import type { RegisterAction, HistoryOperation as Recorded } from '../../linearizability/types.ts';
+import { itemAt, toArray } from '../tail.ts';
 import type { EventId, Micros } from '../types.ts';
 import type { World } from '../world.ts';
-import type { Operation } from './operation.ts';
+import type { SimOperation } from './operation.ts';
 
 export interface ClientHistory {
   /** In the order of invocation, without those that certainly did nothing. */
-  readonly operations: readonly Operation[];
+  readonly operations: readonly SimOperation[];
   /** The same at the same positions, in nanoseconds. Behind them stand the writes of logs that the run began with. */
   readonly recorded: readonly Recorded[];
 }
@@ -22,7 +22,7 @@ export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): 
   const times = timesOf(operations, initial);
   const recorded = operations.map((operation): Recorded => {
     const { client, command, outcome, invokedBy, returnedBy } = operation;
-    const called = { client, ...actionOf(operation), key: String(command['key']), call: times.get(invokedBy)! };
+    const called = { client, ...toHistoryAction(operation), key: String(command['key']), call: times.get(invokedBy)! };
     return outcome === 'done' ? { ...called, return: times.get(returnedBy)! } : called;
   });
   for (const write of initial) recorded.push({ ...write, return: times.get(write.return!)! });
@@ -30,7 +30,7 @@ export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): 
 }
 
 /** Events of one instant lie a nanosecond apart: whoever pauses at an answer and then reads, reads after that answer. */
-function timesOf(operations: readonly Operation[], initial: readonly Recorded[]): ReadonlyMap<EventId, number> {
+function timesOf(operations: readonly SimOperation[], initial: readonly Recorded[]): ReadonlyMap<EventId, number> {
   const ends: [EventId, Micros][] = operations.map(({ invokedBy, invokedAt }) => [invokedBy, invokedAt]);
   for (const { outcome, returnedBy, returnedAt } of operations)
     if (outcome === 'done') ends.push([returnedBy, returnedAt]);
@@ -45,7 +45,7 @@ function timesOf(operations: readonly Operation[], initial: readonly Recorded[])
   return times;
 }
 
-export function actionOf({ command, outcome, result, remark }: Operation): Action {
+export function toHistoryAction({ command, outcome, result, remark }: SimOperation): RegisterAction {
   const op = command['op'] as 'set' | 'get' | 'delete' | 'increment';
   if (op === 'set') return { op: 'put', value: String(command['value']) };
   if (outcome !== 'done') return { op };
@@ -60,7 +60,7 @@ export function actionOf({ command, outcome, result, remark }: Operation): Actio
 export function initialWrites({ run, ghost }: Pick<World, 'run' | 'ghost'>, before: EventId = Infinity): Recorded[] {
   const writes: Recorded[] = [];
   for (let index = 1; ; index++) {
-    const first = ghost === null ? undefined : at(ghost.applied, index - 1);
+    const first = ghost === null ? undefined : itemAt(ghost.applied, index - 1);
     if (first === undefined || first.event >= before) return writes;
     if (!run.initial?.some(({ log }) => log[index - 1] === first.entry.term)) return writes;
     writes.push({ client: 0, op: 'put', key: 'x', value: String(index), call: 0, return: first.event });

@@ -1,24 +1,24 @@
 /** What the client knows of an operation: it has asked, and it hears answers alone. */
 import type { ServerId } from '../../raft/types.ts';
-import { commandText } from '../machine.ts';
+import { clientCommandText } from '../machine.ts';
 import type { SimEvent } from '../types.ts';
-import type { Operation, Outcome, Search } from './operation.ts';
+import type { SimOperation, OperationOutcome, PendingStep } from './operation.ts';
 
-export interface ClientKnows {
-  readonly state: Search | Exclude<Outcome, 'pending'>;
+export interface ClientStatus {
+  readonly state: PendingStep | Exclude<OperationOutcome, 'pending'>;
   /** The server asked last. */
   readonly target: ServerId;
   readonly command: string;
 }
 
-export const knowledgeOf = ({ outcome, search, asked, command }: Operation): ClientKnows => ({
+export const clientStatusOf = ({ outcome, search, asked, command }: SimOperation): ClientStatus => ({
   state: outcome === 'pending' ? search : outcome,
   target: asked,
-  command: commandText(command),
+  command: clientCommandText(command),
 });
 
 /** What an event was to the client; undefined where it learnt and did nothing. An answer that comes too late is no news. */
-export function newsToClient({ operation, command, id }: SimEvent): ClientKnows | undefined {
+export function clientStatusChange({ operation, command, id }: SimEvent): ClientStatus | undefined {
   if (operation === null || command?.name === 'duplicate') return undefined;
-  return operation.outcome !== 'pending' && operation.returnedBy !== id ? undefined : knowledgeOf(operation);
+  return operation.outcome !== 'pending' && operation.returnedBy !== id ? undefined : clientStatusOf(operation);
 }

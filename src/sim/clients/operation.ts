@@ -1,14 +1,14 @@
 /** What clients asked for and what became of it: invocations and returns, the material of linearizability checks. */
 import type { Command, Index, RequestId, ServerId } from '../../raft/types.ts';
-import type { Remark } from '../machine.ts';
+import type { ResultRemark } from '../machine.ts';
 import type { EventId, Micros } from '../types.ts';
-import type { WayId } from './ways.ts';
+import type { ReadModeId } from './ways.ts';
 
 /**
  * unknown: it may have been executed, or may yet be. gaveUp: certainly not executed: every server asked had refused, or
  * the client got no session.
  */
-export type Outcome = 'pending' | 'done' | 'unknown' | 'gaveUp';
+export type OperationOutcome = 'pending' | 'done' | 'unknown' | 'gaveUp';
 
 /**
  * What a client does about a pending operation. sentOn: it asks the server that another one named; tries: another one,
@@ -16,15 +16,15 @@ export type Outcome = 'pending' | 'done' | 'unknown' | 'gaveUp';
  * the same again, since it does not know what became of it; queued: it has not sent it, and waits for the session that
  * another of its writes has asked for.
  */
-export type Search = 'asks' | 'sentOn' | 'tries' | 'looks' | 'repeats' | 'queued';
+export type PendingStep = 'asks' | 'sentOn' | 'tries' | 'looks' | 'repeats' | 'queued';
 
-export interface Operation {
+export interface SimOperation {
   /** Numbered from 1 in the order of invocation. */
   readonly id: number;
   readonly client: number;
   readonly command: Command;
   /** How a read is served; null for a write. */
-  readonly way: WayId | null;
+  readonly way: ReadModeId | null;
   /** The server the user chose; 0 for whoever the client thinks leads. */
   readonly target: ServerId;
   readonly invokedAt: Micros;
@@ -32,9 +32,9 @@ export interface Operation {
   /** -1 while pending. */
   readonly returnedAt: Micros;
   readonly returnedBy: EventId;
-  readonly outcome: Outcome;
+  readonly outcome: OperationOutcome;
   readonly result: string;
-  readonly remark: Remark;
+  readonly remark: ResultRemark;
   /** When done: the event at a server that gave the answer, and the index of the log that the answer rests on. */
   readonly answeredBy: EventId;
   readonly index: Index;
@@ -42,7 +42,7 @@ export interface Operation {
   readonly attempts: number;
   /** The server asked last. */
   readonly asked: ServerId;
-  readonly search: Search;
+  readonly search: PendingStep;
   /** Each attempt is a request of its own, so a late answer to an earlier one cannot be mistaken for this one's. */
   readonly request: RequestId;
   readonly askedAt: Micros;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { roundsOf } from '../../raft/rounds.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   type CommandArgs,
   defaultRun,
@@ -13,7 +13,7 @@ import {
 } from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
 import { clientHistory } from './history.ts';
-import { WAY_IDS, WAYS } from './ways.ts';
+import { READ_MODE_IDS, READ_MODES } from './ways.ts';
 
 const wait = (world: World, millis: number) => advanceTo(world, world.now + millis * MS);
 const last = (world: World) => clientHistory(world).operations.at(-1)!;
@@ -22,41 +22,44 @@ const verdict = (world: World) => checkHistory(clientHistory(world).recorded);
 /** x was 1 when the leader was cut off. At this very instant C2 has heard that it is 2. */
 function withDeposedLeader(way: string, fault?: string, args: CommandArgs = {}) {
   const world = settledWorld();
-  if (way === 'lease') act(world, 'setReads', { way });
+  if (way === 'lease') executeCommand(world, 'setReads', { way });
   write(world, 'x', '1');
   wait(world, 200);
   const old = leaderOf(world);
-  act(world, 'partition', { sides: [[old]] });
-  if (fault !== undefined) act(world, fault, { server: old, ...args });
+  executeCommand(world, 'partition', { sides: [[old]] });
+  if (fault !== undefined) executeCommand(world, fault, { server: old, ...args });
   while ((newestLeader(world)?.id ?? old) === old) takeEvent(world);
-  act(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
+  executeCommand(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
   while (world.clients.open.length > 0) takeEvent(world);
-  act(world, 'resume', { server: old });
-  act(world, 'read', { key: 'x', way, target: old });
+  executeCommand(world, 'resume', { server: old });
+  executeCommand(world, 'read', { key: 'x', way, target: old });
   wait(world, 3000);
   return world;
 }
 
-test.each(WAY_IDS)('%s: a key without a value is not an empty one', (way) => {
+test.each(READ_MODE_IDS)('%s: a key without a value is not an empty one', (way) => {
   const world = settledWorld();
   write(world, 'x', '');
   wait(world, 200);
-  for (const key of ['x', 'y']) act(world, 'read', { key, way });
+  for (const key of ['x', 'y']) executeCommand(world, 'read', { key, way });
   wait(world, 200);
   expect(clientHistory(world).recorded.slice(1)).toMatchObject([{ result: '' }, { result: null }]);
 });
 
 describe('at a deposed leader', () => {
-  test.each(WAYS.filter(({ isSafe }) => !isSafe))('$id: the old value, and two operations prove it stale', ({ id }) => {
-    const world = withDeposedLeader(id);
-    expect(last(world).result).toBe('1');
-    expect(verdict(world)).toMatchObject({ conflict: { kind: 'staleRead', operations: [1, 2] } });
-  });
+  test.each(READ_MODES.filter(({ isSafe }) => !isSafe))(
+    '$id: the old value, and two operations prove it stale',
+    ({ id }) => {
+      const world = withDeposedLeader(id);
+      expect(last(world).result).toBe('1');
+      expect(verdict(world)).toMatchObject({ conflict: { kind: 'staleRead', operations: [1, 2] } });
+    },
+  );
 
   test.each(['log', 'readIndex', 'follower'])('%s: no answer until the network is healed', (way) => {
     const world = withDeposedLeader(way);
     expect(last(world).outcome).toBe('pending');
-    act(world, 'healAll', {});
+    executeCommand(world, 'healAll', {});
     wait(world, 500);
     expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
   });
@@ -71,11 +74,11 @@ test('RI-6: with monotonic reads a server that lags does not answer a client tha
   const run = (state: string) => {
     const world = settledWorld();
     const away = followerOf(world);
-    act(world, 'setOption', { option: 'monotonicReads', state });
-    act(world, 'partition', { sides: [[away]] });
+    executeCommand(world, 'setOption', { option: 'monotonicReads', state });
+    executeCommand(world, 'partition', { sides: [[away]] });
     write(world, 'x', '1', leaderOf(world));
     wait(world, 100);
-    act(world, 'read', { way: 'any', target: away });
+    executeCommand(world, 'read', { way: 'any', target: away });
     wait(world, 100);
     return last(world).outcome;
   };
@@ -85,17 +88,17 @@ test('RI-6: with monotonic reads a server that lags does not answer a client tha
 test('a value from the logs that a run began with is no fault', () => {
   const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
   const world = settledWorld({ ...defaultRun(1, 3), initial });
-  act(world, 'read', {});
+  executeCommand(world, 'read', {});
   wait(world, 200);
   expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
 });
 
 test('each client works at its own rate, one operation at a time, until the dial is turned for all', () => {
   const world = settledWorld(runWith({ clients: 3 }));
-  act(world, 'setClientDial', { client: 2, dial: 'readRate', value: 10 });
-  act(world, 'setClientDial', { client: 3, dial: 'writeRate', value: 100 });
+  executeCommand(world, 'setClientDial', { client: 2, dial: 'readRate', value: 10 });
+  executeCommand(world, 'setClientDial', { client: 3, dial: 'writeRate', value: 100 });
   wait(world, 5000);
-  act(world, 'setDial', { dial: 'readRate', value: 0 });
+  executeCommand(world, 'setDial', { dial: 'readRate', value: 0 });
   wait(world, 5000);
   const of = (id: number) => clientHistory(world).operations.filter(({ client }) => client === id);
   expect([of(1).length, Math.round(of(2).length / 10)]).toEqual([0, 5]);
@@ -105,10 +108,10 @@ test('each client works at its own rate, one operation at a time, until the dial
 
 test('choosing leases again switches on what they have lost meanwhile', () => {
   const world = settledWorld();
-  act(world, 'setReads', { way: 'lease' });
-  expect(act(world, 'setReads', { way: 'lease' }).refusal?.reason).toBe('readsAreSo');
-  act(world, 'setOption', { option: 'stickiness', state: 'off' });
-  act(world, 'setReads', { way: 'lease' });
+  executeCommand(world, 'setReads', { way: 'lease' });
+  expect(executeCommand(world, 'setReads', { way: 'lease' }).refusal?.reason).toBe('readsAreSo');
+  executeCommand(world, 'setOption', { option: 'stickiness', state: 'off' });
+  executeCommand(world, 'setReads', { way: 'lease' });
   expect(world.options.stickiness).toBe(true);
 });
 
@@ -119,15 +122,15 @@ test.each([
   const world = settledWorld();
   const leader = leaderOf(world);
   if (hasTransfer) {
-    act(world, 'transfer', { server: leader, to: followerOf(world) });
+    executeCommand(world, 'transfer', { server: leader, to: followerOf(world) });
     // Every TimeoutNow is lost until the leader gives up. It cannot tell that from one that is late.
     for (const end = world.now + 400 * MS; world.now < end; takeEvent(world)) {
       for (const { id, body } of messagesInFlight(world)) {
-        if (body.type === 'TimeoutNowRequest') act(world, 'drop', { message: id });
+        if (body.type === 'TimeoutNowRequest') executeCommand(world, 'drop', { message: id });
       }
     }
   }
-  act(world, 'setReads', { way: 'lease' });
+  executeCommand(world, 'setReads', { way: 'lease' });
   wait(world, 500);
   expect(leaderOf(world)).toBe(leader);
   expect(roundsOf(world.nodes[leader - 1]!.server).leaseUntil > world.now).toBe(!hasTransfer);

@@ -2,21 +2,21 @@
 import type { Command } from '../../raft/types.ts';
 import type { ClientRequest } from '../envelope.ts';
 import type { World } from '../world.ts';
-import type { Operation } from './operation.ts';
-import { type Client, clientOf, type Clients } from './state.ts';
+import type { SimOperation } from './operation.ts';
+import { type SimClient, clientOf, type ClientPool } from './state.ts';
 
 /** CL-3: a write gets its number as soon as its client has a session, and keeps it however often it is sent. */
-export function numbered(client: Client, operation: Operation): Operation {
+export function withSequenceNum(client: SimClient, operation: SimOperation): SimOperation {
   if (!operation.registers || client.clientId === 0) return operation;
   return { ...operation, registers: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
 }
 
 /** A client asks for one session at a time. Many at once would let each other expire (CL-5). */
-export const mustQueue = ({ open }: Clients, { id, client, registers }: Operation): boolean =>
+export const mustQueue = ({ open }: ClientPool, { id, client, registers }: SimOperation): boolean =>
   registers &&
   open.some((other) => other.id !== id && other.client === client && other.registers && other.search !== 'queued');
 
-export function requestFor(world: World, operation: Operation): ClientRequest {
+export function requestFor(world: World, operation: SimOperation): ClientRequest {
   const { client, request, way } = operation;
   const body: ClientRequest = { type: 'ClientRequest', client, request, command: commandFor(world, operation) };
   if (way === null || way === 'log') return body;
@@ -25,7 +25,7 @@ export function requestFor(world: World, operation: Operation): ClientRequest {
     : { ...body, way };
 }
 
-function commandFor({ clients, dials }: World, { command, registers, clientId, sequenceNum }: Operation): Command {
+function commandFor({ clients, dials }: World, { command, registers, clientId, sequenceNum }: SimOperation): Command {
   // CL-5, AP-2: the limit stands in the entry, so that all servers go by the same one, whenever they apply it.
   if (registers) return { op: 'register', most: dials.mostSessions };
   if (clientId === 0) return command;

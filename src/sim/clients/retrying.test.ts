@@ -1,15 +1,17 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo, messagesInFlight, takeEvent, type World } from '../index.ts';
+import { executeCommand, advanceTo, messagesInFlight, takeEvent, type World } from '../index.ts';
 import { leaderOf, MS, runWith, settledWorld } from '../testing/lives.ts';
 import { clientHistory } from './history.ts';
 
 /** An increment is executed and its answer lost. Returns what the client is told in the end, and what x is everywhere. */
 function retried(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
   const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
-  act(world, 'setOption', { option: 'sessions', state: sessions });
-  act(world, 'write', { op: 'increment', target: leaderOf(world) });
+  executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
+  executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });
   while (world.nodes.every(({ machine }) => machine.keys.length === 0)) takeEvent(world);
-  act(world, 'drop', { message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id });
+  executeCommand(world, 'drop', {
+    message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id,
+  });
   advanceTo(world, world.now + 200 * MS);
   meanwhile(world);
   advanceTo(world, world.now + 3000 * MS);
@@ -28,14 +30,14 @@ test('CL-3: with one it gets the stored answer', () => {
 test('CL-6: also from servers that have nothing but a snapshot', () => {
   const fromSnapshots = (world: World) => {
     for (const { id } of world.nodes)
-      for (const name of ['compact', 'crash', 'restart']) act(world, name, { server: id });
+      for (const name of ['compact', 'crash', 'restart']) executeCommand(world, name, { server: id });
     expect(world.nodes.map(({ server }) => server.persistent.log.length)).toEqual([0, 0, 0]);
   };
   expect(retried('on', fromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);
 });
 
 test('CL-4: when its session has expired, the outcome stays unknown', () => {
-  expect(retried('on', (world) => void act(world, 'write', { key: 'y', client: 2 }))).toEqual([
+  expect(retried('on', (world) => void executeCommand(world, 'write', { key: 'y', client: 2 }))).toEqual([
     'unknown',
     '',
     'expired',
@@ -45,9 +47,9 @@ test('CL-4: when its session has expired, the outcome stays unknown', () => {
 
 test('a write that was sent only once goes on in a new session', () => {
   const world = settledWorld(runWith({ mostSessions: 1 }));
-  act(world, 'setOption', { option: 'sessions' });
+  executeCommand(world, 'setOption', { option: 'sessions' });
   for (const client of [1, 2, 1]) {
-    act(world, 'write', { op: 'increment', client });
+    executeCommand(world, 'write', { op: 'increment', client });
     advanceTo(world, world.now + 300 * MS);
   }
   const { operations } = clientHistory(world);
@@ -57,8 +59,8 @@ test('a write that was sent only once goes on in a new session', () => {
 
 test('writes that begin together share one session', () => {
   const world = settledWorld(runWith({ mostSessions: 1 }));
-  act(world, 'setOption', { option: 'sessions' });
-  for (let i = 0; i < 3; i++) act(world, 'write', { op: 'increment' });
+  executeCommand(world, 'setOption', { option: 'sessions' });
+  for (let i = 0; i < 3; i++) executeCommand(world, 'write', { op: 'increment' });
   advanceTo(world, world.now + 300 * MS);
   const told = clientHistory(world).operations.map(
     ({ outcome, clientId, sequenceNum }) => `${outcome} ${clientId} ${sequenceNum}`,

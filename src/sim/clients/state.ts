@@ -1,12 +1,12 @@
 /** The clients of a world, and what each of them remembers. */
 import type { Index, RequestId, ServerId } from '../../raft/types.ts';
-import type { ClientDialId } from '../dials.ts';
-import { emptyTail, type Tail } from '../tail.ts';
-import { type Dials, type EventId, NO_EVENT } from '../types.ts';
-import type { Operation } from './operation.ts';
-import { DEFAULT_WAY, type WayId } from './ways.ts';
+import type { ClientSettingId } from '../dials.ts';
+import { emptyList, type AppendOnlyList } from '../tail.ts';
+import { type Settings, type EventId, NO_EVENT } from '../types.ts';
+import type { SimOperation } from './operation.ts';
+import { DEFAULT_READ_MODE, type ReadModeId } from './ways.ts';
 
-export interface Client {
+export interface SimClient {
   readonly id: number;
   /** Who it believes to lead; 0 when nobody. */
   leader: ServerId;
@@ -20,7 +20,7 @@ export interface Client {
   /** Servers that it neither reaches nor hears. */
   cutFrom: readonly ServerId[];
   /** Where it does not go by the dials of all. */
-  dials: Partial<Pick<Dials, ClientDialId>>;
+  dials: Partial<Pick<Settings, ClientSettingId>>;
   /** Its entry in the queue for the next operation that it begins by itself; -1 for none. */
   nextWork: number;
   /** The event that set it to work. */
@@ -29,24 +29,24 @@ export interface Client {
   busyWith: number;
 }
 
-export interface Clients {
+export interface ClientPool {
   /** Client i at position i - 1: all that have ever been there. */
-  readonly all: Client[];
+  readonly all: SimClient[];
   /** How they read unless they are told another way. */
-  reads: WayId;
+  reads: ReadModeId;
   /** Operations without an outcome, in the order of invocation. */
-  open: Operation[];
+  open: SimOperation[];
   /** Those with one, in the order of their return. */
-  closed: Tail<Operation>;
+  closed: AppendOnlyList<SimOperation>;
   nextOperation: number;
   nextRequest: RequestId;
 }
 
-export function createClients(reads: WayId = DEFAULT_WAY): Clients {
-  return { all: [], reads, open: [], closed: emptyTail(), nextOperation: 1, nextRequest: 1 };
+export function createClients(reads: ReadModeId = DEFAULT_READ_MODE): ClientPool {
+  return { all: [], reads, open: [], closed: emptyList(), nextOperation: 1, nextRequest: 1 };
 }
 
-export function createClient(id: number): Client {
+export function createClient(id: number): SimClient {
   return {
     id,
     leader: 0,
@@ -62,11 +62,12 @@ export function createClient(id: number): Client {
   };
 }
 
-export function forkClients(clients: Clients): Clients {
+export function forkClients(clients: ClientPool): ClientPool {
   return { ...clients, all: clients.all.map((client) => ({ ...client })), open: clients.open.slice() };
 }
 
-export const clientOf = ({ all }: Clients, id: number): Client => all[id - 1]!;
+export const clientOf = ({ all }: ClientPool, id: number): SimClient => all[id - 1]!;
 
 /** Where a dial stands for this client. */
-export const dialFor = (dials: Dials, client: Client, id: ClientDialId): number => client.dials[id] ?? dials[id];
+export const clientSetting = (dials: Settings, client: SimClient, id: ClientSettingId): number =>
+  client.dials[id] ?? dials[id];

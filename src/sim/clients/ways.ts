@@ -2,10 +2,10 @@
 import type { ReadWay } from '../../raft/types.ts';
 
 /** A read through the log is a command like any other, so Raft needs no name for it. */
-export type WayId = ReadWay | 'log';
+export type ReadModeId = ReadWay | 'log';
 
-export interface Way {
-  readonly id: WayId;
+export interface ReadModeDefinition {
+  readonly id: ReadModeId;
   readonly label: string;
   /** Goes on from "C1 reads x". */
   readonly how: string;
@@ -16,7 +16,7 @@ export interface Way {
 }
 
 /** In the order in which they are shown. */
-export const WAYS: readonly Way[] = [
+export const READ_MODES: readonly ReadModeDefinition[] = [
   { id: 'any', label: 'Any server', how: 'from any server’s store', words: 'fastest, but can be stale', isSafe: false },
   {
     id: 'leader',
@@ -44,10 +44,10 @@ export const WAYS: readonly Way[] = [
 ];
 
 /** What is switched on with a way. A lease needs loyal voters (LL-2), who can block the cluster without CheckQuorum (CQ-4). */
-export const switchesFor = (way: WayId): Partial<Record<'leases' | 'stickiness' | 'checkQuorum', true>> =>
+export const optionsRequiredBy = (way: ReadModeId): Partial<Record<'leases' | 'stickiness' | 'checkQuorum', true>> =>
   way === 'lease' ? { leases: true, stickiness: true, checkQuorum: true } : {};
 
-export const DEFAULT_WAY: WayId = 'readIndex';
-export const WAY_IDS: readonly WayId[] = WAYS.map(({ id }) => id);
-export const isWayId = (id: unknown): id is WayId => WAY_IDS.some((way) => way === id);
-export const wayOf = (id: WayId): Way => WAYS.find((way) => way.id === id)!;
+export const DEFAULT_READ_MODE: ReadModeId = 'readIndex';
+export const READ_MODE_IDS: readonly ReadModeId[] = READ_MODES.map(({ id }) => id);
+export const isReadModeId = (id: unknown): id is ReadModeId => READ_MODE_IDS.some((way) => way === id);
+export const readModeOf = (id: ReadModeId): ReadModeDefinition => READ_MODES.find((way) => way.id === id)!;

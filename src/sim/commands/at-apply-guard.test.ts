@@ -5,15 +5,15 @@
 import { expect, test, vi } from 'vitest';
 import type { Entry } from '../../raft/log.ts';
 import { cases } from '../../testing/cases.ts';
-import { oneOf } from '../client-swarm.ts';
-import { act, advanceTo, createWorld, defaultRun, messagesInFlight, type World } from '../index.ts';
-import { createDice, type Dice } from '../swarm.ts';
+import { pickRandom } from '../client-swarm.ts';
+import { executeCommand, advanceTo, createWorld, defaultRun, messagesInFlight, type World } from '../index.ts';
+import { createRandomSource, type RandomSource } from '../swarm.ts';
 import { setOption } from './set-option.ts';
 
 const isConfiguration = ({ payload }: Entry) => payload.kind === 'configuration';
 
 function isSafe(seed: number): boolean {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const world = createWorld({ ...defaultRun(seed, 2 + dice(2)), clock: 'manual' });
   const late = new Set<number>();
   for (let step = 0; step < 60; step++) {
@@ -21,39 +21,43 @@ function isSafe(seed: number): boolean {
     advanceTo(world, 0);
     takeStep(world, dice, late);
     if (dice(2) === 0)
-      act(world, 'setOption', { option: 'membersAtApply', state: world.options.membersAtApply ? 'off' : 'on' });
-    for (const message of late) if (dice(5) === 0 && late.delete(message)) act(world, 'deliver', { message });
+      executeCommand(world, 'setOption', {
+        option: 'membersAtApply',
+        state: world.options.membersAtApply ? 'off' : 'on',
+      });
+    for (const message of late)
+      if (dice(5) === 0 && late.delete(message)) executeCommand(world, 'deliver', { message });
   }
   return world.violations.length === 0;
 }
 
-function takeStep(world: World, dice: Dice, late: Set<number>): void {
+function takeStep(world: World, dice: RandomSource, late: Set<number>): void {
   const ids = world.nodes.map(({ id }) => id);
   const leaders = world.nodes.filter(({ server }) => server.volatile.role.name === 'leader').map(({ id }) => id);
   const action = leaders.length === 0 ? 0 : dice(7);
-  const server = oneOf(action < 2 ? ids : leaders, dice);
+  const server = pickRandom(action < 2 ? ids : leaders, dice);
   if (action === 2) {
-    act(world, 'crash', { server });
-    act(world, 'restart', { server });
+    executeCommand(world, 'crash', { server });
+    executeCommand(world, 'restart', { server });
   }
-  if (action <= 2) act(world, 'timeout', { server });
-  else if (action === 3 && ids.length < 6) act(world, 'addServer', { as: 'voter', leader: server });
-  else if (action === 4) act(world, 'removeServer', { server: oneOf(ids, dice), leader: server });
-  else act(world, 'heartbeat', { server });
+  if (action <= 2) executeCommand(world, 'timeout', { server });
+  else if (action === 3 && ids.length < 6) executeCommand(world, 'addServer', { as: 'voter', leader: server });
+  else if (action === 4) executeCommand(world, 'removeServer', { server: pickRandom(ids, dice), leader: server });
+  else executeCommand(world, 'heartbeat', { server });
   const absent = dice(3) === 0 ? [] : ids.filter((id) => id !== server && dice(2) === 0);
   exchange(world, dice, absent, late);
-  act(world, 'heartbeat', { server });
+  executeCommand(world, 'heartbeat', { server });
   exchange(world, dice, absent, late);
 }
 
 /** Delivers messages until none is left. Those to an absent server are lost, or stay in flight as `late` ones. */
-function exchange(world: World, dice: Dice, absent: readonly number[], late: Set<number>): void {
+function exchange(world: World, dice: RandomSource, absent: readonly number[], late: Set<number>): void {
   for (let round = 0; round < 10; round++) {
     for (const { id, to, body } of messagesInFlight(world)) {
       if (late.has(id)) continue;
       const changes = body.type === 'AppendEntriesRequest' ? body.entries.filter(isConfiguration).length : 0;
       if (dice(5) < 2 * changes) late.add(id);
-      else act(world, absent.includes(to) ? 'drop' : 'deliver', { message: id });
+      else executeCommand(world, absent.includes(to) ? 'drop' : 'deliver', { message: id });
     }
   }
 }

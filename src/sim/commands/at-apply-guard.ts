@@ -8,29 +8,29 @@ import type { Log } from '../../raft/log.ts';
 import type { Index, ServerId } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
 import { pendingMessages } from '../network.ts';
-import type { Node } from '../node.ts';
-import type { Refusal } from '../types.ts';
+import type { SimNode } from '../node.ts';
+import type { CommandRejection } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
-import { refuse } from './refusals.ts';
+import { rejectCommand } from './refusals.ts';
 
 /** Why the option cannot be switched now, or null if it can. */
-export function refusalToSwitchAtApply(world: World): Refusal | null {
+export function atApplySwitchRejection(world: World): CommandRejection | null {
   const unsettled = world.nodes.find((node) =>
     [node.server.persistent, node.durable].some(({ log }) => hasUnappliedConfiguration(node, log)),
   );
-  if (unsettled !== undefined) return refuse('membersUnsettled', { server: unsettled.id });
+  if (unsettled !== undefined) return rejectCommand('membersUnsettled', { server: unsettled.id });
   return world.options.membersAtApply === true ? refusalToSwitchOff(world) : refusalToSwitchOn(world);
 }
 
 /** A pending disk write or message could still give a server a configuration entry that it would then not use. */
-function refusalToSwitchOn(world: World): Refusal | null {
+function refusalToSwitchOn(world: World): CommandRejection | null {
   const writing = world.nodes.find((node) =>
     node.writes.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
   );
-  if (writing !== undefined) return refuse('membersUnsettled', { server: writing.id });
+  if (writing !== undefined) return rejectCommand('membersUnsettled', { server: writing.id });
   for (const { to, body } of pendingMessages(world)) {
     const index = unappliedConfigurationIn(world, to, body);
-    if (index !== null) return refuse('configurationInFlight', { server: to, index });
+    if (index !== null) return rejectCommand('configurationInFlight', { server: to, index });
   }
   return null;
 }
@@ -39,17 +39,17 @@ function refusalToSwitchOn(world: World): Refusal | null {
  * A newer leader may have been elected, and may have committed entries, under the configuration before the latest one. A
  * deposed leader could then move to the configuration after the latest one without asking anyone.
  */
-function refusalToSwitchOff({ nodes }: World): Refusal | null {
+function refusalToSwitchOff({ nodes }: World): CommandRejection | null {
   const newestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
   const deposed = nodes.find(({ status, server: { persistent, volatile } }) => {
     const leads = status !== 'down' && volatile.role.name === 'leader';
     return leads && persistent.currentTerm < newestTerm && changeIndexOf(persistent.log) > 0;
   });
-  return deposed === undefined ? null : refuse('staleLeader', { server: deposed.id });
+  return deposed === undefined ? null : rejectCommand('staleLeader', { server: deposed.id });
 }
 
 /** A restart resets commitIndex, so the server may have to learn again that the entry is committed. */
-const hasUnappliedConfiguration = ({ server }: Node, { change, applied = 0 }: Log): boolean =>
+const hasUnappliedConfiguration = ({ server }: SimNode, { change, applied = 0 }: Log): boolean =>
   (change?.index ?? 0) > Math.min(applied, server.volatile.commitIndex);
 
 /** The index of a configuration entry that the receiver could append without applying it, or null if there is none. */

@@ -1,11 +1,11 @@
-import { differing } from '../../raft/configuration.ts';
+import { countDifferences } from '../../raft/configuration.ts';
 import type { ServerId } from '../../raft/types.ts';
-import { addNode } from '../adding.ts';
+import { addServerNode } from '../adding.ts';
 import { serversText } from '../members.ts';
 import type { World } from '../world.ts';
-import { defineCommand, LAST_SERVER } from './define.ts';
-import { ask, ASKED, askedLeader, noLeader, plannedAt } from './members.ts';
-import { refuse } from './refusals.ts';
+import { defineCommand, MAX_SERVER_ID } from './define.ts';
+import { requestMembershipChanges, LEADER_PARAM, askedLeader, noLeader, plannedConfiguration } from './members.ts';
+import { rejectCommand } from './refusals.ts';
 
 export const changeMembers = defineCommand({
   id: 'changeMembers',
@@ -15,7 +15,7 @@ export const changeMembers = defineCommand({
   params: [
     { name: 'voters', type: 'servers', label: 'Voters' },
     { name: 'learners', type: 'servers', label: 'Learners', mayBeEmpty: true },
-    ASKED,
+    LEADER_PARAM,
   ],
   help: 'The leader makes these servers the members. If more than one voter changes, old and new ones must both agree on the way.',
   sentence: ({ voters, learners }) =>
@@ -31,20 +31,20 @@ export const changeMembers = defineCommand({
     const problem = noLeader(world, leader);
     if (problem !== null) return problem;
     const stranger = strangersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
-    if (stranger !== undefined) return refuse('notTheNext', { server: stranger, next: world.nodes.length + 1 });
-    const planned = plannedAt(world, leader);
-    const same = differing(planned.voters, voters) + differing(planned.learners, learners) === 0;
-    return same ? refuse('membersAreSo') : null;
+    if (stranger !== undefined) return rejectCommand('notTheNext', { server: stranger, next: world.nodes.length + 1 });
+    const planned = plannedConfiguration(world, leader);
+    const same = countDifferences(planned.voters, voters) + countDifferences(planned.learners, learners) === 0;
+    return same ? rejectCommand('membersAreSo') : null;
   },
   apply: (world, { voters, learners, leader }) => {
     const beside = askedLeader(world, leader);
-    strangersIn(world, voters, learners).forEach(() => addNode(world, beside));
-    ask(world, leader, { voters, learners });
+    strangersIn(world, voters, learners).forEach(() => addServerNode(world, beside));
+    requestMembershipChanges(world, leader, { voters, learners });
   },
 });
 
 /** Servers that do not exist yet. They are started, if they are the next ones. */
 const strangersIn = (world: World, voters: readonly ServerId[], learners: readonly ServerId[]): readonly ServerId[] =>
-  inOrder([...voters, ...learners]).filter((id) => id > world.nodes.length && id <= LAST_SERVER);
+  inOrder([...voters, ...learners]).filter((id) => id > world.nodes.length && id <= MAX_SERVER_ID);
 
 const inOrder = (ids: readonly ServerId[]): readonly ServerId[] => ids.toSorted((a, b) => a - b);

@@ -1,7 +1,7 @@
 import { fireTimer } from '../occur.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, refuse } from './refusals.ts';
+import { notRunning, rejectCommand } from './refusals.ts';
 
 export const checkQuorum = defineCommand({
   id: 'checkQuorum',
@@ -20,7 +20,7 @@ export const checkQuorum = defineCommand({
     if (idle !== null) return idle;
     // During a transfer a leader's timer runs without the option, too.
     const leads = nodeOf(world, server).server.volatile.role.name === 'leader';
-    return leads && world.options.checkQuorum === true ? null : refuse('checksNothing', { server });
+    return leads && world.options.checkQuorum === true ? null : rejectCommand('checksNothing', { server });
   },
   apply: (world, { server }) => {
     fireTimer(world, nodeOf(world, server), 'election');

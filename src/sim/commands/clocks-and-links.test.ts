@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo, isFault, nodeOf, type SimEvent, takeEvent, toArray, type World } from '../index.ts';
+import { executeCommand, advanceTo, isFault, nodeOf, type SimEvent, takeEvent, toArray, type World } from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld } from '../testing/lives.ts';
 
 function during(world: World, millis: number): SimEvent[] {
@@ -17,13 +17,13 @@ test('a flaky link loses its share, and a slow one delays, in one direction and 
     const tenthsLost = Math.round((10 * ends.filter(({ lost }) => lost !== null).length) / ends.length);
     return [tenthsLost, ...new Set(ends.map(({ at, since }) => (at - since) / MS))];
   };
-  act(world, 'flakyLink', { from, to, loss: 30 });
-  act(world, 'slowLink', { from, to, by: 40 * MS });
+  executeCommand(world, 'flakyLink', { from, to, loss: 30 });
+  executeCommand(world, 'slowLink', { from, to, by: 40 * MS });
   expect([fates(from), fates(to)]).toEqual([
     [3, 45],
     [0, 5],
   ]);
-  act(world, 'healLink', { a: from, b: to });
+  executeCommand(world, 'healLink', { a: from, b: to });
   expect([fates(from), world.poorLinks]).toEqual([[0, 5], []]);
 });
 
@@ -31,7 +31,7 @@ test('a clock at half speed doubles the timers, the running ones too', () => {
   const world = settledWorld(runWith({}, 1));
   const { heartbeat } = nodeOf(world, 1);
   const left = heartbeat.deadline - world.now;
-  act(world, 'drift', { server: 1, rate: 50 });
+  executeCommand(world, 'drift', { server: 1, rate: 50 });
   expect(heartbeat.deadline - world.now).toBe(2 * left);
   takeEvent(world);
   expect(heartbeat.deadline - world.now).toBe(2 * world.dials.heartbeatInterval);
@@ -41,9 +41,9 @@ test('after a stall timers are overdue; after a pause they are not', () => {
   const isOverdue = (fault: string) => {
     const world = settledWorld();
     const server = followerOf(world);
-    act(world, fault, { server });
+    executeCommand(world, fault, { server });
     advanceTo(world, world.now + 1000 * MS);
-    act(world, 'resume', { server });
+    executeCommand(world, 'resume', { server });
     return nodeOf(world, server).election.deadline === world.now;
   };
   expect([isOverdue('stall'), isOverdue('pause')]).toEqual([true, false]);
@@ -52,11 +52,11 @@ test('after a stall timers are overdue; after a pause they are not', () => {
 test('a cut stops what one client has on its way, and nothing of another', () => {
   const world = settledWorld();
   const target = leaderOf(world);
-  for (const client of [1, 2]) act(world, 'write', { target, client });
-  act(world, 'cutClient', { client: 2, servers: [target] });
+  for (const client of [1, 2]) executeCommand(world, 'write', { target, client });
+  executeCommand(world, 'cutClient', { client: 2, servers: [target] });
   during(world, 1100);
-  act(world, 'healAll', {});
-  act(world, 'write', { target, client: 2 });
+  executeCommand(world, 'healAll', {});
+  executeCommand(world, 'write', { target, client: 2 });
   during(world, 100);
   expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
   type CommandArgs,
   type CommandDefinition,
@@ -8,20 +8,20 @@ import {
   commandSentence,
   createWorld,
   defaultRun,
-  Mark,
+  EventMark,
   messageName,
   paramProblem,
   parseCommand,
-  refusalOf,
-  refusalSentence,
+  commandRejection,
+  commandRejectionText,
   shortMessageName,
   takeEvent,
 } from '../index.ts';
 import { busyHistory, followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
-import { createDice, randomArgs } from '../swarm.ts';
+import { createRandomSource, randomArgs } from '../swarm.ts';
 
 describe.each<CommandDefinition>(COMMANDS)('the command $id', (definition) => {
-  const dice = createDice(7);
+  const dice = createRandomSource(7);
 
   test('has words, and parameters that forms can show', () => {
     const { id, label } = definition;
@@ -36,10 +36,10 @@ describe.each<CommandDefinition>(COMMANDS)('the command $id', (definition) => {
       const { world } = busyHistory(seed, 20);
       const args = randomArgs(world, definition, dice);
       expect(parseCommand({ name: definition.id, args })).toEqual({ ok: true, command: { name: definition.id, args } });
-      const expected = refusalOf(world, definition.id, args);
-      const event = act(world, definition.id, args);
+      const expected = commandRejection(world, definition.id, args);
+      const event = executeCommand(world, definition.id, args);
       expect(event.kind).toBe('command');
-      if (event.refusal !== null) expect(refusalSentence(event.refusal)).toMatch(/^[A-Z].*\.$/);
+      if (event.refusal !== null) expect(commandRejectionText(event.refusal)).toMatch(/^[A-Z].*\.$/);
       expect(event.refusal).toEqual(expected);
     }
   });
@@ -65,9 +65,10 @@ test('what breaks something is a fault, everything else an act, a write the clie
   expect(faults).toEqual(expect.arrayContaining(['crash', 'pause', 'cut', 'partition', 'drop', 'delay', 'hold']));
   for (const mends of ['restart', 'resume', 'healAll', 'deliver', 'write']) expect(faults).not.toContain(mends);
   const world = settledWorld();
-  const marks = (name: string, args: CommandArgs) => act(world, name, args).marks & (Mark.fault | Mark.act);
-  expect(marks('crash', { server: 1 })).toBe(Mark.fault | Mark.act);
-  expect([marks('crash', { server: 1 }), marks('restart', { server: 1 })]).toEqual([Mark.act, Mark.act]);
+  const marks = (name: string, args: CommandArgs) =>
+    executeCommand(world, name, args).marks & (EventMark.fault | EventMark.act);
+  expect(marks('crash', { server: 1 })).toBe(EventMark.fault | EventMark.act);
+  expect([marks('crash', { server: 1 }), marks('restart', { server: 1 })]).toEqual([EventMark.act, EventMark.act]);
   expect(marks('write', { op: 'set', key: 'x', value: '1', target: 0 })).toBe(0);
 });
 
@@ -77,8 +78,8 @@ test('PS-4 tells of a crash: a first start has nothing to forget, a restart has'
   expect(booted.map(({ kind, fired }) => [kind, fired.map(({ rule }) => rule)])).toEqual(
     Array(3).fill(['boot', ['RO-1']]),
   );
-  act(world, 'crash', { server: 2 });
-  expect(act(world, 'restart', { server: 2 }).fired.map(({ rule }) => rule)).toEqual(['PS-4', 'RO-1']);
+  executeCommand(world, 'crash', { server: 2 });
+  expect(executeCommand(world, 'restart', { server: 2 }).fired.map(({ rule }) => rule)).toEqual(['PS-4', 'RO-1']);
 });
 
 test('a message is called by what it is where something is done to it', () => {
@@ -142,8 +143,8 @@ describe('bad arguments', () => {
 
 describe('what cannot be done is an event that says why', () => {
   const said = (name: string, args: Record<string, number | string>): string => {
-    const { refusal } = act(settledWorld(), name, args);
-    return refusal === null ? '' : refusalSentence(refusal);
+    const { refusal } = executeCommand(settledWorld(), name, args);
+    return refusal === null ? '' : commandRejectionText(refusal);
   };
 
   test.each([
@@ -166,7 +167,7 @@ describe('what cannot be done is an event that says why', () => {
 
   test('the run goes on', () => {
     const world = settledWorld();
-    act(world, 'crash', { server: 9 });
+    executeCommand(world, 'crash', { server: 9 });
     write(world, 'x', '1');
     advanceTo(world, world.now + 1000 * MS);
     expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
@@ -181,9 +182,9 @@ describe('servers', () => {
     const server = followerOf(world);
     const node = world.nodes[server - 1]!;
     const { persistent, volatile } = node.server;
-    expect(act(world, 'crash', { server }).after!.volatile).toBe(volatile);
+    expect(executeCommand(world, 'crash', { server }).after!.volatile).toBe(volatile);
     expect(node.status).toBe('down');
-    const { after } = act(world, 'restart', { server });
+    const { after } = executeCommand(world, 'restart', { server });
     expect(after!.persistent).toEqual(persistent);
     expect([after!.volatile.commitIndex, after!.volatile.lastApplied, node.machine.keys]).toEqual([0, 0, []]);
     advanceTo(world, world.now + 500 * MS);
@@ -206,8 +207,8 @@ describe('servers', () => {
     const node = world.nodes[leader - 1]!;
     expect([node.server.persistent.log.length, node.durable.log.length]).toEqual([log.length + 1, log.length]);
     expect(node.writes.length).toBe(1);
-    act(world, 'crash', { server: leader });
-    act(world, 'restart', { server: leader });
+    executeCommand(world, 'crash', { server: leader });
+    executeCommand(world, 'restart', { server: leader });
     expect(node.server.persistent.log.length).toBe(log.length);
     expect([node.writes.length, node.held.length]).toEqual([0, 0]);
   });
@@ -217,11 +218,11 @@ describe('servers', () => {
     const server = followerOf(world);
     const node = world.nodes[server - 1]!;
     const left = node.election.deadline - world.now;
-    act(world, 'pause', { server });
+    executeCommand(world, 'pause', { server });
     advanceTo(world, world.now + 400 * MS);
     const arrived = node.inbox.map(({ envelope }) => envelope!.id);
     expect(arrived.length).toBeGreaterThan(2);
-    act(world, 'resume', { server });
+    executeCommand(world, 'resume', { server });
     expect(node.election.deadline - world.now).toBe(left);
     const handled = arrived.map(() => takeEvent(world)!);
     expect(handled.map(({ envelope, at }) => [envelope!.id, at])).toEqual(arrived.map((id) => [id, world.now]));
@@ -231,8 +232,11 @@ describe('servers', () => {
   test('what has not started can crash, but neither pause nor time out', () => {
     const world = createWorld(runWith({ diskLatency: MS }));
     for (const name of ['pause', 'timeout', 'heartbeat'])
-      expect(act(world, name, { server: 1 }).refusal).toEqual({ reason: 'notStarted', facts: { server: 1 } });
-    expect(act(world, 'crash', { server: 2 }).refusal).toBeNull();
+      expect(executeCommand(world, name, { server: 1 }).refusal).toEqual({
+        reason: 'notStarted',
+        facts: { server: 1 },
+      });
+    expect(executeCommand(world, 'crash', { server: 2 }).refusal).toBeNull();
     advanceTo(world, 1000 * MS);
     expect(world.nodes[1]!.status).toBe('down');
     expect(leaderOf(world)).toBeGreaterThan(0);
@@ -241,9 +245,9 @@ describe('servers', () => {
   test('a time-out makes it ask for votes at once', () => {
     const world = settledWorld();
     const server = followerOf(world);
-    const event = act(world, 'timeout', { server });
+    const event = executeCommand(world, 'timeout', { server });
     expect([event.timer, event.after!.volatile.role.name, event.sent]).toEqual(['election', 'candidate', 4]);
-    expect(act(world, 'timeout', { server: leaderOf(world) }).refusal?.reason).toBe('leaderHasNoTimer');
+    expect(executeCommand(world, 'timeout', { server: leaderOf(world) }).refusal?.reason).toBe('leaderHasNoTimer');
   });
 });
 
@@ -253,7 +257,7 @@ test('the clock is manual: nothing happens unless it is chosen', () => {
   expect(world.events).toBe(3);
   const next = (name: string, args: Record<string, number>) => {
     advanceTo(world, world.now + MS);
-    return act(world, name, args);
+    return executeCommand(world, name, args);
   };
   next('timeout', { server: 1 });
   const [toS2] = world.held;

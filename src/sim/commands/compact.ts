@@ -1,9 +1,9 @@
-import { happensAt } from '../draft.ts';
-import { compact as compactLog } from '../handle.ts';
-import { machineAt } from '../machine.ts';
+import { setEventServer } from '../draft.ts';
+import { compactServerLog as compactLog } from '../handle.ts';
+import { stateMachineAt } from '../machine.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, refuse } from './refusals.ts';
+import { notRunning, rejectCommand } from './refusals.ts';
 
 export const compact = defineCommand({
   id: 'compact',
@@ -36,13 +36,13 @@ export const compact = defineCommand({
     const { machine, server: raft } = nodeOf(world, server);
     const { base } = raft.persistent.log;
     const { applied } = machine;
-    if (upTo > applied) return refuse('notApplied', { server, index: upTo, applied });
+    if (upTo > applied) return rejectCommand('notApplied', { server, index: upTo, applied });
     const last = upTo || applied;
-    return last > base.index ? null : refuse('nothingToCompact', { server, index: last, last: base.index });
+    return last > base.index ? null : rejectCommand('nothingToCompact', { server, index: last, last: base.index });
   },
   apply: (world, { server, upTo }) => {
     const node = nodeOf(world, server);
-    happensAt(world, node);
-    compactLog(world, node, upTo === 0 ? node.machine : machineAt(node.server.persistent.log, upTo));
+    setEventServer(world, node);
+    compactLog(world, node, upTo === 0 ? node.machine : stateMachineAt(node.server.persistent.log, upTo));
   },
 });

@@ -1,7 +1,7 @@
 import { finishWrite } from '../occur.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const completeWrite = defineCommand({
   id: 'completeWrite',
@@ -17,7 +17,7 @@ export const completeWrite = defineCommand({
   suits: ({ server }) => (server?.writesUnderWay ?? 0) > 0,
   possible: (world, { server }) =>
     unknownServer(world, server) ??
-    (nodeOf(world, server).writes.length === 0 ? refuse('nothingToWrite', { server }) : null),
+    (nodeOf(world, server).writes.length === 0 ? rejectCommand('nothingToWrite', { server }) : null),
   apply: (world, { server }) => {
     finishWrite(world, nodeOf(world, server));
   },

@@ -1,8 +1,8 @@
-import { happensAt } from '../draft.ts';
+import { setEventServer } from '../draft.ts';
 import { dropTimers } from '../timers.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const crash = defineCommand({
   id: 'crash',
@@ -20,11 +20,11 @@ export const crash = defineCommand({
   suits: ({ server }) => server?.status !== 'down',
   possible: (world, { server }) =>
     unknownServer(world, server) ??
-    (nodeOf(world, server).status === 'down' ? refuse('serverIsDown', { server }) : null),
+    (nodeOf(world, server).status === 'down' ? rejectCommand('serverIsDown', { server }) : null),
   /** PS-4: everything volatile is gone, and so is what the disk has not finished. What it knew stays to be seen. */
   apply: (world, { server }) => {
     const node = nodeOf(world, server);
-    happensAt(world, node);
+    setEventServer(world, node);
     node.status = 'down';
     node.since = world.now;
     node.booted = true;

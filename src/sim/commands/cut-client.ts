@@ -1,10 +1,10 @@
-import { differing } from '../../raft/configuration.ts';
-import { clientNamed } from '../clients/workload.ts';
+import { countDifferences } from '../../raft/configuration.ts';
+import { ensureClient } from '../clients/workload.ts';
 import { serverNames } from '../english.ts';
 import { cutClientFrom } from '../network.ts';
 import { FIRST_CLIENT } from '../types.ts';
 import { defineCommand } from './define.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const cutClient = defineCommand({
   id: 'cutClient',
@@ -25,10 +25,10 @@ export const cutClient = defineCommand({
   glyph: 'cut',
   possible: (world, { client = FIRST_CLIENT, servers }) => {
     const before = world.clients.all[client - 1]?.cutFrom ?? [];
-    if (differing(before, servers) === 0) return refuse('clientLinksAreSo', { client });
+    if (countDifferences(before, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
     return unknownServer(world, Math.max(1, ...servers));
   },
   apply: (world, { client = FIRST_CLIENT, servers }) => {
-    cutClientFrom(world, clientNamed(world, client), servers);
+    cutClientFrom(world, ensureClient(world, client), servers);
   },
 });

@@ -1,6 +1,6 @@
 import { cutLink } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { isCut, refuse, unknownLink } from './refusals.ts';
+import { isCut, rejectCommand, unknownLink } from './refusals.ts';
 
 export const cutOneWay = defineCommand({
   id: 'cutOneWay',
@@ -19,7 +19,7 @@ export const cutOneWay = defineCommand({
   glyph: 'cut',
   suits: ({ link }) => !link?.there,
   possible: (world, { from, to }) =>
-    unknownLink(world, from, to) ?? (isCut(world, from, to) ? refuse('linkIsCut', { from, to }) : null),
+    unknownLink(world, from, to) ?? (isCut(world, from, to) ? rejectCommand('linkIsCut', { from, to }) : null),
   apply: (world, { from, to }) => {
     cutLink(world, from, to);
   },

@@ -1,6 +1,6 @@
 import { cutLink } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { isCut, refuse, unknownLink } from './refusals.ts';
+import { isCut, rejectCommand, unknownLink } from './refusals.ts';
 
 export const cut = defineCommand({
   id: 'cut',
@@ -21,7 +21,7 @@ export const cut = defineCommand({
   suits: ({ link }) => !(link?.there && link.back),
   possible: (world, { a, b }) =>
     unknownLink(world, a, b) ??
-    (isCut(world, a, b) && isCut(world, b, a) ? refuse('linkIsCut', { from: a, to: b }) : null),
+    (isCut(world, a, b) && isCut(world, b, a) ? rejectCommand('linkIsCut', { from: a, to: b }) : null),
   apply: (world, { a, b }) => {
     cutLink(world, a, b);
     cutLink(world, b, a);

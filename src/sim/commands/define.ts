@@ -3,12 +3,12 @@
  * help, validation of stored runs and links, narration and random fuzzing.
  */
 import type { Index, RoleName, ServerId } from '../../raft/types.ts';
-import type { CommandArgs, Micros, Refusal } from '../types.ts';
-import type { Standing } from '../members.ts';
+import type { CommandArgs, Micros, CommandRejection } from '../types.ts';
+import type { MemberStatus } from '../members.ts';
 import type { World } from '../world.ts';
 
 /** What a command is done to: where menus offer it. */
-export type Subject =
+export type CommandSubject =
   | 'server'
   | 'members'
   | 'link'
@@ -23,10 +23,10 @@ export type Subject =
 type Glyph = 'crash' | 'restart' | 'pause' | 'resume' | 'cut' | 'partition' | 'heal' | 'lost';
 
 /** The largest cluster that a run may have. */
-export const LAST_SERVER = 51;
+export const MAX_SERVER_ID = 51;
 
 /** What the page sees of the thing that a command is done to. */
-export interface Thing {
+export interface CommandTarget {
   readonly server?: {
     readonly status: 'up' | 'down' | 'paused';
     readonly role: RoleName;
@@ -41,14 +41,14 @@ export interface Thing {
     /** A follower that counts on its leader (PV-2, CQ-3). */
     readonly hearsLeader?: boolean;
     /** Its place in the cluster; absent for a voter. */
-    readonly standing?: Exclude<Standing, 'voter'>;
+    readonly standing?: Exclude<MemberStatus, 'voter'>;
   };
   /** Cut in the direction that is asked about, and in the other. `poor`: flaky or slow in either. */
   readonly link?: { readonly there: boolean; readonly back: boolean; readonly poor?: boolean };
   readonly message?: { readonly fate: 'arrive' | 'lose' | 'held' };
 }
 
-export type Param =
+export type CommandParam =
   /** A server's id. */
   | { readonly name: string; readonly type: 'server'; readonly label: string }
   /** A server's id, or 0 for what `zero` says. */
@@ -98,7 +98,7 @@ export type Param =
   /** Two or more groups of servers, none in two of them. */
   | { readonly name: string; readonly type: 'sides'; readonly label: string };
 
-type ValueOf<P extends Param> = P['type'] extends 'choice' | 'text'
+type ValueOf<P extends CommandParam> = P['type'] extends 'choice' | 'text'
   ? string
   : P['type'] extends 'sides'
     ? readonly (readonly ServerId[])[]
@@ -107,15 +107,15 @@ type ValueOf<P extends Param> = P['type'] extends 'choice' | 'text'
       : number;
 
 /** The arguments that a list of parameters describes. */
-export type ArgsOf<Params extends readonly Param[]> = {
+export type ArgsOf<Params extends readonly CommandParam[]> = {
   readonly [P in Exclude<Params[number], { type: 'client' }> as P['name']]: ValueOf<P>;
 } & { readonly [P in Extract<Params[number], { type: 'client' }> as P['name']]?: number };
 
-export interface Definition<Id extends string, Params extends readonly Param[]> {
+export interface Definition<Id extends string, Params extends readonly CommandParam[]> {
   readonly id: Id;
   /** The verb on a button. */
   readonly label: string;
-  readonly subject: Subject;
+  readonly subject: CommandSubject;
   /** The letter of the keyboard, '' when it has none. */
   readonly key: string;
   /** It breaks something or keeps a message back; other acts mend, bring forward or set. */
@@ -138,11 +138,11 @@ export interface Definition<Id extends string, Params extends readonly Param[]> 
   /** On a button beside what it is done to; without it, `label`. */
   readonly verb?: string;
   /** Whether it makes sense for a thing as the page sees it; without it, always. What only the world knows says `possible`. */
-  suits?(thing: Thing): boolean;
+  suits?(thing: CommandTarget): boolean;
   /** What is wrong with arguments that are fine one by one, as a sentence. */
   problem?(args: ArgsOf<Params>): string | null;
   /** Why it cannot be carried out now; null when it can. Its arguments fit `params` (`parseCommand`). */
-  possible(world: World, args: ArgsOf<Params>): Refusal | null;
+  possible(world: World, args: ArgsOf<Params>): CommandRejection | null;
   /** Carries it out and fills in the draft of its event. Only called when it is possible. */
   apply(world: World, args: ArgsOf<Params>): void;
 }
@@ -151,11 +151,11 @@ export interface Definition<Id extends string, Params extends readonly Param[]> 
 export interface CommandDefinition<Id extends string = string> {
   readonly id: Id;
   readonly label: string;
-  readonly subject: Subject;
+  readonly subject: CommandSubject;
   readonly key: string;
   readonly fault?: true;
   mends?(args: CommandArgs): boolean;
-  readonly params: readonly Param[];
+  readonly params: readonly CommandParam[];
   readonly help: string;
   sentence(args: CommandArgs, message: string): string;
   name(args: CommandArgs, message: string): string;
@@ -163,14 +163,14 @@ export interface CommandDefinition<Id extends string = string> {
   readonly then: string;
   readonly glyph?: Glyph;
   readonly verb?: string;
-  suits?(thing: Thing): boolean;
+  suits?(thing: CommandTarget): boolean;
   problem?(args: CommandArgs): string | null;
-  possible(world: World, args: CommandArgs): Refusal | null;
+  possible(world: World, args: CommandArgs): CommandRejection | null;
   apply(world: World, args: CommandArgs): void;
 }
 
 /** Declares a command: keeps the literal types of its id and its parameters. */
-export function defineCommand<const Id extends string, const Params extends readonly Param[]>(
+export function defineCommand<const Id extends string, const Params extends readonly CommandParam[]>(
   definition: Definition<Id, Params>,
 ): Definition<Id, Params> {
   return definition;

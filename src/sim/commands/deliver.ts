@@ -1,5 +1,5 @@
-import { messageInFlight, takeFromFlight } from '../network.ts';
-import { arrive } from '../occur.ts';
+import { messageInFlight, removeFromFlight } from '../network.ts';
+import { deliverMessage } from '../occur.ts';
 import { defineCommand } from './define.ts';
 import { notInFlight } from './refusals.ts';
 
@@ -17,7 +17,7 @@ export const deliver = defineCommand({
   possible: (world, { message }) => notInFlight(world, message),
   apply: (world, { message }) => {
     const envelope = messageInFlight(world, message)!;
-    takeFromFlight(world, message);
-    arrive(world, envelope);
+    removeFromFlight(world, message);
+    deliverMessage(world, envelope);
   },
 });

@@ -1,13 +1,13 @@
 import { defineCommand } from './define.ts';
-import { ask, ASKED, noLeader, plannedAt, withStanding } from './members.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import { requestMembershipChanges, LEADER_PARAM, noLeader, plannedConfiguration, withMemberStatus } from './members.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const demote = defineCommand({
   id: 'demote',
   label: 'Make it a learner',
   subject: 'server',
   key: '',
-  params: [{ name: 'server', type: 'server', label: 'Server' }, ASKED],
+  params: [{ name: 'server', type: 'server', label: 'Server' }, LEADER_PARAM],
   help: 'The server is sent all entries, but its vote and its copies count no more.',
   sentence: ({ server }) => `You make S${server} a learner.`,
   name: ({ server }) => `S${server} becomes a learner`,
@@ -17,11 +17,11 @@ export const demote = defineCommand({
   possible: (world, { server, leader }) => {
     const problem = unknownServer(world, server) ?? noLeader(world, leader);
     if (problem !== null) return problem;
-    const { voters, learners } = plannedAt(world, leader);
-    if (learners.includes(server)) return refuse('learnsAlready', { server });
-    return voters.length === 1 && voters[0] === server ? refuse('lastMember', { server }) : null;
+    const { voters, learners } = plannedConfiguration(world, leader);
+    if (learners.includes(server)) return rejectCommand('learnsAlready', { server });
+    return voters.length === 1 && voters[0] === server ? rejectCommand('lastMember', { server }) : null;
   },
   apply: (world, { server, leader }) => {
-    ask(world, leader, withStanding(plannedAt(world, leader), server, 'learner'));
+    requestMembershipChanges(world, leader, withMemberStatus(plannedConfiguration(world, leader), server, 'learner'));
   },
 });

@@ -1,9 +1,9 @@
-import { happensAt } from '../draft.ts';
-import { runClockAt } from '../own-clock.ts';
+import { setEventServer } from '../draft.ts';
+import { setClockRate } from '../own-clock.ts';
 import { freezeTimers, thawTimers } from '../timers.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, refuse } from './refusals.ts';
+import { notRunning, rejectCommand } from './refusals.ts';
 
 export const drift = defineCommand({
   id: 'drift',
@@ -22,13 +22,13 @@ export const drift = defineCommand({
   suits: ({ server }) => server?.status === 'up',
   possible: (world, { server, rate }) =>
     notRunning(world, server) ??
-    (nodeOf(world, server).clock.rate === rate ? refuse('clockRunsSo', { server, rate }) : null),
+    (nodeOf(world, server).clock.rate === rate ? rejectCommand('clockRunsSo', { server, rate }) : null),
   apply: (world, { server, rate }) => {
     const node = nodeOf(world, server);
     const before = node.clock.rate;
-    happensAt(world, node);
+    setEventServer(world, node);
     freezeTimers(world, node);
-    runClockAt(world, node, rate);
+    setClockRate(world, node, rate);
     thawTimers(world, node, (remaining) => Math.ceil((remaining * before) / rate));
   },
 });

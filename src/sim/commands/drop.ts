@@ -1,5 +1,5 @@
-import { messageInFlight, takeFromFlight } from '../network.ts';
-import { lose } from '../occur.ts';
+import { messageInFlight, removeFromFlight } from '../network.ts';
+import { loseMessage } from '../occur.ts';
 import { defineCommand } from './define.ts';
 import { notInFlight } from './refusals.ts';
 
@@ -18,7 +18,7 @@ export const drop = defineCommand({
   possible: (world, { message }) => notInFlight(world, message),
   apply: (world, { message }) => {
     const envelope = messageInFlight(world, message)!;
-    takeFromFlight(world, message);
-    lose(world, envelope, 'dropped');
+    removeFromFlight(world, message);
+    loseMessage(world, envelope, 'dropped');
   },
 });

@@ -1,5 +1,5 @@
-import { doubt } from '../clients/client.ts';
-import { messageInFlight, sendCopy } from '../network.ts';
+import { markDuplicated } from '../clients/client.ts';
+import { messageInFlight, sendDuplicate } from '../network.ts';
 import { defineCommand } from './define.ts';
 import { notInFlight } from './refusals.ts';
 
@@ -18,7 +18,7 @@ export const duplicate = defineCommand({
   apply: (world, { message }) => {
     const envelope = messageInFlight(world, message)!;
     world.draft.envelope = envelope;
-    sendCopy(world, envelope);
-    if (envelope.body.type === 'ClientRequest') doubt(world, envelope.body.request);
+    sendDuplicate(world, envelope);
+    if (envelope.body.type === 'ClientRequest') markDuplicated(world, envelope.body.request);
   },
 });

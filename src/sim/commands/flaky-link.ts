@@ -1,6 +1,6 @@
-import { changeLink, poorLink } from '../poor-links.ts';
+import { degradeLink, findDegradedLink } from '../poor-links.ts';
 import { defineCommand } from './define.ts';
-import { refuse, unknownLink } from './refusals.ts';
+import { rejectCommand, unknownLink } from './refusals.ts';
 
 export const flakyLink = defineCommand({
   id: 'flakyLink',
@@ -20,8 +20,8 @@ export const flakyLink = defineCommand({
   suits: ({ link }) => !link?.there,
   possible: (world, { from, to, loss }) =>
     unknownLink(world, from, to) ??
-    (poorLink(world, from, to)?.loss === loss ? refuse('linkIsSo', { from, to }) : null),
+    (findDegradedLink(world, from, to)?.loss === loss ? rejectCommand('linkIsSo', { from, to }) : null),
   apply: (world, { from, to, loss }) => {
-    changeLink(world, from, to, { loss });
+    degradeLink(world, from, to, { loss });
   },
 });

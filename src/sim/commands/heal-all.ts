@@ -1,6 +1,6 @@
-import { mendLink } from '../network.ts';
+import { restoreLink } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { refuse } from './refusals.ts';
+import { rejectCommand } from './refusals.ts';
 
 export const healAll = defineCommand({
   id: 'healAll',
@@ -17,9 +17,9 @@ export const healAll = defineCommand({
   possible: ({ cut, poorLinks, clients }) =>
     cut.includes(1) || poorLinks.length > 0 || clients.all.some(({ cutFrom }) => cutFrom.length > 0)
       ? null
-      : refuse('nothingIsCut'),
+      : rejectCommand('nothingIsCut'),
   apply: (world) => {
-    for (const { id: from } of world.nodes) for (const { id: to } of world.nodes) mendLink(world, from, to);
+    for (const { id: from } of world.nodes) for (const { id: to } of world.nodes) restoreLink(world, from, to);
     for (const client of world.clients.all) client.cutFrom = [];
   },
 });

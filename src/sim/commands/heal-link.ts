@@ -1,6 +1,6 @@
-import { mendLink } from '../network.ts';
+import { restoreLink } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { isFaulty, refuse, unknownLink } from './refusals.ts';
+import { isFaulty, rejectCommand, unknownLink } from './refusals.ts';
 
 export const healLink = defineCommand({
   id: 'healLink',
@@ -20,9 +20,9 @@ export const healLink = defineCommand({
   suits: ({ link }) => link?.there === true || link?.back === true || link?.poor === true,
   possible: (world, { a, b }) =>
     unknownLink(world, a, b) ??
-    (isFaulty(world, a, b) || isFaulty(world, b, a) ? null : refuse('linkIsOpen', { from: a, to: b })),
+    (isFaulty(world, a, b) || isFaulty(world, b, a) ? null : rejectCommand('linkIsOpen', { from: a, to: b })),
   apply: (world, { a, b }) => {
-    mendLink(world, a, b);
-    mendLink(world, b, a);
+    restoreLink(world, a, b);
+    restoreLink(world, b, a);
   },
 });

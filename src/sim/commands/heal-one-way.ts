@@ -1,6 +1,6 @@
-import { mendLink } from '../network.ts';
+import { restoreLink } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { isFaulty, refuse, unknownLink } from './refusals.ts';
+import { isFaulty, rejectCommand, unknownLink } from './refusals.ts';
 
 export const healOneWay = defineCommand({
   id: 'healOneWay',
@@ -19,8 +19,8 @@ export const healOneWay = defineCommand({
   /** Only where that differs from healing the link. */
   suits: ({ link }) => link?.there === true && link.back,
   possible: (world, { from, to }) =>
-    unknownLink(world, from, to) ?? (isFaulty(world, from, to) ? null : refuse('wayIsOpen', { from, to })),
+    unknownLink(world, from, to) ?? (isFaulty(world, from, to) ? null : rejectCommand('wayIsOpen', { from, to })),
   apply: (world, { from, to }) => {
-    mendLink(world, from, to);
+    restoreLink(world, from, to);
   },
 });

@@ -1,7 +1,7 @@
 import { fireTimer } from '../occur.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, refuse } from './refusals.ts';
+import { notRunning, rejectCommand } from './refusals.ts';
 
 export const heartbeat = defineCommand({
   id: 'heartbeat',
@@ -19,7 +19,7 @@ export const heartbeat = defineCommand({
     const idle = notRunning(world, server);
     if (idle !== null) return idle;
     const leads = nodeOf(world, server).server.volatile.role.name === 'leader';
-    return leads ? null : refuse('noHeartbeat', { server });
+    return leads ? null : rejectCommand('noHeartbeat', { server });
   },
   apply: (world, { server }) => {
     fireTimer(world, nodeOf(world, server), 'heartbeat');

@@ -1,6 +1,6 @@
-import { messageInFlight, redate } from '../network.ts';
+import { messageInFlight, rescheduleMessage } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { notInFlight, refuse } from './refusals.ts';
+import { notInFlight, rejectCommand } from './refusals.ts';
 
 export const hold = defineCommand({
   id: 'hold',
@@ -16,10 +16,10 @@ export const hold = defineCommand({
   suits: ({ message }) => message?.fate !== 'held',
   possible: (world, { message }) =>
     notInFlight(world, message) ??
-    (messageInFlight(world, message)!.fate === 'held' ? refuse('messageIsHeld', { message }) : null),
+    (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
   apply: (world, { message }) => {
     const envelope = messageInFlight(world, message)!;
     world.draft.envelope = envelope;
-    redate(world, envelope, Infinity);
+    rescheduleMessage(world, envelope, Infinity);
   },
 });

@@ -97,7 +97,7 @@ const BY_NAME: ReadonlyMap<string, CommandDefinition> = new Map(COMMANDS.map((co
 
 /** Whether it breaks something, done so; the others are the reader's acts. */
 export function isFault(name: string, args: CommandArgs): boolean {
-  const definition = commandNamed(name);
+  const definition = findCommand(name);
   if (definition?.fault === true) return definition.mends?.(args) !== true;
   return (
     definition?.params.some((param) => 'unsafe' in param && (args[param.name] ?? param.default) !== param.default) ??
@@ -106,9 +106,9 @@ export function isFault(name: string, args: CommandArgs): boolean {
 }
 
 /** Writes and reads are a client's doing; all other commands are the reader's. */
-export const isOperation = (name: string): boolean => name === 'write' || name === 'read';
+export const isClientCommand = (name: string): boolean => name === 'write' || name === 'read';
 
-export function commandNamed(name: string): CommandDefinition | undefined {
+export function findCommand(name: string): CommandDefinition | undefined {
   return BY_NAME.get(name);
 }
 
@@ -117,4 +117,4 @@ export const commandSentence = (
   name: string,
   args: CommandArgs,
   message = `message m${String(args['message'])}`,
-): string => commandNamed(name)!.sentence(args, message);
+): string => findCommand(name)!.sentence(args, message);

@@ -1,8 +1,8 @@
 /** Changing the members, as people do it: what goes wrong says why, and what to do instead. */
 import { describe, expect, test } from 'vitest';
 import {
-  act,
-  actNow,
+  executeCommand,
+  issueOnBranch,
   advance,
   advanceTo,
   type CommandArgs,
@@ -10,26 +10,26 @@ import {
   createHistory,
   createWorld,
   defaultRun,
-  digest,
+  stateHash,
   parseCommand,
-  present,
+  shownHistory,
   redo,
-  refusalSentence,
+  commandRejectionText,
   undo,
   type World,
 } from '../index.ts';
-import { configurationNow, configurationText } from '../members.ts';
+import { currentConfiguration, configurationText } from '../members.ts';
 import { leaderOf, MS, settledWorld, write } from '../testing/lives.ts';
 
-const members = (world: World): string => configurationText(configurationNow(world));
+const members = (world: World): string => configurationText(currentConfiguration(world));
 const pass = (world: World, ms: number): void => void advanceTo(world, world.now + ms * MS);
 
 /** What is done, or why it is not. */
 function ask(world: World, name: string, args: CommandArgs = {}): string {
   const parsed = parseCommand({ name, args });
   if (!parsed.ok) return parsed.problem;
-  const { refusal } = act(world, parsed.command.name, parsed.command.args);
-  return refusal === null ? '' : refusalSentence(refusal);
+  const { refusal } = executeCommand(world, parsed.command.name, parsed.command.args);
+  return refusal === null ? '' : commandRejectionText(refusal);
 }
 
 /** Another server than the leader. */
@@ -63,7 +63,7 @@ describe('what is asked comes about', () => {
   test('a dead server is replaced: first the new one comes, then the old one goes (MC-14)', () => {
     const world = settledWorld(defaultRun(1, 3));
     const dead = another(world);
-    act(world, 'crash', { server: dead });
+    executeCommand(world, 'crash', { server: dead });
     expect(ask(world, 'replaceServer', { server: dead })).toBe('');
     const seen: string[] = [];
     for (let i = 0; i < 200; i++) {
@@ -86,11 +86,11 @@ describe('what is asked comes about', () => {
   test('what is asked while old and new members both decide follows after', () => {
     const world = settledWorld(defaultRun(1, 3));
     ask(world, 'changeMembers', { voters: [1, 2, 3, 4, 5] });
-    while (configurationNow(world).outgoing.length === 0) pass(world, 1);
+    while (currentConfiguration(world).outgoing.length === 0) pass(world, 1);
     const server = another(world);
     expect(ask(world, 'replaceServer', { server })).toBe('');
     pass(world, 2000);
-    const { voters, outgoing } = configurationNow(world);
+    const { voters, outgoing } = currentConfiguration(world);
     expect([voters, outgoing]).toEqual([[1, 2, 3, 4, 5, 6].filter((id) => id !== server), []]);
   });
 
@@ -100,7 +100,7 @@ describe('what is asked comes about', () => {
       const world = settledWorld(defaultRun(1, 3));
       ask(world, 'replaceServer', { server: another(world) });
       advanceTo(world, world.now);
-      act(world, how, { server: 4 });
+      executeCommand(world, how, { server: 4 });
       pass(world, 2000);
       expect(members(world)).toBe('S1–3');
       // The leader forgets it, and takes new wishes.
@@ -149,12 +149,12 @@ describe('what cannot be done says why, and what to do instead', () => {
     expect(ask(young, 'removeServer', { server: 1 })).toBe(problem);
   });
 
-  test.each<[string, string, readonly Parameters<typeof act>[2][]]>([
+  test.each<[string, string, readonly Parameters<typeof executeCommand>[2][]]>([
     ['down', 'crash', [{ server: 2 }, { server: 3 }]],
     ['isolated', 'partition', [{ sides: [[1], [2], [3]] }]],
   ])('no leader can be elected, because two of three servers are %s', (_, name, all) => {
     const stuck = settledWorld(defaultRun(1, 3, 'etcd'));
-    for (const args of all) expect(act(stuck, name, args).refusal).toBeNull();
+    for (const args of all) expect(executeCommand(stuck, name, args).refusal).toBeNull();
     advanceTo(stuck, stuck.now + 2_000_000);
     for (const problem of [ask(stuck, 'addServer'), ask(stuck, 'removeServer', { server: 3 })]) {
       expect(problem).toMatch(/^A membership change needs a majority.*outside Raft and can lose committed data\.$/);
@@ -195,11 +195,11 @@ describe('what cannot be done says why, and what to do instead', () => {
 test('a leader that is cut off takes the wish, and nothing comes of it', () => {
   const world = settledWorld(defaultRun(1, 3));
   const old = leaderOf(world);
-  act(world, 'partition', { sides: [[old]] });
+  executeCommand(world, 'partition', { sides: [[old]] });
   pass(world, 1000);
   expect(ask(world, 'removeServer', { server: another(world), leader: old })).toBe('');
   expect(members(world)).toBe('S1–3');
-  act(world, 'healAll', {});
+  executeCommand(world, 'healAll', {});
   pass(world, 1000);
   expect(members(world)).toBe('S1–3');
   expect(world.violations.length).toBe(0);
@@ -212,7 +212,7 @@ test('a new server stands beside the leader, on its side of a cut', () => {
     .map(({ id }) => id)
     .filter((id) => id !== leader)
     .slice(0, 2);
-  act(world, 'partition', { sides: [lost] });
+  executeCommand(world, 'partition', { sides: [lost] });
   ask(world, 'addServer');
   pass(world, 1000);
   expect(members(world)).toBe('S1–6');
@@ -228,16 +228,16 @@ describe('each is an event that can be undone', () => {
     ['changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 }],
   ])('%s', (name, args) => {
     const branches = createBranches(createHistory(defaultRun(1, 3)));
-    const now = () => present(branches).world;
-    advance(present(branches), 1000 * MS);
-    const before = [now().nodes.length, digest(now())];
-    actNow(branches, name, args);
-    const after = [now().nodes.length, digest(now())];
+    const now = () => shownHistory(branches).world;
+    advance(shownHistory(branches), 1000 * MS);
+    const before = [now().nodes.length, stateHash(now())];
+    issueOnBranch(branches, name, args);
+    const after = [now().nodes.length, stateHash(now())];
     expect(after).not.toEqual(before);
     undo(branches);
-    expect([now().nodes.length, digest(now())]).toEqual(before);
+    expect([now().nodes.length, stateHash(now())]).toEqual(before);
     redo(branches);
-    expect([now().nodes.length, digest(now())]).toEqual(after);
+    expect([now().nodes.length, stateHash(now())]).toEqual(after);
   });
 });
 
@@ -247,8 +247,8 @@ test('founders and newcomers that lose their disks start as they did the first t
   pass(world, 1000);
   const founder = another(world);
   for (const server of [founder, 4]) {
-    act(world, 'crash', { server });
-    act(world, 'restart', { server, lose: 'all' });
+    executeCommand(world, 'crash', { server });
+    executeCommand(world, 'restart', { server, lose: 'all' });
   }
   const goesBy = (server: number) => {
     const { lastConfig } = world.nodes[server - 1]!.server.persistent.log.base;
@@ -261,5 +261,5 @@ test('founders and newcomers that lose their disks start as they did the first t
   expect(world.nodes[founder - 1]!.machine.applied).toBe(0);
   ask(world, 'replaceServer', { server: founder });
   pass(world, 2000);
-  expect(configurationNow(world).voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== founder));
+  expect(currentConfiguration(world).voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== founder));
 });

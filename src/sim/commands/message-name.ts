@@ -1,6 +1,6 @@
 /** What a message is called where something is done to it; its number says nothing to a reader. */
 import type { ServerId } from '../../raft/types.ts';
-import { CLIENT, FIRST_CLIENT, type MessageKind, type MessageSort } from '../types.ts';
+import { CLIENT, FIRST_CLIENT, type MessageKind, type MessageSummary } from '../types.ts';
 
 const NOUNS: Readonly<Record<MessageKind, string>> = {
   voteRequest: 'vote request',
@@ -27,11 +27,11 @@ const NOUNS: Readonly<Record<MessageKind, string>> = {
 const end = (id: ServerId, client = FIRST_CLIENT): string => (id === CLIENT ? `C${client}` : `S${id}`);
 
 /** "S1’s vote request to S4", "S3’s vote for S1". */
-export function messageName({ kind, from, to, client }: MessageSort): string {
+export function messageName({ kind, from, to, client }: MessageSummary): string {
   return `${end(from, client)}’s ${NOUNS[kind]} ${kind === 'voteGranted' || kind === 'preVoteGranted' ? 'for' : 'to'} ${end(to, client)}`;
 }
 
 /** Where there is little room: "S1’s request". */
-export function shortMessageName({ kind, from, client }: MessageSort): string {
+export function shortMessageName({ kind, from, client }: MessageSummary): string {
   return `${end(from, client)}’s ${NOUNS[kind].replace('vote ', '')}`;
 }

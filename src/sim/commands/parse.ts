@@ -1,27 +1,27 @@
 /** Unknown input becomes a command, or a sentence that says what is wrong with it, where, and what would be right. */
-import { MOST_CLIENTS } from '../dials.ts';
-import { allowedFor } from '../spelling.ts';
+import { MAX_CLIENTS } from '../dials.ts';
+import { describeAllowed } from '../spelling.ts';
 import { type ArgValue, type CommandArgs, FIRST_CLIENT } from '../types.ts';
-import { LAST_SERVER, type Param } from './define.ts';
-import { COMMANDS, commandNamed } from './index.ts';
+import { MAX_SERVER_ID, type CommandParam } from './define.ts';
+import { COMMANDS, findCommand } from './index.ts';
 
 export interface NamedCommand {
   readonly name: string;
   readonly args: CommandArgs;
 }
-export type Parsed<T> = ({ readonly ok: true } & T) | { readonly ok: false; readonly problem: string };
+export type ParseResult<T> = ({ readonly ok: true } & T) | { readonly ok: false; readonly problem: string };
 
 /** `{ name, args }` from a form, a stored run or a link. Missing arguments take their default where there is one. */
-export function parseCommand(raw: unknown): Parsed<{ command: NamedCommand }> {
+export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand }> {
   if (!isRecord(raw)) return { ok: false, problem: 'A command must be an object with a name and arguments.' };
   const { name, args } = raw;
-  const definition = typeof name === 'string' ? commandNamed(name) : undefined;
+  const definition = typeof name === 'string' ? findCommand(name) : undefined;
   if (definition === undefined) {
-    const allowed = allowedFor(
+    const allowed = describeAllowed(
       name,
       COMMANDS.map(({ id }) => id),
     );
-    return { ok: false, problem: `There is no command “${show(name)}”. It may be ${allowed}.` };
+    return { ok: false, problem: `There is no command “${showValue(name)}”. It may be ${allowed}.` };
   }
   const parsed = parseArgs(definition, definition.label, args ?? {});
   return parsed.ok ? { ok: true, command: { name: definition.id, args: parsed.args } } : parsed;
@@ -29,12 +29,12 @@ export function parseCommand(raw: unknown): Parsed<{ command: NamedCommand }> {
 
 /** Whatever takes arguments: a command, a condition. */
 interface Declared {
-  readonly params: readonly Param[];
+  readonly params: readonly CommandParam[];
   problem?(args: CommandArgs): string | null;
 }
 
 /** `where` begins the sentence about what is wrong. */
-export function parseArgs(definition: Declared, where: string, raw: unknown): Parsed<{ args: CommandArgs }> {
+export function parseArgs(definition: Declared, where: string, raw: unknown): ParseResult<{ args: CommandArgs }> {
   if (!isRecord(raw)) return { ok: false, problem: `${where}: the arguments must be an object.` };
   const args: Record<string, ArgValue> = {};
   for (const param of definition.params) {
@@ -44,13 +44,13 @@ export function parseArgs(definition: Declared, where: string, raw: unknown): Pa
     if (param.type !== 'client' || value !== FIRST_CLIENT) args[param.name] = value as ArgValue;
   }
   const stranger = Object.keys(raw).find((name) => !definition.params.some((param) => param.name === name));
-  if (stranger !== undefined) return { ok: false, problem: `${where}: it has no argument “${show(stranger)}”.` };
+  if (stranger !== undefined) return { ok: false, problem: `${where}: it has no argument “${showValue(stranger)}”.` };
   const problem = definition.problem?.(args) ?? null;
   return problem === null ? { ok: true, args } : { ok: false, problem };
 }
 
 /** What is wrong with one value, as a sentence; null when nothing is. Forms ask it on every keystroke. */
-export function paramProblem(param: Param, value: unknown): string | null {
+export function paramProblem(param: CommandParam, value: unknown): string | null {
   const problem = valueProblem(param, value);
   const namesServers = ['server', 'target', 'servers', 'sides'].includes(param.type);
   return problem !== null && namesServers ? problem + serverLimitNote(value) : problem;
@@ -60,20 +60,20 @@ export function paramProblem(param: Param, value: unknown): string | null {
 export function serverLimitNote(input: unknown): string {
   const parts = [input].flat(2).filter((part) => typeof part === 'string' || typeof part === 'number');
   const numbers = parts.join(' ').match(/\d+/g) ?? [];
-  const isPastLimit = numbers.some((digits) => Number(digits) > LAST_SERVER);
-  return isPastLimit ? ` A cluster has at most ${LAST_SERVER} servers, S1 to S${LAST_SERVER}.` : '';
+  const isPastLimit = numbers.some((digits) => Number(digits) > MAX_SERVER_ID);
+  return isPastLimit ? ` A cluster has at most ${MAX_SERVER_ID} servers, S1 to S${MAX_SERVER_ID}.` : '';
 }
 
-function valueProblem(param: Param, value: unknown): string | null {
+function valueProblem(param: CommandParam, value: unknown): string | null {
   switch (param.type) {
     case 'server':
-      return isInteger(value, 1, LAST_SERVER) ? null : `${param.label} must be the number of a server, such as 3.`;
+      return isInteger(value, 1, MAX_SERVER_ID) ? null : `${param.label} must be the number of a server, such as 3.`;
     case 'target':
-      return isInteger(value, 0, LAST_SERVER)
+      return isInteger(value, 0, MAX_SERVER_ID)
         ? null
         : `${param.label} must be the number of a server, or 0 for ${param.zero}.`;
     case 'client':
-      return isInteger(value, 1, MOST_CLIENTS) ? null : `${param.label} must be one of C1 to C${MOST_CLIENTS}.`;
+      return isInteger(value, 1, MAX_CLIENTS) ? null : `${param.label} must be one of C1 to C${MAX_CLIENTS}.`;
     case 'message':
       return isInteger(value, 1, Number.MAX_SAFE_INTEGER)
         ? null
@@ -86,7 +86,7 @@ function valueProblem(param: Param, value: unknown): string | null {
       return `${param.label} must be a whole number from ${param.min} to ${param.max}.`;
     case 'choice':
       if (typeof value === 'string' && param.choices.includes(value)) return null;
-      return `${param.label} “${show(value)}” is not known. It may be ${allowedFor(value, param.choices)}.`;
+      return `${param.label} “${showValue(value)}” is not known. It may be ${describeAllowed(value, param.choices)}.`;
     case 'text':
       return textProblem(param, value);
     case 'servers':
@@ -96,7 +96,7 @@ function valueProblem(param: Param, value: unknown): string | null {
   }
 }
 
-function textProblem(param: Extract<Param, { type: 'text' }>, value: unknown): string | null {
+function textProblem(param: Extract<CommandParam, { type: 'text' }>, value: unknown): string | null {
   const { label, minLength, maxLength, alphabet } = param;
   if (typeof value !== 'string') return `${label} must be text.`;
   if (value.length > maxLength)
@@ -108,7 +108,7 @@ function textProblem(param: Extract<Param, { type: 'text' }>, value: unknown): s
 }
 
 function serversProblem(label: string, value: unknown, mayBeEmpty: boolean): string | null {
-  const isList = Array.isArray(value) && value.every((id) => isInteger(id, 1, LAST_SERVER));
+  const isList = Array.isArray(value) && value.every((id) => isInteger(id, 1, MAX_SERVER_ID));
   if (!isList || (value.length === 0 && !mayBeEmpty)) return `${label} must be server numbers, such as [1, 2, 3].`;
   const twice = value.find((server, i) => value.indexOf(server) !== i);
   return twice === undefined ? null : `${label}: S${twice} is named twice.`;
@@ -116,7 +116,7 @@ function serversProblem(label: string, value: unknown, mayBeEmpty: boolean): str
 
 function sidesProblem(label: string, value: unknown): string | null {
   const isSide = (side: unknown) =>
-    Array.isArray(side) && side.length > 0 && side.every((id) => isInteger(id, 1, LAST_SERVER));
+    Array.isArray(side) && side.length > 0 && side.every((id) => isInteger(id, 1, MAX_SERVER_ID));
   if (!Array.isArray(value) || value.length === 0 || !value.every(isSide)) {
     return `${label} must be groups of server numbers, such as [[1, 2], [3, 4, 5]].`;
   }
@@ -125,7 +125,7 @@ function sidesProblem(label: string, value: unknown): string | null {
   return twice === undefined ? null : `${label}: S${twice} stands in two places; a server is on one side.`;
 }
 
-function defaultOf(param: Param): ArgValue | undefined {
+function defaultOf(param: CommandParam): ArgValue | undefined {
   if (param.type === 'client') return FIRST_CLIENT;
   if (param.type === 'target') return 0;
   if (param.type === 'servers' && param.mayBeEmpty === true) return [];
@@ -141,7 +141,7 @@ export function isInteger(value: unknown, min: number, max: number): value is nu
 }
 
 /** A value in a sentence, cut short: it may be anything. */
-export function show(value: unknown): string {
+export function showValue(value: unknown): string {
   if (typeof value === 'object' && value !== null) return Array.isArray(value) ? 'a list' : 'an object';
   const text = String(value);
   return text.length > 24 ? `${text.slice(0, 23)}…` : text;

@@ -3,7 +3,7 @@ import { cutLink, openLink } from '../network.ts';
 import type { World } from '../world.ts';
 import { serverNames } from '../english.ts';
 import { defineCommand } from './define.ts';
-import { isCut, refuse, unknownServer } from './refusals.ts';
+import { isCut, rejectCommand, unknownServer } from './refusals.ts';
 
 type Sides = readonly (readonly ServerId[])[];
 
@@ -29,8 +29,8 @@ export const partition = defineCommand({
       const unknown = unknownServer(world, server);
       if (unknown !== null) return unknown;
     }
-    if (sides.length === 1 && sides[0]!.length === world.nodes.length) return refuse('oneSide');
-    return linksToChange(world, sides).length === 0 ? refuse('sidesAsTheyAre') : null;
+    if (sides.length === 1 && sides[0]!.length === world.nodes.length) return rejectCommand('oneSide');
+    return linksToChange(world, sides).length === 0 ? rejectCommand('sidesAsTheyAre') : null;
   },
   apply: (world, { sides }) => {
     for (const { from, to, crosses } of linksToChange(world, sides)) {

@@ -1,4 +1,4 @@
-import { happensAt } from '../draft.ts';
+import { setEventServer } from '../draft.ts';
 import { freezeTimers } from '../timers.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
@@ -21,7 +21,7 @@ export const pause = defineCommand({
   possible: (world, { server }) => notRunning(world, server),
   apply: (world, { server }) => {
     const node = nodeOf(world, server);
-    happensAt(world, node);
+    setEventServer(world, node);
     node.status = 'paused';
     node.since = world.now;
     freezeTimers(world, node);

@@ -1,13 +1,13 @@
 import { defineCommand } from './define.ts';
-import { ask, ASKED, noLeader, plannedAt, withStanding } from './members.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import { requestMembershipChanges, LEADER_PARAM, noLeader, plannedConfiguration, withMemberStatus } from './members.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const promote = defineCommand({
   id: 'promote',
   label: 'Make it a voter',
   subject: 'server',
   key: '',
-  params: [{ name: 'server', type: 'server', label: 'Server' }, ASKED],
+  params: [{ name: 'server', type: 'server', label: 'Server' }, LEADER_PARAM],
   help: 'A learner, or a server that is no member, catches up and then counts like the others.',
   sentence: ({ server }) => `You make S${server} a voter.`,
   name: ({ server }) => `S${server} becomes a voter`,
@@ -17,8 +17,8 @@ export const promote = defineCommand({
   possible: (world, { server, leader }) =>
     unknownServer(world, server) ??
     noLeader(world, leader) ??
-    (plannedAt(world, leader).voters.includes(server) ? refuse('votesAlready', { server }) : null),
+    (plannedConfiguration(world, leader).voters.includes(server) ? rejectCommand('votesAlready', { server }) : null),
   apply: (world, { server, leader }) => {
-    ask(world, leader, withStanding(plannedAt(world, leader), server, 'voter'));
+    requestMembershipChanges(world, leader, withMemberStatus(plannedConfiguration(world, leader), server, 'voter'));
   },
 });

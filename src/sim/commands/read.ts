@@ -1,6 +1,6 @@
-import { invoke } from '../clients/client.ts';
-import { isWayId, WAY_IDS, wayOf } from '../clients/ways.ts';
-import { clientNamed } from '../clients/workload.ts';
+import { invokeOperation } from '../clients/client.ts';
+import { isReadModeId, READ_MODE_IDS, readModeOf } from '../clients/ways.ts';
+import { ensureClient } from '../clients/workload.ts';
 import { FIRST_CLIENT } from '../types.ts';
 import { defineCommand } from './define.ts';
 import { unknownServer } from './refusals.ts';
@@ -14,18 +14,24 @@ export const read = defineCommand({
   params: [
     KEY,
     // usual: as all clients read at that moment (`setReads`).
-    { name: 'way', type: 'choice', label: 'Way', choices: ['usual', ...WAY_IDS], default: 'usual' },
+    { name: 'way', type: 'choice', label: 'Way', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
     { name: 'target', type: 'target', label: 'Sent to', zero: 'whoever the client chooses' },
     { name: 'client', type: 'client', label: 'Client' },
   ],
   help: 'A client asks for the value of a key. The way in which it reads decides whether the answer can be stale.',
   sentence: ({ key, way, target, client = FIRST_CLIENT }) =>
-    `C${client} reads ${key}${target === 0 ? '' : ` at S${target}`}${isWayId(way) ? `, ${wayOf(way).how}` : ''}.`,
+    `C${client} reads ${key}${target === 0 ? '' : ` at S${target}`}${isReadModeId(way) ? `, ${readModeOf(way).how}` : ''}.`,
   name: () => 'Client read',
   short: ({ key }) => `get ${key}`,
   then: 'It waits for an answer.',
   possible: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
   apply: (world, { key, way, target, client = FIRST_CLIENT }) => {
-    invoke(world, clientNamed(world, client), { op: 'get', key }, target, isWayId(way) ? way : world.clients.reads);
+    invokeOperation(
+      world,
+      ensureClient(world, client),
+      { op: 'get', key },
+      target,
+      isReadModeId(way) ? way : world.clients.reads,
+    );
   },
 });

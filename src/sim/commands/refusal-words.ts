@@ -1,7 +1,7 @@
 /** Why a command cannot be carried out, as a sentence. Apart from the reasons, because the simulation needs no words. */
-import type { Refusal } from '../types.ts';
+import type { CommandRejection } from '../types.ts';
 
-export const NO_MAJORITY =
+export const NO_MAJORITY_TEXT =
   'A membership change needs a majority of the voters to be running and connected. Restart or reconnect them first. Forcing a new cluster without a majority is outside Raft and can lose committed data.';
 
 const SENTENCES = {
@@ -55,7 +55,7 @@ const SENTENCES = {
   nobodyLeads: () => 'Nobody leads now, so nobody can change the members. Wait for a leader.',
   electionDeadlock: () =>
     'A membership change needs a leader, and no server can be elected anymore. Why? explains the deadlock.',
-  noMajority: () => NO_MAJORITY,
+  noMajority: () => NO_MAJORITY_TEXT,
   cannotChange: ({ server }) => `S${server} does not lead, so it cannot change the members. Ask whoever leads.`,
   noMember: ({ server }) => `S${server} is no member of the cluster.`,
   notTheNext: ({ server, next }) => `There is no S${server} yet. The next new server is S${next}.`,
@@ -73,11 +73,11 @@ const SENTENCES = {
   tooManyServers: ({ servers }) => `A run has at most ${servers} servers.`,
   outOfRange: ({ problem }) => String(problem),
   dialStandsThere: ({ dial, value }) => `${dial} stands at ${value} already.`,
-} satisfies Record<string, (facts: Refusal['facts']) => string>;
+} satisfies Record<string, (facts: CommandRejection['facts']) => string>;
 
-export type Reason = keyof typeof SENTENCES;
+export type CommandRejectionReason = keyof typeof SENTENCES;
 
 /** What was refused, and what to do instead. */
-export function refusalSentence({ reason, facts }: Refusal): string {
-  return SENTENCES[reason as Reason](facts);
+export function commandRejectionText({ reason, facts }: CommandRejection): string {
+  return SENTENCES[reason as CommandRejectionReason](facts);
 }

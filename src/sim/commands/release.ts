@@ -1,6 +1,6 @@
-import { messageInFlight, redate } from '../network.ts';
+import { messageInFlight, rescheduleMessage } from '../network.ts';
 import { defineCommand } from './define.ts';
-import { notInFlight, refuse } from './refusals.ts';
+import { notInFlight, rejectCommand } from './refusals.ts';
 
 export const release = defineCommand({
   id: 'release',
@@ -14,14 +14,14 @@ export const release = defineCommand({
   then: 'It goes on its way.',
   suits: ({ message }) => message?.fate === 'held',
   possible: (world, { message }) => {
-    if (world.manual) return refuse('manualClock');
+    if (world.manual) return rejectCommand('manualClock');
     const gone = notInFlight(world, message);
     if (gone !== null) return gone;
-    return messageInFlight(world, message)!.fate === 'held' ? null : refuse('messageIsNotHeld', { message });
+    return messageInFlight(world, message)!.fate === 'held' ? null : rejectCommand('messageIsNotHeld', { message });
   },
   apply: (world, { message }) => {
     const envelope = messageInFlight(world, message)!;
     world.draft.envelope = envelope;
-    redate(world, envelope, world.now + world.dials.latency);
+    rescheduleMessage(world, envelope, world.now + world.dials.latency);
   },
 });

@@ -1,14 +1,22 @@
-import { addNode } from '../adding.ts';
+import { addServerNode } from '../adding.ts';
 import { defineCommand } from './define.ts';
-import { ask, ASKED, askedLeader, hasRoom, noLeader, plannedAt, withStanding } from './members.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import {
+  requestMembershipChanges,
+  LEADER_PARAM,
+  askedLeader,
+  clusterFull,
+  noLeader,
+  plannedConfiguration,
+  withMemberStatus,
+} from './members.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const replaceServer = defineCommand({
   id: 'replaceServer',
   label: 'Replace with a new server',
   subject: 'server',
   key: '',
-  params: [{ name: 'server', type: 'server', label: 'Server' }, ASKED],
+  params: [{ name: 'server', type: 'server', label: 'Server' }, LEADER_PARAM],
   help: 'For a server that is dead or has lost its disk: a new one is added under a new name, then the old one is removed.',
   sentence: ({ server }) => `You replace S${server} with a new server.`,
   name: ({ server }) => `S${server} replaced`,
@@ -16,15 +24,15 @@ export const replaceServer = defineCommand({
   verb: 'Replace',
   suits: ({ server }) => server !== undefined && (server.standing === undefined || server.standing === 'learner'),
   possible: (world, { server, leader }) => {
-    const problem = unknownServer(world, server) ?? hasRoom(world) ?? noLeader(world, leader);
+    const problem = unknownServer(world, server) ?? clusterFull(world) ?? noLeader(world, leader);
     if (problem !== null) return problem;
-    const { voters, learners } = plannedAt(world, leader);
-    return voters.includes(server) || learners.includes(server) ? null : refuse('noMember', { server });
+    const { voters, learners } = plannedConfiguration(world, leader);
+    return voters.includes(server) || learners.includes(server) ? null : rejectCommand('noMember', { server });
   },
   apply: (world, { server, leader }) => {
-    const planned = plannedAt(world, leader);
+    const planned = plannedConfiguration(world, leader);
     const as = planned.voters.includes(server) ? 'voter' : 'learner';
-    const more = withStanding(planned, addNode(world, askedLeader(world, leader)), as);
-    ask(world, leader, more, withStanding(more, server, 'none'));
+    const more = withMemberStatus(planned, addServerNode(world, askedLeader(world, leader)), as);
+    requestMembershipChanges(world, leader, more, withMemberStatus(more, server, 'none'));
   },
 });

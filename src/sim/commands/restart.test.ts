@@ -1,7 +1,17 @@
 /** What a disk loses, and what falls then (PS-6, diss. §3.8). */
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../raft/log.ts';
-import { act, advanceTo, createWorld, defaultRun, digest, Mark, type Run, toArray, type World } from '../index.ts';
+import {
+  executeCommand,
+  advanceTo,
+  createWorld,
+  defaultRun,
+  stateHash,
+  EventMark,
+  type Run,
+  toArray,
+  type World,
+} from '../index.ts';
 import { followerOf, settledWorld, write } from '../testing/lives.ts';
 
 function restarted(lose: string): { world: World; server: number; log: number } {
@@ -10,8 +20,8 @@ function restarted(lose: string): { world: World; server: number; log: number } 
   advanceTo(world, world.now + 500_000);
   const server = followerOf(world);
   const log = lastIndex(world.nodes[server - 1]!.server.persistent.log);
-  act(world, 'crash', { server });
-  act(world, 'restart', { server, lose });
+  executeCommand(world, 'crash', { server });
+  executeCommand(world, 'restart', { server, lose });
   return { world, server, log };
 }
 
@@ -36,16 +46,16 @@ describe('a restart finds what its disk still has', () => {
 
   test('of an empty log there is no end to lose', () => {
     const world = createWorld(defaultRun(1, 1));
-    act(world, 'crash', { server: 1 });
-    expect(act(world, 'restart', { server: 1, lose: 'logtail' }).after!.persistent.log.length).toBe(0);
+    executeCommand(world, 'crash', { server: 1 });
+    expect(executeCommand(world, 'restart', { server: 1, lose: 'logtail' }).after!.persistent.log.length).toBe(0);
   });
 
   test('only a loss is a fault; a restart that names none is the old one', () => {
     const marks = (lose?: string) => {
       const world = settledWorld();
-      act(world, 'crash', { server: 1 });
-      const event = act(world, 'restart', lose === undefined ? { server: 1 } : { server: 1, lose });
-      return { fault: (event.marks & Mark.fault) > 0, digest: digest(world) };
+      executeCommand(world, 'crash', { server: 1 });
+      const event = executeCommand(world, 'restart', lose === undefined ? { server: 1 } : { server: 1, lose });
+      return { fault: (event.marks & EventMark.fault) > 0, digest: stateHash(world) };
     };
     expect(marks()).toEqual(marks('none'));
     expect([marks().fault, marks('vote').fault]).toEqual([false, true]);
@@ -59,7 +69,7 @@ describe('a voter that comes back with less', () => {
     advanceTo(world, 0);
     const deliver = (from: number, to: number) => {
       const message = world.held.find((one) => one.from === from && one.to === to);
-      if (message !== undefined) act(world, 'deliver', { message: message.id });
+      if (message !== undefined) executeCommand(world, 'deliver', { message: message.id });
     };
     const talk = (a: number, b: number) => {
       for (let i = 0; i < 4; i++) {
@@ -68,10 +78,10 @@ describe('a voter that comes back with less', () => {
       }
     };
     const restart = (lose: string) => {
-      act(world, 'crash', { server: 2 });
-      act(world, 'restart', { server: 2, lose });
+      executeCommand(world, 'crash', { server: 2 });
+      executeCommand(world, 'restart', { server: 2, lose });
     };
-    return { world, talk, restart, elect: (id: number) => act(world, 'timeout', { server: id }) };
+    return { world, talk, restart, elect: (id: number) => executeCommand(world, 'timeout', { server: id }) };
   }
 
   test.each([
@@ -96,7 +106,7 @@ describe('a voter that comes back with less', () => {
     talk(1, 2);
     write(world, 'x', '1', 1);
     const request = world.held.find(({ body }) => body.type === 'ClientRequest')!;
-    act(world, 'deliver', { message: request.id });
+    executeCommand(world, 'deliver', { message: request.id });
     talk(1, 2);
     restart(lose);
     elect(3);

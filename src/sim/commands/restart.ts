@@ -2,12 +2,12 @@ import { lastIndex, truncate } from '../../raft/log.ts';
 import { bootNewcomer } from '../../raft/recovery.ts';
 import { freshPersistent, persistentOf } from '../../raft/state.ts';
 import { NOBODY, type Persistent, type ServerId } from '../../raft/types.ts';
-import { happensAt } from '../draft.ts';
-import { handle } from '../handle.ts';
-import { EMPTY_MACHINE } from '../machine.ts';
+import { setEventServer } from '../draft.ts';
+import { stepServer } from '../handle.ts';
+import { EMPTY_STATE_MACHINE } from '../machine.ts';
 import { nodeOf, type World } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const restart = defineCommand({
   id: 'restart',
@@ -33,10 +33,10 @@ export const restart = defineCommand({
   suits: ({ server }) => server?.status === 'down',
   possible: (world, { server }) =>
     unknownServer(world, server) ??
-    (nodeOf(world, server).status === 'down' ? null : refuse('serverIsNotDown', { server })),
+    (nodeOf(world, server).status === 'down' ? null : rejectCommand('serverIsNotDown', { server })),
   apply: (world, { server, lose }) => {
     const node = nodeOf(world, server);
-    happensAt(world, node);
+    setEventServer(world, node);
     node.status = 'up';
     node.since = world.now;
     node.durable = lose === 'all' ? emptyDisk(world, server) : remains(node.durable, lose);
@@ -45,8 +45,8 @@ export const restart = defineCommand({
     const { id, volatile } = node.server;
     node.durableWrite = volatile.writes.issued;
     node.server = { id, persistent: node.durable, volatile };
-    node.machine = EMPTY_MACHINE;
-    handle(world, node, { type: 'restart' });
+    node.machine = EMPTY_STATE_MACHINE;
+    stepServer(world, node, { type: 'restart' });
   },
 });
 

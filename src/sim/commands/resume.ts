@@ -1,10 +1,10 @@
-import { happensAt } from '../draft.ts';
-import { runClockAt } from '../own-clock.ts';
-import { Due, FROM_INBOX, push } from '../queue.ts';
+import { setEventServer } from '../draft.ts';
+import { setClockRate } from '../own-clock.ts';
+import { DueKind, FROM_INBOX, enqueue } from '../queue.ts';
 import { thawTimers } from '../timers.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { refuse, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from './refusals.ts';
 
 export const resume = defineCommand({
   id: 'resume',
@@ -20,22 +20,22 @@ export const resume = defineCommand({
   suits: ({ server }) => server?.status === 'paused',
   possible: (world, { server }) =>
     unknownServer(world, server) ??
-    (nodeOf(world, server).status === 'paused' ? null : refuse('serverIsNotPaused', { server })),
+    (nodeOf(world, server).status === 'paused' ? null : rejectCommand('serverIsNotPaused', { server })),
   apply: (world, { server }) => {
     const node = nodeOf(world, server);
-    happensAt(world, node);
+    setEventServer(world, node);
     const { stalled, since } = node;
-    runClockAt(world, node, node.clock.rate);
+    setClockRate(world, node, node.clock.rate);
     node.stalled = false;
     node.status = 'up';
     node.since = world.now;
     // What waited comes before a timer that has nothing left: the world did not know that the server stood still.
     for (const { envelope, write } of node.inbox) {
       const seq = world.seq++;
-      if (envelope !== null) push(world.queue, world.now, seq, Due.message, FROM_INBOX, envelope);
+      if (envelope !== null) enqueue(world.queue, world.now, seq, DueKind.message, FROM_INBOX, envelope);
       if (write !== null) {
         node.reports.push({ seq, write });
-        push(world.queue, world.now, seq, Due.report, server, null);
+        enqueue(world.queue, world.now, seq, DueKind.report, server, null);
       }
     }
     node.inbox = [];

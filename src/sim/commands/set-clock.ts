@@ -1,6 +1,6 @@
-import { letClockRun, takeClock } from '../clock.ts';
+import { switchToAutoClock, switchToManualClock } from '../clock.ts';
 import { defineCommand } from './define.ts';
-import { refuse } from './refusals.ts';
+import { rejectCommand } from './refusals.ts';
 
 export const setClock = defineCommand({
   id: 'setClock',
@@ -12,9 +12,10 @@ export const setClock = defineCommand({
   sentence: ({ clock }) => (clock === 'manual' ? 'You take the clock into your own hands.' : 'You let the clock run.'),
   name: ({ clock }) => (clock === 'manual' ? 'Clock by hand' : 'Clock runs'),
   then: '',
-  possible: (world, { clock }) => (world.manual === (clock === 'manual') ? refuse('clockIsSo', { clock }) : null),
+  possible: (world, { clock }) =>
+    world.manual === (clock === 'manual') ? rejectCommand('clockIsSo', { clock }) : null,
   apply: (world, { clock }) => {
-    if (clock === 'manual') takeClock(world);
-    else letClockRun(world);
+    if (clock === 'manual') switchToManualClock(world);
+    else switchToAutoClock(world);
   },
 });

@@ -1,13 +1,13 @@
 import { usesLeases, withoutLease } from '../../raft/rounds.ts';
 import { NOBODY } from '../../raft/types.ts';
-import type { Node } from '../node.ts';
-import { OPTION_IDS, type OptionId, optionOf, type Switches } from '../options.ts';
-import { ownTime } from '../own-clock.ts';
-import { clearTimer, runs, setTimer } from '../timers.ts';
+import type { SimNode } from '../node.ts';
+import { OPTION_IDS, type OptionId, optionOf, type OptionValues } from '../options.ts';
+import { serverTime } from '../own-clock.ts';
+import { clearTimer, isTimerRunning, setTimer } from '../timers.ts';
 import type { World } from '../world.ts';
-import { refusalToSwitchAtApply } from './at-apply-guard.ts';
+import { atApplySwitchRejection } from './at-apply-guard.ts';
 import { defineCommand } from './define.ts';
-import { refuse } from './refusals.ts';
+import { rejectCommand } from './refusals.ts';
 
 export const setOption = defineCommand({
   id: 'setOption',
@@ -25,21 +25,21 @@ export const setOption = defineCommand({
   possible: (world, { option, state }) => {
     const isOn = state === 'on';
     if ((world.options[option as OptionId] === true) === isOn) {
-      return refuse('optionIsSo', { option: labelOf(option), state });
+      return rejectCommand('optionIsSo', { option: labelOf(option), state });
     }
-    return option === 'membersAtApply' ? refusalToSwitchAtApply(world) : null;
+    return option === 'membersAtApply' ? atApplySwitchRejection(world) : null;
   },
   apply: (world, { option, state }) => {
     switchOptions(world, { [option]: state === 'on' });
   },
 });
 
-export function switchOptions(world: World, switches: Partial<Switches>): void {
+export function switchOptions(world: World, switches: Partial<OptionValues>): void {
   const usedLeases = usesLeases(world.options);
   world.options = { ...world.options, ...switches };
   // While leases were not in use, the voters were free to elect another leader. A lease from before that time is invalid.
   if (!usedLeases && usesLeases(world.options)) {
-    for (const node of world.nodes) node.server = withoutLease(node.server, ownTime(world, node));
+    for (const node of world.nodes) node.server = withoutLease(node.server, serverTime(world, node));
   }
   if (switches.checkQuorum === undefined) return;
   for (const node of world.nodes) followCheckQuorum(world, node, switches.checkQuorum);
@@ -48,9 +48,9 @@ export function switchOptions(world: World, switches: Partial<Switches>): void {
 const labelOf = (option: string): string => optionOf(option as OptionId).label;
 
 /** CQ-1: who leads already begins to check, or stops. During a transfer its timer runs on, for the sake of that (LT-4). */
-function followCheckQuorum(world: World, node: Node, isOn: boolean): void {
+function followCheckQuorum(world: World, node: SimNode, isOn: boolean): void {
   const { role } = node.server.volatile;
   if (node.status === 'down' || role.name !== 'leader' || role.extras.transferee !== NOBODY) return;
   if (!isOn) clearTimer(node, 'election');
-  else if (!runs(node, 'election')) setTimer(world, node, 'election');
+  else if (!isTimerRunning(node, 'election')) setTimer(world, node, 'election');
 }

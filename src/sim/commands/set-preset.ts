@@ -1,7 +1,7 @@
-import { isSetTo, PRESETS, presetNamed, type PresetId, switchesOf } from '../options.ts';
-import { refusalToSwitchAtApply } from './at-apply-guard.ts';
+import { matchesPreset, PRESETS, presetNamed, type PresetId, optionValuesOf } from '../options.ts';
+import { atApplySwitchRejection } from './at-apply-guard.ts';
 import { defineCommand } from './define.ts';
-import { refuse } from './refusals.ts';
+import { rejectCommand } from './refusals.ts';
 import { switchOptions } from './set-option.ts';
 
 export const setPreset = defineCommand({
@@ -18,9 +18,9 @@ export const setPreset = defineCommand({
   then: '',
   possible: (world, { preset }) => {
     const wanted = presetNamed(preset as PresetId);
-    const now = switchesOf(world);
-    if (isSetTo(now, wanted)) return refuse('presetIsSo', { preset: labelOf(preset) });
-    return wanted.switches.membersAtApply === now.membersAtApply ? null : refusalToSwitchAtApply(world);
+    const now = optionValuesOf(world);
+    if (matchesPreset(now, wanted)) return rejectCommand('presetIsSo', { preset: labelOf(preset) });
+    return wanted.switches.membersAtApply === now.membersAtApply ? null : atApplySwitchRejection(world);
   },
   apply: (world, { preset }) => {
     switchOptions(world, presetNamed(preset as PresetId).switches);

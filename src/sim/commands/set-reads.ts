@@ -1,7 +1,7 @@
-import { DEFAULT_WAY, switchesFor, WAY_IDS, type WayId, wayOf } from '../clients/ways.ts';
+import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS, type ReadModeId, readModeOf } from '../clients/ways.ts';
 import type { OptionId } from '../options.ts';
 import { defineCommand } from './define.ts';
-import { refuse } from './refusals.ts';
+import { rejectCommand } from './refusals.ts';
 import { switchOptions } from './set-option.ts';
 
 export const setReads = defineCommand({
@@ -9,21 +9,21 @@ export const setReads = defineCommand({
   label: 'Choose how clients read',
   subject: 'option',
   key: '',
-  params: [{ name: 'way', type: 'choice', label: 'Way', choices: WAY_IDS, default: DEFAULT_WAY }],
+  params: [{ name: 'way', type: 'choice', label: 'Way', choices: READ_MODE_IDS, default: DEFAULT_READ_MODE }],
   help: 'All clients read so from now on. Reading by lease switches on what it needs: leases, loyal voters and CheckQuorum.',
   sentence: ({ way }) =>
     `You let clients read ${howOf(way)}${way === 'lease' ? ', with loyal voters and CheckQuorum' : ''}.`,
-  name: ({ way }) => `Reads: ${wayOf(way as WayId).label}`,
+  name: ({ way }) => `Reads: ${readModeOf(way as ReadModeId).label}`,
   then: '',
   possible: ({ clients, options }, { way }) => {
-    const needed = Object.keys(switchesFor(way as WayId)) as OptionId[];
+    const needed = Object.keys(optionsRequiredBy(way as ReadModeId)) as OptionId[];
     const isSo = clients.reads === way && needed.every((id) => options[id] === true);
-    return isSo ? refuse('readsAreSo', { how: howOf(way) }) : null;
+    return isSo ? rejectCommand('readsAreSo', { how: howOf(way) }) : null;
   },
   apply: (world, { way }) => {
-    world.clients.reads = way as WayId;
-    switchOptions(world, switchesFor(world.clients.reads));
+    world.clients.reads = way as ReadModeId;
+    switchOptions(world, optionsRequiredBy(world.clients.reads));
   },
 });
 
-const howOf = (way: string): string => wayOf(way as WayId).how;
+const howOf = (way: string): string => readModeOf(way as ReadModeId).how;

@@ -1,6 +1,13 @@
-import { inOrder, MUTANT_IDS, MUTANT_RULES, type MutantId, rulesWith, rivalOf } from '../../raft/mutants.ts';
+import {
+  sortMutants,
+  MUTANT_IDS,
+  MUTANT_RULES,
+  type MutantId,
+  rulesWith,
+  conflictingMutant,
+} from '../../raft/mutants.ts';
 import { defineCommand } from './define.ts';
-import { refuse } from './refusals.ts';
+import { rejectCommand } from './refusals.ts';
 
 export const setRule = defineCommand({
   id: 'setRule',
@@ -12,24 +19,27 @@ export const setRule = defineCommand({
     { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', unsafe: true },
   ],
   help: 'With a rule off, Raft may break its promises; what comes of it shows what the rule is there for.',
-  sentence: ({ rule, state }) => `You switch rule ${MUTANT_RULES[rule as MutantId]} ${state} (${spelled(rule)}).`,
+  sentence: ({ rule, state }) =>
+    `You switch rule ${MUTANT_RULES[rule as MutantId]} ${state} (${splitCamelCase(rule)}).`,
   name: ({ rule, state }) => `${MUTANT_RULES[rule as MutantId]} ${state}`,
   then: '',
   possible: ({ unsafe }, { rule, state }) => {
     const id = rule as MutantId;
-    if (unsafe.includes(id) === (state === 'off')) return refuse('ruleIsSo', { rule: MUTANT_RULES[id], state });
-    const rival = state === 'off' ? rivalOf(id, unsafe) : undefined;
-    return rival === undefined ? null : refuse('ruleHasRival', { rule: MUTANT_RULES[rival], change: spelled(rival) });
+    if (unsafe.includes(id) === (state === 'off')) return rejectCommand('ruleIsSo', { rule: MUTANT_RULES[id], state });
+    const rival = state === 'off' ? conflictingMutant(id, unsafe) : undefined;
+    return rival === undefined
+      ? null
+      : rejectCommand('ruleHasRival', { rule: MUTANT_RULES[rival], change: splitCamelCase(rival) });
   },
   /** The rules are those of the paper again when the last one is on: with it on, no server remembers that it was off. */
   apply: (world, { rule, state }) => {
     const id = rule as MutantId;
     const others = world.unsafe.filter((other) => other !== id);
     world.astray ||= state === 'off';
-    world.unsafe = state === 'off' ? inOrder([...others, id]) : others;
+    world.unsafe = state === 'off' ? sortMutants([...others, id]) : others;
     world.options = { ...world.options, rules: rulesWith(world.unsafe) };
   },
 });
 
 /** "commits by count" */
-export const spelled = (id: string): string => id.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+export const splitCamelCase = (id: string): string => id.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);

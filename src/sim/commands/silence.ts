@@ -1,7 +1,7 @@
 import { fireTimer } from '../occur.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, refuse } from './refusals.ts';
+import { notRunning, rejectCommand } from './refusals.ts';
 
 export const silence = defineCommand({
   id: 'silence',
@@ -18,7 +18,7 @@ export const silence = defineCommand({
   possible: (world, { server }) => {
     const idle = notRunning(world, server);
     if (idle !== null) return idle;
-    return nodeOf(world, server).silence.deadline === Infinity ? refuse('waitsForNobody', { server }) : null;
+    return nodeOf(world, server).silence.deadline === Infinity ? rejectCommand('waitsForNobody', { server }) : null;
   },
   apply: (world, { server }) => {
     fireTimer(world, nodeOf(world, server), 'silence');

@@ -1,6 +1,6 @@
-import { changeLink, poorLink } from '../poor-links.ts';
+import { degradeLink, findDegradedLink } from '../poor-links.ts';
 import { defineCommand } from './define.ts';
-import { refuse, unknownLink } from './refusals.ts';
+import { rejectCommand, unknownLink } from './refusals.ts';
 
 export const slowLink = defineCommand({
   id: 'slowLink',
@@ -19,8 +19,9 @@ export const slowLink = defineCommand({
   then: 'It holds for what is sent from now on.',
   suits: ({ link }) => !link?.there,
   possible: (world, { from, to, by }) =>
-    unknownLink(world, from, to) ?? (poorLink(world, from, to)?.delay === by ? refuse('linkIsSo', { from, to }) : null),
+    unknownLink(world, from, to) ??
+    (findDegradedLink(world, from, to)?.delay === by ? rejectCommand('linkIsSo', { from, to }) : null),
   apply: (world, { from, to, by }) => {
-    changeLink(world, from, to, { delay: by });
+    degradeLink(world, from, to, { delay: by });
   },
 });

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../clients/history.ts';
-import { advance, type History, issue } from '../index.ts';
-import { get, lineOf, live, set, type Step } from '../testing/misled.ts';
+import { advance, type History, issueCommand } from '../index.ts';
+import { get, scriptedHistory, playScript, set, type ScriptStep } from '../testing/misled.ts';
 
-const option = (id: string, state: string): Step => ['setOption', { option: id, state }];
+const option = (id: string, state: string): ScriptStep => ['setOption', { option: id, state }];
 
 describe('switching leases back on', () => {
   /** Stops when S2, which cannot reach the leader S1, has just sent RequestVote. */
   function untilElection(): History {
-    const history = lineOf([['setReads', { way: 'lease' }], set('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
+    const history = scriptedHistory([['setReads', { way: 'lease' }], set('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
     while (history.world.nodes[1]!.server.volatile.role.name === 'follower') advance(history, history.world.now + 1000);
     return history;
   }
 
   test('does not revive a lease from before leader stickiness was off', () => {
-    const history = live(untilElection(), [
+    const history = playScript(untilElection(), [
       option('stickiness', 'off'),
       ['partition', { sides: [[1]] }],
       20,
@@ -31,9 +31,15 @@ describe('switching leases back on', () => {
   });
 
   test('lets the leader earn a new lease with its next heartbeat', () => {
-    const history = lineOf([['setReads', { way: 'lease' }], 200, option('leases', 'off'), option('leases', 'on'), 100]);
-    issue(history, 'partition', { sides: [[1]] });
-    live(history, [get('lease', 1), 20]);
+    const history = scriptedHistory([
+      ['setReads', { way: 'lease' }],
+      200,
+      option('leases', 'off'),
+      option('leases', 'on'),
+      100,
+    ]);
+    issueCommand(history, 'partition', { sides: [[1]] });
+    playScript(history, [get('lease', 1), 20]);
     expect(clientHistory(history.world).operations).toMatchObject([{ outcome: 'done' }]);
   });
 });

@@ -2,7 +2,7 @@ import { NOBODY } from '../../raft/types.ts';
 import { fireTimer } from '../occur.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, refuse } from './refusals.ts';
+import { notRunning, rejectCommand } from './refusals.ts';
 
 export const timeout = defineCommand({
   id: 'timeout',
@@ -22,7 +22,7 @@ export const timeout = defineCommand({
     const { role } = nodeOf(world, server).server.volatile;
     // A leader that hands over waits for its successor as others wait for a leader (LT-4).
     const waits = role.name !== 'leader' || role.extras.transferee !== NOBODY;
-    return waits ? null : refuse('leaderHasNoTimer', { server });
+    return waits ? null : rejectCommand('leaderHasNoTimer', { server });
   },
   apply: (world, { server }) => {
     fireTimer(world, nodeOf(world, server), 'election');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { act, refusalSentence } from '../index.ts';
+import { executeCommand, commandRejectionText } from '../index.ts';
 import { followerOf, leaderOf, settledWorld } from '../testing/lives.ts';
 
 test('a transfer that comes to nothing is refused in a sentence that says why', () => {
@@ -7,8 +7,8 @@ test('a transfer that comes to nothing is refused in a sentence that says why', 
   const leader = leaderOf(world);
   const to = followerOf(world);
   const said = (args: { server: number; to: number }) => {
-    const { refusal } = act(world, 'transfer', args);
-    return refusal === null ? '' : refusalSentence(refusal);
+    const { refusal } = executeCommand(world, 'transfer', args);
+    return refusal === null ? '' : commandRejectionText(refusal);
   };
   expect(said({ server: leader, to: 9 })).toBe('There is no S9: this cluster has S1 to S5.');
   expect(said({ server: to, to: leader })).toBe(`S${to} does not lead, so it has nothing to hand over.`);
@@ -16,5 +16,5 @@ test('a transfer that comes to nothing is refused in a sentence that says why', 
   expect(said({ server: leader, to })).toBe('');
   expect(said({ server: leader, to })).toBe(`S${leader} is handing over to S${to} already.`);
   // Only CheckQuorum gives a leader a quorum to check, though its timer runs during a transfer as well.
-  expect(act(world, 'checkQuorum', { server: leader }).refusal?.reason).toBe('checksNothing');
+  expect(executeCommand(world, 'checkQuorum', { server: leader }).refusal?.reason).toBe('checksNothing');
 });

@@ -1,9 +1,9 @@
-import { configurationOf, isDecider } from '../../raft/configuration.ts';
-import { happensAt } from '../draft.ts';
-import { handle } from '../handle.ts';
+import { configurationOf, isVoterIn } from '../../raft/configuration.ts';
+import { setEventServer } from '../draft.ts';
+import { stepServer } from '../handle.ts';
 import { nodeOf } from '../world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, refuse, unknownServer } from './refusals.ts';
+import { notRunning, rejectCommand, unknownServer } from './refusals.ts';
 
 export const transfer = defineCommand({
   id: 'transfer',
@@ -25,17 +25,17 @@ export const transfer = defineCommand({
     const problem = unknownServer(world, server) ?? unknownServer(world, to) ?? notRunning(world, server);
     if (problem !== null) return problem;
     const { role } = nodeOf(world, server).server.volatile;
-    if (role.name !== 'leader') return refuse('leadsNobody', { server });
-    if (to === server) return refuse('leadsAlready', { server });
-    if (!isDecider(configurationOf(nodeOf(world, server).server, world.options), to)) {
-      return refuse('cannotLead', { server: to });
+    if (role.name !== 'leader') return rejectCommand('leadsNobody', { server });
+    if (to === server) return rejectCommand('leadsAlready', { server });
+    if (!isVoterIn(configurationOf(nodeOf(world, server).server, world.options), to)) {
+      return rejectCommand('cannotLead', { server: to });
     }
-    if (to === role.extras.transferee) return refuse('handsOverAlready', { server, to });
-    return nodeOf(world, to).status === 'down' ? refuse('serverIsDown', { server: to }) : null;
+    if (to === role.extras.transferee) return rejectCommand('handsOverAlready', { server, to });
+    return nodeOf(world, to).status === 'down' ? rejectCommand('serverIsDown', { server: to }) : null;
   },
   apply: (world, { server, to }) => {
     const node = nodeOf(world, server);
-    happensAt(world, node);
-    handle(world, node, { type: 'transfer', to });
+    setEventServer(world, node);
+    stepServer(world, node, { type: 'transfer', to });
   },
 });

@@ -1,6 +1,6 @@
-import { invoke } from '../clients/client.ts';
-import { clientNamed } from '../clients/workload.ts';
-import { commandText } from '../machine.ts';
+import { invokeOperation } from '../clients/client.ts';
+import { ensureClient } from '../clients/workload.ts';
+import { clientCommandText } from '../machine.ts';
 import { FIRST_CLIENT } from '../types.ts';
 import { defineCommand } from './define.ts';
 import { unknownServer } from './refusals.ts';
@@ -42,18 +42,26 @@ export const write = defineCommand({
   help: 'A client changes the key-value store, through the server you choose or whoever it thinks leads. It cannot see who leads: it goes by its last answer, or guesses.',
   sentence: (args) => {
     const to = args.target === 0 ? 'whoever it thinks leads' : `S${args.target}`;
-    return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${commandText(commandOf(args))} to ${to}.`;
+    return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${clientCommandText(toClientCommand(args))} to ${to}.`;
   },
   name: () => 'Client write',
   short: ({ op, key, value }) => (op === 'delete' ? `del ${key}` : op === 'increment' ? `${key}+1` : `${key}=${value}`),
   then: 'It waits for an answer.',
   possible: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
   apply: (world, args) => {
-    invoke(world, clientNamed(world, args.client ?? FIRST_CLIENT), commandOf(args), args.target, null);
+    invokeOperation(world, ensureClient(world, args.client ?? FIRST_CLIENT), toClientCommand(args), args.target, null);
   },
 });
 
 /** What the store is asked to do. */
-export function commandOf({ op, key, value }: { op: string; key: string; value: string }): Record<string, string> {
+export function toClientCommand({
+  op,
+  key,
+  value,
+}: {
+  op: string;
+  key: string;
+  value: string;
+}): Record<string, string> {
   return op === 'set' ? { op, key, value } : { op, key };
 }

@@ -1,17 +1,17 @@
 import type { Configuration, ServerId } from '../../raft/types.ts';
 import { defineCondition } from './define.ts';
-import { membersDecided, named, SERVER } from './parts.ts';
+import { committedConfigurationChange, serverOrAny, SERVER } from './parts.ts';
 
 export const becomesVoter = defineCondition({
   id: 'becomesVoter',
   params: [SERVER],
   words: {
     label: 'a server becomes a voter',
-    sentence: ({ server }) => `${named(server, 'a server')} becomes a voter`,
+    sentence: ({ server }) => `${serverOrAny(server, 'a server')} becomes a voter`,
   },
   /** MC-3: the leader knows that the change is committed. */
   holds: (_, event, { server }) => {
-    const decided = membersDecided(event);
+    const decided = committedConfigurationChange(event);
     if (decided === null) return false;
     const before = settledVoters(decided.before);
     return settledVoters(decided.now).some((id) => !before.includes(id) && (server === 0 || server === id));

@@ -1,4 +1,4 @@
-import { Mark } from '../types.ts';
+import { EventMark } from '../types.ts';
 import { defineCondition } from './define.ts';
 
 const WORDS = {
@@ -17,7 +17,7 @@ export const clientHears = defineCondition({
   },
   /** An answer that comes too late tells of an operation that was over before. */
   holds: (_, { operation, marks }, { outcome }) => {
-    if (operation === null || operation.outcome === 'pending' || (marks & Mark.client) === 0) return false;
+    if (operation === null || operation.outcome === 'pending' || (marks & EventMark.client) === 0) return false;
     return outcome === 'any' || operation.outcome === outcome;
   },
 });

@@ -2,22 +2,22 @@ import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../clients/history.ts';
 import { type CommandArgs, createWorld, type History, type SimEvent, takeEvent, worldAt } from '../index.ts';
-import { clientLife } from '../testing/client-lives.ts';
-import { dial, INCREMENT_AGAIN, lineOf, readAtOldLeader, set } from '../testing/misled.ts';
-import { type ConditionName, conditionNamed } from './index.ts';
+import { randomClientHistory } from '../testing/client-lives.ts';
+import { changeSetting, INCREMENT_AGAIN, scriptedHistory, readAtOldLeader, set } from '../testing/misled.ts';
+import { type ConditionName, findCondition } from './index.ts';
 
 function stops({ end }: History, name: ConditionName, args: CommandArgs = {}): SimEvent[] {
   const world = createWorld(end.run);
   const found: SimEvent[] = [];
   while (world.events < end.events) {
     const event = takeEvent(world)!;
-    if (conditionNamed(name)!.holds(world, event, args)) found.push(event);
+    if (findCondition(name)!.holds(world, event, args)) found.push(event);
   }
   return found;
 }
 
 test('a read is sent, has to wait, and only the writer hears an answer', () => {
-  const line = lineOf(readAtOldLeader('readIndex'));
+  const line = scriptedHistory(readAtOldLeader('readIndex'));
   expect(stops(line, 'clientReads', { server: 1 })).toMatchObject([{ command: { name: 'read' } }]);
   expect(stops(line, 'clientReads', { server: 3 })).toEqual([]);
   expect(stops(line, 'readWaits', { for: 'round', server: 0 })).toMatchObject([{ server: 1 }]);
@@ -26,7 +26,7 @@ test('a read is sent, has to wait, and only the writer hears an answer', () => {
 });
 
 test('clientWrites holds once for each write, also for those from writeRate, and never for a read', () => {
-  const line = lineOf([set('1', 1), dial('writeRate', 20), dial('readRate', 20), 500]);
+  const line = scriptedHistory([set('1', 1), changeSetting('writeRate', 20), changeSetting('readRate', 20), 500]);
   const writes = clientHistory(line.end).operations.filter(({ way }) => way === null);
   expect(writes.length).toBeGreaterThan(5);
   expect(stops(line, 'clientWrites', { server: 0 }).map(({ id }) => id)).toEqual(
@@ -35,7 +35,7 @@ test('clientWrites holds once for each write, also for those from writeRate, and
 });
 
 test('a retry stops a run once, and so does the repeat at a given server', () => {
-  const line = lineOf([['setOption', { option: 'sessions', state: 'on' }], ...INCREMENT_AGAIN]);
+  const line = scriptedHistory([['setOption', { option: 'sessions', state: 'on' }], ...INCREMENT_AGAIN]);
   expect(stops(line, 'clientRetries')).toMatchObject([{ kind: 'client', operation: { retries: 1 } }]);
   expect(stops(line, 'session', { step: 'repeat', server: 1 })).toHaveLength(1);
   expect(stops(line, 'notLinearizable')).toEqual([]);
@@ -44,7 +44,7 @@ test('a retry stops a run once, and so does the repeat at a given server', () =>
 test('a run stops at the very answer with which its whole history fails the checker', () => {
   let failures = 0;
   for (const seed of [1, 2, 3, 6, 12, 18]) {
-    const life = clientLife(seed);
+    const life = randomClientHistory(seed);
     const verdictAfter = (events: number) =>
       checkHistory(clientHistory(worldAt(life, { events, now: 0 })).recorded).kind;
     const [stop, ...more] = stops(life, 'notLinearizable');

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { append, lastIndex, NOOP, truncate } from '../../raft/log.ts';
 import {
-  act,
+  executeCommand,
   advanceTo,
   type CommandArgs,
   createWorld,
   defaultRun,
-  digest,
-  Mark,
+  stateHash,
+  EventMark,
   messageKind,
   messagesInFlight,
   type SimEvent,
   takeEvent,
   type World,
 } from '../index.ts';
-import { clientLife } from '../testing/client-lives.ts';
+import { randomClientHistory } from '../testing/client-lives.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
-import { createDice, randomArgs, swarm } from '../swarm.ts';
-import { configurationNow, configurationText } from '../members.ts';
+import { createRandomSource, randomArgs, simulateFaultRun } from '../swarm.ts';
+import { currentConfiguration, configurationText } from '../members.ts';
 import type { ConditionDefinition } from './define.ts';
 import { CONDITIONS } from './index.ts';
 import { parseCondition } from './parse.ts';
@@ -27,7 +27,9 @@ function live(look: (world: World, event: SimEvent) => void, isEnough: () => boo
   for (let seed = 1; seed <= 300 && !isEnough(); seed++) {
     const changed = seed % 2 === 0 ? { unsafe: ['votesForAnyLog'] as const } : {};
     const world =
-      seed % 3 === 0 ? createWorld(clientLife(seed / 3).end.run) : createWorld(swarm(seed, changed).run, changed);
+      seed % 3 === 0
+        ? createWorld(randomClientHistory(seed / 3).end.run)
+        : createWorld(simulateFaultRun(seed, changed).run, changed);
     const last = world.run.commands.at(-1)!.at;
     for (let event = takeEvent(world); event !== null && event.at <= last; event = takeEvent(world)) {
       look(world, event);
@@ -61,13 +63,13 @@ test('each comes true in some life, with every choice that it offers, and asking
   expect(open.size).toBeGreaterThan(CONDITIONS.length);
   live(
     (world, event) => {
-      const before = digest(world);
+      const before = stateHash(world);
       for (const [key, { definition, args }] of open) {
         const holds = definition.holds(world, event, args);
         expect(definition.holds(world, event, args)).toBe(holds);
         if (holds) open.delete(key);
       }
-      expect(digest(world)).toBe(before);
+      expect(stateHash(world)).toBe(before);
     },
     () => open.size === 0,
   );
@@ -78,7 +80,7 @@ describe.each<ConditionDefinition>(CONDITIONS)('the condition $id', (definition)
   test('has words that continue "Run until"', () => {
     const { label, sentence } = definition.words;
     expect(label).toMatch(/^[a-z][\p{L} ’-]+$/u);
-    const dice = createDice(3);
+    const dice = createRandomSource(3);
     for (let i = 0; i < 20; i++) {
       const text = sentence(randomArgs(settledWorld(), definition, dice));
       expect(text).toMatch(/^(S\d|[A-Z]?[a-z]).*[^.]$/);
@@ -88,7 +90,7 @@ describe.each<ConditionDefinition>(CONDITIONS)('the condition $id', (definition)
 
   test('takes what its parameters allow, and refuses everything else in a sentence', () => {
     const name = definition.id;
-    const args = randomArgs(settledWorld(), definition, createDice(5));
+    const args = randomArgs(settledWorld(), definition, createRandomSource(5));
     expect(parseCondition({ name, args })).toEqual({ ok: true, condition: { name, args } });
     for (const bad of [7, [], { nonsense: 1 }, ...definition.params.map((param) => ({ [param.name]: { a: 1 } }))]) {
       const parsed = parseCondition({ name, args: bad });
@@ -140,7 +142,7 @@ describe('a run stops where a teacher would stop it', () => {
     expect(runUntil(world, 'startsElection', { server: 0 }).envelope!.body.type).toBe('PreVoteResponse');
     const { server } = runUntil(world, 'leaderElected', { server: 0 });
     const to = server === 1 ? 2 : 1;
-    act(world, 'transfer', { server, to });
+    executeCommand(world, 'transfer', { server, to });
     const event = runUntil(world, 'successorStarts', { server: to });
     expect(holding('startsElection', to)(world, event)).toBe(true);
   });
@@ -149,7 +151,7 @@ describe('a run stops where a teacher would stop it', () => {
     const run = defaultRun(1);
     const world = settledWorld({ ...run, options: { ...run.options, checkQuorum: true } });
     const server = leaderOf(world);
-    act(world, 'partition', { sides: [[server]] });
+    executeCommand(world, 'partition', { sides: [[server]] });
     const { before, after } = runUntil(world, 'leaderResigns', { server });
     expect(after!.persistent).toBe(before!.persistent);
     expect(after!.volatile.role.name).toBe('follower');
@@ -158,23 +160,23 @@ describe('a run stops where a teacher would stop it', () => {
   test('a snapshot is installed where it was sent, not where it was taken', () => {
     const world = settledWorld(runWith({ compactAfter: 2 }, 3));
     const away = followerOf(world);
-    act(world, 'partition', { sides: [[away]] });
+    executeCommand(world, 'partition', { sides: [[away]] });
     for (let i = 0; i < 4; i++) write(world, 'x', String(i), leaderOf(world));
     advanceTo(world, world.now + 60 * MS);
-    act(world, 'healAll', {});
+    executeCommand(world, 'healAll', {});
     expect(runUntil(world, 'snapshotInstalled', { server: 0 }).server).toBe(away);
   });
 
   test('the members are changed: the leader knows that all of it is committed, be it in one step or two', () => {
     const world = settledWorld(defaultRun(1, 3));
-    act(world, 'addServer', { as: 'voter', leader: 0 });
+    executeCommand(world, 'addServer', { as: 'voter', leader: 0 });
     const joins = holding('becomesVoter', 4);
     expect(joins(world, runUntil(world, 'membersChange', {}))).toBe(true);
-    act(world, 'changeMembers', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
+    executeCommand(world, 'changeMembers', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
     const event = runUntil(world, 'membersChange', {});
     expect([4, 5, 6].map((server) => holding('becomesVoter', server)(world, event))).toEqual([false, true, true]);
-    expect(configurationText(configurationNow(world))).toBe('S1–3, S5, S6, learner S4');
-    act(world, 'removeServer', { server: leaderOf(world), leader: 0 });
+    expect(configurationText(currentConfiguration(world))).toBe('S1–3, S5, S6, learner S4');
+    executeCommand(world, 'removeServer', { server: leaderOf(world), leader: 0 });
     expect(holding('becomesVoter', 0)(world, runUntil(world, 'membersChange', {}))).toBe(false);
   });
 
@@ -189,7 +191,7 @@ describe('a run stops where a teacher would stop it', () => {
   test('two leaders exist: the old one is cut off and has not heard of the new one', () => {
     const world = settledWorld();
     const old = leaderOf(world);
-    act(world, 'partition', { sides: [[old, followerOf(world)]] });
+    executeCommand(world, 'partition', { sides: [[old, followerOf(world)]] });
     const { server } = runUntil(world, 'twoLeaders', {});
     const leading = world.nodes.filter((node) => node.server.volatile.role.name === 'leader').map(({ id }) => id);
     expect(leading).toEqual([old, server].sort());
@@ -200,9 +202,9 @@ describe('a run stops where a teacher would stop it', () => {
     const server = leaderOf(world);
     const holds = (event: SimEvent) =>
       CONDITIONS.find(({ id }) => id === 'twoLeaders')!.holds(world, event, {} as never);
-    act(world, 'pause', { server });
+    executeCommand(world, 'pause', { server });
     expect(holds(runUntil(world, 'leaderElected', { server: 0 }))).toBe(false);
-    expect(holds(act(world, 'resume', { server }))).toBe(true);
+    expect(holds(executeCommand(world, 'resume', { server }))).toBe(true);
   });
 
   test('a heartbeat arrives at S2', () => {
@@ -214,9 +216,9 @@ describe('a run stops where a teacher would stop it', () => {
   test('a refused append arrives, also where an old term is the reason', () => {
     const world = settledWorld();
     const server = leaderOf(world);
-    act(world, 'partition', { sides: [[server]] });
+    executeCommand(world, 'partition', { sides: [[server]] });
     advanceTo(world, world.now + 1000 * MS);
-    act(world, 'healLink', { a: server, b: followerOf(world) });
+    executeCommand(world, 'healLink', { a: server, b: followerOf(world) });
     const event = runUntil(world, 'messageArrives', { kind: 'mismatch', server });
     expect(messageKind(event.envelope!)).toBe('oldTerm');
   });
@@ -224,11 +226,11 @@ describe('a run stops where a teacher would stop it', () => {
   test('a message arrives that is delivered by hand, not one that is held or dropped', () => {
     const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
     advanceTo(world, 0);
-    act(world, 'timeout', { server: 1 });
+    executeCommand(world, 'timeout', { server: 1 });
     const [first, second] = messagesInFlight(world);
     const { holds } = CONDITIONS.find(({ id }) => id === 'messageArrives')!;
     const args = { kind: 'voteRequest', server: 0 } as never;
-    const done = (name: string, message: number) => holds(world, act(world, name, { message }), args);
+    const done = (name: string, message: number) => holds(world, executeCommand(world, name, { message }), args);
     expect(done('deliver', first!.id)).toBe(true);
     expect([done('deliver', first!.id), done('hold', second!.id), done('drop', second!.id)]).not.toContain(true);
   });
@@ -243,7 +245,7 @@ describe('a run stops where a teacher would stop it', () => {
     const world = settledWorld(runWith({ jitter: 0 }));
     write(world, 'x', '1', leaderOf(world));
     const [request] = messagesInFlight(world).filter(({ body }) => body.type === 'ClientRequest');
-    act(world, 'duplicate', { message: request!.id });
+    executeCommand(world, 'duplicate', { message: request!.id });
     const { holds } = CONDITIONS.find(({ id }) => id === 'clientHears')!;
     const answers: boolean[] = [];
     while (answers.length < 2) {
@@ -262,11 +264,11 @@ describe('a run stops where a teacher would stop it', () => {
   test('a named property, and no other', () => {
     const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' }, { unsafe: ['votesTwice'] });
     advanceTo(world, 0);
-    act(world, 'timeout', { server: 1 });
-    act(world, 'timeout', { server: 3 });
+    executeCommand(world, 'timeout', { server: 1 });
+    executeCommand(world, 'timeout', { server: 3 });
     const deliver = (from: number, to: number) => {
       const message = messagesInFlight(world).find((one) => one.from === from && one.to === to)!;
-      const event = act(world, 'deliver', { message: message.id });
+      const event = executeCommand(world, 'deliver', { message: message.id });
       const { holds } = CONDITIONS.find(({ id }) => id === 'violation')!;
       return ['any', 'electionSafety', 'logMatching'].map((property) => holds(world, event, { property } as never));
     };
@@ -286,7 +288,7 @@ describe('a run stops where a teacher would stop it', () => {
     expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
     // As long as the others and applied to its end, and yet another log: a broken rule may come to that.
     const { holds } = CONDITIONS.find(({ id }) => id === 'logsAgree')!;
-    const applied = { ...world.draft, marks: Mark.apply };
+    const applied = { ...world.draft, marks: EventMark.apply };
     expect(holds(world, applied, {} as never)).toBe(true);
     const [node] = world.nodes;
     const { persistent } = node!.server;
@@ -300,11 +302,11 @@ describe('acts of the reader are waited for', () => {
   test('a crash and a restart, of this server or of any, not one that is refused', () => {
     const world = settledWorld();
     const isS2 = holding('serverCrashes', 2);
-    expect(isS2(world, act(world, 'crash', { server: 3 }))).toBe(false);
-    const crash = act(world, 'crash', { server: 2 });
+    expect(isS2(world, executeCommand(world, 'crash', { server: 3 }))).toBe(false);
+    const crash = executeCommand(world, 'crash', { server: 2 });
     expect([isS2(world, crash), holding('serverCrashes', 0)(world, crash)]).toEqual([true, true]);
-    expect(isS2(world, act(world, 'crash', { server: 2 }))).toBe(false);
-    const restart = act(world, 'restart', { server: 2 });
+    expect(isS2(world, executeCommand(world, 'crash', { server: 2 }))).toBe(false);
+    const restart = executeCommand(world, 'restart', { server: 2 });
     expect([holding('serverRestarts', 3), holding('serverRestarts', 2), isS2].map((is) => is(world, restart))).toEqual([
       false,
       true,
@@ -315,7 +317,7 @@ describe('acts of the reader are waited for', () => {
   test('a partition, also link by link, and that all links are whole again', () => {
     const world = settledWorld();
     const done = (name: string, args: CommandArgs) => {
-      const event = act(world, name, args);
+      const event = executeCommand(world, name, args);
       return [holding('networkParts', 0)(world, event), holding('networkHeals', 0)(world, event)];
     };
     expect(done('partition', { sides: [[1, 2]] })).toEqual([true, false]);
@@ -329,7 +331,7 @@ describe('acts of the reader are waited for', () => {
 
   test('a write, to whom it is sent', () => {
     const world = settledWorld();
-    const event = act(world, 'write', { op: 'set', key: 'x', value: '1', target: 2 });
+    const event = executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 2 });
     expect([0, 2, 3].map((server) => holding('clientWrites', server)(world, event))).toEqual([true, true, false]);
   });
 });

@@ -2,11 +2,11 @@
  * What a run can be run until. From this one declaration come the menu of "run until", its form and its sentence;
  * scenarios and lessons wait on the same conditions.
  */
-import type { ArgsOf, Param } from '../commands/define.ts';
+import type { ArgsOf, CommandParam } from '../commands/define.ts';
 import type { CommandArgs, SimEvent } from '../types.ts';
 import type { World } from '../world.ts';
 
-export interface ConditionDefinitionOf<Id extends string, Params extends readonly Param[]> {
+export interface ConditionDefinitionOf<Id extends string, Params extends readonly CommandParam[]> {
   readonly id: Id;
   readonly params: Params;
   readonly words: {
@@ -22,13 +22,13 @@ export interface ConditionDefinitionOf<Id extends string, Params extends readonl
 /** A condition as everybody else sees it, whatever its parameters are. */
 export interface ConditionDefinition<Id extends string = string> {
   readonly id: Id;
-  readonly params: readonly Param[];
+  readonly params: readonly CommandParam[];
   readonly words: { readonly label: string; sentence(args: CommandArgs): string };
   holds(world: World, event: SimEvent, args: CommandArgs): boolean;
 }
 
 /** Declares a condition: keeps the literal types of its id and its parameters. */
-export function defineCondition<const Id extends string, const Params extends readonly Param[]>(
+export function defineCondition<const Id extends string, const Params extends readonly CommandParam[]>(
   definition: ConditionDefinitionOf<Id, Params>,
 ): ConditionDefinitionOf<Id, Params> {
   return definition;

@@ -76,6 +76,6 @@ const BY_NAME: ReadonlyMap<string, ConditionDefinition<ConditionName>> = new Map
   CONDITIONS.map((condition) => [condition.id, condition]),
 );
 
-export function conditionNamed(name: string): ConditionDefinition<ConditionName> | undefined {
+export function findCondition(name: string): ConditionDefinition<ConditionName> | undefined {
   return BY_NAME.get(name);
 }

@@ -1,6 +1,6 @@
 import { lastIndex, lastTerm } from '../../raft/log.ts';
 import type { Server } from '../../raft/types.ts';
-import { Mark } from '../types.ts';
+import { EventMark } from '../types.ts';
 import { defineCondition } from './define.ts';
 
 export const logsAgree = defineCondition({
@@ -11,7 +11,7 @@ export const logsAgree = defineCondition({
     sentence: () => 'all running servers have applied their whole logs, which end in the same entry',
   },
   holds: ({ nodes }, { marks }) =>
-    (marks & Mark.apply) !== 0 &&
+    (marks & EventMark.apply) !== 0 &&
     haveAppliedSameLog(nodes.filter(({ status }) => status === 'up').map(({ server }) => server)),
 });
 

@@ -1,6 +1,6 @@
-import { sameMembers } from '../../raft/log.ts';
+import { sameConfiguration } from '../../raft/log.ts';
 import { defineCondition } from './define.ts';
-import { membersDecided } from './parts.ts';
+import { committedConfigurationChange } from './parts.ts';
 
 export const membersChange = defineCondition({
   id: 'membersChange',
@@ -11,7 +11,7 @@ export const membersChange = defineCondition({
   },
   /** By its leader, which may have removed itself (MC-9). The time in which old and new members both decide is half of one. */
   holds: (_, event) => {
-    const decided = membersDecided(event);
-    return decided !== null && decided.now.outgoing.length === 0 && !sameMembers(decided.before, decided.now);
+    const decided = committedConfigurationChange(event);
+    return decided !== null && decided.now.outgoing.length === 0 && !sameConfiguration(decided.before, decided.now);
   },
 });

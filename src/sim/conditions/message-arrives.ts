@@ -2,7 +2,7 @@ import { endsMessage } from '../history/concerning.ts';
 import { messageKind } from '../message-kind.ts';
 import type { MessageKind } from '../types.ts';
 import { defineCondition } from './define.ts';
-import { isAt, named, SERVER } from './parts.ts';
+import { isAt, serverOrAny, SERVER } from './parts.ts';
 
 /**
  * As the Events list calls them. Those to a client arrive at no server. `mismatch` stands for every refused append:
@@ -36,7 +36,8 @@ export const messageArrives = defineCondition({
   ],
   words: {
     label: 'a message arrives',
-    sentence: ({ kind, server }) => `${KINDS[kind as keyof typeof KINDS]} arrives at ${named(server, 'a server')}`,
+    sentence: ({ kind, server }) =>
+      `${KINDS[kind as keyof typeof KINDS]} arrives at ${serverOrAny(server, 'a server')}`,
   },
   /** At a server that is paused as well, where it waits. */
   holds: (_, event, { kind, server }) => {

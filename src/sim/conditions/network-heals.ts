@@ -1,5 +1,5 @@
 import { defineCondition } from './define.ts';
-import { does } from './parts.ts';
+import { executes } from './parts.ts';
 
 export const networkHeals = defineCondition({
   id: 'networkHeals',
@@ -8,5 +8,5 @@ export const networkHeals = defineCondition({
     label: 'the network is whole again',
     sentence: () => 'the network is whole again',
   },
-  holds: ({ cut }, event) => does(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cut.includes(1),
+  holds: ({ cut }, event) => executes(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cut.includes(1),
 });

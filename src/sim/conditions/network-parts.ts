@@ -1,6 +1,6 @@
-import { sidesOf } from '../network.ts';
+import { partitionSides } from '../network.ts';
 import { defineCondition } from './define.ts';
-import { does } from './parts.ts';
+import { executes } from './parts.ts';
 
 export const networkParts = defineCondition({
   id: 'networkParts',
@@ -10,5 +10,5 @@ export const networkParts = defineCondition({
     sentence: () => 'the network is partitioned',
   },
   /** At once, or by the last of several links: servers can no longer reach each other, not even by way of others. */
-  holds: (world, event) => does(event, 'partition', 'cut', 'cutOneWay') && sidesOf(world).length > 1,
+  holds: (world, event) => executes(event, 'partition', 'cut', 'cutOneWay') && partitionSides(world).length > 1,
 });

@@ -1,8 +1,8 @@
 /** Unknown input becomes a condition, or a sentence that says what is wrong with it. */
-import { isRecord, parseArgs, type Parsed, show } from '../commands/parse.ts';
-import { allowedFor } from '../spelling.ts';
+import { isRecord, parseArgs, type ParseResult, showValue } from '../commands/parse.ts';
+import { describeAllowed } from '../spelling.ts';
 import type { CommandArgs } from '../types.ts';
-import { conditionNamed, CONDITIONS, type ConditionName } from './index.ts';
+import { findCondition, CONDITIONS, type ConditionName } from './index.ts';
 
 export interface NamedCondition {
   readonly name: ConditionName;
@@ -10,16 +10,16 @@ export interface NamedCondition {
 }
 
 /** `{ name, args }` from a form, a link or a lesson. Missing arguments take their default where there is one. */
-export function parseCondition(raw: unknown): Parsed<{ condition: NamedCondition }> {
+export function parseCondition(raw: unknown): ParseResult<{ condition: NamedCondition }> {
   if (!isRecord(raw)) return { ok: false, problem: 'A condition must be an object with a name and arguments.' };
   const { name, args } = raw;
-  const definition = typeof name === 'string' ? conditionNamed(name) : undefined;
+  const definition = typeof name === 'string' ? findCondition(name) : undefined;
   if (definition === undefined) {
-    const allowed = allowedFor(
+    const allowed = describeAllowed(
       name,
       CONDITIONS.map(({ id }) => id),
     );
-    return { ok: false, problem: `There is no condition “${show(name)}”. It may be ${allowed}.` };
+    return { ok: false, problem: `There is no condition “${showValue(name)}”. It may be ${allowed}.` };
   }
   const parsed = parseArgs(definition, `Run until ${definition.words.label}`, args ?? {});
   return parsed.ok ? { ok: true, condition: { name: definition.id, args: parsed.args } } : parsed;

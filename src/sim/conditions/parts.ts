@@ -1,6 +1,6 @@
 /** What several conditions ask of an event, and the parameters they share. */
 import type { Fired } from '../../raft/fired.ts';
-import type { Param } from '../commands/define.ts';
+import type { CommandParam } from '../commands/define.ts';
 import type { CommandName } from '../commands/index.ts';
 import { configurationAt } from '../../raft/configuration.ts';
 import type { Configuration, Server, ServerId } from '../../raft/types.ts';
@@ -12,7 +12,7 @@ export const SERVER = {
   type: 'target',
   label: 'Server',
   zero: 'any server',
-} as const satisfies Param;
+} as const satisfies CommandParam;
 
 /** No log of the page grows longer. */
 export const INDEX = {
@@ -21,18 +21,18 @@ export const INDEX = {
   label: 'Index',
   min: 1,
   max: 1_000_000,
-} as const satisfies Param;
+} as const satisfies CommandParam;
 
 /** "S3", or for 0 what stands for any server. */
-export const named = (server: ServerId, any: string): string => (server === 0 ? any : `S${server}`);
+export const serverOrAny = (server: ServerId, any: string): string => (server === 0 ? any : `S${server}`);
 
 export const isAt = ({ server }: SimEvent, wanted: ServerId): boolean => wanted === 0 || wanted === server;
 
 /** One of these commands was carried out. */
-export const does = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>
+export const executes = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>
   command !== null && refusal === null && (names as readonly string[]).includes(command.name);
 
-export const reports = ({ fired }: SimEvent, rule: Fired['rule'], verdict: Fired['verdict']): boolean =>
+export const firesRule = ({ fired }: SimEvent, rule: Fired['rule'], verdict: Fired['verdict']): boolean =>
   fired.some((report) => report.rule === rule && report.verdict === verdict);
 
 export const leads = (server: Server | null): boolean => server?.volatile.role.name === 'leader';
@@ -41,7 +41,7 @@ export const becomesLeader = ({ before, after }: SimEvent): boolean =>
   before !== after && !leads(before) && leads(after);
 
 /** By the committed part of a leader's log, who the members were before this event and are now; null where it did not grow. */
-export function membersDecided({
+export function committedConfigurationChange({
   before,
   uncompacted,
   after,

@@ -1,6 +1,6 @@
 import type { WaitingRead } from '../../raft/types.ts';
 import { defineCondition } from './define.ts';
-import { isAt, named, SERVER } from './parts.ts';
+import { isAt, serverOrAny, SERVER } from './parts.ts';
 
 const WORDS = {
   any: '',
@@ -15,7 +15,8 @@ export const readWaits = defineCondition({
   params: [{ name: 'for', type: 'choice', label: 'Reason', choices: Object.keys(WORDS), default: 'any' }, SERVER],
   words: {
     label: 'a read has to wait',
-    sentence: (args) => `a read waits at ${named(args.server, 'a server')}${WORDS[args.for as keyof typeof WORDS]}`,
+    sentence: (args) =>
+      `a read waits at ${serverOrAny(args.server, 'a server')}${WORDS[args.for as keyof typeof WORDS]}`,
   },
   holds: (_, event, args) => {
     const reads = event.after?.volatile.reads;

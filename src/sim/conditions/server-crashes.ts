@@ -1,12 +1,12 @@
 import { defineCondition } from './define.ts';
-import { does, isAt, named, SERVER } from './parts.ts';
+import { executes, isAt, serverOrAny, SERVER } from './parts.ts';
 
 export const serverCrashes = defineCondition({
   id: 'serverCrashes',
   params: [SERVER],
   words: {
     label: 'a server crashes',
-    sentence: ({ server }) => `${named(server, 'a server')} crashes`,
+    sentence: ({ server }) => `${serverOrAny(server, 'a server')} crashes`,
   },
-  holds: (_, event, { server }) => does(event, 'crash') && isAt(event, server),
+  holds: (_, event, { server }) => executes(event, 'crash') && isAt(event, server),
 });

@@ -1,5 +1,5 @@
 import { defineCondition } from './define.ts';
-import { isAt, named, reports, SERVER } from './parts.ts';
+import { isAt, serverOrAny, firesRule, SERVER } from './parts.ts';
 
 const STEPS = {
   opens: ['CL-2', 'acted', 'opens a session'],
@@ -14,11 +14,11 @@ export const session = defineCondition({
   params: [{ name: 'step', type: 'choice', label: 'Step', choices: Object.keys(STEPS), default: 'opens' }, SERVER],
   words: {
     label: 'something happens to a session',
-    sentence: ({ step, server }) => `${named(server, 'a server')} ${stepOf(step)[2]}`,
+    sentence: ({ step, server }) => `${serverOrAny(server, 'a server')} ${stepOf(step)[2]}`,
   },
   /** Sessions are part of the state machine, so each server comes to this as it applies the entry. */
   holds: (_, event, { step, server }) => {
     const [rule, verdict] = stepOf(step);
-    return isAt(event, server) && reports(event, rule, verdict);
+    return isAt(event, server) && firesRule(event, rule, verdict);
   },
 });

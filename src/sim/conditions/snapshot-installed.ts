@@ -1,12 +1,12 @@
 import { defineCondition } from './define.ts';
-import { isAt, named, SERVER } from './parts.ts';
+import { isAt, serverOrAny, SERVER } from './parts.ts';
 
 export const snapshotInstalled = defineCondition({
   id: 'snapshotInstalled',
   params: [SERVER],
   words: {
     label: 'a snapshot is installed',
-    sentence: ({ server }) => `${named(server, 'a server')} installs a snapshot`,
+    sentence: ({ server }) => `${serverOrAny(server, 'a server')} installs a snapshot`,
   },
   /** SN-8: its last part has arrived, and the log begins anew behind it. Servers take snapshots of their own as well. */
   holds: (_, event, { server }) => {

@@ -1,12 +1,12 @@
 import { defineCondition } from './define.ts';
-import { isAt, named, SERVER } from './parts.ts';
+import { isAt, serverOrAny, SERVER } from './parts.ts';
 
 export const successorStarts = defineCondition({
   id: 'successorStarts',
   params: [SERVER],
   words: {
     label: 'a successor starts its election',
-    sentence: ({ server }) => `${named(server, 'a server')} starts an election that its leader asked for`,
+    sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts an election that its leader asked for`,
   },
   /** LT-3: the leader hands over to it. */
   holds: (_, event, { server }) => {

@@ -1,5 +1,5 @@
 import { type CheckId, checkName, CHECKS } from '../checks/index.ts';
-import { Mark } from '../types.ts';
+import { EventMark } from '../types.ts';
 import { defineCondition } from './define.ts';
 
 const ANY = 'any';
@@ -21,7 +21,7 @@ export const violation = defineCondition({
       `${property === ANY ? 'a safety property' : checkName(property as CheckId)} is violated`,
   },
   holds: ({ violations: { items, length } }, { marks, id }, { property }) => {
-    if ((marks & Mark.violation) === 0) return false;
+    if ((marks & EventMark.violation) === 0) return false;
     for (let i = length - 1; i >= 0 && items[i]!.event === id; i--) {
       if (property === ANY || items[i]!.check === property) return true;
     }

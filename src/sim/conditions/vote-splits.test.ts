@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest';
-import { act, advanceTo, createWorld, defaultRun, messagesInFlight, type SimEvent, takeEvent } from '../index.ts';
-import { conditionNamed, type ConditionName } from './index.ts';
+import {
+  executeCommand,
+  advanceTo,
+  createWorld,
+  defaultRun,
+  messagesInFlight,
+  type SimEvent,
+  takeEvent,
+} from '../index.ts';
+import { findCondition, type ConditionName } from './index.ts';
 
 /** Plays steps such as "timeout 1" and "deliver 1 2", and returns the steps in which the condition is true. */
 function stepsThatSatisfy(name: ConditionName, servers: number, script: string): readonly string[] {
@@ -9,15 +17,15 @@ function stepsThatSatisfy(name: ConditionName, servers: number, script: string):
   function play(step: string): SimEvent {
     const [command = '', first, second] = step.split(' ');
     const [from, to] = [Number(first), Number(second)];
-    if (command === 'isolate') return act(world, 'partition', { sides: [[from]] });
-    if (command !== 'deliver') return act(world, command, { server: from });
+    if (command === 'isolate') return executeCommand(world, 'partition', { sides: [[from]] });
+    if (command !== 'deliver') return executeCommand(world, command, { server: from });
     const message = messagesInFlight(world).findLast((one) => one.from === from && one.to === to)!;
-    return act(world, 'deliver', { message: message.id });
+    return executeCommand(world, 'deliver', { message: message.id });
   }
   return script.split(', ').filter((step) => {
     const event = play(step);
     expect(event.refusal).toBeNull();
-    return conditionNamed(name)!.holds(world, event, {});
+    return findCondition(name)!.holds(world, event, {});
   });
 }
 
@@ -59,7 +67,7 @@ test('in random runs without crashes, a term with a split vote never gets a lead
     const won = new Set<number>();
     while (world.now < 1_000_000) {
       const event = takeEvent(world)!;
-      if (conditionNamed('voteSplits')!.holds(world, event, {})) split.add(event.after!.persistent.currentTerm);
+      if (findCondition('voteSplits')!.holds(world, event, {})) split.add(event.after!.persistent.currentTerm);
       if (event.after?.volatile.role.name === 'leader') won.add(event.after.persistent.currentTerm);
     }
     expect([...split].filter((term) => won.has(term))).toEqual([]);

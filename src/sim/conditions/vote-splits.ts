@@ -1,7 +1,7 @@
 import { configurationOf, isMajority } from '../../raft/configuration.ts';
 import { NOBODY, type Server, type ServerId, type Term } from '../../raft/index.ts';
 import { isCut } from '../commands/refusals.ts';
-import { Mark } from '../types.ts';
+import { EventMark } from '../types.ts';
 import type { World } from '../world.ts';
 import { defineCondition } from './define.ts';
 import { leads } from './parts.ts';
@@ -15,7 +15,7 @@ export const voteSplits = defineCondition({
   },
   /** True for the vote that leaves every candidate short of a majority (§5.2). */
   holds: (world, { marks, before, after }) => {
-    if ((marks & Mark.vote) === 0 || before === null || after === null) return false;
+    if ((marks & EventMark.vote) === 0 || before === null || after === null) return false;
     const servers = world.nodes.map(({ status, server, durable }) =>
       status === 'down' ? { ...server, persistent: durable } : server,
     );

@@ -1,20 +1,20 @@
 /** What a server has answered its clients. */
-import { MOST_READS, readsOf } from '../../raft/read-index.ts';
+import { MAX_WAITING_READS, waitingReadsOf } from '../../raft/read-index.ts';
 import type { ServingHappening } from '../client-happening.ts';
-import type { Served } from '../envelope.ts';
-import { commandText } from '../machine.ts';
+import type { ServedRequest } from '../envelope.ts';
+import { clientCommandText } from '../machine.ts';
 import type { SimEvent } from '../types.ts';
 import { acted, reportOf } from './scene.ts';
 
 type Of<What extends ServingHappening['what']> = Extract<ServingHappening, { what: What }>;
 
-export const answerHappenings = (event: SimEvent): ServingHappening[] =>
+export const responseHappenings = (event: SimEvent): ServingHappening[] =>
   event.served.map((served) => answerOf(event, served));
 
-function answerOf(event: SimEvent, served: Served): ServingHappening {
+function answerOf(event: SimEvent, served: ServedRequest): ServingHappening {
   const { client, command, way } = served.asked;
   const { answer, result, remark } = served.told;
-  const text = commandText(command);
+  const text = clientCommandText(command);
   if (answer.status === 'notLeader') {
     const leader = answer.leaderId;
     if (way !== undefined) return { what: 'refusesRead', client, leader, because: whyRefused(event, served) };
@@ -34,19 +34,19 @@ function answerOf(event: SimEvent, served: Served): ServingHappening {
   };
 }
 
-function statusOf({ asked, told: { answer, remark } }: Served): Of<'answersClient'>['status'] {
+function statusOf({ asked, told: { answer, remark } }: ServedRequest): Of<'answersClient'>['status'] {
   if (answer.status === 'unknown') return 'unknown';
   if (remark === 'repeated' || remark === 'expired') return remark;
   return asked.command['op'] === 'register' ? 'registered' : 'applied';
 }
 
 /** Undefined for a read that has just arrived. */
-function waitedFor({ before, envelope }: SimEvent, { asked }: Served) {
+function waitedFor({ before, envelope }: SimEvent, { asked }: ServedRequest) {
   if (envelope?.body === asked) return undefined;
-  return readsOf(before!).find(({ request }) => request === asked.request)?.waitsFor;
+  return waitingReadsOf(before!).find(({ request }) => request === asked.request)?.waitsFor;
 }
 
-function servedBy(event: SimEvent, served: Served): Of<'answersRead'>['by'] {
+function servedBy(event: SimEvent, served: ServedRequest): Of<'answersRead'>['by'] {
   const { way = 'log' } = served.asked;
   const waited = waitedFor(event, served);
   if (waited === 'apply') return 'applying';
@@ -55,8 +55,8 @@ function servedBy(event: SimEvent, served: Served): Of<'answersRead'>['by'] {
   return way === 'follower' || (way === 'lease' && !acted(event, 'LL-3')) ? 'readIndex' : way;
 }
 
-function whyRefused(event: SimEvent, served: Served): Of<'refusesRead'>['because'] {
+function whyRefused(event: SimEvent, served: ServedRequest): Of<'refusesRead'>['because'] {
   const waited = waitedFor(event, served);
-  if (waited !== undefined && readsOf(event.after!).length === MOST_READS) return 'tooMany';
+  if (waited !== undefined && waitingReadsOf(event.after!).length === MAX_WAITING_READS) return 'tooMany';
   return waited === 'leader' ? 'noReadIndex' : 'notLeader';
 }

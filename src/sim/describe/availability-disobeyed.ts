@@ -2,15 +2,15 @@
 import type { RuleId } from '../../raft/rule-ids.ts';
 import { rules } from '../../raft/rules.ts';
 import { lacksMajority } from './groups.ts';
-import { acted, asked, type Read, received, reportOf } from './scene.ts';
+import { acted, onRequestVote, type FactReader, onMessage, reportOf } from './scene.ts';
 
-export const AGAINST_AVAILABILITY: Partial<Record<RuleId, Read>> = {
-  'PV-2': received('PreVoteRequest', ({ candidateId, term }, scene) => {
+export const AGAINST_AVAILABILITY: Partial<Record<RuleId, FactReader>> = {
+  'PV-2': onMessage('PreVoteRequest', ({ candidateId, term }, scene) => {
     const { currentTerm, votedFor } = scene.before.persistent;
     const free = term > currentTerm || rules.mayVote(votedFor, candidateId);
     return acted(scene, 'PV-2') && !free ? { candidateId, votedFor, term } : undefined;
   }),
-  'PV-3': received('PreVoteRequest', ({ candidateId, term: askedTerm }, scene) => {
+  'PV-3': onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, scene) => {
     const { term = askedTerm } = reportOf(scene, 'PV-2')?.facts ?? {};
     return acted(scene, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
   }),
@@ -20,7 +20,7 @@ export const AGAINST_AVAILABILITY: Partial<Record<RuleId, Read>> = {
     return lacksMajority(scene, reported, 'votes');
   },
   'CQ-1': (scene, reported) => (acted(scene, 'CQ-1') ? lacksMajority(scene, reported, 'heard') : undefined),
-  'CQ-3': asked(({ candidateId, transfer }, scene) =>
+  'CQ-3': onRequestVote(({ candidateId, transfer }, scene) =>
     transfer === true && reportOf(scene, 'CQ-3') !== undefined
       ? { candidateId, leaderId: scene.before.volatile.leaderId }
       : undefined,

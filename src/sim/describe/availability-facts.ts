@@ -2,17 +2,17 @@
 import { lastIndex } from '../../raft/log.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import { NOBODY, type ServerId } from '../../raft/types.ts';
-import { leading, type Read, received, type Scene, sender } from './scene.ts';
+import { leaderRoleIn, type FactReader, onMessage, type EventScene, senderAs } from './scene.ts';
 
-const asked = received('PreVoteRequest', ({ candidateId, term }) => ({ candidateId, term }));
+const asked = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ candidateId, term }));
 
 /** The leader that it no longer hears. */
-const missed: Read = ({ before }) => ({ leaderId: before.volatile.leaderId });
+const missed: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
 
-const successor = ({ before, after }: Scene): ServerId =>
-  (leading(after) ?? leading(before))?.extras.transferee ?? NOBODY;
+const successor = ({ before, after }: EventScene): ServerId =>
+  (leaderRoleIn(after) ?? leaderRoleIn(before))?.extras.transferee ?? NOBODY;
 
-export const AVAILABILITY_ACTED: Partial<Record<RuleId, Read>> = {
+export const AVAILABILITY_ACTED: Partial<Record<RuleId, FactReader>> = {
   'PV-1': ({ before }) => ({ term: before.persistent.currentTerm + 1 }),
   'PV-2': (scene, reported) => asked(scene, reported) ?? missed(scene, reported),
   'CQ-3': missed,
@@ -20,20 +20,20 @@ export const AVAILABILITY_ACTED: Partial<Record<RuleId, Read>> = {
   'LT-2': (scene) => {
     const transferee = successor(scene);
     const { log } = scene.after.persistent;
-    return { transferee, matchIndex: leading(scene.after)?.matchIndex[transferee] ?? lastIndex(log) };
+    return { transferee, matchIndex: leaderRoleIn(scene.after)?.matchIndex[transferee] ?? lastIndex(log) };
   },
   // At the leader that says it, and at the successor that hears it.
   'LT-3': (scene, reported) =>
     scene.envelope?.body.type === 'TimeoutNowRequest'
-      ? sender('leaderId')(scene, reported)
+      ? senderAs('leaderId')(scene, reported)
       : { transferee: successor(scene) },
   // Its time is over, or another is to take over in its place.
   'LT-4': ({ after, command }) =>
-    command?.name === 'transfer' ? { successor: leading(after)?.extras.transferee ?? 0 } : undefined,
+    command?.name === 'transfer' ? { successor: leaderRoleIn(after)?.extras.transferee ?? 0 } : undefined,
 };
 
-export const AVAILABILITY_REFUSED: Partial<Record<RuleId, Read>> = {
-  'PV-2': sender('candidateId'),
-  'CQ-3': sender('candidateId'),
-  'LT-3': sender('leaderId'),
+export const AVAILABILITY_REFUSED: Partial<Record<RuleId, FactReader>> = {
+  'PV-2': senderAs('candidateId'),
+  'CQ-3': senderAs('candidateId'),
+  'LT-3': senderAs('leaderId'),
 };

@@ -3,11 +3,11 @@ import type { Fired } from '../../raft/fired.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { Index, Options, Server, ServerId } from '../../raft/types.ts';
 import type { Happening } from '../happening.ts';
-import { groupOf, named, standingOf } from './groups.ts';
-import { leading } from './scene.ts';
+import { quorumGroupOf, groupField, nonVoterField } from './groups.ts';
+import { leaderRoleIn } from './scene.ts';
 
 /** Who was handed what: the states before and after, and the reports of the rules. */
-export interface Case {
+export interface MessageDelivery {
   readonly from: ServerId;
   readonly before: Server;
   readonly after: Server;
@@ -15,7 +15,7 @@ export interface Case {
   readonly options: Options;
 }
 
-export function followsLeader({ before, after }: Case, leader: ServerId, term: number): Happening[] {
+export function followsLeader({ before, after }: MessageDelivery, leader: ServerId, term: number): Happening[] {
   const was = before.volatile.role.name;
   const newly = before.volatile.leaderId !== leader && after.volatile.leaderId === leader;
   if (was === 'leader' || (was === 'follower' && !newly)) return [];
@@ -23,26 +23,26 @@ export function followsLeader({ before, after }: Case, leader: ServerId, term: n
 }
 
 /** The message changed nothing here: the rule that refused it says why; TM-1 alone means it only brought a term. */
-export function ignored(here: Case): Happening[] {
+export function ignored(here: MessageDelivery): Happening[] {
   const refusal = here.fired.find(({ verdict }) => verdict === 'refused');
   if (refusal === undefined) return [];
   return [{ what: 'ignores', from: here.from, rule: refusal.rule, facts: refusal.facts }];
 }
 
-export function refusalOf({ fired }: Case, ...rules: RuleId[]): Fired | null {
+export function rejectionBy({ fired }: MessageDelivery, ...rules: RuleId[]): Fired | null {
   return fired.find(({ rule, verdict }) => verdict === 'refused' && rules.includes(rule)) ?? null;
 }
 
 /** LT-3: with this answer the successor's log is level, so its leader lets it lead. */
-export const letsLead = ({ fired, from }: Case): Happening[] =>
+export const letsLead = ({ fired, from }: MessageDelivery): Happening[] =>
   fired.some(({ rule }) => rule === 'LT-3') ? [{ what: 'letsLead', to: from }] : [];
 
 /** Whether the copy of entry `index` that was confirmed helps to commit it, and how many do by now. */
-export function countsCopy(here: Case, index: Index): Happening {
+export function countsCopy(here: MessageDelivery, index: Index): Happening {
   const { from, after } = here;
-  const refusal = refusalOf(here, 'CM-1')?.facts;
-  const group = groupOf(here, refusal?.['index'] === index ? refusal : {}, index);
-  const { matchIndex } = leading(after)!;
+  const refusal = rejectionBy(here, 'CM-1')?.facts;
+  const group = quorumGroupOf(here, refusal?.['index'] === index ? refusal : {}, index);
+  const { matchIndex } = leaderRoleIn(after)!;
   const copies = group.counted.filter((server) => matchIndex[server]! >= index).length;
   return {
     what: 'countsCopy',
@@ -50,7 +50,7 @@ export function countsCopy(here: Case, index: Index): Happening {
     index,
     copies,
     needed: group.needed,
-    ...named(group),
-    ...standingOf(here, from, index),
+    ...groupField(group),
+    ...nonVoterField(here, from, index),
   };
 }

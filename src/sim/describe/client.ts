@@ -1,8 +1,8 @@
 /** What a client did or heard. */
 import type { ClientHappening } from '../client-happening.ts';
-import type { Operation } from '../clients/operation.ts';
-import type { ClientAnswer } from '../envelope.ts';
-import { commandText } from '../machine.ts';
+import type { SimOperation } from '../clients/operation.ts';
+import type { ClientResponse } from '../envelope.ts';
+import { clientCommandText } from '../machine.ts';
 import type { SimEvent } from '../types.ts';
 
 type Heard = Extract<ClientHappening, { what: 'clientHears' }>['answer'];
@@ -18,24 +18,27 @@ export function clientHappenings(event: SimEvent): ClientHappening[] {
   return [ends(operation, outcome), ...(outcome === 'gaveUp' ? hears(event, meaningOf) : [])];
 }
 
-function hears({ envelope, lost, command, operation }: SimEvent, as: (body: ClientAnswer) => Heard): ClientHappening[] {
+function hears(
+  { envelope, lost, command, operation }: SimEvent,
+  as: (body: ClientResponse) => Heard,
+): ClientHappening[] {
   // A command that only handles the answer, and a loss, are nothing that the client hears.
   const arrives = lost === null && (command === null || command.name === 'deliver');
   if (!arrives || envelope?.body.type !== 'ClientAnswer') return [];
   const { from, body } = envelope;
-  const text = operation === null ? '' : commandText(operation.command);
+  const text = operation === null ? '' : clientCommandText(operation.command);
   return [{ what: 'clientHears', client: body.client, from, command: text, answer: as(body) }];
 }
 
 /** Of an answer that does not bring the result. */
-function meaningOf({ answer: { status }, remark }: ClientAnswer): Heard {
+function meaningOf({ answer: { status }, remark }: ClientResponse): Heard {
   if (status === 'notLeader' || status === 'unknown') return status;
   return remark === 'expired' ? remark : 'registered';
 }
 
-function sends({ kind, at, since }: SimEvent, operation: Operation): ClientHappening {
+function sends({ kind, at, since }: SimEvent, operation: SimOperation): ClientHappening {
   const { client, asked: to, attempts: attempt, way, search, registers, clientId } = operation;
-  const command = commandText(operation.command);
+  const command = clientCommandText(operation.command);
   if (search === 'queued') return { what: 'clientQueues', client, command };
   if (registers) return { what: 'clientRegisters', client, to, command };
   if (search === 'repeats' && operation.retries > 0) {
@@ -47,11 +50,18 @@ function sends({ kind, at, since }: SimEvent, operation: Operation): ClientHappe
   return { what: 'clientSends', client, to, command, attempt: search === 'asks' ? 1 : attempt };
 }
 
-function ends(operation: Operation, outcome: Exclude<Operation['outcome'], 'pending'>): ClientHappening {
+function ends(operation: SimOperation, outcome: Exclude<SimOperation['outcome'], 'pending'>): ClientHappening {
   const { client, command, way, result, remark, asked: from, index, attempts, registers } = operation;
   if (way === null) {
     const session = remark === 'repeated' || remark === 'expired' ? remark : registers && 'none';
-    return { what: 'clientEnds', client, command: commandText(command), outcome, result, ...(session && { session }) };
+    return {
+      what: 'clientEnds',
+      client,
+      command: clientCommandText(command),
+      outcome,
+      result,
+      ...(session && { session }),
+    };
   }
   const key = String(command['key']);
   return outcome === 'done'

@@ -3,10 +3,10 @@ import { termAt } from '../../raft/log.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import { rules } from '../../raft/rules.ts';
 import { serialOf } from '../../raft/sessions.ts';
-import { acted, type Read, received } from './scene.ts';
+import { acted, type FactReader, onMessage } from './scene.ts';
 
-export const AGAINST_CLIENTS: Partial<Record<RuleId, Read>> = {
-  'CL-3': received('ClientRequest', ({ command }, scene) => {
+export const AGAINST_CLIENTS: Partial<Record<RuleId, FactReader>> = {
+  'CL-3': onMessage('ClientRequest', ({ command }, scene) => {
     const serial = serialOf(command);
     if (serial === null || !acted(scene, 'LR-1') || serialOf(scene.options.rules.logged(command)) !== null)
       return undefined;

@@ -1,10 +1,10 @@
 /** What followed in the same event, read off the states before and after: roles, terms, commitment. */
 import { type Entry, entryAt, termAt } from '../../raft/log.ts';
 import type { Index, Server } from '../../raft/types.ts';
-import { commandText } from '../machine.ts';
+import { clientCommandText } from '../machine.ts';
 import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../types.ts';
-import { groupOf } from './groups.ts';
+import { quorumGroupOf } from './groups.ts';
 import { membersHappenings } from './members.ts';
 import { sessionHappenings } from './sessions.ts';
 
@@ -45,7 +45,7 @@ function roleAndTerm(event: SimEvent, before: Server, after: Server): Happening[
   const { role } = after.volatile;
   if (role.name === 'leader' && was !== 'leader') {
     const won = fired.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
-    const { of, group } = groupOf(event, won?.facts ?? {});
+    const { of, group } = quorumGroupOf(event, won?.facts ?? {});
     const both = group === undefined ? {} : { both: true as const };
     found.push({ what: 'becomesLeader', term, votes: won?.facts['votes'] ?? 0, of, ...both });
   }
@@ -83,7 +83,7 @@ function commitment(event: SimEvent, before: Server, after: Server): Happening[]
     if (role.name !== 'leader' && !led)
       return [{ what: 'learnsCommit', first, last, leader: envelope?.from ?? leaderId }];
     const term = termAt(after.persistent.log, last);
-    const { of, group } = groupOf(event, counted ?? {}, last);
+    const { of, group } = quorumGroupOf(event, counted ?? {}, last);
     const both = group === undefined ? {} : { both: true as const };
     return [{ what: 'commits', first, last, copies: counted?.['copies'] ?? 0, of, term, ...both }];
   }
@@ -113,4 +113,4 @@ function applications(event: SimEvent, before: Server, after: Server): Happening
 }
 
 const textOf = (entry: Entry | undefined): string =>
-  entry?.payload.kind === 'command' ? commandText(entry.payload.command) : '';
+  entry?.payload.kind === 'command' ? clientCommandText(entry.payload.command) : '';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
@@ -8,7 +8,7 @@ import {
   type MessageKind,
   messageKind,
   messagesInFlight,
-  rowOf,
+  describeEvent,
   type World,
 } from '../index.ts';
 import { MS } from '../testing/lives.ts';
@@ -23,7 +23,7 @@ function chosen(initial: { id: number; currentTerm: number; votedFor: number; lo
 
 function tell(world: World, name: string, args: Record<string, number | string>): readonly Happening[] {
   // The command itself is always among them; what it brought about is what is looked at.
-  return rowOf(act(world, name, args)).happenings.filter(({ what }) => what !== 'commanded');
+  return describeEvent(executeCommand(world, name, args)).happenings.filter(({ what }) => what !== 'commanded');
 }
 
 function deliver(world: World, kind: MessageKind, from: number, to: number): readonly Happening[] {

@@ -1,9 +1,9 @@
 /** What an event meant: made on demand from the states before and after it, the message and the rules that fired. */
-import { clientOfMessage, messageKind, messageSort } from '../message-kind.ts';
+import { clientOfMessage, messageKind, summarizeMessage } from '../message-kind.ts';
 import type { Happening } from '../happening.ts';
 import { bySeverity } from '../checks/index.ts';
-import { type EventRow, Mark, type SimEvent, type Violation } from '../types.ts';
-import { answerHappenings } from './answers.ts';
+import { type EventRow, EventMark, type SimEvent, type Violation } from '../types.ts';
+import { responseHappenings } from './answers.ts';
 import { consequences } from './consequences.ts';
 import { firedWithFacts } from './facts.ts';
 import { ofInput } from './input.ts';
@@ -11,7 +11,7 @@ import { readHappenings } from './reads.ts';
 import { partsSent } from './snapshot.ts';
 
 /** One line of the Events list. `violations` are those of this event. */
-export function rowOf(event: SimEvent, violations: readonly Violation[] = []): EventRow {
+export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
   const { id, at, kind, server, cause, previous, envelope, marks } = event;
   const violated = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
   const happenings = [...violated, ...happeningsOf(event)];
@@ -111,15 +111,15 @@ const RANK: readonly Happening['what'][] = [
 function ofCommand({ command, refusal, envelope }: SimEvent): Happening[] {
   if (command === null) return [];
   const { name, args } = command;
-  const message = 'message' in args && envelope !== null ? { message: messageSort(envelope) } : {};
+  const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
   return [{ what: 'commanded', name, args, refusal, ...message }];
 }
 
 function ofServing(event: SimEvent): Happening[] {
   const { before, after, marks, command } = event;
-  if (before === null || after === null || (marks & Mark.waits) !== 0) return [];
+  if (before === null || after === null || (marks & EventMark.waits) !== 0) return [];
   // Reads that waited at a crash are forgotten, not answered.
-  return [...answerHappenings(event), ...readHappenings(event, command?.name === 'restart' ? after : before, after)];
+  return [...responseHappenings(event), ...readHappenings(event, command?.name === 'restart' ? after : before, after)];
 }
 
 function ofLoss({ lost, envelope }: SimEvent): Happening[] {

@@ -8,16 +8,25 @@ import type { RuleId } from '../../raft/rule-ids.ts';
 import { rules } from '../../raft/rules.ts';
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
 import type { Server } from '../../raft/types.ts';
-import type { Told } from '../types.ts';
+import type { RuleReport } from '../types.ts';
 import type { Envelope } from '../envelope.ts';
 import { AGAINST_AVAILABILITY } from './availability-disobeyed.ts';
 import { AGAINST_CLIENTS } from './clients-disobeyed.ts';
 import { lacksMajority } from './groups.ts';
 import { AGAINST_MEMBERS } from './members-disobeyed.ts';
-import { acted, appended, asked, leading, logWith, type Read, reportOf, type Scene } from './scene.ts';
+import {
+  acted,
+  onAppendEntries,
+  onRequestVote,
+  leaderRoleIn,
+  logWith,
+  type FactReader,
+  reportOf,
+  type EventScene,
+} from './scene.ts';
 import { AGAINST_SNAPSHOTS } from './snapshot-disobeyed.ts';
 
-export function disobeyed(scene: Scene): readonly Told[] {
+export function disobeyed(scene: EventScene): readonly RuleReport[] {
   return (Object.keys(AGAINST) as RuleId[]).flatMap((rule) => {
     const report = reportOf(scene, rule);
     const facts = AGAINST[rule]!(scene, report?.facts ?? NO_FACTS);
@@ -28,7 +37,7 @@ export function disobeyed(scene: Scene): readonly Told[] {
 const NO_FACTS: Facts = {};
 
 /** The facts that speak against what was done; `undefined` where the published rule would have done the same. */
-const AGAINST: Partial<Record<RuleId, Read>> = {
+const AGAINST: Partial<Record<RuleId, FactReader>> = {
   'PS-1': restarted(({ persistent, volatile }, after) =>
     volatile.writes.term <= volatile.writes.written && after.persistent.currentTerm < persistent.currentTerm
       ? { term: persistent.currentTerm, currentTerm: after.persistent.currentTerm }
@@ -61,7 +70,7 @@ const AGAINST: Partial<Record<RuleId, Read>> = {
       : undefined;
   },
 
-  'RV-2': asked(({ candidateId, term }, scene) => {
+  'RV-2': onRequestVote(({ candidateId, term }, scene) => {
     const { votedFor, currentTerm } = scene.before.persistent;
     const free = term > currentTerm || rules.mayVote(votedFor, candidateId);
     return acted(scene, 'RV-2') && !free ? { candidateId, votedFor, term } : undefined;
@@ -79,19 +88,19 @@ const AGAINST: Partial<Record<RuleId, Read>> = {
     if (refused !== upToDate) return undefined;
     return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...own };
   },
-  'RV-5': asked((_, scene) => {
+  'RV-5': onRequestVote((_, scene) => {
     const refuses = scene.happenings.some(({ what }) => what === 'refusesVote');
     return refuses && acted(scene, 'RV-5') ? {} : undefined;
   }),
 
   'EL-3': (scene, reported) => (acted(scene, 'EL-3') ? lacksMajority(scene, reported, 'votes') : undefined),
 
-  'AE-1': appended(({ leaderId, term }, scene) => {
+  'AE-1': onAppendEntries(({ leaderId, term }, scene) => {
     const { currentTerm } = scene.before.persistent;
     const refuses = rules.refusesOldLeader(term, currentTerm);
     return refuses && reportOf(scene, 'AE-1') === undefined ? { leaderId, term, currentTerm } : undefined;
   }),
-  'AE-2': appended((request, scene) => {
+  'AE-2': onAppendEntries((request, scene) => {
     const { log } = scene.before.persistent;
     if (!acted(scene, 'AE-2') || rules.consistent(log, request)) return undefined;
     const { prevLogIndex, prevLogTerm } = request;
@@ -100,21 +109,21 @@ const AGAINST: Partial<Record<RuleId, Read>> = {
       ? { prevLogIndex, prevLogTerm, ownLastIndex }
       : { prevLogIndex, prevLogTerm, ownTerm: termAt(log, prevLogIndex) };
   }),
-  'AE-3': appended((request, scene) => {
+  'AE-3': onAppendEntries((request, scene) => {
     const kept = keptConflict(request, scene);
     if (kept > 0) return { kept };
     return deletesMatching(request, scene) ? reportOf(scene, 'AE-3')!.facts : undefined;
   }),
-  'AE-4': appended((request, scene) =>
+  'AE-4': onAppendEntries((request, scene) =>
     acted(scene, 'AE-4') && deletesMatching(request, scene) ? { from: request.prevLogIndex + 1 } : undefined,
   ),
-  'AE-5': appended(({ leaderCommit, prevLogIndex, entries }, { before, after }) => {
+  'AE-5': onAppendEntries(({ leaderCommit, prevLogIndex, entries }, { before, after }) => {
     const verified = prevLogIndex + entries.length;
     const { commitIndex } = after.volatile;
     const allowed = rules.followerCommitIndex(before.volatile.commitIndex, leaderCommit, verified, verified);
     return commitIndex > allowed ? { verified, commitIndex } : undefined;
   }),
-  'AE-8': appended((request, scene) => {
+  'AE-8': onAppendEntries((request, scene) => {
     const kept = keptConflict(request, scene);
     return kept > 0 && acted(scene, 'AE-8') ? { kept } : undefined;
   }),
@@ -129,7 +138,7 @@ const AGAINST: Partial<Record<RuleId, Read>> = {
     const may = rules.mayCommit(log, to, currentTerm, scene.before.volatile.commitIndex);
     return may ? undefined : { to, copies, term: termAt(log, to), currentTerm };
   },
-  'CM-3': appended((_, { before, after }) => {
+  'CM-3': onAppendEntries((_, { before, after }) => {
     const was = before.volatile.commitIndex;
     const { commitIndex } = after.volatile;
     return commitIndex < was ? { was, commitIndex } : undefined;
@@ -149,7 +158,7 @@ const isIgnored = (message: Envelope['body'], fired: readonly Fired[]): boolean 
 
 /** What a server has lost that its disk held when it crashed, unless the reader took it away. */
 function restarted(read: (before: Server, after: Server) => Facts | undefined) {
-  return ({ command, before, after }: Scene): Facts | undefined =>
+  return ({ command, before, after }: EventScene): Facts | undefined =>
     command?.name === 'restart' && (command.args['lose'] ?? 'none') === 'none' ? read(before, after) : undefined;
 }
 
@@ -160,21 +169,21 @@ const lostTail = restarted(({ persistent, volatile }, after) => {
 });
 
 /** A leader that counts its own copy of an entry that its disk does not have yet. What is being written may be a snapshot. */
-function unwrittenCopy(scene: Scene): Facts | undefined {
+function unwrittenCopy(scene: EventScene): Facts | undefined {
   const { after, written } = scene;
   const { writes } = after.volatile;
-  const copy = leading(after)?.matchIndex[after.id] ?? 0;
+  const copy = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
   const counted = acted(scene, 'PS-3') && writes.log > writes.written && copy > written;
   return counted ? { matchIndex: copy } : undefined;
 }
 
 /** The first entry that conflicts with the leader's and is kept; 0 where there is none. */
-function keptConflict(request: AppendEntriesRequest, scene: Scene): number {
+function keptConflict(request: AppendEntriesRequest, scene: EventScene): number {
   if (!acted(scene, 'AE-2') || acted(scene, 'AE-3')) return 0;
   return rules.conflict(scene.before.persistent.log, request);
 }
 
-function deletesMatching(request: AppendEntriesRequest, scene: Scene): boolean {
+function deletesMatching(request: AppendEntriesRequest, scene: EventScene): boolean {
   if (!acted(scene, 'AE-3')) return false;
   return reportOf(scene, 'AE-3')!.facts['from'] !== rules.conflict(scene.before.persistent.log, request);
 }

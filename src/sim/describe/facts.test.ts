@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  act,
+  executeCommand,
   createWorld,
   defaultRun,
   advanceTo,
@@ -8,7 +8,7 @@ import {
   type MessageKind,
   messagesInFlight,
   nodeOf,
-  rowOf,
+  describeEvent,
   takeEvent,
   type World,
 } from '../index.ts';
@@ -24,7 +24,7 @@ function byHand(): World {
 
 type Told = Readonly<Record<string, unknown>>;
 const told = (world: World, name: string, args: Record<string, number | string>): Told =>
-  Object.fromEntries(rowOf(act(world, name, args)).fired.map(({ rule, facts }) => [rule, facts]));
+  Object.fromEntries(describeEvent(executeCommand(world, name, args)).fired.map(({ rule, facts }) => [rule, facts]));
 
 function deliver(world: World, kind: MessageKind, from: number, to: number): Told {
   const found = messagesInFlight(world).find((m) => messageKind(m) === kind && m.from === from && m.to === to);
@@ -68,8 +68,8 @@ test('a refusal is told with whom it refused', () => {
 
 test('what happened stays as the core has reported it', () => {
   const world = byHand();
-  const event = act(world, 'timeout', { server: 1 });
-  rowOf(event);
+  const event = executeCommand(world, 'timeout', { server: 1 });
+  describeEvent(event);
   expect(event.fired.find(({ rule }) => rule === 'EL-1')!.facts).toEqual({});
 });
 
@@ -77,7 +77,7 @@ test('a leader that writes a snapshot counts no copy before its disk has it', ()
   const world = createWorld(runWith({ diskLatency: 10 * MS, writeRate: 50, compactAfter: 1 }, 3));
   let counted = 0;
   while (world.now < 2000 * MS) {
-    const row = rowOf(takeEvent(world)!);
+    const row = describeEvent(takeEvent(world)!);
     expect(row.fired.filter(({ off }) => off)).toEqual([]);
     counted += row.fired.filter(({ rule, facts }) => rule === 'PS-3' && facts['matchIndex'] !== undefined).length;
   }
@@ -95,7 +95,7 @@ test('a transfer that another replaces is not told as one that took too long', (
 test('who misses its leader is told with the time since it heard it, also where the reader cuts that short', () => {
   const run = runWith({}, 3);
   const world = settledWorld({ ...run, options: { ...run.options, stickiness: true } });
-  const { happenings } = rowOf(act(world, 'silence', { server: followerOf(world) }));
+  const { happenings } = describeEvent(executeCommand(world, 'silence', { server: followerOf(world) }));
   const heard = world.now - nodeOf(world, followerOf(world)).silence.setAt;
   expect(heard).toBeLessThan(world.dials.electionTimeoutMin);
   expect(happenings).toContainEqual({ what: 'missesLeader', leader: leaderOf(world), waited: heard, rule: 'CQ-3' });

@@ -4,23 +4,32 @@
  */
 import type { Facts, Fired } from '../../raft/fired.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/log.ts';
-import { hasHandedOver } from '../../raft/rounds.ts';
+import { hasSentTimeoutNow } from '../../raft/rounds.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { Leader, Server } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
 import type { Happening } from '../happening.ts';
-import type { SimEvent, Told } from '../types.ts';
+import type { SimEvent, RuleReport } from '../types.ts';
 import { AVAILABILITY_ACTED, AVAILABILITY_REFUSED } from './availability-facts.ts';
 import { disobeyed } from './disobeyed.ts';
 import { MEMBERS_ACTED, MEMBERS_REFUSED } from './members-facts.ts';
-import { addressees, appended, asked, leading, logWith, type Read, type Scene, sender } from './scene.ts';
+import {
+  recipientsOf,
+  onAppendEntries,
+  onRequestVote,
+  leaderRoleIn,
+  logWith,
+  type FactReader,
+  type EventScene,
+  senderAs,
+} from './scene.ts';
 import { SNAPSHOT_ACTED, SNAPSHOT_REFUSED } from './snapshot-facts.ts';
 
 /**
  * The reports of the event, each with the values it looked at, under the names of Figure 2. First come the rules that
  * were not obeyed, whether the server reported on them or not.
  */
-export function firedWithFacts(event: SimEvent, happenings: readonly Happening[]): readonly Told[] {
+export function firedWithFacts(event: SimEvent, happenings: readonly Happening[]): readonly RuleReport[] {
   const { fired, before, uncompacted, after, envelope, command, written, options } = event;
   if (before === null || after === null || fired.length === 0) return fired;
   const scene = { before, after, uncompacted, envelope, command, written, fired, happenings, options };
@@ -37,7 +46,7 @@ export function firedWithFacts(event: SimEvent, happenings: readonly Happening[]
 /** Rules that report under the name of another: it is not told as obeyed where they are not. */
 const REPORTED_AS: Partial<Record<RuleId, RuleId>> = { 'SN-9': 'AE-2', 'MC-4': 'JC-2', 'MC-8': 'MC-9' };
 
-const ACTED: Partial<Record<RuleId, Read>> = {
+const ACTED: Partial<Record<RuleId, FactReader>> = {
   'PS-1': ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
   'PS-2': ({ before, after }) => ({
     votedFor: before.persistent.votedFor,
@@ -45,7 +54,7 @@ const ACTED: Partial<Record<RuleId, Read>> = {
     currentTerm: after.persistent.currentTerm,
   }),
   'PS-3': ({ after }) => {
-    const leader = leading(after);
+    const leader = leaderRoleIn(after);
     return leader === null
       ? { lastLogIndex: lastIndex(after.persistent.log) }
       : { matchIndex: leader.matchIndex[after.id] ?? 0 };
@@ -59,14 +68,14 @@ const ACTED: Partial<Record<RuleId, Read>> = {
     return { term: envelope.body.term, currentTerm: before.persistent.currentTerm, sender: envelope.from };
   },
 
-  'RV-2': asked(({ candidateId, term }) => ({ candidateId, term })),
-  'RV-3': asked(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
+  'RV-2': onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
+  'RV-3': onRequestVote(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
     const { log } = before.persistent;
     const own = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
     return { candidateId, lastLogTerm, lastLogIndex, ...own };
   }),
-  'RV-4': asked(({ candidateId, term }) => ({ candidateId, term })),
-  'RV-5': asked(({ candidateId }) => ({ candidateId })),
+  'RV-4': onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
+  'RV-5': onRequestVote(({ candidateId }) => ({ candidateId })),
 
   // A timer, the leader (LT-3) or a majority of pre-votes (PV-4) has begun it.
   'EL-1': ({ after, envelope, fired }) => {
@@ -89,7 +98,7 @@ const ACTED: Partial<Record<RuleId, Read>> = {
     currentTerm: after.persistent.currentTerm,
   }),
 
-  'AE-2': appended(({ prevLogIndex, prevLogTerm }, { before }) => {
+  'AE-2': onAppendEntries(({ prevLogIndex, prevLogTerm }, { before }) => {
     const { index } = before.persistent.log.base;
     // SN-9: what a snapshot covers is not compared.
     return prevLogIndex < index ? { prevLogIndex, lastIncludedIndex: index } : { prevLogIndex, prevLogTerm };
@@ -98,22 +107,25 @@ const ACTED: Partial<Record<RuleId, Read>> = {
     const stored = happenings.find((h) => h.what === 'stores');
     return stored && { from: stored.first, to: stored.last };
   },
-  'AE-5': appended(({ leaderCommit }, { after }) => ({ leaderCommit, commitIndex: after.volatile.commitIndex })),
+  'AE-5': onAppendEntries(({ leaderCommit }, { after }) => ({ leaderCommit, commitIndex: after.volatile.commitIndex })),
   'AE-6': ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
-  'AE-8': appended(({ prevLogIndex, entries }) => ({ from: prevLogIndex + 1, to: prevLogIndex + entries.length })),
+  'AE-8': onAppendEntries(({ prevLogIndex, entries }) => ({
+    from: prevLogIndex + 1,
+    to: prevLogIndex + entries.length,
+  })),
   'AE-9': ({ after }) => ({ leaderId: after.volatile.leaderId }),
 
   'LR-1': newest,
   'LR-2': ({ before, after }) => {
     const { lastApplied } = after.volatile;
     // A server alone in its cluster answers in the very event that brought the command.
-    return { index: leading(before)?.pending[0]?.index ?? lastApplied, lastApplied };
+    return { index: leaderRoleIn(before)?.pending[0]?.index ?? lastApplied, lastApplied };
   },
   'LR-3': (scene) => {
-    const leader = leading(scene.after);
+    const leader = leaderRoleIn(scene.after);
     if (leader === null) return undefined;
     const { nextIndex, sentIndex } = leader;
-    const sent = addressees(scene, leader).filter((id) => sentIndex[id]! >= nextIndex[id]!);
+    const sent = recipientsOf(scene, leader).filter((id) => sentIndex[id]! >= nextIndex[id]!);
     if (sent.length === 0) return undefined;
     return {
       nextIndex: Math.min(...sent.map((id) => nextIndex[id]!)),
@@ -147,44 +159,44 @@ const ACTED: Partial<Record<RuleId, Read>> = {
   ...SNAPSHOT_ACTED,
 };
 
-const candidate = sender('candidateId');
+const candidate = senderAs('candidateId');
 
 /** Who was refused, and of which terms the entry and the leader are that does not commit it. */
-const REFUSED: Partial<Record<RuleId, Read>> = {
-  'TM-3': sender('sender'),
+const REFUSED: Partial<Record<RuleId, FactReader>> = {
+  'TM-3': senderAs('sender'),
   'RV-1': candidate,
   'RV-2': candidate,
   'RV-3': candidate,
   'RV-5': candidate,
-  'AE-1': appended(({ leaderId }) => ({ leaderId })),
+  'AE-1': onAppendEntries(({ leaderId }) => ({ leaderId })),
   'CM-1': ({ after }, { index = 0 }) => {
     const { log, currentTerm } = after.persistent;
     const term = termAt(log, index);
     return term === currentTerm ? undefined : { term, currentTerm };
   },
-  'CM-3': appended(({ leaderId }) => ({ leaderId })),
-  'LL-1': ({ after }) => (hasHandedOver(after) ? { sentTimeoutNow: 1 } : undefined),
-  'LR-5': sender('follower'),
-  'RI-5': sender('follower'),
+  'CM-3': onAppendEntries(({ leaderId }) => ({ leaderId })),
+  'LL-1': ({ after }) => (hasSentTimeoutNow(after) ? { sentTimeoutNow: 1 } : undefined),
+  'LR-5': senderAs('follower'),
+  'RI-5': senderAs('follower'),
 
   ...MEMBERS_REFUSED,
   ...AVAILABILITY_REFUSED,
   ...SNAPSHOT_REFUSED,
 };
 
-function started({ after }: Scene): Facts {
+function started({ after }: EventScene): Facts {
   const { currentTerm, log } = after.persistent;
   return { currentTerm, lastLogIndex: lastIndex(log) };
 }
 
 /** The entry that a leader has just put at the end of its log. */
-function newest({ after }: Scene): Facts {
+function newest({ after }: EventScene): Facts {
   const { log, currentTerm } = after.persistent;
   return { index: lastIndex(log), term: currentTerm };
 }
 
-function steppedBack({ before, after, envelope }: Scene): Facts | undefined {
-  const was = leading(before);
+function steppedBack({ before, after, envelope }: EventScene): Facts | undefined {
+  const was = leaderRoleIn(before);
   if (was === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;
   const { conflictTerm, conflictIndex } = envelope.body;
   return follower(after, envelope, (leader, id) => ({
@@ -197,7 +209,7 @@ function steppedBack({ before, after, envelope }: Scene): Facts | undefined {
 
 /** MC-9: with this answer the leader has stepped down, and keeps nothing of it. */
 function lastAnswer(before: Server, envelope: Envelope | null): Facts | undefined {
-  const was = leading(before);
+  const was = leaderRoleIn(before);
   if (was === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;
   const matchIndex = Math.max(was.matchIndex[envelope.from]!, envelope.body.matchIndex);
   return { follower: envelope.from, matchIndex, nextIndex: matchIndex + 1 };
@@ -205,6 +217,6 @@ function lastAnswer(before: Server, envelope: Envelope | null): Facts | undefine
 
 /** What a leader knows of the follower that answered it. */
 function follower(after: Server, envelope: Envelope | null, read: (leader: Leader, from: number) => Facts) {
-  const leader = leading(after);
+  const leader = leaderRoleIn(after);
   return leader === null || envelope === null ? undefined : read(leader, envelope.from);
 }

@@ -1,11 +1,11 @@
 /** Who had to agree in an event: by the members that the server went by just then (MC-2), and group by group (JC-1). */
-import { configurationOf, isDecider, majorityOf } from '../../raft/configuration.ts';
+import { configurationOf, isVoterIn, majorityOf } from '../../raft/configuration.ts';
 import type { Facts } from '../../raft/fired.ts';
 import type { Index, ServerId } from '../../raft/types.ts';
-import { type Judged, membersFor } from '../decisions.ts';
-import { standingIn } from '../members.ts';
+import { type ServerTransition, configurationUsedFor } from '../decisions.ts';
+import { memberStatusIn } from '../members.ts';
 
-export interface Group {
+export interface QuorumGroup {
   /** While old and new members must both agree: which of them were short, or else the new ones. */
   readonly group?: 'old' | 'new';
   /** Those whose agreement counted. */
@@ -16,9 +16,9 @@ export interface Group {
 }
 
 /** The group that a report speaks of: `outgoing` is there while there are two. */
-export function groupOf(event: Judged, { outgoing }: Facts, index: Index = 0): Group {
+export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, index: Index = 0): QuorumGroup {
   const { rules } = event.options;
-  const groups = rules.groups(membersFor(event, index));
+  const groups = rules.groups(configurationUsedFor(event, index));
   // Where changes count once applied, old and new members may decide from the middle of an event on. With MC-4 off
   // their time together may begin and end within it.
   const members =
@@ -32,18 +32,28 @@ export function groupOf(event: Judged, { outgoing }: Facts, index: Index = 0): G
 }
 
 /** What is told of a group beside the numbers. */
-export const named = ({ group }: Group): Pick<Group, 'group'> => (group === undefined ? {} : { group });
+export const groupField = ({ group }: QuorumGroup): Pick<QuorumGroup, 'group'> =>
+  group === undefined ? {} : { group };
 
 /** LN-1, MC-8: why the copy of a server counts for nothing; nothing where it does count. */
-export function standingOf(event: Judged, server: ServerId, index: Index): { readonly as?: 'learner' | 'none' } {
-  const configuration = membersFor(event, index);
-  if (isDecider(configuration, server)) return {};
-  return { as: standingIn(configuration, server) === 'learner' ? 'learner' : 'none' };
+export function nonVoterField(
+  event: ServerTransition,
+  server: ServerId,
+  index: Index,
+): { readonly as?: 'learner' | 'none' } {
+  const configuration = configurationUsedFor(event, index);
+  if (isVoterIn(configuration, server)) return {};
+  return { as: memberStatusIn(configuration, server) === 'learner' ? 'learner' : 'none' };
 }
 
 /** The facts where too few of a group agreed, and that was taken for enough; `name`: what was counted. */
-export function lacksMajority(event: Judged, reported: Facts, name: string, index: Index = 0): Facts | undefined {
-  const { of } = groupOf(event, reported, index);
+export function lacksMajority(
+  event: ServerTransition,
+  reported: Facts,
+  name: string,
+  index: Index = 0,
+): Facts | undefined {
+  const { of } = quorumGroupOf(event, reported, index);
   const agreed = reported[name] ?? 0;
   return agreed < majorityOf({ length: of }) ? { [name]: agreed, of } : undefined;
 }

@@ -3,16 +3,16 @@ import { receiversOf } from '../../raft/configuration.ts';
 import type { Term } from '../../raft/types.ts';
 import { clientOfMessage, messageKind } from '../message-kind.ts';
 import type { Happening } from '../happening.ts';
-import { CLIENT, Mark, type SimEvent } from '../types.ts';
+import { CLIENT, EventMark, type SimEvent } from '../types.ts';
 import { clientHappenings } from './client.ts';
-import { groupOf, named } from './groups.ts';
+import { quorumGroupOf, groupField } from './groups.ts';
 import { messageHappenings } from './message.ts';
 
 export function ofInput(event: SimEvent): Happening[] {
   const { kind, envelope, timer, marks, lost, operation, before, after } = event;
   if (operation !== null || envelope?.to === CLIENT) return clientHappenings(event);
   if (before === null || after === null || lost !== null) return [];
-  if ((marks & Mark.waits) !== 0) {
+  if ((marks & EventMark.waits) !== 0) {
     if (envelope === null) return [{ what: 'waits', from: CLIENT, message: 'write' }];
     return [{ what: 'waits', from: envelope.from, message: messageKind(envelope), ...clientOfMessage(envelope) }];
   }
@@ -50,9 +50,9 @@ function ofLeadersTimer(event: SimEvent, term: Term): Happening[] {
     const { heard = 0, needed = 0, transferee = 0 } = facts;
     if (rule === 'LT-4') return [{ what: 'leadsOn', to: transferee }];
     if (rule !== 'CQ-1') return [];
-    const group = groupOf(event, facts);
+    const group = quorumGroupOf(event, facts);
     const without = group.counted.includes(event.server) ? {} : { without: true as const };
-    const count = { heard, needed, ...named(group), ...without };
+    const count = { heard, needed, ...groupField(group), ...without };
     return [verdict === 'acted' ? { what: 'checksQuorum', ...count } : { what: 'resigns', ...count, term }];
   });
 }

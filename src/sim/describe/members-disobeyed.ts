@@ -1,16 +1,16 @@
 /** The published rules for changing the members, asked about what a server did. */
 import { configurationAt } from '../../raft/configuration.ts';
 import type { Facts, Fired } from '../../raft/fired.ts';
-import { changeUpTo, entryAt, type Log, termAt } from '../../raft/log.ts';
-import { type Count, countOf, isEnough } from '../../raft/quorum.ts';
+import { configurationEntryUpTo, entryAt, type Log, termAt } from '../../raft/log.ts';
+import { type QuorumCount, countQuorum, hasQuorum } from '../../raft/quorum.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import { type Rules, rules } from '../../raft/rules.ts';
 import { extrasIn } from '../../raft/state.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/types.ts';
-import { copiesIn, membersFor } from '../decisions.ts';
-import { leading, type Read, reportOf, type Scene } from './scene.ts';
+import { matchIndexesIn, configurationUsedFor } from '../decisions.ts';
+import { leaderRoleIn, type FactReader, reportOf, type EventScene } from './scene.ts';
 
-export const AGAINST_MEMBERS: Partial<Record<RuleId, Read>> = {
+export const AGAINST_MEMBERS: Partial<Record<RuleId, FactReader>> = {
   'MC-1': changed(({ index, was, is }) => (rules.needsBoth(was.voters, is.voters) ? { index } : undefined), 'MC-1'),
   'MC-4': changed(({ previous, committed }) =>
     rules.mayChangeAfter(previous, committed) ? undefined : { index: previous, commitIndex: committed },
@@ -26,7 +26,7 @@ export const AGAINST_MEMBERS: Partial<Record<RuleId, Read>> = {
   'MC-7': changed(
     ({ was, is }, scene) => {
       const [newcomer] = is.voters.filter((server) => server !== scene.before.id && !was.voters.includes(server));
-      const leader = leading(scene.before);
+      const leader = leaderRoleIn(scene.before);
       const isLevel = (leader && extrasIn(leader).catchUp?.isLevel) === true || reportOf(scene, 'MC-7') !== undefined;
       return newcomer === undefined || isLevel ? undefined : { server: newcomer };
     },
@@ -57,7 +57,10 @@ interface Change {
 }
 
 /** Of a leader that has just changed the members, in one of these ways. */
-function changed(read: (change: Change, scene: Scene) => Facts | undefined, ...ways: readonly RuleId[]): Read {
+function changed(
+  read: (change: Change, scene: EventScene) => Facts | undefined,
+  ...ways: readonly RuleId[]
+): FactReader {
   return (scene) => {
     const by = ways.length === 0 ? (['MC-1', 'JC-1', 'JC-2'] as const) : ways;
     for (const report of scene.fired) {
@@ -69,7 +72,7 @@ function changed(read: (change: Change, scene: Scene) => Facts | undefined, ...w
       const committed = committedBy(scene, report);
       const change = {
         index,
-        previous: (changeUpTo(log, index - 1) ?? log.base).index,
+        previous: (configurationEntryUpTo(log, index - 1) ?? log.base).index,
         was: configurationAt(log, index - 1, scene.options),
         is: payload.configuration,
         committed,
@@ -83,12 +86,12 @@ function changed(read: (change: Change, scene: Scene) => Facts | undefined, ...w
 }
 
 /** The log with the entry and what was before it, which a snapshot may have taken in the same event. */
-const logAt = ({ uncompacted, after }: Scene, index: Index): Log =>
+const logAt = ({ uncompacted, after }: EventScene, index: Index): Log =>
   (uncompacted !== null && entryAt(uncompacted.persistent.log, index) !== undefined ? uncompacted : after).persistent
     .log;
 
 /** commitIndex at the time of a report: what the same event committed later did not count yet. */
-function committedBy({ fired, before }: Scene, report: Fired): Index {
+function committedBy({ fired, before }: EventScene, report: Fired): Index {
   const earlier = fired
     .slice(0, fired.indexOf(report))
     .filter(({ rule, verdict }) => rule === 'CM-1' && verdict === 'acted');
@@ -96,19 +99,20 @@ function committedBy({ fired, before }: Scene, report: Fired): Index {
 }
 
 /** Whether a server asks old and new members, be it as one group. */
-const asksAll = ({ options }: Scene): boolean => decidersOf(options.rules).includes(OLD);
+const asksAll = ({ options }: EventScene): boolean => decidersOf(options.rules).includes(OLD);
 const decidersOf = (by: Rules): readonly ServerId[] => by.groups({ voters: [2], outgoing: [OLD], learners: [] }).flat();
 const OLD = 1;
 
 /** How the same votes, answers or copies count with the published rule, where that decides otherwise. */
-function missed(scene: Scene, published: Partial<Rules>): Facts | undefined {
+function missed(scene: EventScene, published: Partial<Rules>): Facts | undefined {
   const tally = tallyOf(scene);
   if (tally === null) return undefined;
-  const members = membersFor(scene, tally.index);
-  const count = (by: Rules): Count => countOf(tally.slots, tally.least, by.groups(members), scene.before.id, by);
+  const members = configurationUsedFor(scene, tally.index);
+  const count = (by: Rules): QuorumCount =>
+    countQuorum(tally.slots, tally.least, by.groups(members), scene.before.id, by);
   const would = count({ ...scene.options.rules, ...published });
-  if (isEnough(count(scene.options.rules)) === isEnough(would)) return undefined;
-  if (isEnough(would)) return { enough: 1 };
+  if (hasQuorum(count(scene.options.rules)) === hasQuorum(would)) return undefined;
+  if (hasQuorum(would)) return { enough: 1 };
   const { agreed, group } = would;
   return { agreed, of: (group === 1 ? members.outgoing : members.voters).length, outgoing: group };
 }
@@ -122,14 +126,14 @@ interface Tally {
 }
 
 /** What was counted in the event; null where nothing was. */
-function tallyOf(scene: Scene): Tally | null {
+function tallyOf(scene: EventScene): Tally | null {
   const { before, after } = scene;
-  const leader = leading(after) ?? leading(before);
+  const leader = leaderRoleIn(after) ?? leaderRoleIn(before);
   const copies = reportOf(scene, 'CM-1')?.facts;
   const index = copies?.['to'] ?? copies?.['index'];
-  if (leader !== null && index !== undefined) return { slots: copiesIn(scene), least: index, index };
+  if (leader !== null && index !== undefined) return { slots: matchIndexesIn(scene), least: index, index };
   if (leader !== null && reportOf(scene, 'CQ-1') !== undefined) {
-    const { heard } = extrasIn(leading(before)!);
+    const { heard } = extrasIn(leaderRoleIn(before)!);
     return {
       slots: leader.matchIndex.map((_, id) => (id === before.id || heard.includes(id) ? 1 : 0)),
       least: 1,
@@ -141,7 +145,7 @@ function tallyOf(scene: Scene): Tally | null {
 }
 
 /** By server id: 1 for a yes. The one that has decided is no longer among those that its role keeps. */
-function ballotsIn(scene: Scene): readonly number[] {
+function ballotsIn(scene: EventScene): readonly number[] {
   const { before, envelope, options } = scene;
   const { body } = envelope ?? {};
   const answer = body?.type === 'RequestVoteResponse' || body?.type === 'PreVoteResponse' ? body : null;

@@ -1,14 +1,14 @@
 /** What an event did about who the members are (§6, diss. §4). */
 import { changeIndexOf, latestConfiguration } from '../../raft/configuration.ts';
 import type { Fired } from '../../raft/fired.ts';
-import { entryAt, sameEntry, sameMembers } from '../../raft/log.ts';
+import { entryAt, sameEntry, sameConfiguration } from '../../raft/log.ts';
 import { extrasIn } from '../../raft/state.ts';
 import { NOBODY, type Server, type ServerId } from '../../raft/types.ts';
 import type { Happening } from '../happening.ts';
-import { membersFor } from '../decisions.ts';
-import { standingIn } from '../members.ts';
+import { configurationUsedFor } from '../decisions.ts';
+import { memberStatusIn } from '../members.ts';
 import type { SimEvent } from '../types.ts';
-import { leading } from './scene.ts';
+import { leaderRoleIn } from './scene.ts';
 
 /** `after`: the server before a snapshot took entries away. */
 export function membersHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
@@ -51,22 +51,22 @@ function ofReport(event: SimEvent, { rule, verdict, facts }: Fired, before: Serv
   }
 }
 
-const transfereeOf = (server: Server): ServerId => leading(server)?.extras.transferee ?? NOBODY;
+const transfereeOf = (server: Server): ServerId => leaderRoleIn(server)?.extras.transferee ?? NOBODY;
 
 function newcomersOf(server: Server): readonly ServerId[] | undefined {
-  const leader = leading(server);
+  const leader = leaderRoleIn(server);
   return leader === null ? undefined : extrasIn(leader).catchUp?.servers;
 }
 
 /** The new servers that caused an abort: those that stalled, or the one whose late response ended the last round. */
 function failedServers({ envelope }: SimEvent, before: Server): readonly ServerId[] {
-  return envelope === null ? extrasIn(leading(before)!).catchUp!.lagging : [envelope.from];
+  return envelope === null ? extrasIn(leaderRoleIn(before)!).catchUp!.lagging : [envelope.from];
 }
 
 function whyNoCandidate(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
-  const configuration = membersFor(event);
+  const configuration = configurationUsedFor(event);
   if (configuration.voters.length === 0) return 'newcomer';
-  return standingIn(configuration, event.server) === 'learner' ? 'learner' : 'removed';
+  return memberStatusIn(configuration, event.server) === 'learner' ? 'learner' : 'removed';
 }
 
 /** A leader makes the change itself, and that is told as such. */
@@ -74,7 +74,7 @@ function learnt({ options }: SimEvent, before: Server, after: Server): Happening
   const [was, is] = [before.persistent.log, after.persistent.log];
   if (was === is || after.volatile.role.name === 'leader') return [];
   const configuration = latestConfiguration(is, options);
-  if (sameMembers(latestConfiguration(was, options), configuration)) return [];
+  if (sameConfiguration(latestConfiguration(was, options), configuration)) return [];
   const index = changeIndexOf(is);
   const [old, now] = [entryAt(was, index), entryAt(is, index)];
   const isBack = index === 0 || (old !== undefined && now !== undefined && sameEntry(old, now));

@@ -1,5 +1,5 @@
 /** What a server made of a message. */
-import { standsForElection } from '../../raft/election-timer.ts';
+import { canCampaign } from '../../raft/election-timer.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/log.ts';
 import type {
   AppendEntriesRequest,
@@ -7,14 +7,14 @@ import type {
   RequestVoteRequest,
   RequestVoteResponse,
 } from '../../raft/messages.ts';
-import { readsOf } from '../../raft/read-index.ts';
+import { waitingReadsOf } from '../../raft/read-index.ts';
 import type { Server, ServerId } from '../../raft/types.ts';
 import type { ClientRequest, Envelope } from '../envelope.ts';
-import { commandText } from '../machine.ts';
+import { clientCommandText } from '../machine.ts';
 import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../types.ts';
-import { type Case, countsCopy, followsLeader, ignored, letsLead, refusalOf } from './case.ts';
-import { groupOf, named } from './groups.ts';
+import { type MessageDelivery, countsCopy, followsLeader, ignored, letsLead, rejectionBy } from './case.ts';
+import { quorumGroupOf, groupField } from './groups.ts';
 import { loyalTo, preVoteHappenings } from './prevote.ts';
 import { snapshotHappenings } from './snapshot.ts';
 
@@ -42,11 +42,11 @@ export function messageHappenings(
       return preVoteHappenings(here, body);
     // What follows from it says all.
     case 'TimeoutNowRequest':
-      return refusalOf(here, 'LT-3') === null ? [] : ignored(here);
+      return rejectionBy(here, 'LT-3') === null ? [] : ignored(here);
     case 'ClientRequest':
       return ofClientRequest(here, body);
     case 'ReadIndexResponse':
-      return readsOf(before).some(({ request, waitsFor }) => request === body.request && waitsFor === 'leader')
+      return waitingReadsOf(before).some(({ request, waitsFor }) => request === body.request && waitsFor === 'leader')
         ? []
         : [{ what: 'ignores', from, rule: 'RI-5', facts: {} }];
     // Told by what becomes of the read.
@@ -56,37 +56,40 @@ export function messageHappenings(
   }
 }
 
-function ofVoteRequest(here: Case, { candidateId: candidate, term }: RequestVoteRequest): Happening[] {
+function ofVoteRequest(here: MessageDelivery, { candidateId: candidate, term }: RequestVoteRequest): Happening[] {
   const loyal = loyalTo(here, candidate, term);
   if (loyal !== null) return [loyal];
-  const refusal = refusalOf(here, 'RV-1', 'RV-2', 'RV-3');
+  const refusal = rejectionBy(here, 'RV-1', 'RV-2', 'RV-3');
   if (refusal !== null) return [{ what: 'refusesVote', candidate, term, rule: refusal.rule, facts: refusal.facts }];
   const { currentTerm, votedFor } = here.before.persistent;
   const again = votedFor === candidate && currentTerm === here.after.persistent.currentTerm;
   return [{ what: 'votes', candidate, term, again }];
 }
 
-function ofVoteResponse(here: Case, { voteGranted: granted, term }: RequestVoteResponse): Happening[] {
+function ofVoteResponse(here: MessageDelivery, { voteGranted: granted, term }: RequestVoteResponse): Happening[] {
   const { from, before, fired } = here;
   const count = fired.find(({ rule }) => rule === 'EL-3');
   const { role } = before.volatile;
   if (count === undefined || role.name !== 'candidate') return ignored(here);
   const { votes, needed } = count.facts as { votes: number; needed: number };
-  const group = groupOf(here, count.facts);
-  return [{ what: 'countsVote', from, granted, votes, needed, of: group.of, term, ...named(group) }];
+  const group = quorumGroupOf(here, count.facts);
+  return [{ what: 'countsVote', from, granted, votes, needed, of: group.of, term, ...groupField(group) }];
 }
 
-function ofAppendRequest(here: Case, { leaderId: leader, term, entries }: AppendEntriesRequest): Happening[] {
+function ofAppendRequest(
+  here: MessageDelivery,
+  { leaderId: leader, term, entries }: AppendEntriesRequest,
+): Happening[] {
   const { before, after } = here;
-  const refusal = refusalOf(here, 'AE-1', 'AE-2');
+  const refusal = rejectionBy(here, 'AE-1', 'AE-2');
   const followed = followsLeader(here, leader, term);
   if (refusal !== null)
     return [...followed, { what: 'refusesEntries', leader, rule: refusal.rule, facts: refusal.facts }];
-  if (refusalOf(here, 'RO-2') !== null) return ignored(here);
+  if (rejectionBy(here, 'RO-2') !== null) return ignored(here);
   // Only with a broken rule does a heartbeat change a log, or is the same log written anew.
   const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(here, leader);
   if (entries.length === 0) {
-    const untimed = standsForElection(after, here.options) ? {} : { untimed: true as const };
+    const untimed = canCampaign(after, here.options) ? {} : { untimed: true as const };
     return [...followed, ...changes, { what: 'hearsHeartbeat', leader, term, ...untimed }];
   }
   if (changes.length > 0) return [...followed, ...changes];
@@ -94,7 +97,7 @@ function ofAppendRequest(here: Case, { leaderId: leader, term, entries }: Append
 }
 
 /** The log from the first index on at which the two states differ. */
-function changesOfLog({ before, after }: Case, leader: ServerId): Happening[] {
+function changesOfLog({ before, after }: MessageDelivery, leader: ServerId): Happening[] {
   const was = before.persistent.log;
   const is = after.persistent.log;
   let first = Math.min(lastIndex(was), lastIndex(is)) + 1;
@@ -106,22 +109,22 @@ function changesOfLog({ before, after }: Case, leader: ServerId): Happening[] {
   return found;
 }
 
-function ofAppendResponse(here: Case, { success, matchIndex }: AppendEntriesResponse): Happening[] {
+function ofAppendResponse(here: MessageDelivery, { success, matchIndex }: AppendEntriesResponse): Happening[] {
   const { from, before, after } = here;
   const was = before.volatile.role;
   const is = after.volatile.role;
   if (was.name !== 'leader' || is.name !== 'leader') return ignored(here);
-  if (refusalOf(here, 'MC-8') !== null) return ignored(here);
+  if (rejectionBy(here, 'MC-8') !== null) return ignored(here);
   if (success) return [...letsLead(here), countsCopy(here, Math.max(matchIndex, is.matchIndex[from]!))];
   const nextIndex = is.nextIndex[from]!;
   if (nextIndex === was.nextIndex[from]) return ignored(here);
   return [{ what: 'stepsBack', follower: from, nextIndex, was: was.nextIndex[from]! }];
 }
 
-function ofClientRequest(here: Case, { client, command }: ClientRequest): Happening[] {
+function ofClientRequest(here: MessageDelivery, { client, command }: ClientRequest): Happening[] {
   const { after, before } = here;
   const { role } = after.volatile;
   const { log, currentTerm: term } = after.persistent;
   if (role.name !== 'leader' || log === before.persistent.log || lastTerm(log) !== term) return [];
-  return [{ what: 'takesCommand', index: lastIndex(log), command: commandText(command), term, client }];
+  return [{ what: 'takesCommand', index: lastIndex(log), command: clientCommandText(command), term, client }];
 }

@@ -1,9 +1,9 @@
 /** What became of the reads that wait at a server, and of the rounds and leases that they rest on (diss. §6.4). */
-import { readsOf } from '../../raft/read-index.ts';
-import { countRound, hasHandedOver } from '../../raft/rounds.ts';
+import { waitingReadsOf } from '../../raft/read-index.ts';
+import { countRound, hasSentTimeoutNow } from '../../raft/rounds.ts';
 import { NOBODY, type Server, type WaitingRead } from '../../raft/types.ts';
-import type { NoLease } from '../client-happening.ts';
-import { clientOn } from '../envelope.ts';
+import type { NoLeaseReason } from '../client-happening.ts';
+import { clientOfEnvelope } from '../envelope.ts';
 import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../types.ts';
 import { acted } from './scene.ts';
@@ -19,26 +19,26 @@ export function readHappenings(event: SimEvent, before: Server, after: Server): 
 
 /** Reads that move on together are told as one. */
 function held(event: SimEvent, before: Server, after: Server): Happening[] {
-  const read = readsOf(after).findLast((one) => !readsOf(before).includes(one));
+  const read = waitingReadsOf(after).findLast((one) => !waitingReadsOf(before).includes(one));
   if (read === undefined) return [];
   const { request: _, ...wait } = read;
-  const client = event.envelope === null ? 0 : clientOn(event.envelope);
+  const client = event.envelope === null ? 0 : clientOfEnvelope(event.envelope);
   return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseIn(event), ...wait }];
 }
 
 /** Why the read that arrived in this event could not use a lease; null if it used one or did not ask for one. */
-export function noLeaseIn({ fired, after }: SimEvent): NoLease | null {
+export function noLeaseIn({ fired, after }: SimEvent): NoLeaseReason | null {
   const refusal = fired.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
   if (refusal === undefined || after === null) return null;
   if (refusal.rule === 'LL-2') return refusal.facts['leases'] === 0 ? 'leasesOff' : 'stickinessOff';
   if (refusal.rule === 'LL-3') return 'noCommitInTerm';
-  if (hasHandedOver(after)) return 'sentTimeoutNow';
+  if (hasSentTimeoutNow(after)) return 'sentTimeoutNow';
   return refusal.facts['leaseUntil'] === 0 ? 'notConfirmed' : 'expired';
 }
 
 function counted(event: SimEvent, after: Server): Happening[] {
   const { envelope, options } = event;
-  const read = readsOf(after).find(({ waitsFor }) => waitsFor === 'round');
+  const read = waitingReadsOf(after).find(({ waitsFor }) => waitsFor === 'round');
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
   const { term, round = 0 } = envelope.body;
   if (term !== after.persistent.currentTerm || acted(event, 'RI-2') || acted(event, 'RI-3')) return [];
@@ -56,8 +56,8 @@ function counted(event: SimEvent, after: Server): Happening[] {
 
 /** RI-5: a follower's question that waits no longer has been answered. */
 function toFollowers(event: SimEvent, before: Server, after: Server): Happening[] {
-  const ended = [...readsOf(before), ...questionIn(event)];
-  for (const { request, follower } of readsOf(after)) {
+  const ended = [...waitingReadsOf(before), ...questionIn(event)];
+  for (const { request, follower } of waitingReadsOf(after)) {
     // The network may have duplicated a question. The older copy is answered first.
     const place = ended.findLastIndex((read) => read.request === request && read.follower === follower);
     if (place >= 0) ended.splice(place, 1);

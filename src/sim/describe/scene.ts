@@ -9,7 +9,7 @@ import type { Envelope } from '../envelope.ts';
 import type { Happening } from '../happening.ts';
 import type { RunCommand, SimEvent } from '../types.ts';
 
-export interface Scene {
+export interface EventScene {
   readonly before: Server;
   readonly after: Server;
   /** As in `SimEvent`. */
@@ -23,23 +23,24 @@ export interface Scene {
   readonly options: Options;
 }
 
-export type Read = (scene: Scene, reported: Facts) => Facts | undefined;
+export type FactReader = (scene: EventScene, reported: Facts) => Facts | undefined;
 type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { type: Type }>;
 
 /** What a rule has reported; `undefined` where it was not asked. */
-export const reportOf = ({ fired }: Pick<Scene, 'fired'>, rule: RuleId): Fired | undefined =>
+export const reportOf = ({ fired }: Pick<EventScene, 'fired'>, rule: RuleId): Fired | undefined =>
   fired.find((one) => one.rule === rule);
-export const acted = (scene: Pick<Scene, 'fired'>, rule: RuleId): boolean => reportOf(scene, rule)?.verdict === 'acted';
+export const acted = (scene: Pick<EventScene, 'fired'>, rule: RuleId): boolean =>
+  reportOf(scene, rule)?.verdict === 'acted';
 
 /** The log in which an entry that was committed in the event is still to be seen: a snapshot may have taken it at once. */
-export const logWith = ({ after, uncompacted }: Scene, index: Index): Log =>
+export const logWith = ({ after, uncompacted }: EventScene, index: Index): Log =>
   (index < after.persistent.log.base.index && uncompacted !== null ? uncompacted : after).persistent.log;
 
-export const leading = ({ volatile }: Server): Leader | null =>
+export const leaderRoleIn = ({ volatile }: Server): Leader | null =>
   volatile.role.name === 'leader' ? volatile.role : null;
 
 /** To whom a leader has sent something: to all, or to the one that has answered or is to take over. */
-export function addressees(
+export function recipientsOf(
   {
     before,
     after,
@@ -63,22 +64,24 @@ export function addressees(
 }
 
 /** Of a message of one kind; nothing where something else happened. */
-export function received<Type extends Envelope['body']['type']>(
+export function onMessage<Type extends Envelope['body']['type']>(
   type: Type,
-  read: (body: Body<Type>, scene: Scene, reported: Facts) => Facts | undefined,
-): Read {
+  read: (body: Body<Type>, scene: EventScene, reported: Facts) => Facts | undefined,
+): FactReader {
   return (scene, reported) =>
     scene.envelope?.body.type === type ? read(scene.envelope.body as Body<Type>, scene, reported) : undefined;
 }
 
-export const asked = (read: (request: Body<'RequestVoteRequest'>, scene: Scene) => Facts | undefined): Read =>
-  received('RequestVoteRequest', read);
+export const onRequestVote = (
+  read: (request: Body<'RequestVoteRequest'>, scene: EventScene) => Facts | undefined,
+): FactReader => onMessage('RequestVoteRequest', read);
 
-export const appended = (read: (request: Body<'AppendEntriesRequest'>, scene: Scene) => Facts | undefined): Read =>
-  received('AppendEntriesRequest', read);
+export const onAppendEntries = (
+  read: (request: Body<'AppendEntriesRequest'>, scene: EventScene) => Facts | undefined,
+): FactReader => onMessage('AppendEntriesRequest', read);
 
 /** Who has sent the message. */
-export const sender: (name: string) => Read =
+export const senderAs: (name: string) => FactReader =
   (name) =>
   ({ envelope }) =>
     envelope === null ? undefined : { [name]: envelope.from };

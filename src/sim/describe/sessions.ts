@@ -3,7 +3,7 @@ import { entryAt, type Log } from '../../raft/log.ts';
 import { serialOf } from '../../raft/sessions.ts';
 import type { Command, Index } from '../../raft/types.ts';
 import type { Happening } from '../happening.ts';
-import { commandText } from '../machine.ts';
+import { clientCommandText } from '../machine.ts';
 import type { SimEvent } from '../types.ts';
 
 /** Each numbered command from `first` to `last` has one report, in the order of the log. */
@@ -15,7 +15,7 @@ export function sessionHappenings({ fired }: SimEvent, log: Log, first: Index, l
     if (rule !== 'CL-3' && rule !== 'CL-4' && rule !== 'CL-7') return [];
     const { value } = commands.next();
     if (verdict === 'acted' || value === undefined) return [];
-    return [{ what: 'skipsCommand', index: value.index, command: commandText(value.command), session, rule }];
+    return [{ what: 'skipsCommand', index: value.index, command: clientCommandText(value.command), session, rule }];
   });
 }
 

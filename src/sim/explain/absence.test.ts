@@ -4,7 +4,7 @@ import {
   createHistory,
   defaultRun,
   type History,
-  issue,
+  issueCommand,
   messagesInFlight,
   nodeOf,
   type Run,
@@ -12,9 +12,9 @@ import {
 } from '../index.ts';
 import { leaderOf, MS, runWith } from '../testing/lives.ts';
 import { explain } from './index.ts';
-import type { Absence, MissingCopy } from './types.ts';
+import type { Diagnosis, MissingCopy } from './types.ts';
 
-type NoLeader = Extract<Absence, { kind: 'noLeader' }>;
+type NoLeader = Extract<Diagnosis, { kind: 'noLeader' }>;
 
 const ALL = [1, 2, 3, 4, 5];
 
@@ -26,7 +26,7 @@ function settled(run: Run = defaultRun(1)): { history: History; leader: number; 
 }
 
 function write(history: History, target: number): void {
-  issue(history, 'write', { op: 'set', key: 'x', value: '1', target });
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target });
 }
 
 function wait(history: History, time: number): void {
@@ -37,7 +37,7 @@ function wait(history: History, time: number): void {
 function deliver(history: History, ...ways: readonly (readonly [number, number])[]): void {
   for (const [from, to] of ways) {
     const found = messagesInFlight(history.world).findLast((one) => one.from === from && one.to === to)!;
-    issue(history, 'deliver', { message: found.id });
+    issueCommand(history, 'deliver', { message: found.id });
   }
 }
 
@@ -47,7 +47,7 @@ const leaderIn = ({ world }: History, term: number): number =>
   })!.id;
 
 /** What is missing for the last entry of a server's log. */
-function missingAt(history: History, server: number): Absence | null {
+function missingAt(history: History, server: number): Diagnosis | null {
   const { log } = nodeOf(history.world, server).server.persistent;
   const { index, term } = log.entries[log.length - 1]!;
   return explain(history, { about: 'entry', server, index, term }).absence;
@@ -57,8 +57,8 @@ describe('an entry that is not committed', () => {
   test('in a minority: whose acknowledgements are missing, and why', () => {
     const { history, leader, others } = settled();
     const [near, down, far] = others as [number, number, number];
-    issue(history, 'crash', { server: down });
-    issue(history, 'partition', { sides: [[leader, near, down]] });
+    issueCommand(history, 'crash', { server: down });
+    issueCommand(history, 'partition', { sides: [[leader, near, down]] });
     write(history, leader);
     wait(history, 60 * MS);
     const cutOff = { because: 'cut', at: Infinity };
@@ -83,13 +83,13 @@ describe('an entry that is not committed', () => {
   test('in a minority, where one that confirmed has crashed: one more answer is enough', () => {
     const { history, leader, others } = settled();
     const [near, far, ...down] = others as [number, number, number, number];
-    for (const server of down) issue(history, 'crash', { server });
-    issue(history, 'cut', { a: leader, b: far });
+    for (const server of down) issueCommand(history, 'crash', { server });
+    issueCommand(history, 'cut', { a: leader, b: far });
     write(history, leader);
     wait(history, 60 * MS);
-    issue(history, 'crash', { server: near });
+    issueCommand(history, 'crash', { server: near });
     expect(missingAt(history, leader)).toMatchObject({ copies: 2, blocked: 'unreached' });
-    issue(history, 'healAll', {});
+    issueCommand(history, 'healAll', {});
     expect(missingAt(history, leader)).toMatchObject({ copies: 2, blocked: '' });
     wait(history, 100 * MS);
     expect(missingAt(history, leader)).toBeNull();
@@ -129,7 +129,7 @@ describe('an entry that is not committed', () => {
     ['crash', 'down'],
   ])('%s', (name, because) => {
     const { history, leader, others } = settled();
-    for (const server of others.slice(0, 3)) issue(history, name, { server });
+    for (const server of others.slice(0, 3)) issueCommand(history, name, { server });
     write(history, leader);
     wait(history, 60 * MS);
     const absence = missingAt(history, leader);
@@ -144,7 +144,7 @@ describe('an entry that is not committed', () => {
     write(history, leader);
     while (nodeOf(history.world, leader).server.persistent.log.length < 2) stepEvent(history);
     for (const { id, from } of messagesInFlight(history.world)) {
-      if (from === leader) issue(history, 'drop', { message: id });
+      if (from === leader) issueCommand(history, 'drop', { message: id });
     }
     const absence = missingAt(history, leader);
     expect(absence).toMatchObject({ missing: others.map((server) => ({ server, because: 'lost', at: Infinity })) });
@@ -153,8 +153,8 @@ describe('an entry that is not committed', () => {
   test('what a disk lost after it was confirmed is not sent again', () => {
     const { history, leader, others } = settled();
     const [empty] = others as [number];
-    issue(history, 'crash', { server: empty });
-    issue(history, 'restart', { server: empty, lose: 'all' });
+    issueCommand(history, 'crash', { server: empty });
+    issueCommand(history, 'restart', { server: empty, lose: 'all' });
     wait(history, 100 * MS);
     write(history, leader);
     while (missingAt(history, leader)?.kind !== 'notCommitted') stepEvent(history);
@@ -169,14 +169,14 @@ describe('an entry that is not committed', () => {
     const { history, leader } = settled(runWith({ latency: 20 * MS, jitter: 0 }));
     write(history, leader);
     wait(history, 45 * MS);
-    issue(history, 'pause', { server: leader });
+    issueCommand(history, 'pause', { server: leader });
     wait(history, 60 * MS);
     const answers = (at: number) => ({
       ...{ kind: 'notKnown', leader, blocked: 'answers' },
       missing: expect.arrayContaining([expect.objectContaining({ because: 'answerOnItsWay', at })]),
     });
     expect(missingAt(history, leader)).toMatchObject(answers(Infinity));
-    issue(history, 'resume', { server: leader });
+    issueCommand(history, 'resume', { server: leader });
     expect(missingAt(history, leader)).toMatchObject(answers(history.world.now));
   });
 
@@ -216,7 +216,7 @@ describe('an entry that is not committed', () => {
     const run = { ...defaultRun(1), initial };
     const history = createHistory({ ...run, options: { ...run.options, noop: false } });
     wait(history, 1 * MS);
-    for (const server of [4, 5]) issue(history, 'crash', { server });
+    for (const server of [4, 5]) issueCommand(history, 'crash', { server });
     while (leaderOf(history.world) === 0) stepEvent(history);
     wait(history, 100 * MS);
     const leader = leaderOf(history.world);
@@ -255,7 +255,7 @@ describe('an entry that is not committed', () => {
     const first = leaderOf(history.world);
     write(history, first);
     while (nodeOf(history.world, first).server.volatile.commitIndex < 1) stepEvent(history);
-    issue(history, 'crash', { server: first });
+    issueCommand(history, 'crash', { server: first });
     wait(history, 800 * MS);
     const leader = leaderOf(history.world);
     const waits = { kind: 'notKnown', leader, leaderTerm: 2, term: 1, blocked: 'olderTerm', own: 0, missing: [] };
@@ -277,9 +277,9 @@ describe('an entry that is not committed', () => {
         ({ to, body }) => to === far && body.type === 'AppendEntriesRequest' && body.entries.length > 0,
       );
     while (sentFar() === undefined) stepEvent(history);
-    issue(history, 'drop', { message: sentFar()!.id });
+    issueCommand(history, 'drop', { message: sentFar()!.id });
     while (nodeOf(history.world, near).server.persistent.log.length === 0) stepEvent(history);
-    issue(history, 'crash', { server: leader });
+    issueCommand(history, 'crash', { server: leader });
     expect(missingAt(history, near)).toMatchObject({
       ...{ kind: 'notKnown', leader: 0, blocked: 'noLeader' },
       missing: [
@@ -293,11 +293,11 @@ describe('an entry that is not committed', () => {
     const run = defaultRun(1);
     const history = createHistory({ ...run, options: { ...run.options, noop: false }, clock: 'manual' });
     advance(history, MS);
-    issue(history, 'timeout', { server: 1 });
+    issueCommand(history, 'timeout', { server: 1 });
     deliver(history, [1, 2], [1, 3], [2, 1], [3, 1]);
     write(history, 1);
     deliver(history, [0, 1]);
-    issue(history, 'timeout', { server: 3 });
+    issueCommand(history, 'timeout', { server: 3 });
     deliver(history, [3, 4], [3, 5], [4, 3], [5, 3]);
     expect(missingAt(history, 1)).toMatchObject({
       ...{ blocked: 'leaderLacksIt', leader: 3 },
@@ -308,7 +308,7 @@ describe('an entry that is not committed', () => {
   test('the leader does not hold it, and commits another in its place', () => {
     const run = defaultRun(1);
     const { history, leader } = settled({ ...run, options: { ...run.options, noop: false } });
-    issue(history, 'partition', { sides: [[leader]] });
+    issueCommand(history, 'partition', { sides: [[leader]] });
     write(history, leader);
     wait(history, 800 * MS);
     expect(missingAt(history, leader)).toMatchObject({ index: 1, term: 1, copies: 1, blocked: 'leaderLacksIt' });
@@ -322,10 +322,10 @@ describe('an entry that is not committed', () => {
 
   test('disks have lost the one that was committed: it may stay, and never should have come', () => {
     const { history, leader, others } = settled();
-    issue(history, 'crash', { server: leader });
+    issueCommand(history, 'crash', { server: leader });
     for (const server of others) {
-      issue(history, 'crash', { server });
-      issue(history, 'restart', { server, lose: 'all' });
+      issueCommand(history, 'crash', { server });
+      issueCommand(history, 'restart', { server, lose: 'all' });
     }
     wait(history, 800 * MS);
     const { absence } = explain(history, { about: 'entry', server: leader, index: 1, term: 2 });
@@ -334,10 +334,10 @@ describe('an entry that is not committed', () => {
 
   test('nobody leads', () => {
     const { history, leader, others } = settled();
-    issue(history, 'partition', { sides: [[leader]] });
+    issueCommand(history, 'partition', { sides: [[leader]] });
     write(history, leader);
     wait(history, 60 * MS);
-    issue(history, 'crash', { server: leader });
+    issueCommand(history, 'crash', { server: leader });
     const absence = missingAt(history, leader);
     expect(absence).toMatchObject({ leader: 0, leaderTerm: 0, blocked: 'noLeader', copies: 1 });
     expect(absence!.kind === 'notCommitted' && absence!.missing.map(({ server }) => server)).toEqual(others);
@@ -366,7 +366,7 @@ describe('an entry that is committed, but this server does not know', () => {
 
   test('after a crash it has forgotten what it knew', () => {
     const { history } = settled();
-    for (const name of ['crash', 'restart']) for (const server of ALL) issue(history, name, { server });
+    for (const name of ['crash', 'restart']) for (const server of ALL) issueCommand(history, name, { server });
     for (const server of ALL)
       expect(missingAt(history, server)).toMatchObject({
         ...{ kind: 'notKnown', blocked: 'noLeader' },
@@ -378,11 +378,11 @@ describe('an entry that is committed, but this server does not know', () => {
     const run = defaultRun(1);
     const history = createHistory({ ...run, options: { ...run.options, noop: false }, clock: 'manual' });
     advance(history, MS);
-    issue(history, 'timeout', { server: 1 });
+    issueCommand(history, 'timeout', { server: 1 });
     deliver(history, [1, 3], [1, 4], [3, 1], [4, 1]);
     write(history, 1);
     deliver(history, [0, 1], [1, 2], [2, 1], [1, 3]);
-    issue(history, 'timeout', { server: 2 });
+    issueCommand(history, 'timeout', { server: 2 });
     deliver(history, [2, 4], [2, 5], [4, 2], [5, 2], [3, 1]);
     expect(missingAt(history, 2)).toMatchObject({ kind: 'notKnown', leader: 2, blocked: 'olderTerm' });
     expect(missingAt(history, 3)).toMatchObject({
@@ -396,7 +396,7 @@ describe('an entry that is committed, but this server does not know', () => {
     const [follower] = others as [number];
     write(history, leader);
     while (nodeOf(history.world, leader).server.volatile.commitIndex < 2) stepEvent(history);
-    issue(history, 'cutOneWay', { from: leader, to: follower });
+    issueCommand(history, 'cutOneWay', { from: leader, to: follower });
     wait(history, 80 * MS);
     expect(missingAt(history, follower)).toMatchObject({
       kind: 'notKnown',
@@ -410,7 +410,7 @@ describe('no leader', () => {
   test('a crashed majority: who is left in which group, and who tries next', () => {
     const { history, leader, others } = settled();
     const left = others.slice(0, 2);
-    for (const server of [leader, ...others.slice(2)]) issue(history, 'crash', { server });
+    for (const server of [leader, ...others.slice(2)]) issueCommand(history, 'crash', { server });
     const { absence, event } = explain(history, { about: 'leader' });
     expect(event).toBeNull();
     expect(absence).toMatchObject({ kind: 'noLeader', needed: 3, up: 2, most: 2, candidates: [] });
@@ -426,7 +426,7 @@ describe('no leader', () => {
 
   test('a leader that no majority hears leads nobody', () => {
     const { history, leader, others } = settled();
-    issue(history, 'partition', { sides: [[leader, others[0]!], [others[1]!, others[2]!], [others[3]!]] });
+    issueCommand(history, 'partition', { sides: [[leader, others[0]!], [others[1]!, others[2]!], [others[3]!]] });
     const { absence, event } = explain(history, { about: 'leader' });
     expect(event?.server).toBe(leader);
     expect(absence).toMatchObject({ kind: 'noLeader', needed: 3, leader, leaderTerm: 1, up: 5, most: 2 });
@@ -436,12 +436,12 @@ describe('no leader', () => {
   test('the next timer is not that of a server that hears its leader', () => {
     const { history, leader, others } = settled();
     const [near, ...far] = others as [number, number, number, number];
-    issue(history, 'partition', { sides: [[leader, near]] });
+    issueCommand(history, 'partition', { sides: [[leader, near]] });
     const { next, at } = explain(history, { about: 'leader' }).absence as NoLeader;
     wait(history, at - history.world.now);
     expect(nodeOf(history.world, next).server.volatile.role.name).toBe('candidate');
     expect(history.world.nodes.filter(({ server }) => server.persistent.currentTerm > 1)).toHaveLength(1);
-    for (const server of far) issue(history, 'crash', { server });
+    for (const server of far) issueCommand(history, 'crash', { server });
     expect(explain(history, { about: 'leader' }).absence).toMatchObject({ leader, next: 0, at: Infinity });
   });
 
@@ -452,7 +452,7 @@ describe('no leader', () => {
       initial: [{ id: 3, currentTerm: 1, votedFor: 0, log: [1] }],
     });
     advance(history, 0);
-    for (const server of [1, 2]) issue(history, 'timeout', { server });
+    for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
     const { candidates, next, at, manual } = explain(history, { about: 'leader' }).absence as NoLeader;
     expect(candidates).toEqual([
       {
@@ -493,7 +493,7 @@ describe('no leader', () => {
       options: { ...start.options, unsafe: ['votesTwice', 'votesForAnyLog', 'halfIsEnough'] },
     });
     advance(history, 0);
-    for (const server of [1, 2]) issue(history, 'timeout', { server });
+    for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
     const { needed, candidates } = explain(history, { about: 'leader' }).absence as NoLeader;
     expect(needed).toBe(2);
     const missing = candidates.flatMap((candidate) => candidate.missing.map(({ because }) => because));
@@ -505,7 +505,7 @@ describe('no leader', () => {
     const options = { ...start.options, unsafe: ['wantsLongerLog'] as const };
     const history = createHistory({ ...start, clock: 'manual', options });
     advance(history, 0);
-    issue(history, 'timeout', { server: 1 });
+    issueCommand(history, 'timeout', { server: 1 });
     const { candidates } = explain(history, { about: 'leader' }).absence as NoLeader;
     expect(candidates[0]!.missing.map(({ because }) => because)).toEqual(['logRuleOff', 'logRuleOff']);
   });
@@ -514,8 +514,8 @@ describe('no leader', () => {
     const { history, leader, others } = settled(defaultRun(1, 3));
     const deaf = others.find((id) => id <= 3)!;
     const rest = [1, 2, 3].filter((id) => id !== deaf);
-    for (const from of rest) issue(history, 'cutOneWay', { from, to: deaf });
-    issue(history, 'timeout', { server: deaf });
+    for (const from of rest) issueCommand(history, 'cutOneWay', { from, to: deaf });
+    issueCommand(history, 'timeout', { server: deaf });
     wait(history, 15 * MS);
     expect(leader).toBeGreaterThan(0);
     expect(explain(history, { about: 'role', server: deaf }).absence).toMatchObject({

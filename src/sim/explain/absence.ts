@@ -1,84 +1,84 @@
 /** What is missing where something has not happened: a commitment, the news of it, a leader. */
 import { type Entry, lastIndex, NOOP } from '../../raft/log.ts';
-import { configurationOf, decidersIn } from '../../raft/configuration.ts';
-import { hearsLeader } from '../../raft/loyalty.ts';
+import { configurationOf, allVotersIn } from '../../raft/configuration.ts';
+import { hasRecentLeaderContact } from '../../raft/loyalty.ts';
 import type { Index, ServerId, Term } from '../../raft/types.ts';
 import {
-  conflictIn,
+  committedConflictIn,
   hasStored,
   holdersOf,
-  heldAt,
+  entryHeldAt,
   isCommitted,
-  isDoomed,
+  willBeOverwritten,
   isFromStartingLogs,
-  isIn,
+  isInLog,
 } from '../commitment.ts';
-import { agreementAt, networkOf } from '../connectivity.ts';
-import { deadlockOf } from '../deadlock.ts';
+import { quorumStatusAt, connectivityOf } from '../connectivity.ts';
+import { findElectionDeadlock } from '../deadlock.ts';
 import type { History } from '../history/history.ts';
-import type { Node } from '../node.ts';
-import { isEnough } from '../../raft/quorum.ts';
-import { reachOf } from '../reach.ts';
+import type { SimNode } from '../node.ts';
+import { hasQuorum } from '../../raft/quorum.ts';
+import { reachabilityOf } from '../reach.ts';
 import { nodeOf, type World } from '../world.ts';
-import { safetyOf } from './entry-safety.ts';
-import { isEverywhere } from './everywhere.ts';
-import { nothing, whyNoCopy, whyNotTold } from './missing.ts';
-import { candidacyOf, isLedStill } from './missing-votes.ts';
+import { entrySafetyOf } from './entry-safety.ts';
+import { isOnEveryServer } from './everywhere.ts';
+import { indefiniteWait, whyNoCopy, whyCommitUnknown } from './missing.ts';
+import { candidacyOf, stillHearsLeader } from './missing-votes.ts';
 import {
-  agreementNow,
-  decidersNow,
+  clusterAgreement,
+  clusterVoters,
   isCut,
-  keptFrom,
+  whyLeaderIsStuck,
   leaderOf,
   leadersOf,
   progressOfLeader,
-  roleOf,
-  speaksTo,
+  leaderStateOf,
+  replicatesTo,
 } from './reach.ts';
-import { whatCame, whatWasTold } from './sent.ts';
-import type { Absence, MissingCopy, WhyMissing } from './types.ts';
+import { whyEntryNeverArrived, whyCommitNeverArrived } from './sent.ts';
+import type { Diagnosis, MissingCopy, MissingCopyReason } from './types.ts';
 
 /** What `server` waits for with an entry; null when it knows that the entry is committed. */
-export function absenceOfCommitment(history: History, server: ServerId, index: Index, term: Term): Absence | null {
+export function diagnoseCommit(history: History, server: ServerId, index: Index, term: Term): Diagnosis | null {
   const { world } = history;
   const node = nodeOf(world, server);
   const isIt = (one: Entry | undefined) => one?.term === term;
-  const own = heldAt(world, node.server.persistent.log, index);
+  const own = entryHeldAt(world, node.server.persistent.log, index);
   if (index <= node.server.persistent.log.base.index && (own === undefined || isIt(own)))
     return packed(world, node, index);
   if (isIt(own) && node.server.volatile.commitIndex >= index) return null;
   const log = [node, ...world.nodes]
     .flatMap((one) => [one.server.persistent.log, one.durable.log])
-    .find((one) => isIt(heldAt(world, one, index)));
+    .find((one) => isIt(entryHeldAt(world, one, index)));
   // Nobody has it any more.
   if (log === undefined) return notCommitted(history, leaderOf(world), { index, term, prevTerm: 0, payload: NOOP });
-  const entry = heldAt(world, log, index)!;
+  const entry = entryHeldAt(world, log, index)!;
   if (isCommitted(world, entry)) return notKnown(history, node, entry);
-  const other = conflictIn(world, log, index);
-  if (other === index || isDoomed(world, log, index))
+  const other = committedConflictIn(world, log, index);
+  if (other === index || willBeOverwritten(world, log, index))
     return { kind: 'ousted', index, term, other, stays: world.astray };
   const absence = notCommitted(history, leaderOf(world), entry);
   if (!isFromStartingLogs(world, entry)) return absence;
   // The entry may have been sent before the run began.
   const missing = absence.missing.filter(({ because }) => because !== 'notSent');
-  return { ...absence, missing, safety: safetyOf(world, index, term) };
+  return { ...absence, missing, safety: entrySafetyOf(world, index, term) };
 }
 
 /** Why a server cannot send an entry; null where it can. */
-export function absenceOfSending(world: World, server: ServerId, index: Index): Absence | null {
+export function diagnoseUnsentEntry(world: World, server: ServerId, index: Index): Diagnosis | null {
   const node = nodeOf(world, server);
   return index <= node.server.persistent.log.base.index ? packed(world, node, index) : null;
 }
 
 /** SN-3: a snapshot stands for the entry, so whoever lacks it is sent that. */
-function packed(world: World, node: Node, index: Index): Absence {
+function packed(world: World, node: SimNode, index: Index): Diagnosis {
   const { log } = node.server.persistent;
-  const entry = heldAt(world, log, index);
-  const lacks = ({ status, durable, server }: Node) => {
+  const entry = entryHeldAt(world, log, index);
+  const lacks = ({ status, durable, server }: SimNode) => {
     const other = status === 'down' ? durable.log : server.persistent.log;
-    return entry === undefined ? lastIndex(other) < index : !isIn(world, other, entry);
+    return entry === undefined ? lastIndex(other) < index : !isInLog(world, other, entry);
   };
-  const leads = node.status === 'up' && roleOf(node) !== null;
+  const leads = node.status === 'up' && leaderStateOf(node) !== null;
   return {
     kind: 'packed',
     server: node.id,
@@ -90,8 +90,8 @@ function packed(world: World, node: Node, index: Index): Absence {
 }
 
 /** LT-1: what a transfer of leadership waits for; null where the server hands over to nobody. */
-export function absenceOfCommands(world: World, node: Node): Absence | null {
-  const leader = roleOf(node);
+export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null {
+  const leader = leaderStateOf(node);
   const to = leader?.extras.transferee ?? 0;
   if (leader === null || to === 0) return null;
   const last = lastIndex(node.server.persistent.log);
@@ -106,23 +106,23 @@ export function absenceOfCommands(world: World, node: Node): Absence | null {
 }
 
 /** It is committed, and the server has not heard so. */
-function notKnown(history: History, node: Node, entry: Entry): Absence {
+function notKnown(history: History, node: SimNode, entry: Entry): Diagnosis {
   const { world } = history;
   const { index, term } = entry;
   // One that is deposed and knows still tells its followers.
   const leader = leadersOf(world).find((one) => tells(world, one, node, entry)) ?? leaderOf(world);
   const about = { kind: 'notKnown' as const, server: node.id, index, term, ...leading(leader), own: 0 };
-  if (leader === null || !isIn(world, leader.server.persistent.log, entry)) {
-    const lacking = decidersNow(world).filter((other) => other !== node && !hasStored(world, other, entry));
+  if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
+    const lacking = clusterVoters(world).filter((other) => other !== node && !hasStored(world, other, entry));
     const missing = [
-      whatWasTold(history, node, index, term),
-      ...lacking.map((one) => whatCame(history, one, index, term)),
+      whyCommitNeverArrived(history, node, index, term),
+      ...lacking.map((one) => whyEntryNeverArrived(history, one, index, term)),
     ];
     return { ...about, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', missing };
   }
   if (leader.server.volatile.commitIndex >= index) {
     const blocked = tells(world, leader, node, entry) ? '' : 'unreached';
-    return { ...about, blocked, missing: [whyNotTold(world, leader, node, index)] };
+    return { ...about, blocked, missing: [whyCommitUnknown(world, leader, node, index)] };
   }
   const own = ownEntry(world, leader, index);
   return {
@@ -134,31 +134,35 @@ function notKnown(history: History, node: Node, entry: Entry): Absence {
 }
 
 /** Whether a leader knows that the entry is committed, and the server is about to hear so. */
-function tells(world: World, leader: Node, node: Node, entry: Entry): boolean {
+function tells(world: World, leader: SimNode, node: SimNode, entry: Entry): boolean {
   const { persistent, volatile } = leader.server;
-  if (volatile.commitIndex < entry.index || !isIn(world, persistent.log, entry)) return false;
+  if (volatile.commitIndex < entry.index || !isInLog(world, persistent.log, entry)) return false;
   return ['onItsWay', 'nextRound', 'mismatch', 'snapshotFirst'].includes(
-    whyNotTold(world, leader, node, entry.index).because,
+    whyCommitUnknown(world, leader, node, entry.index).because,
   );
 }
 
-function notCommitted(history: History, leader: Node | null, entry: Entry): Extract<Absence, { kind: 'notCommitted' }> {
+function notCommitted(
+  history: History,
+  leader: SimNode | null,
+  entry: Entry,
+): Extract<Diagnosis, { kind: 'notCommitted' }> {
   const { world } = history;
   const { index, term } = entry;
-  const { agreed: copies, needed, group } = agreementNow(world, holdersOf(world, entry));
+  const { agreed: copies, needed, group } = clusterAgreement(world, holdersOf(world, entry));
   const about = {
     ...{ kind: 'notCommitted' as const, index, term, copies, needed, ...(group && { group }) },
     ...leading(leader),
-    everywhere: isEverywhere(world, index, term),
+    everywhere: isOnEveryServer(world, index, term),
   };
-  if (leader === null || !isIn(world, leader.server.persistent.log, entry)) {
-    const missing = decidersNow(world)
+  if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
+    const missing = clusterVoters(world)
       .filter((node) => !hasStored(world, node, entry))
-      .map((node) => whatCame(history, node, index, term));
+      .map((node) => whyEntryNeverArrived(history, node, index, term));
     return { ...about, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', own: 0, missing };
   }
   const own = ownEntry(world, leader, index);
-  const stuck = own !== 0 && mayConfirm(world, leader, own ?? index) ? '' : keptFrom(world, leader);
+  const stuck = own !== 0 && mayConfirm(world, leader, own ?? index) ? '' : whyLeaderIsStuck(world, leader);
   const isRuleOff = term < about.leaderTerm && world.unsafe.includes('commitsByCount');
   // Copies of it are not what is missing where there are enough of them.
   const counted = copies < needed ? index : isRuleOff ? 0 : (own ?? index);
@@ -170,7 +174,7 @@ function notCommitted(history: History, leader: Node | null, entry: Entry): Extr
   };
 }
 
-const leading = (leader: Node | null) => ({
+const leading = (leader: SimNode | null) => ({
   leader: leader?.id ?? 0,
   leaderTerm: leader?.server.persistent.currentTerm ?? 0,
 });
@@ -179,51 +183,58 @@ const leading = (leader: Node | null) => ({
  * The entry of its own term with which a leader may commit what it has inherited at `index` (CM-1, §5.4.2); 0 while it
  * has none, null where it may count copies.
  */
-function ownEntry(world: World, leader: Node, index: Index): Index | null {
+function ownEntry(world: World, leader: SimNode, index: Index): Index | null {
   const progress = progressOfLeader(world, leader);
   if (progress.needs === 'ownEntry') return 0;
   return 'next' in progress && progress.next.index > index ? progress.next.index : null;
 }
 
 /** Whether enough servers have confirmed an entry or still may, though a new one would find no majority. */
-function mayConfirm(world: World, leader: Node, index: Index): boolean {
+function mayConfirm(world: World, leader: SimNode, index: Index): boolean {
   const never = missingCopies(world, leader, index).filter(({ because }) => NEVER.has(because));
   const others = world.nodes.filter(({ id }) => never.every(({ server }) => server !== id)).map(({ id }) => id);
-  return leader.status === 'up' && isEnough(agreementAt(world, leader, others));
+  return leader.status === 'up' && hasQuorum(quorumStatusAt(world, leader, others));
 }
-const NEVER: ReadonlySet<WhyMissing> = new Set(['down', 'paused', 'cut', 'unheard', 'newerTerm', 'lacksConfirmed']);
+const NEVER: ReadonlySet<MissingCopyReason> = new Set([
+  'down',
+  'paused',
+  'cut',
+  'unheard',
+  'newerTerm',
+  'lacksConfirmed',
+]);
 
 /** Of those whose copy would count, and that the leader has no acknowledgement of; and the learners, which never count. */
-export function missingCopies(world: World, leader: Node, index: Index): MissingCopy[] {
-  const { matchIndex } = roleOf(leader)!;
+export function missingCopies(world: World, leader: SimNode, index: Index): MissingCopy[] {
+  const { matchIndex } = leaderStateOf(leader)!;
   const members = configurationOf(leader.server, world.options);
   return [
-    ...decidersIn(members)
+    ...allVotersIn(members)
       .filter((id) => (matchIndex[id] ?? 0) < index)
       .map((id) => whyNoCopy(world, leader, nodeOf(world, id), index)),
-    ...members.learners.map((server) => ({ server, ...nothing('learner' as const) })),
+    ...members.learners.map((server) => ({ server, ...indefiniteWait('learner' as const) })),
   ];
 }
 
 /** Why nobody leads a majority; null when somebody does. */
-export function absenceOfLeader(world: World): Absence | null {
+export function diagnoseLeadership(world: World): Diagnosis | null {
   const leader = leaderOf(world);
-  return leader !== null && keptFrom(world, leader) === '' ? null : noLeader(world);
+  return leader !== null && whyLeaderIsStuck(world, leader) === '' ? null : diagnoseElection(world);
 }
 
 /** What the candidates wait for, and who comes next. `only`: the one that was asked about. */
-export function noLeader(world: World, only?: Node): Absence {
+export function diagnoseElection(world: World, only?: SimNode): Diagnosis {
   const { manual } = world;
-  const network = networkOf(world);
+  const network = connectivityOf(world);
   const up = world.nodes.filter(({ status }) => status === 'up');
   const trying = only === undefined ? world.nodes : [only];
   const candidates = trying.flatMap((node) => candidacyOf(world, node)).sort((a, b) => b.term - a.term);
   const leader = leaderOf(world);
-  const stuck = leader !== null && keptFrom(world, leader) !== '' ? leader : null;
+  const stuck = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
   const next = nextToTimeOut(world, up);
-  const { agreed: running, needed, group } = agreementNow(world, idsOf(up), world.options.rules);
-  const together = up.map((node) => agreementAt(world, node, reachOf(network, node.id).back));
-  const deadlock = deadlockOf(world);
+  const { agreed: running, needed, group } = clusterAgreement(world, idsOf(up), world.options.rules);
+  const together = up.map((node) => quorumStatusAt(world, node, reachabilityOf(network, node.id).back));
+  const deadlock = findElectionDeadlock(world);
   return {
     kind: 'noLeader',
     ...{ needed, ...(group && { group }), ...(deadlock && { deadlock }) },
@@ -240,7 +251,7 @@ export function noLeader(world: World, only?: Node): Absence {
   };
 }
 
-const idsOf = (nodes: readonly Node[]): readonly ServerId[] => nodes.map(({ id }) => id);
+const idsOf = (nodes: readonly SimNode[]): readonly ServerId[] => nodes.map(({ id }) => id);
 
 function checksQuorum({ options, unsafe }: World) {
   if (options.checkQuorum !== true) return 'off';
@@ -248,20 +259,20 @@ function checksQuorum({ options, unsafe }: World) {
 }
 
 /** TM-1: somebody in a newer term can answer the leader, which ends its leadership. */
-function isOvertaken(world: World, leader: Node): boolean {
+function isOvertaken(world: World, leader: SimNode): boolean {
   const { currentTerm } = leader.server.persistent;
-  const { back } = reachOf(networkOf(world), leader.id);
+  const { back } = reachabilityOf(connectivityOf(world), leader.id);
   const isNewer = (id: ServerId) => nodeOf(world, id).server.persistent.currentTerm > currentTerm;
   return back.some(isNewer) && !world.unsafe.includes('ignoresTermOfReplies');
 }
 
 /** PV-2, CQ-3: it goes on hearing this leader, and wants no other. */
-const isLoyalTo = (world: World, node: Node, leader: Node | null): boolean =>
+const isLoyalTo = (world: World, node: SimNode, leader: SimNode | null): boolean =>
   leader !== null &&
   node !== leader &&
   node.server.volatile.leaderId === leader.id &&
-  hearsLeader(node.server) &&
-  isLedStill(world, node);
+  hasRecentLeaderContact(node.server) &&
+  stillHearsLeader(world, node);
 
 /** EL-7: how long a candidate may wait for votes, both disks and both ways, where a timer may end before. */
 function slowVotes({ dials, run, manual }: World) {
@@ -272,12 +283,12 @@ function slowVotes({ dials, run, manual }: World) {
 }
 
 /** Whoever hears a leader starts its timer anew before it ends. */
-function nextToTimeOut(world: World, up: readonly Node[]): Node | null {
-  const leaders = up.filter((node) => roleOf(node) !== null);
-  const hears = ({ id, server }: Node) =>
+function nextToTimeOut(world: World, up: readonly SimNode[]): SimNode | null {
+  const leaders = up.filter((node) => leaderStateOf(node) !== null);
+  const hears = ({ id, server }: SimNode) =>
     leaders.some((leader) => {
       return (
-        speaksTo(world, leader, id) &&
+        replicatesTo(world, leader, id) &&
         !isCut(world, leader.id, id) &&
         leader.server.persistent.currentTerm >= server.persistent.currentTerm
       );

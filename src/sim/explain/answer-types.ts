@@ -1,26 +1,26 @@
 /** Why a client has no answer, or a stale one, as data. */
 import type { Index, ServerId } from '../../raft/types.ts';
-import type { NoLease } from '../client-happening.ts';
+import type { NoLeaseReason } from '../client-happening.ts';
 import type { HappeningOf } from '../happening.ts';
 import type { Micros } from '../types.ts';
 import type { MissingCopy } from './missing-types.ts';
 
 /** A client waits for `asked`. */
-export interface NoAnswer {
+export interface PendingOperationDiagnosis {
   readonly kind: 'noAnswer';
   readonly client: number;
   readonly command: string;
   readonly asked: ServerId;
   /** CL-2: what it has asked for so far is a session. */
   readonly registers: boolean;
-  readonly wait: AnswerWait;
+  readonly wait: OperationWait;
   /** For a lease read that waits for a round of heartbeats instead: why it could not use the lease. */
-  readonly noLease?: NoLease;
+  readonly noLease?: NoLeaseReason;
   /** When it stops waiting for this request; Infinity where no timeout runs. */
   readonly until: Micros;
 }
 /** `server`: where it is held up. For a read at a follower that may be the leader. */
-export type AnswerWait = { readonly server: ServerId } & (
+export type OperationWait = { readonly server: ServerId } & (
   | { readonly for: 'request' | 'answer' | 'question' | 'readIndex'; readonly at: Micros }
   /** `pause`: the client's own, after a refusal. `crashed`: since it was asked. `cut`: the client's link. */
   | { readonly for: 'session' | 'pause' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'questionLost' }
@@ -34,7 +34,7 @@ export type AnswerWait = { readonly server: ServerId } & (
 );
 
 /** A read was answered from an older state than one that a client knew of before it began. */
-export interface Stale {
+export interface StaleReadDiagnosis {
   readonly kind: 'stale';
   readonly server: ServerId;
   readonly answer: HappeningOf<'answersRead'>;

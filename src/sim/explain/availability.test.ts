@@ -1,10 +1,10 @@
 /** Why somebody is elected, resigns or is ignored, with PreVote, CheckQuorum, loyal voters and transfers. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, defaultRun, type History, issue, type RunOptions } from '../index.ts';
+import { advance, createHistory, defaultRun, type History, issueCommand, type RunOptions } from '../index.ts';
 import { leaderOf, MS } from '../testing/lives.ts';
-import { storyOf, until } from '../testing/stories.ts';
+import { summarizeCauses, stepUntil } from '../testing/stories.ts';
 import { explain } from './index.ts';
-import type { Absence } from './types.ts';
+import type { Diagnosis } from './types.ts';
 
 const ETCD = { preVote: true, checkQuorum: true, stickiness: true };
 
@@ -16,17 +16,18 @@ function settled(options: Partial<RunOptions>) {
   return { history, leader, others: [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number, number, number] };
 }
 
-const story = (history: History, event: number): string[] => storyOf(explain(history, { about: 'event', event }));
+const story = (history: History, event: number): string[] =>
+  summarizeCauses(explain(history, { about: 'event', event }));
 const wait = (history: History, time: number) => advance(history, history.world.now + time);
 
 describe('the story', () => {
   test('of an election that is asked about first', () => {
     const { history, leader } = settled(ETCD);
-    issue(history, 'partition', { sides: [[leader]] });
-    const asks = until(history, 'asksFirst', ({ server }) => server !== leader);
+    issueCommand(history, 'partition', { sides: [[leader]] });
+    const asks = stepUntil(history, 'asksFirst', ({ server }) => server !== leader);
     const s = asks.server;
     expect(story(history, asks.id)).toEqual(['partition: silence', `S${s} asksFirst: self`]);
-    const starts = until(history, 'startsElection');
+    const starts = stepUntil(history, 'startsElection');
     expect(story(history, starts.id)).toEqual([
       'partition: silence',
       `S${s} asksFirst: message`,
@@ -38,11 +39,11 @@ describe('the story', () => {
   test('of a leader that steps down because answers stay away: all that keeps them away', () => {
     const { history, leader, others } = settled({ preVote: true, checkQuorum: true });
     const [down, cut, ...near] = others;
-    issue(history, 'crash', { server: down });
-    issue(history, 'cut', { a: leader, b: cut });
+    issueCommand(history, 'crash', { server: down });
+    issueCommand(history, 'cut', { a: leader, b: cut });
     wait(history, 400 * MS);
-    issue(history, 'cutOneWay', { from: near[0], to: leader });
-    const { id } = until(history, 'resigns');
+    issueCommand(history, 'cutOneWay', { from: near[0], to: leader });
+    const { id } = stepUntil(history, 'resigns');
     expect(story(history, id)).toEqual([
       `S${down} crash: state`,
       'cut: state',
@@ -53,12 +54,12 @@ describe('the story', () => {
 
   test('of a resignation leaves out what was healed before the last check', () => {
     const { history, leader, others } = settled({ preVote: true, checkQuorum: true });
-    issue(history, 'partition', { sides: [[leader]] });
+    issueCommand(history, 'partition', { sides: [[leader]] });
     wait(history, 20 * MS);
-    issue(history, 'healAll', {});
+    issueCommand(history, 'healAll', {});
     wait(history, 400 * MS);
-    for (const server of others.slice(0, 3)) issue(history, 'pause', { server });
-    const { id } = until(history, 'resigns');
+    for (const server of others.slice(0, 3)) issueCommand(history, 'pause', { server });
+    const { id } = stepUntil(history, 'resigns');
     expect(story(history, id)).toEqual([
       ...others.slice(0, 2).map((server) => `S${server} pause: state`),
       `S${others[2]} pause: silence`,
@@ -69,8 +70,8 @@ describe('the story', () => {
   test('of a voter that does not answer: it has just heard its leader', () => {
     const { history, leader, others } = settled(ETCD);
     const [deaf] = others;
-    issue(history, 'cutOneWay', { from: leader, to: deaf });
-    const { id, server } = until(history, 'staysLoyal', (event) => event.server !== leader);
+    issueCommand(history, 'cutOneWay', { from: leader, to: deaf });
+    const { id, server } = stepUntil(history, 'staysLoyal', (event) => event.server !== leader);
     expect(story(history, id)).toEqual([
       `S${leader} sendsHeartbeats: message`,
       `S${server} hearsHeartbeat: state`,
@@ -82,24 +83,24 @@ describe('the story', () => {
   test('of an election that the leader has asked for, and of a client that it turns away meanwhile', () => {
     const { history, leader, others } = settled(ETCD);
     const [to] = others;
-    issue(history, 'transfer', { server: leader, to });
-    issue(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
-    const away = until(history, 'redirectsClient');
+    issueCommand(history, 'transfer', { server: leader, to });
+    issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
+    const away = stepUntil(history, 'redirectsClient');
     expect(story(history, away.id)).toEqual([
       `S${leader} transfer: state`,
       'write: act',
       `S${leader} redirectsClient: self`,
     ]);
-    const { id } = until(history, 'becomesLeader');
+    const { id } = stepUntil(history, 'becomesLeader');
     expect(story(history, id).slice(0, 2)).toEqual([`S${leader} transfer: message`, `S${to} startsElection: message`]);
   });
 
   test('of a transfer that comes to nothing', () => {
     const { history, leader, others } = settled({});
     const [to] = others;
-    issue(history, 'pause', { server: to });
-    issue(history, 'transfer', { server: leader, to });
-    const { id } = until(history, 'leadsOn');
+    issueCommand(history, 'pause', { server: to });
+    issueCommand(history, 'transfer', { server: leader, to });
+    const { id } = stepUntil(history, 'leadsOn');
     expect(story(history, id)).toEqual([`S${leader} transfer: timer`, `S${leader} leadsOn: self`]);
   });
 });
@@ -108,17 +109,17 @@ describe('what is missing', () => {
   test('where a leader takes no commands: its successor’s log, then its election', () => {
     const { history, leader, others } = settled(ETCD);
     const [to] = others;
-    issue(history, 'cut', { a: leader, b: to });
-    issue(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
+    issueCommand(history, 'cut', { a: leader, b: to });
+    issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
     wait(history, 40 * MS);
-    issue(history, 'transfer', { server: leader, to });
+    issueCommand(history, 'transfer', { server: leader, to });
     const absence = () => explain(history, { about: 'role', server: leader }).absence;
     const handsOver = { kind: 'handsOver', leader, to, at: history.world.nodes[leader - 1]!.election.deadline };
     expect(absence()).toEqual({ ...handsOver, missing: { server: to, because: 'cut', at: Infinity } });
-    issue(history, 'healAll', {});
-    until(history, 'letsLead');
+    issueCommand(history, 'healAll', {});
+    stepUntil(history, 'letsLead');
     expect(absence()).toEqual({ ...handsOver, missing: null });
-    until(history, 'becomesLeader');
+    stepUntil(history, 'becomesLeader');
     expect(absence()).toBeNull();
   });
 
@@ -126,13 +127,13 @@ describe('what is missing', () => {
     for (const options of [ETCD, { preVote: true }]) {
       const { history, leader, others } = settled(options);
       const [deaf, ...near] = others;
-      issue(history, 'cutOneWay', { from: leader, to: deaf });
-      until(history, 'asksFirst');
+      issueCommand(history, 'cutOneWay', { from: leader, to: deaf });
+      stepUntil(history, 'asksFirst');
       wait(history, 30 * MS);
       const { absence } = explain(history, { about: 'role', server: deaf });
       const loyal = { because: 'loyal', at: Infinity, votedFor: 0, leader };
       expect(absence).toMatchObject({ kind: 'noLeader', leader, loyal: [] });
-      expect((absence as Extract<Absence, { kind: 'noLeader' }>).candidates).toEqual([
+      expect((absence as Extract<Diagnosis, { kind: 'noLeader' }>).candidates).toEqual([
         {
           ...{ server: deaf, asksFirst: true, term: 2, votes: 1, needed: 3, mayWin: false },
           missing: [leader, ...near].sort((a, b) => a - b).map((server) => ({ server, ...loyal })),
@@ -146,14 +147,14 @@ describe('what is missing', () => {
   test('where a leader that nobody answers is in the way, unless it checks for answers', () => {
     const { history, leader, others } = settled({ preVote: true });
     const [hears, one, two, down] = others;
-    issue(history, 'crash', { server: down });
-    for (const b of [one, two]) issue(history, 'cut', { a: leader, b });
+    issueCommand(history, 'crash', { server: down });
+    for (const b of [one, two]) issueCommand(history, 'cut', { a: leader, b });
     wait(history, 1500 * MS);
     const absence = () => explain(history, { about: 'leader' }).absence;
     expect(absence()).toMatchObject({ kind: 'noLeader', leader, loyal: [hears], checksQuorum: 'off' });
-    const { candidates } = absence() as Extract<Absence, { kind: 'noLeader' }>;
+    const { candidates } = absence() as Extract<Diagnosis, { kind: 'noLeader' }>;
     expect(candidates.map(({ server, votes }) => [server, votes])).toEqual([one, two].map((id) => [id, 2]));
-    issue(history, 'setOption', { option: 'checkQuorum', state: 'on' });
+    issueCommand(history, 'setOption', { option: 'checkQuorum', state: 'on' });
     expect(absence()).toMatchObject({ checksQuorum: 'on' });
     wait(history, 1000 * MS);
     expect(absence()).toBeNull();
@@ -162,12 +163,12 @@ describe('what is missing', () => {
   test('where such a leader will step down all the same: somebody it reaches is in a newer term', () => {
     const { history, leader, others } = settled({ stickiness: true });
     const [one, two, ...down] = others;
-    for (const server of down) issue(history, 'crash', { server });
+    for (const server of down) issueCommand(history, 'crash', { server });
     expect(explain(history, { about: 'leader' }).absence).toBeNull();
-    issue(history, 'cut', { a: leader, b: two! });
+    issueCommand(history, 'cut', { a: leader, b: two! });
     expect(explain(history, { about: 'leader' }).absence).toMatchObject({ leader, loyal: [one], checksQuorum: 'off' });
-    issue(history, 'healAll', {});
-    issue(history, 'timeout', { server: two! });
+    issueCommand(history, 'healAll', {});
+    issueCommand(history, 'timeout', { server: two! });
     expect(explain(history, { about: 'leader' }).absence).toMatchObject({ loyal: [one], checksQuorum: 'newerTerm' });
     wait(history, 100 * MS);
     expect(leaderOf(history.world)).not.toBe(leader);

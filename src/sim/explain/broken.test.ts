@@ -6,14 +6,14 @@ import {
   advance,
   createHistory,
   defaultRun,
-  eventNumbered,
+  eventById,
   type History,
-  issue,
+  issueCommand,
   messagesInFlight,
   type SimEvent,
   toArray,
 } from '../index.ts';
-import { swarm } from '../swarm.ts';
+import { simulateFaultRun } from '../swarm.ts';
 import { explain } from './index.ts';
 
 /** The history of the first random life in which the broken rule breaks a property, up to that event. */
@@ -21,7 +21,7 @@ function firstBroken(off: MutantId): History {
   for (let seed = 1; seed <= 400; seed++) {
     const options = { unsafe: [off] };
     // Figure 2 alone in a small cluster: there leaders change often enough.
-    const { run, violations } = swarm(seed, { ...options, on: [], servers: 3 + (seed % 2), steps: 120 });
+    const { run, violations } = simulateFaultRun(seed, { ...options, on: [], servers: 3 + (seed % 2), steps: 120 });
     if (violations.length === 0) continue;
     const history = createHistory(run, options);
     expect(advance(history, 1e12, { stopOnViolation: true }).stopped).toBe('violation');
@@ -33,7 +33,7 @@ function firstBroken(off: MutantId): History {
 function chainOfViolation(history: History): SimEvent[] {
   const { event } = toArray(history.world.violations)[0]!;
   const { causes } = explain(history, { about: 'event', event });
-  return causes.map(({ row }) => eventNumbered(history, row.id)!);
+  return causes.map(({ row }) => eventById(history, row.id)!);
 }
 
 const log = (server: SimEvent['before']) => server!.persistent.log;
@@ -94,14 +94,14 @@ test('a forgotten vote: both votes of the term, and the restart that lost the fi
   advance(history, 1000);
   const deliver = (from: number, to: number) => {
     const message = messagesInFlight(history.world).find((other) => other.from === from && other.to === to)!;
-    return issue(history, 'deliver', { message: message.id }).id;
+    return issueCommand(history, 'deliver', { message: message.id }).id;
   };
-  issue(history, 'timeout', { server: 1 });
-  issue(history, 'timeout', { server: 3 });
+  issueCommand(history, 'timeout', { server: 1 });
+  issueCommand(history, 'timeout', { server: 3 });
   const firstVote = deliver(1, 2);
   const first = deliver(2, 1);
-  issue(history, 'crash', { server: 2 });
-  const restart = issue(history, 'restart', { server: 2 }).id;
+  issueCommand(history, 'crash', { server: 2 });
+  const restart = issueCommand(history, 'restart', { server: 2 }).id;
   const secondVote = deliver(3, 2);
   const second = deliver(2, 3);
   const { causes } = explain(history, { about: 'event', event: second });

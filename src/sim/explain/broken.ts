@@ -3,7 +3,7 @@
  * everything that happened before. A server that comes back with less than its disk had is one too (PS-6).
  */
 import { isFault } from '../commands/index.ts';
-import { rowOf } from '../describe/describe.ts';
+import { describeEvent } from '../describe/describe.ts';
 import type { History } from '../history/history.ts';
 import { type EventId, NO_EVENT, type RunCommand, type SimEvent } from '../types.ts';
 import { eventOf } from './reading.ts';
@@ -14,7 +14,7 @@ const FAR_BACK = 5000;
 const MOST_STEPS = 3;
 
 /** Newest first; none where all rules were on and no disk was lost. `roots`: the events that exclude each other. */
-export function brokenSteps(history: History, roots: readonly EventId[]): SimEvent[] {
+export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
   if (!history.world.astray) return [];
   const found: SimEvent[] = [];
   const before = new Set(roots.filter((id) => id !== NO_EVENT));
@@ -35,4 +35,4 @@ const isUnsafe = ({ name, args }: RunCommand): boolean => /^(setRule|restart)$/.
 /** What a published rule would have decided otherwise is told as such. */
 const isBroken = (event: SimEvent): boolean =>
   (event.command !== null && event.refusal === null && isUnsafe(event.command)) ||
-  rowOf(event).fired.some(({ off }) => off);
+  describeEvent(event).fired.some(({ off }) => off);

@@ -3,18 +3,18 @@
  * of a client, but to what a round repeats and what an attempt is for.
  */
 import { lastIndex, termAt } from '../../raft/log.ts';
-import { readsOf } from '../../raft/read-index.ts';
+import { waitingReadsOf } from '../../raft/read-index.ts';
 import { NOBODY } from '../../raft/types.ts';
 import type { History } from '../history/history.ts';
-import { CLIENT, type EventId, Mark, type SimEvent } from '../types.ts';
-import { cutOf, isCommand } from './faults.ts';
+import { CLIENT, type EventId, EventMark, type SimEvent } from '../types.ts';
+import { cutThatDropped, isCommand } from './faults.ts';
 import { arrivalOf } from './operations.ts';
-import { creationOf, electionOf, eventOf, lastWhere, termAfter } from './reading.ts';
+import { creationOf, electionOf, eventOf, lastEventWhere, termAfter } from './reading.ts';
 import { answersStoppedBy, silenceBefore } from './silence.ts';
-import { beginOfSending } from './snapshots.ts';
-import type { Link, LinkBy } from './types.ts';
+import { snapshotTransferStart } from './snapshots.ts';
+import type { CausalLink, CausalLinkKind } from './types.ts';
 
-export interface Step extends Pick<Link, 'by' | 'left'> {
+export interface CausalStep extends Pick<CausalLink, 'by' | 'left'> {
   readonly event: SimEvent;
 }
 
@@ -25,7 +25,7 @@ const CHOICES = ['deliver', 'completeWrite'] as const;
  * What led to `event`; null when it is the start of its story: a timer, a client, a fault, an act. `next` is the event
  * that it led to in turn, null when it is the one in question.
  */
-export function causeOf(history: History, event: SimEvent, next: SimEvent | null): Step | null {
+export function causeOf(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   const { kind, command, lost, timer, written, envelope } = event;
   if (kind === 'boot' || (command !== null && !isCommand(event, ...CHOICES))) return null;
   if (lost !== null) return next === null ? ofLoss(history, event) : ofLostSign(history, event);
@@ -45,14 +45,15 @@ export function causeOf(history: History, event: SimEvent, next: SimEvent | null
   return ofSending(history, event);
 }
 
-function step(history: History, id: EventId, by: LinkBy): Step | null {
+function step(history: History, id: EventId, by: CausalLinkKind): CausalStep | null {
   const event = eventOf(history, id);
   return event === null ? null : { event, by };
 }
 
-const stepTo = (event: SimEvent | null, by: LinkBy): Step | null => (event === null ? null : { event, by });
+const stepTo = (event: SimEvent | null, by: CausalLinkKind): CausalStep | null =>
+  event === null ? null : { event, by };
 
-function ofSending(history: History, { cause }: SimEvent): Step | null {
+function ofSending(history: History, { cause }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
   return stepTo(sender, sender !== null && isCommand(sender, 'write', 'read') ? 'act' : 'message');
 }
@@ -61,24 +62,24 @@ const sendsSnapshot = ({ fired }: SimEvent, next: SimEvent | null): boolean =>
   next === null ? fired.some(({ rule }) => rule === 'SN-3') : next.envelope?.body.type === 'InstallSnapshotRequest';
 
 /** SN-5: one part brings the next, so all of them come from the event in which the leader began to send them. */
-function ofSnapshot(history: History, { cause, server }: SimEvent): Step | null {
+function ofSnapshot(history: History, { cause, server }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
-  return stepTo(beginOfSending(history, sender, server) ?? sender, 'message');
+  return stepTo(snapshotTransferStart(history, sender, server) ?? sender, 'message');
 }
 
 /** On a link that was cut the cutting is the reason; otherwise the story is that of the message. */
-function ofLoss(history: History, event: SimEvent): Step | null {
-  const cut = event.lost === 'cut' ? cutOf(history, event) : null;
+function ofLoss(history: History, event: SimEvent): CausalStep | null {
+  const cut = event.lost === 'cut' ? cutThatDropped(history, event) : null;
   return stepTo(cut, 'act') ?? ofSending(history, event);
 }
 
 /** A loss that explains a silence begins its story; whoever cut the link did so before. */
-function ofLostSign(history: History, event: SimEvent): Step | null {
+function ofLostSign(history: History, event: SimEvent): CausalStep | null {
   return event.lost === 'cut' ? ofLoss(history, event) : null;
 }
 
 /** Most settings of an election timer say nothing: a heartbeat came. Those that follow from an election do. */
-function ofElectionTimer(history: History, event: SimEvent, next: SimEvent | null): Step | null {
+function ofElectionTimer(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   if (hasTried(event)) return ofRepeatedElection(history, event, next);
   const silence = silenceBefore(history, event);
   if (silence !== null) return { event: silence, by: 'silence' };
@@ -88,21 +89,21 @@ function ofElectionTimer(history: History, event: SimEvent, next: SimEvent | nul
 }
 
 /** It would vote again, because nothing has come from its leader. */
-function ofSilence(history: History, event: SimEvent): Step | null {
+function ofSilence(history: History, event: SimEvent): CausalStep | null {
   // LL-2: it has waited for a lease to end, and for no leader.
   if (event.before?.volatile.leaderId === NOBODY) return step(history, event.cause, 'timer');
   return stepTo(silenceBefore(history, event), 'silence');
 }
 
 /** CQ-1, LT-4: no answers came, or nobody took over. */
-function ofLeadersTimer(history: History, event: SimEvent): Step | null {
+function ofLeadersTimer(history: History, event: SimEvent): CausalStep | null {
   if (event.fired.some(({ rule }) => rule === 'LT-4')) return step(history, event.cause, 'timer');
   const [silence] = answersStoppedBy(history, event);
   return silence === undefined ? null : { event: silence, by: 'silence' };
 }
 
 /** EL-4: the election before, and then at once the one in which the row of them began. */
-function ofRepeatedElection(history: History, event: SimEvent, next: SimEvent | null): Step | null {
+function ofRepeatedElection(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   let first = eventOf(history, event.cause);
   if (next === null || next.timer !== 'election') return stepTo(first, 'timer');
   for (let hops = 0; hops < MOST_HOPS && first !== null && hasTried(first); hops++) {
@@ -118,14 +119,14 @@ const MOST_HOPS = 64;
 const hasTried = ({ before }: SimEvent): boolean => /andidate$/.test(before?.volatile.role.name ?? '');
 
 /** AE-6: every round says the same, so what matters is what it brought, or else that its sender leads. */
-function ofRound(history: History, event: SimEvent, next: SimEvent | null): Step | null {
+function ofRound(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   const brought = next === null ? null : (whatItBrought(history, event, next) ?? readBehind(history, event));
   return brought ?? stepTo(electionOf(history, event.server, termAfter(event), event.id), 'timer');
 }
 
 /** RI-3: the oldest read that waits for these heartbeats to be answered. */
-function readBehind(history: History, { after, previous }: SimEvent): Step | null {
-  const read = readsOf(after!).find(({ waitsFor }) => waitsFor === 'round');
+function readBehind(history: History, { after, previous }: SimEvent): CausalStep | null {
+  const read = waitingReadsOf(after!).find(({ waitsFor }) => waitsFor === 'round');
   return read === undefined ? null : stepTo(arrivalOf(history, previous, read.request), 'client');
 }
 
@@ -133,13 +134,13 @@ function readBehind(history: History, { after, previous }: SimEvent): Step | nul
  * An answer that made a leader send more, the next batch or from further back: as with a round, what matters is what
  * that brought.
  */
-function ofAnswer(history: History, event: SimEvent, next: SimEvent): Step | null {
+function ofAnswer(history: History, event: SimEvent, next: SimEvent): CausalStep | null {
   const sentMore = next.envelope?.body.type === 'AppendEntriesRequest';
   return sentMore ? ofRound(history, event, next) : ofSending(history, event);
 }
 
 /** Why a leader had to say what it said: it has taken this entry, or committed it. Null for a mere sign of life. */
-function whatItBrought(history: History, { id, server }: SimEvent, next: SimEvent): Step | null {
+function whatItBrought(history: History, { id, server }: SimEvent, next: SimEvent): CausalStep | null {
   if (next.envelope?.body.type !== 'AppendEntriesRequest') return null;
   const { entries, leaderCommit } = next.envelope.body;
   const { before, after } = next;
@@ -152,7 +153,7 @@ function whatItBrought(history: History, { id, server }: SimEvent, next: SimEven
   if (before === null || after === null || after.volatile.commitIndex === before.volatile.commitIndex) return null;
   const commits = (event: SimEvent) =>
     event.after!.volatile.commitIndex >= leaderCommit && event.before!.volatile.commitIndex < leaderCommit;
-  return stepTo(lastWhere(history, id, Mark.commit, server, commits), 'state');
+  return stepTo(lastEventWhere(history, id, EventMark.commit, server, commits), 'state');
 }
 
 function changedLog({ before, after }: SimEvent): boolean {
@@ -162,7 +163,7 @@ function changedLog({ before, after }: SimEvent): boolean {
 }
 
 /** A client that asks again does so for the sake of one operation: that is where its attempts come from. */
-function ofClient(history: History, event: SimEvent, next: SimEvent | null): Step | null {
+function ofClient(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   const { operation, kind, cause } = event;
   if (next !== null && operation !== null) return step(history, operation.invokedBy, 'act');
   return kind === 'client' ? step(history, cause, 'timer') : ofSending(history, event);

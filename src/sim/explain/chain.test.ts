@@ -5,7 +5,7 @@ import {
   defaultRun,
   type EventId,
   type History,
-  issue,
+  issueCommand,
   messagesInFlight,
   nextEventTime,
   type Run,
@@ -13,7 +13,7 @@ import {
   stepEvent,
 } from '../index.ts';
 import { leaderOf, MS, runWith } from '../testing/lives.ts';
-import { storyOf, until } from '../testing/stories.ts';
+import { summarizeCauses, stepUntil } from '../testing/stories.ts';
 import { explain } from './index.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
@@ -24,17 +24,18 @@ function settled(run: Run = defaultRun(1)): History {
   return history;
 }
 
-const story = (history: History, event: EventId): string[] => storyOf(explain(history, { about: 'event', event }));
+const story = (history: History, event: EventId): string[] =>
+  summarizeCauses(explain(history, { about: 'event', event }));
 
 describe('why a server starts an election', () => {
   test('a cut keeps the heartbeats from it, and the vote follows', () => {
     const history = settled();
     const leader = leaderOf(history.world);
-    issue(history, 'partition', { sides: [[leader]] });
-    const timeout = until(history, 'startsElection');
+    issueCommand(history, 'partition', { sides: [[leader]] });
+    const timeout = stepUntil(history, 'startsElection');
     const s = timeout.server;
     expect(story(history, timeout.id)).toEqual(['partition: silence', `S${s} startsElection: self`]);
-    const vote = until(history, 'votes', ({ server }) => server !== s);
+    const vote = stepUntil(history, 'votes', ({ server }) => server !== s);
     expect(story(history, vote.id)).toEqual([
       'partition: silence',
       `S${s} startsElection: message`,
@@ -45,8 +46,8 @@ describe('why a server starts an election', () => {
   test.each(['crash', 'pause'])('the leader was stopped: %s', (name) => {
     const history = settled();
     const leader = leaderOf(history.world);
-    issue(history, name, { server: leader });
-    const { id } = until(history, 'startsElection');
+    issueCommand(history, name, { server: leader });
+    const { id } = stepUntil(history, 'startsElection');
     expect(story(history, id)[0]).toBe(`S${leader} ${name}: silence`);
   });
 
@@ -54,9 +55,9 @@ describe('why a server starts an election', () => {
     const history = settled();
     const leader = leaderOf(history.world);
     const [deaf, mute] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
-    issue(history, 'cutOneWay', { from: mute, to: leader });
-    issue(history, 'cutOneWay', { from: leader, to: deaf });
-    const event = until(history, 'startsElection');
+    issueCommand(history, 'cutOneWay', { from: mute, to: leader });
+    issueCommand(history, 'cutOneWay', { from: leader, to: deaf });
+    const event = stepUntil(history, 'startsElection');
     expect(event.server).toBe(deaf);
     const { causes } = explain(history, { about: 'event', event: event.id });
     expect(causes[0]!.row.happenings[0]).toMatchObject({ name: 'cutOneWay', args: { from: leader, to: deaf } });
@@ -70,8 +71,8 @@ describe('why a server starts an election', () => {
     const beats = () => messagesInFlight(history.world).filter(({ from, to }) => from === leader && to === server);
     while (beats().length === 0) stepEvent(history);
     const args = name === 'delay' ? { by: 1000 * MS } : {};
-    const { id } = issue(history, name, { message: beats()[0]!.id, ...args });
-    const timeout = until(history, 'startsElection');
+    const { id } = issueCommand(history, name, { message: beats()[0]!.id, ...args });
+    const timeout = stepUntil(history, 'startsElection');
     expect(timeout.server).toBe(server);
     expect(explain(history, { about: 'event', event: timeout.id }).causes.map(({ row }) => row.id)).toEqual([
       id,
@@ -81,8 +82,8 @@ describe('why a server starts an election', () => {
 
   test('chance lost what it waited for', () => {
     const history = settled(runWith({ heartbeatInterval: 140 * MS }));
-    issue(history, 'setDial', { dial: 'loss', value: 1000 });
-    const { id, server } = until(history, 'startsElection');
+    issueCommand(history, 'setDial', { dial: 'loss', value: 1000 });
+    const { id, server } = stepUntil(history, 'startsElection');
     const { causes } = explain(history, { about: 'event', event: id });
     expect(causes[0]).toMatchObject({
       by: 'silence',
@@ -92,17 +93,17 @@ describe('why a server starts an election', () => {
 
   test('the first election of a run has no reason but its timer', () => {
     const history = createHistory(defaultRun(1));
-    const { id, server } = until(history, 'startsElection');
+    const { id, server } = stepUntil(history, 'startsElection');
     expect(story(history, id)).toEqual([`S${server} startsElection: self`]);
   });
 
   test('whoever voted for somebody who then fell silent, waited for that one', () => {
     const history = settled();
-    issue(history, 'crash', { server: leaderOf(history.world) });
-    const first = until(history, 'startsElection').server;
-    until(history, 'votes', ({ server }) => server !== first);
-    issue(history, 'crash', { server: first });
-    const { id, server } = until(history, 'startsElection', (event) => event.server !== first);
+    issueCommand(history, 'crash', { server: leaderOf(history.world) });
+    const first = stepUntil(history, 'startsElection').server;
+    stepUntil(history, 'votes', ({ server }) => server !== first);
+    issueCommand(history, 'crash', { server: first });
+    const { id, server } = stepUntil(history, 'startsElection', (event) => event.server !== first);
     expect(story(history, id)).toEqual([`S${first} crash: silence`, `S${server} startsElection: self`]);
   });
 });
@@ -111,8 +112,8 @@ describe('what came of a client’s write', () => {
   test('the commit: the acknowledgement, the store, the leader, the user', () => {
     const history = settled();
     const leader = leaderOf(history.world);
-    issue(history, 'write', { ...WRITE, target: leader });
-    const commit = until(history, 'commits');
+    issueCommand(history, 'write', { ...WRITE, target: leader });
+    const commit = stepUntil(history, 'commits');
     const follower = commit.envelope!.from;
     expect(story(history, commit.id)).toEqual([
       'write: act',
@@ -120,15 +121,15 @@ describe('what came of a client’s write', () => {
       `S${follower} stores: message`,
       `S${leader} commits: self`,
     ]);
-    const end = until(history, 'clientEnds');
+    const end = stepUntil(history, 'clientEnds');
     expect(story(history, end.id).slice(-2)).toEqual([`S${leader} commits: message`, 'clientEnds: self']);
   });
 
   test('with a slow disk the writes are steps of their own', () => {
     const history = settled(runWith({ diskLatency: 4 * MS }));
     const leader = leaderOf(history.world);
-    issue(history, 'write', { ...WRITE, target: leader });
-    const commit = until(history, 'commits');
+    issueCommand(history, 'write', { ...WRITE, target: leader });
+    const commit = stepUntil(history, 'commits');
     const follower = commit.envelope!.from;
     expect(story(history, commit.id).slice(2)).toEqual([
       `S${follower} stores: write`,
@@ -140,8 +141,8 @@ describe('what came of a client’s write', () => {
   test('a follower hears of it in a round of heartbeats, which tells what was committed before', () => {
     const history = settled();
     const leader = leaderOf(history.world);
-    issue(history, 'write', { ...WRITE, target: leader });
-    const { id, server } = until(history, 'learnsCommit');
+    issueCommand(history, 'write', { ...WRITE, target: leader });
+    const { id, server } = stepUntil(history, 'learnsCommit');
     expect(story(history, id).slice(-3)).toEqual([
       `S${leader} commits: state`,
       `S${leader} sendsHeartbeats: message`,
@@ -153,8 +154,8 @@ describe('what came of a client’s write', () => {
   test('attempts at servers that do not lead are left out', () => {
     const history = settled();
     const leader = leaderOf(history.world);
-    issue(history, 'write', { ...WRITE, target: leader === 1 ? 2 : 1 });
-    const { id } = until(history, 'takesCommand');
+    issueCommand(history, 'write', { ...WRITE, target: leader === 1 ? 2 : 1 });
+    const { id } = stepUntil(history, 'takesCommand');
     expect(story(history, id)).toEqual(['write: act', 'clientSends: message', `S${leader} takesCommand: self`]);
   });
 
@@ -162,11 +163,11 @@ describe('what came of a client’s write', () => {
     const history = settled();
     const leader = leaderOf(history.world);
     const away = leader === 1 ? 2 : 1;
-    issue(history, 'write', { ...WRITE, target: leader });
-    until(history, 'takesCommand');
+    issueCommand(history, 'write', { ...WRITE, target: leader });
+    stepUntil(history, 'takesCommand');
     const message = messagesInFlight(history.world).findLast(({ from, to }) => from === leader && to === away)!;
-    issue(history, 'drop', { message: message.id });
-    const { id } = until(history, 'stores', ({ server }) => server === away);
+    issueCommand(history, 'drop', { message: message.id });
+    const { id } = stepUntil(history, 'stores', ({ server }) => server === away);
     expect(story(history, id)).toEqual([
       'write: act',
       `S${leader} takesCommand: state`,
@@ -180,13 +181,13 @@ test('what a leader stepped back for: the refusal is told, the story is the entr
   const history = settled();
   const leader = leaderOf(history.world);
   const away = leader === 1 ? 2 : 1;
-  issue(history, 'crash', { server: away });
-  for (const value of ['1', '2']) issue(history, 'write', { ...WRITE, value, target: leader });
+  issueCommand(history, 'crash', { server: away });
+  for (const value of ['1', '2']) issueCommand(history, 'write', { ...WRITE, value, target: leader });
   advance(history, 1300 * MS);
-  issue(history, 'crash', { server: leader });
-  until(history, 'becomesLeader');
-  issue(history, 'restart', { server: away });
-  const { id } = until(history, 'stores', ({ server }) => server === away);
+  issueCommand(history, 'crash', { server: leader });
+  stepUntil(history, 'becomesLeader');
+  issueCommand(history, 'restart', { server: away });
+  const { id } = stepUntil(history, 'stores', ({ server }) => server === away);
   const lines = story(history, id);
   expect(lines.slice(-3).map((line) => line.split(' ')[1])).toEqual(['refusesEntries:', 'stepsBack:', 'stores:']);
   expect(lines[0]).toMatch(/crash: silence$/);
@@ -196,7 +197,7 @@ describe('heartbeats and elections', () => {
   test('a heartbeat leads back to the election, not through all rounds', () => {
     const history = settled();
     const leader = leaderOf(history.world);
-    const heard = until(history, 'hearsHeartbeat');
+    const heard = stepUntil(history, 'hearsHeartbeat');
     expect(story(history, heard.id).slice(-3)).toEqual([
       `S${leader} becomesLeader: timer`,
       `S${leader} sendsHeartbeats: message`,
@@ -206,7 +207,7 @@ describe('heartbeats and elections', () => {
 
   test('the election names every vote that made the majority', () => {
     const history = createHistory(defaultRun(1));
-    const won = until(history, 'becomesLeader');
+    const won = stepUntil(history, 'becomesLeader');
     const votes = story(history, won.id).filter((line) => line.includes(' votes: '));
     expect(votes.map((line) => line.split(': ')[1]).sort()).toEqual(['message', 'state']);
     expect(explain(history, { about: 'leader' }).event!.id).toBe(won.id);
@@ -216,9 +217,9 @@ describe('heartbeats and elections', () => {
   test('a server is what its last vote, and then the leader that made itself known, made of it', () => {
     const history = createHistory(defaultRun(1));
     const roleOf = (server: number) => explain(history, { about: 'role', server }).event!.id;
-    const vote = until(history, 'votes', ({ server, timer }) => timer === null && server !== 0);
+    const vote = stepUntil(history, 'votes', ({ server, timer }) => timer === null && server !== 0);
     expect(roleOf(vote.server)).toBe(vote.id);
-    const leader = until(history, 'becomesLeader').server;
+    const leader = stepUntil(history, 'becomesLeader').server;
     const hears = (event: SimEvent | null) =>
       event?.server === vote.server &&
       event.after?.volatile.leaderId === leader &&
@@ -233,10 +234,10 @@ describe('refusals', () => {
   test('the vote was given to somebody else before', () => {
     const history = createHistory({ ...defaultRun(1), clock: 'manual' });
     while (nextEventTime(history.world) < Infinity) stepEvent(history);
-    for (const server of [1, 2]) issue(history, 'timeout', { server });
+    for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
     const ask = (from: number) => {
       const message = messagesInFlight(history.world).find((other) => other.from === from && other.to === 3)!;
-      return issue(history, 'deliver', { message: message.id }).id;
+      return issueCommand(history, 'deliver', { message: message.id }).id;
     };
     ask(1);
     expect(story(history, ask(2))).toEqual([
@@ -251,9 +252,9 @@ describe('refusals', () => {
     const history = settled();
     const leader = leaderOf(history.world);
     const behind = leader === 1 ? 2 : 1;
-    issue(history, 'cut', { a: leader, b: behind });
-    issue(history, 'write', { ...WRITE, target: leader });
-    const refusal = until(history, 'refusesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
+    issueCommand(history, 'cut', { a: leader, b: behind });
+    issueCommand(history, 'write', { ...WRITE, target: leader });
+    const refusal = stepUntil(history, 'refusesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
     const lines = story(history, refusal.id);
     const stored = refusal.server === leader ? 'takesCommand' : 'stores';
     expect(lines).toContain(`S${refusal.server} ${stored}: state`);
@@ -263,10 +264,10 @@ describe('refusals', () => {
   test('its term is over: the event in which the newer one was adopted', () => {
     const history = settled();
     const old = leaderOf(history.world);
-    issue(history, 'partition', { sides: [[old]] });
-    until(history, 'becomesLeader');
-    issue(history, 'healAll', {});
-    const refusal = until(history, 'refusesEntries', ({ envelope }) => envelope?.from === old);
+    issueCommand(history, 'partition', { sides: [[old]] });
+    stepUntil(history, 'becomesLeader');
+    issueCommand(history, 'healAll', {});
+    const refusal = stepUntil(history, 'refusesEntries', ({ envelope }) => envelope?.from === old);
     const { causes } = explain(history, { about: 'event', event: refusal.id });
     const adopted = causes.findLast(({ by }) => by === 'state')!.row;
     expect(adopted.server).toBe(refusal.server);
@@ -277,11 +278,11 @@ describe('refusals', () => {
     const history = settled();
     const leader = leaderOf(history.world);
     const [down, cut] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
-    issue(history, 'crash', { server: down });
-    issue(history, 'cut', { a: leader, b: cut });
-    const lostAtCut = until(history, 'lost', ({ lost }) => lost === 'cut');
+    issueCommand(history, 'crash', { server: down });
+    issueCommand(history, 'cut', { a: leader, b: cut });
+    const lostAtCut = stepUntil(history, 'lost', ({ lost }) => lost === 'cut');
     expect(story(history, lostAtCut.id)).toEqual(['cut: act', `S${leader} sendsHeartbeats: message`, 'lost: self']);
-    const lostAtDown = until(history, 'lost', ({ lost }) => lost === 'down');
+    const lostAtDown = stepUntil(history, 'lost', ({ lost }) => lost === 'down');
     expect(story(history, lostAtDown.id)).toContain(`S${down} crash: state`);
   });
 });
@@ -294,8 +295,8 @@ describe('what it led to', () => {
     while (!messagesInFlight(history.world).some(({ from, to }) => from === leader && to === server)) {
       stepEvent(history);
     }
-    const { id } = issue(history, 'cut', { a: leader, b: server });
-    const timeout = until(history, 'startsElection');
+    const { id } = issueCommand(history, 'cut', { a: leader, b: server });
+    const timeout = stepUntil(history, 'startsElection');
     const { effects } = explain(history, { about: 'event', event: id });
     expect(effects.map(({ kind }) => kind)).toContain('lost');
     expect(effects.map((row) => row.id)).toContain(timeout.id);
@@ -304,8 +305,8 @@ describe('what it led to', () => {
   test('messages on their way, and later what they did', () => {
     const history = settled();
     const leader = leaderOf(history.world);
-    issue(history, 'write', { ...WRITE, target: leader });
-    const taken = until(history, 'takesCommand');
+    issueCommand(history, 'write', { ...WRITE, target: leader });
+    const taken = stepUntil(history, 'takesCommand');
     const question = { about: 'event', event: taken.id } as const;
     const { onTheirWay, effects } = explain(history, question);
     expect(onTheirWay.map(({ kind, to }) => [kind, to])).toEqual(

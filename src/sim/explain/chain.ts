@@ -1,15 +1,15 @@
 /** The causal chain of an event: its own causes back to where they began, and with them what else decided. */
 import type { History } from '../history/history.ts';
-import { rowFor } from '../history/rows.ts';
+import { cachedEventRow } from '../history/rows.ts';
 import type { EventId, SimEvent } from '../types.ts';
-import { causeOf, type Step } from './cause.ts';
-import { clientStory } from './client-story.ts';
-import { decidingEvents, refusedFor } from './deciding.ts';
+import { causeOf, type CausalStep } from './cause.ts';
+import { relatedClientEvents } from './client-story.ts';
+import { decidingEvents, eventsBehindRejection } from './deciding.ts';
 import { eventOf } from './reading.ts';
-import { settingBehind } from './settings.ts';
-import { snapshotStory } from './snapshots.ts';
-import type { Link } from './types.ts';
-import { behindViolation } from './violation.ts';
+import { degradationBehind } from './settings.ts';
+import { snapshotCauses } from './snapshots.ts';
+import type { CausalLink } from './types.ts';
+import { eventsBehindViolation } from './violation.ts';
 
 /** With more a chain is no explanation any more. */
 const MOST_LINKS = 16;
@@ -18,18 +18,18 @@ const MOST_HOPS = 48;
 /** Kept free for the beginning of what a violation contradicts. */
 const FOR_THE_BEGINNING = 3;
 
-type Links = Map<EventId, Step>;
+type Links = Map<EventId, CausalStep>;
 
 /** Oldest first, the event itself last; it begins at a timer, a client, a fault or an act. */
-export function chainOf(history: History, event: SimEvent): Link[] {
+export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   const links: Links = new Map([[event.id, { event, by: 'self' }]]);
-  const contradicted = behindViolation(history, event);
-  const refused = refusedFor(history, event);
-  const ofClient = contradicted.length > 0 ? [] : clientStory(history, event);
+  const contradicted = eventsBehindViolation(history, event);
+  const refused = eventsBehindRejection(history, event);
+  const ofClient = contradicted.length > 0 ? [] : relatedClientEvents(history, event);
   const most = MOST_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + FOR_THE_BEGINNING : 0);
   const path = mainPath(history, event, refused.length > 0 || ofClient.length > 0, most);
   for (const step of path) links.set(step.event.id, step);
-  for (const step of snapshotStory(history, [event, ...path.map((one) => one.event)]))
+  for (const step of snapshotCauses(history, [event, ...path.map((one) => one.event)]))
     if (!links.has(step.event.id)) links.set(step.event.id, step);
   for (const other of contradicted) if (!links.has(other.id)) links.set(other.id, { event: other, by: 'state' });
   for (const other of ofClient) addIfRoom(links, { event: other, by: 'client' }, 1);
@@ -38,17 +38,20 @@ export function chainOf(history: History, event: SimEvent): Link[] {
   for (const other of [...refused, ...decidingEvents(history, event)]) addBranch(history, links, other);
   addAside(history, links, event);
   for (const step of [...links.values()]) {
-    const setting = settingBehind(history, step.event);
+    const setting = degradationBehind(history, step.event);
     if (setting !== null) addIfRoom(links, { event: setting, by: 'setting' }, 0);
   }
-  return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => linkTo(history, step));
+  return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => toCausalLink(history, step));
 }
 
-export const linkTo = (history: History, { event, ...how }: Step): Link => ({ row: rowFor(history, event), ...how });
+export const toCausalLink = (history: History, { event, ...how }: CausalStep): CausalLink => ({
+  row: cachedEventRow(history, event),
+  ...how,
+});
 
 /** What led to `event`, nearest first. Every cause is older than what it led to. */
-function pathTo(history: History, event: SimEvent): Step[] {
-  const path: Step[] = [];
+function pathTo(history: History, event: SimEvent): CausalStep[] {
+  const path: CausalStep[] = [];
   let next: SimEvent | null = null;
   let current = event;
   while (path.length < MOST_HOPS) {
@@ -62,18 +65,18 @@ function pathTo(history: History, event: SimEvent): Step[] {
 }
 
 /** A refusal or an answer is the story of the state that decided: of its messages the nearest beginning is enough. */
-function mainPath(history: History, event: SimEvent, isBrief: boolean, most: number): readonly Step[] {
+function mainPath(history: History, event: SimEvent, isBrief: boolean, most: number): readonly CausalStep[] {
   const path = fromItsStart(pathTo(history, event), most);
   return isBrief ? upToStart(path) : path;
 }
 
-const upToStart = (path: readonly Step[]): readonly Step[] =>
-  path.slice(0, path.findIndex(({ event }) => isStart(event)) + 1);
+const upToStart = (path: readonly CausalStep[]): readonly CausalStep[] =>
+  path.slice(0, path.findIndex(({ event }) => isChainStart(event)) + 1);
 
 /** As much of a path as there is room for, up to an event with which a story can begin. */
-function fromItsStart(path: readonly Step[], most: number): readonly Step[] {
+function fromItsStart(path: readonly CausalStep[], most: number): readonly CausalStep[] {
   if (path.length <= most) return path;
-  return path.slice(0, path.slice(0, most).findLastIndex(({ event }) => isStart(event)) + 1);
+  return path.slice(0, path.slice(0, most).findLastIndex(({ event }) => isChainStart(event)) + 1);
 }
 
 /** Something else that decided, with its own causes as far as they are not told already. */
@@ -92,25 +95,25 @@ function addCauses(history: History, links: Links, event: SimEvent): void {
 }
 
 /** `spare`: how many places must stay free. */
-function addIfRoom(links: Links, step: Step, spare: number): void {
+function addIfRoom(links: Links, step: CausalStep, spare: number): void {
   if (!links.has(step.event.id) && links.size + spare < MOST_LINKS) links.set(step.event.id, step);
 }
 
 /** The whole or none of it: half a story would begin nowhere. */
-function addSteps(links: Links, steps: readonly Step[]): void {
+function addSteps(links: Links, steps: readonly CausalStep[]): void {
   if (links.size + steps.length > MOST_LINKS) return;
   for (const step of steps) links.set(step.event.id, step);
 }
 
 /** Up to where the path meets what is told already. */
-function untold(links: Links, path: readonly Step[]): readonly Step[] {
+function untold(links: Links, path: readonly CausalStep[]): readonly CausalStep[] {
   const met = path.findIndex(({ event }) => links.has(event.id));
   return met < 0 ? path : path.slice(0, met);
 }
 
 /** What a violation contradicts may be older than its causes: its own beginning is told then, or it is left out. */
 function beginAtAStart(history: History, links: Links): void {
-  for (let oldest = oldestOf(links); links.size > 1 && !isStart(oldest); oldest = oldestOf(links)) {
+  for (let oldest = oldestOf(links); links.size > 1 && !isChainStart(oldest); oldest = oldestOf(links)) {
     const path = upToStart(pathTo(history, oldest));
     if (path.length > 0 && links.size + path.length <= MOST_LINKS) addSteps(links, path);
     else links.delete(oldest.id);
@@ -136,6 +139,6 @@ function asideOf(history: History, { lost, envelope }: SimEvent): SimEvent | nul
 const oldestOf = (links: Links): SimEvent => links.get(Math.min(...links.keys()))!.event;
 
 /** Whether a story can begin here: a timer ran out, a client or the user acted, a server started, the network failed. */
-export function isStart({ kind, lost }: SimEvent): boolean {
+export function isChainStart({ kind, lost }: SimEvent): boolean {
   return kind === 'timeout' || kind === 'boot' || kind === 'client' || kind === 'command' || lost === 'loss';
 }

@@ -1,23 +1,23 @@
 /** Which two decisions exclude each other where a safety property falls, and who was in both. */
 import { expect, test } from 'vitest';
 import { majorityOf } from '../../raft/configuration.ts';
-import { sameMembers } from '../../raft/log.ts';
+import { sameConfiguration } from '../../raft/log.ts';
 import type { MutantId } from '../../raft/mutants.ts';
 import type { Configuration, ServerId } from '../../raft/types.ts';
 import {
   advance,
   createHistory,
   defaultRun,
-  eventsBack,
+  eventsBackFrom,
   type History,
-  issue,
+  issueCommand,
   messagesInFlight,
   toArray,
   type Violation,
 } from '../index.ts';
-import { swarm } from '../swarm.ts';
+import { simulateFaultRun } from '../swarm.ts';
 import { explain } from './index.ts';
-import type { Clash } from './types.ts';
+import type { QuorumConflict } from './types.ts';
 
 /** Everything is chosen by hand. */
 function chosen(servers: number, ...unsafe: MutantId[]): History {
@@ -30,11 +30,11 @@ function chosen(servers: number, ...unsafe: MutantId[]): History {
 /** The newest message from one server to another arrives. */
 function deliver(history: History, from: ServerId, to: ServerId): void {
   const message = messagesInFlight(history.world).findLast((other) => other.from === from && other.to === to)!;
-  issue(history, 'deliver', { message: message.id });
+  issueCommand(history, 'deliver', { message: message.id });
 }
 
 function elect(history: History, server: ServerId, voters: readonly ServerId[]): void {
-  issue(history, 'timeout', { server });
+  issueCommand(history, 'timeout', { server });
   for (const voter of voters) {
     deliver(history, server, voter);
     deliver(history, voter, server);
@@ -44,7 +44,7 @@ function elect(history: History, server: ServerId, voters: readonly ServerId[]):
 /** The first random life in which the broken rule breaks a property, up to there. */
 function firstBroken(off: MutantId): History {
   for (let seed = 1; seed <= 100; seed++) {
-    const { run, violations } = swarm(seed, { unsafe: [off] });
+    const { run, violations } = simulateFaultRun(seed, { unsafe: [off] });
     if (violations.length === 0) continue;
     const history = createHistory(run, { unsafe: [off] });
     advance(history, 1e12, { stopOnViolation: true });
@@ -53,7 +53,7 @@ function firstBroken(off: MutantId): History {
   throw new Error('No life breaks it.');
 }
 
-const clashesOf = (history: History, { event }: Violation): readonly Clash[] =>
+const clashesOf = (history: History, { event }: Violation): readonly QuorumConflict[] =>
   explain(history, { about: 'event', event }).clashes;
 
 const members = (voters: readonly ServerId[]): Configuration => ({ voters, outgoing: [], learners: [] });
@@ -61,7 +61,7 @@ const members = (voters: readonly ServerId[]): Configuration => ({ voters, outgo
 test('Figure 10: two majorities of one term that share nobody', () => {
   const history = chosen(3, 'switchesDirectly', 'changesBeforeCommit', 'addsBehind');
   elect(history, 1, [2]);
-  issue(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
+  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
   advance(history, history.world.now);
   deliver(history, 1, 4);
   elect(history, 2, [3]);
@@ -81,17 +81,17 @@ test('Figure 10: two majorities of one term that share nobody', () => {
 test('the bug of 2015: a commit by one sibling, an election by the other', () => {
   const history = chosen(4, 'changesBeforeCommit');
   elect(history, 1, [2, 3]);
-  issue(history, 'removeServer', { server: 2, leader: 1 });
-  issue(history, 'timeout', { server: 2 });
+  issueCommand(history, 'removeServer', { server: 2, leader: 1 });
+  issueCommand(history, 'timeout', { server: 2 });
   const late = messagesInFlight(history.world).findLast(({ from, to }) => from === 2 && to === 1)!;
   for (const voter of [3, 4]) {
     deliver(history, 2, voter);
     deliver(history, voter, 2);
   }
-  issue(history, 'removeServer', { server: 1, leader: 2 });
+  issueCommand(history, 'removeServer', { server: 1, leader: 2 });
   deliver(history, 2, 4);
   deliver(history, 4, 2);
-  issue(history, 'deliver', { message: late.id });
+  issueCommand(history, 'deliver', { message: late.id });
   elect(history, 1, [3]);
   const violation = toArray(history.world.violations).find(({ check }) => check === 'leaderCompleteness')!;
   const [clash] = clashesOf(history, violation);
@@ -106,7 +106,7 @@ test('the bug of 2015: a commit by one sibling, an election by the other', () =>
 
 /** Looked up in the events one by one, and without the rules. */
 const voted = (history: History, voter: ServerId, candidate: ServerId, term: number): boolean =>
-  [...eventsBack(history, history.end.events)].some(({ server, after }) => {
+  [...eventsBackFrom(history, history.end.events)].some(({ server, after }) => {
     return server === voter && after?.persistent.currentTerm === term && after.persistent.votedFor === candidate;
   });
 
@@ -135,7 +135,7 @@ test.each(REASONS)(
       if (!enough) return ['short'];
       expect(second).toBeDefined();
       if (second === undefined) return [];
-      if (sameMembers(first!.configuration, second.configuration)) expect(both).not.toEqual([]);
+      if (sameConfiguration(first!.configuration, second.configuration)) expect(both).not.toEqual([]);
       for (const { server, because } of both) {
         if (because !== 'votedTwice') continue;
         for (const { server: elected, term } of decisions) expect(voted(history, server, elected, term)).toBe(true);

@@ -2,28 +2,28 @@
  * Why a safety property fell, told by who decided: majorities of the same members always share a server (§5.2), so where
  * two decisions exclude each other, either their quorums failed to meet, or whoever was in both broke its word.
  */
-import { decidersAmong, isMajority } from '../../raft/configuration.ts';
+import { votersAmong, isMajority } from '../../raft/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../../raft/log.ts';
 import { rules as published } from '../../raft/rules.ts';
 import type { Index, Persistent, ServerId, Term } from '../../raft/types.ts';
 import { allLeaders, termGhost } from '../checks/ghost.ts';
 import { bySeverity } from '../checks/index.ts';
-import { commits, type Decision, decisionIn } from '../decisions.ts';
+import { leaderAdvancesCommit, type QuorumDecision, quorumDecisionIn } from '../decisions.ts';
 import type { History } from '../history/history.ts';
 import { worldAt } from '../history/past.ts';
-import { at, toArray } from '../tail.ts';
-import { type EventId, Mark, type SimEvent, type Violation } from '../types.ts';
-import { eventOf, lastWhere } from './reading.ts';
-import type { Clash, InBoth, WhyInVain } from './types.ts';
+import { itemAt, toArray } from '../tail.ts';
+import { type EventId, EventMark, type SimEvent, type Violation } from '../types.ts';
+import { eventOf, lastEventWhere } from './reading.ts';
+import type { QuorumConflict, QuorumOverlap, OverlapFailure } from './types.ts';
 
-export function clashesIn(history: History, event: SimEvent): readonly Clash[] {
-  if ((event.marks & Mark.violation) === 0) return [];
+export function findQuorumConflicts(history: History, event: SimEvent): readonly QuorumConflict[] {
+  if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
   return bySeverity(violations).flatMap((violation) => clashOf(history, violation) ?? []);
 }
 
 /** Null where the property fell for another reason than what a majority decided. */
-function clashOf(history: History, violation: Violation): Clash | null {
+function clashOf(history: History, violation: Violation): QuorumConflict | null {
   const decisions = decisionsBehind(history, violation)
     .filter((decision) => decision !== null)
     .sort((a, b) => a.event - b.event);
@@ -31,19 +31,19 @@ function clashOf(history: History, violation: Violation): Clash | null {
   // One alone that a majority has made is right: somebody else went wrong.
   if (first === undefined || (second === undefined && isRightful(first))) return null;
   const both = second === undefined ? [] : quorumOf(first).filter((id) => quorumOf(second).includes(id));
-  const inBoth = (server: ServerId): InBoth => ({
+  const inBoth = (server: ServerId): QuorumOverlap => ({
     server,
     because: whyInVain(history, violation, server, first, second!),
   });
   return { violation, decisions, both: both.map(inBoth) };
 }
 
-const quorumOf = ({ agreed, configuration }: Decision): readonly ServerId[] => decidersAmong(configuration, agreed);
+const quorumOf = ({ agreed, configuration }: QuorumDecision): readonly ServerId[] => votersAmong(configuration, agreed);
 
-const isRightful = ({ agreed, configuration }: Decision): boolean =>
+const isRightful = ({ agreed, configuration }: QuorumDecision): boolean =>
   isMajority(configuration, (id) => agreed.includes(id));
 
-function decisionsBehind(history: History, violation: Violation): readonly (Decision | null)[] {
+function decisionsBehind(history: History, violation: Violation): readonly (QuorumDecision | null)[] {
   const { check, event, against, index, term, facts } = violation;
   switch (check) {
     case 'electionSafety':
@@ -55,7 +55,7 @@ function decisionsBehind(history: History, violation: Violation): readonly (Deci
       return second === undefined ? [] : [first!, second];
     }
     case 'leaderCompleteness': {
-      const row = history.end.ghost && at(history.end.ghost.ledger, index - 1);
+      const row = history.end.ghost && itemAt(history.end.ghost.ledger, index - 1);
       if (!row) return [];
       const elected = row.event === against ? event : against;
       return [commitOf(history, row.entry, row.event), electionIn(history, elected)];
@@ -64,7 +64,7 @@ function decisionsBehind(history: History, violation: Violation): readonly (Deci
     case 'stateMachineSafety': {
       if (facts['snapshot'] !== undefined) return [];
       const { ghost } = history.end;
-      const committed = ghost && at(ghost.ledger, index - 1)?.entry;
+      const committed = ghost && itemAt(ghost.ledger, index - 1)?.entry;
       const { uncompacted = null, after = null } = eventOf(history, event) ?? {};
       const log = (uncompacted ?? after)?.persistent.log;
       const taken = log && entryAt(log, index);
@@ -78,26 +78,26 @@ function decisionsBehind(history: History, violation: Violation): readonly (Deci
   }
 }
 
-function electionIn(history: History, id: EventId): Decision | null {
+function electionIn(history: History, id: EventId): QuorumDecision | null {
   const event = eventOf(history, id);
-  return event && decisionIn(event);
+  return event && quorumDecisionIn(event);
 }
 
 /** Who made `entry` a committed one, or took it for that, up to event `last`; null where no leader did. */
-function commitOf(history: History, entry: Entry, last: EventId): Decision | null {
-  const row = history.end.ghost && at(history.end.ghost.ledger, entry.index - 1);
+function commitOf(history: History, entry: Entry, last: EventId): QuorumDecision | null {
+  const row = history.end.ghost && itemAt(history.end.ghost.ledger, entry.index - 1);
   if (row && !row.claimed && sameEntry(row.entry, entry)) return trulyCommitted(history, entry, row.event);
   const isIt = (event: SimEvent) =>
-    commits(event) &&
+    leaderAdvancesCommit(event) &&
     event.before!.volatile.commitIndex < entry.index &&
     event.after!.volatile.commitIndex >= entry.index &&
     has((event.uncompacted ?? event.after!).persistent, entry.index, entry.term);
-  const event = lastWhere(history, last + 1, Mark.commit, 0, isIt);
-  return event && decisionIn(event);
+  const event = lastEventWhere(history, last + 1, EventMark.commit, 0, isIt);
+  return event && quorumDecisionIn(event);
 }
 
 /** Copies count as soon as they are acknowledged, which may be long before the leader hears of it, or without that. */
-function trulyCommitted(history: History, entry: Entry, event: EventId): Decision | null {
+function trulyCommitted(history: History, entry: Entry, event: EventId): QuorumDecision | null {
   const { ghost } = worldAt(history, { events: event + 1, now: 0 });
   for (const { server, term, log, committed, acked, configuration } of ghost === null ? [] : allLeaders(ghost)) {
     const own = entryAt(log, entry.index);
@@ -112,9 +112,9 @@ function whyInVain(
   history: History,
   { index, term, facts }: Violation,
   server: ServerId,
-  first: Decision,
-  second: Decision,
-): WhyInVain {
+  first: QuorumDecision,
+  second: QuorumDecision,
+): OverlapFailure {
   const elections = [first, second].filter(({ kind }) => kind === 'election');
   const votes = elections.map((election) => voteFor(history, server, election));
   if (votes.includes(null)) return 'notVoted';
@@ -129,8 +129,8 @@ function whyInVain(
   return got(history.end.events) ? 'votedBefore' : 'neverHad';
 }
 
-function voteFor(history: History, voter: ServerId, { event, server, term }: Decision): SimEvent | null {
-  return lastWhere(history, event + 1, Mark.vote, voter, ({ before, after }) => {
+function voteFor(history: History, voter: ServerId, { event, server, term }: QuorumDecision): SimEvent | null {
+  return lastEventWhere(history, event + 1, EventMark.vote, voter, ({ before, after }) => {
     const [was, is] = [before?.persistent, after?.persistent];
     const voted = is?.votedFor === server && is.currentTerm === term;
     return voted && (was?.votedFor !== server || was.currentTerm !== term);
@@ -148,7 +148,7 @@ function gotEntry(history: History, server: ServerId, index: Index, term: Term, 
   const start = history.checkpoints[0]!.world.nodes[server - 1];
   if (start !== undefined && has(start.server.persistent, index, term)) return true;
   const gets = (event: SimEvent) => event.after !== null && has(event.after.persistent, index, term);
-  return lastWhere(history, before, Mark.append, server, gets) !== null;
+  return lastEventWhere(history, before, EventMark.append, server, gets) !== null;
 }
 
 /** What a snapshot covers is there too. */

@@ -1,19 +1,19 @@
 /** What an answer, a retry or a command that is not executed rests on, besides the messages that brought it about. */
 import { termAt } from '../../raft/log.ts';
-import { readsOf } from '../../raft/read-index.ts';
-import { hasHandedOver } from '../../raft/rounds.ts';
+import { waitingReadsOf } from '../../raft/read-index.ts';
+import { hasSentTimeoutNow } from '../../raft/rounds.ts';
 import type { ServerId } from '../../raft/types.ts';
-import type { Operation } from '../clients/operation.ts';
-import { rowOf } from '../describe/describe.ts';
+import type { SimOperation } from '../clients/operation.ts';
+import { describeEvent } from '../describe/describe.ts';
 import { noLeaseIn } from '../describe/reads.ts';
 import { acted } from '../describe/scene.ts';
 import type { History } from '../history/history.ts';
-import { type EventId, Mark, type SimEvent } from '../types.ts';
-import { cutOf, lastCommand, stillApart } from './faults.ts';
-import { type Answering, answeringOf, isAbout, operationIn, sentIn } from './operations.ts';
-import { creationOf, electionOf, eventOf, lastAt, lastWhere, termAfter } from './reading.ts';
+import { type EventId, EventMark, type SimEvent } from '../types.ts';
+import { cutThatDropped, lastCommand, activeSeparation } from './faults.ts';
+import { type ServerResponse, serverResponseOf, isAboutRequest, operationIn, operationSentIn } from './operations.ts';
+import { creationOf, electionOf, eventOf, lastEventAtServer, lastEventWhere, termAfter } from './reading.ts';
 import { driftOf, poorLinkOf } from './settings.ts';
-import { firstCopy, logIn, stalenessOf, writeShown } from './stale.ts';
+import { firstExecutionIndex, logBeforeCompaction, explainStaleRead, writeObservedBy } from './stale.ts';
 
 type Found = readonly (SimEvent | null)[];
 
@@ -21,8 +21,8 @@ type Found = readonly (SimEvent | null)[];
 const MOST_STEPS = 8;
 
 /** Earlier events, the most telling first. */
-export function clientStory(history: History, event: SimEvent): SimEvent[] {
-  const answering = answeringOf(history, event);
+export function relatedClientEvents(history: History, event: SimEvent): SimEvent[] {
+  const answering = serverResponseOf(history, event);
   const operation = answering?.operation ?? operationIn(history, event);
   const atServer = answering?.event ?? event;
   const found = [
@@ -37,16 +37,16 @@ export function clientStory(history: History, event: SimEvent): SimEvent[] {
   return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MOST_STEPS);
 }
 
-function ofRead(history: History, answering: Answering): Found {
+function ofRead(history: History, answering: ServerResponse): Found {
   const { event, arrival, operation } = answering;
   if (!operation?.way) return [];
-  const own = [arrival, eventOf(history, operation.invokedBy), writeShown(history, answering)];
-  const stale = stalenessOf(history, answering);
+  const own = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, answering)];
+  const stale = explainStaleRead(history, answering);
   if (stale === null) return own;
   const { heard, elected } = stale;
   const { id, server } = event;
   const source = elected?.server ?? event.after!.volatile.leaderId;
-  const apart = source === server ? null : stillApart(history, (elected ?? heard ?? event).id, server, source);
+  const apart = source === server ? null : activeSeparation(history, (elected ?? heard ?? event).id, server, source);
   const lease = elected !== null && acted(event, 'LL-3') ? againstLease(history, event, elected) : [];
   return [
     heard,
@@ -73,25 +73,25 @@ function againstLease(history: History, read: SimEvent, elected: SimEvent): Foun
 /** LL-1: the last renewal of the lease that a read has used, or found run out. */
 function ofLease(history: History, { fired, previous }: SimEvent): SimEvent | null {
   const until = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
-  return until === 0 ? null : lastAt(history, previous, (other) => acted(other, 'LL-1'));
+  return until === 0 ? null : lastEventAtServer(history, previous, (other) => acted(other, 'LL-1'));
 }
 
 /** LT-5: the first TimeoutNow of the term, which ended the lease that a read asked for. */
 function ofTimeoutNow(history: History, arrival: SimEvent): SimEvent | null {
   if (noLeaseIn(arrival) !== 'sentTimeoutNow') return null;
-  return lastAt(history, arrival.previous, ({ before }) => before !== null && !hasHandedOver(before));
+  return lastEventAtServer(history, arrival.previous, ({ before }) => before !== null && !hasSentTimeoutNow(before));
 }
 
 /** CL-3: the copy that was executed. CL-4: the entry that took the session's place. */
 function ofSkipped(history: History, event: SimEvent): Found {
-  const skipped = rowOf(event).happenings.find((happening) => happening.what === 'skipsCommand');
+  const skipped = describeEvent(event).happenings.find((happening) => happening.what === 'skipsCommand');
   if (skipped?.rule === 'CL-4') {
     const expires = ({ fired }: SimEvent) =>
       fired.some(({ rule, facts }) => rule === 'CL-5' && facts['clientId'] === skipped.session);
-    return [lastWhere(history, event.id + 1, Mark.apply, event.server, expires)];
+    return [lastEventWhere(history, event.id + 1, EventMark.apply, event.server, expires)];
   }
-  const first = skipped?.rule === 'CL-3' ? firstCopy(logIn(event), skipped.index) : 0;
-  return first === 0 ? [] : [creationOf(history, first, termAt(logIn(event), first), event.id)];
+  const first = skipped?.rule === 'CL-3' ? firstExecutionIndex(logBeforeCompaction(event), skipped.index) : 0;
+  return first === 0 ? [] : [creationOf(history, first, termAt(logBeforeCompaction(event), first), event.id)];
 }
 
 /** A client's patience has ended. */
@@ -99,9 +99,9 @@ const isTimeout = ({ kind, operation }: SimEvent): boolean =>
   kind === 'client' && (operation?.search === 'repeats' || operation?.outcome === 'unknown');
 
 /** The last time that the operation was sent again, and why. */
-function ofRetry(history: History, operation: Operation | null, before: EventId): Found {
+function ofRetry(history: History, operation: SimOperation | null, before: EventId): Found {
   if (operation === null || operation.retries === 0) return [];
-  const retry = lastWhere(history, before, Mark.client, 0, ({ id, operation: other }) => {
+  const retry = lastEventWhere(history, before, EventMark.client, 0, ({ id, operation: other }) => {
     return (
       id <= operation.invokedBy || (other?.id === operation.id && other.search === 'repeats' && other.askedBy === id)
     );
@@ -111,20 +111,20 @@ function ofRetry(history: History, operation: Operation | null, before: EventId)
 
 /** How far the request got for which a client has waited in vain, and what stopped it. */
 function ofUnanswered(history: History, { id, cause, operation }: SimEvent): Found {
-  const { request, asked } = sentIn(history, cause, (sent) => sent.id === operation!.id)!;
+  const { request, asked } = operationSentIn(history, cause, (sent) => sent.id === operation!.id)!;
   const steps: SimEvent[] = [];
-  lastWhere(history, id, Mark.client | Mark.lost | Mark.waits | Mark.act, 0, (other) => {
-    if (isAbout(other.envelope, request)) steps.push(other);
+  lastEventWhere(history, id, EventMark.client | EventMark.lost | EventMark.waits | EventMark.act, 0, (other) => {
+    if (isAboutRequest(other.envelope, request)) steps.push(other);
     return other.id <= cause;
   });
   const [last] = steps;
   if (last === undefined) return [];
-  if (last.lost !== null) return [...steps, last.lost === 'cut' ? cutOf(history, last) : null];
-  return [...steps, ...awaitedBy(history, last).map((other) => stillApart(history, id, asked, other))];
+  if (last.lost !== null) return [...steps, last.lost === 'cut' ? cutThatDropped(history, last) : null];
+  return [...steps, ...awaitedBy(history, last).map((other) => activeSeparation(history, id, asked, other))];
 }
 
 /** A follower waits for its leader, a leader for all others. */
 function awaitedBy({ end }: History, { after }: SimEvent): readonly ServerId[] {
-  const asksLeader = after !== null && readsOf(after).some(({ waitsFor }) => waitsFor === 'leader');
+  const asksLeader = after !== null && waitingReadsOf(after).some(({ waitsFor }) => waitsFor === 'leader');
   return asksLeader ? [after.volatile.leaderId] : end.nodes.map(({ id }) => id);
 }

@@ -4,10 +4,19 @@ import { NOBODY, type ServerId } from '../../raft/types.ts';
 import type { Fired } from '../../raft/fired.ts';
 import { acted } from '../describe/scene.ts';
 import type { History } from '../history/history.ts';
-import { Mark, type SimEvent } from '../types.ts';
+import { EventMark, type SimEvent } from '../types.ts';
 import { lastCommand, lastCrash } from './faults.ts';
 import { answersStoppedBy } from './silence.ts';
-import { becameLeader, creationOf, electionOf, eventOf, gained, lastAt, lastWhere, termAfter } from './reading.ts';
+import {
+  becameLeader,
+  creationOf,
+  electionOf,
+  eventOf,
+  gainedEntry,
+  lastEventAtServer,
+  lastEventWhere,
+  termAfter,
+} from './reading.ts';
 
 /** At most so many voters are named beside the one whose vote decided. */
 const MOST_VOTERS = 4;
@@ -19,7 +28,7 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
   const found = [
     lost === 'down' ? lastCrash(history, id, envelope!.to) : null,
     waited ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
-    ...(becameLeader(event) ? votersOf(history, event).slice(0, MOST_VOTERS) : []),
+    ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MOST_VOTERS) : []),
     ofCommit(history, event),
     ...answersStoppedBy(history, event),
   ];
@@ -27,7 +36,7 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
 }
 
 /** Of an event in which something was refused: what made the state that the refusing rules looked at. */
-export function refusedFor(history: History, event: SimEvent): SimEvent[] {
+export function eventsBehindRejection(history: History, event: SimEvent): SimEvent[] {
   return event.fired
     .filter(({ verdict }) => verdict === 'refused')
     .map((fired) => ofRefusal(history, event, fired))
@@ -43,12 +52,12 @@ function ofRefusal(history: History, event: SimEvent, { rule, facts }: Fired): S
     case 'RV-1':
     case 'AE-1':
     case 'SN-4':
-      return lastWhere(history, id, Mark.term, server, (other) => termAfter(other) === currentTerm);
+      return lastEventWhere(history, id, EventMark.term, server, (other) => termAfter(other) === currentTerm);
     case 'TM-3':
-      if (facts['term'] === currentTerm) return lastWhere(history, id, Mark.role, server, () => true);
-      return lastWhere(history, id, Mark.term, server, (other) => termAfter(other) === currentTerm);
+      if (facts['term'] === currentTerm) return lastEventWhere(history, id, EventMark.role, server, () => true);
+      return lastEventWhere(history, id, EventMark.term, server, (other) => termAfter(other) === currentTerm);
     case 'RV-2':
-      return lastWhere(history, id, Mark.vote, server, (other) => votes(other, votedFor));
+      return lastEventWhere(history, id, EventMark.vote, server, (other) => votes(other, votedFor));
     case 'RV-3':
       return writerOf(history, event, lastIndex(log));
     case 'AE-2':
@@ -60,13 +69,14 @@ function ofRefusal(history: History, event: SimEvent, { rule, facts }: Fired): S
       return leaderHeard(history, event, facts['leaderId']!);
     case 'PV-2':
       if (facts['leaderId'] !== undefined) return leaderHeard(history, event, facts['leaderId']);
-      if (facts['votedFor'] !== undefined) return lastWhere(history, id, Mark.vote, server, (o) => votes(o, votedFor));
-      return lastWhere(history, id, Mark.term, server, (other) => termAfter(other) === currentTerm);
+      if (facts['votedFor'] !== undefined)
+        return lastEventWhere(history, id, EventMark.vote, server, (o) => votes(o, votedFor));
+      return lastEventWhere(history, id, EventMark.term, server, (other) => termAfter(other) === currentTerm);
     case 'LT-1':
       return lastCommand(history, id, ({ name, args }) => name === 'transfer' && args['server'] === server);
     case 'LR-1':
     case 'LT-3':
-      return lastWhere(history, id, Mark.role, server, () => true);
+      return lastEventWhere(history, id, EventMark.role, server, () => true);
     default:
       return null;
   }
@@ -75,8 +85,8 @@ function ofRefusal(history: History, event: SimEvent, { rule, facts }: Fired): S
 /** CQ-3, PV-2: the last word of the leader that a server takes for one; a leader's own election; the restart of LL-2. */
 function leaderHeard(history: History, { id, server, previous, before }: SimEvent, leader: ServerId): SimEvent | null {
   if (leader === server) return electionOf(history, server, before!.persistent.currentTerm, id);
-  if (leader === NOBODY) return lastAt(history, previous, (event) => acted(event, 'LL-2'));
-  return lastAt(
+  if (leader === NOBODY) return lastEventAtServer(history, previous, (event) => acted(event, 'LL-2'));
+  return lastEventAtServer(
     history,
     previous,
     ({ envelope }) => envelope?.from === leader && /^(AppendEntries|InstallSnapshot)Request$/.test(envelope.body.type),
@@ -92,17 +102,17 @@ function votes({ before, after }: SimEvent, candidate: ServerId): boolean {
 function writerOf(history: History, { before, id, server }: SimEvent, index: number): SimEvent | null {
   if (index === 0) return null;
   const term = termAt(before!.persistent.log, index);
-  return lastWhere(history, id, Mark.append, server, (other) => gained(other, index, term));
+  return lastEventWhere(history, id, EventMark.append, server, (other) => gainedEntry(other, index, term));
 }
 
 /** The events that granted the votes which an election counted, the deciding one left out; newest first. */
-export function votersOf(history: History, elected: SimEvent): SimEvent[] {
+export function voteEventsOf(history: History, elected: SimEvent): SimEvent[] {
   const found: SimEvent[] = [];
   let event = eventOf(history, elected.previous);
   while (event?.after?.volatile.role.name === 'candidate' && event.timer !== 'election') {
     const { body, sentBy } = event.envelope ?? {};
-    if (body?.type === 'RequestVoteResponse' && body.voteGranted && (event.marks & Mark.vote) !== 0) {
-      const granted = eventOf(history, grantOf(history, sentBy!));
+    if (body?.type === 'RequestVoteResponse' && body.voteGranted && (event.marks & EventMark.vote) !== 0) {
+      const granted = eventOf(history, voteGrantEvent(history, sentBy!));
       if (granted !== null) found.push(granted);
     }
     event = eventOf(history, event.previous);
@@ -111,7 +121,7 @@ export function votersOf(history: History, elected: SimEvent): SimEvent[] {
 }
 
 /** A vote leaves when the disk has it: then the write was issued where the vote was cast. */
-export function grantOf(history: History, sentBy: number): number {
+export function voteGrantEvent(history: History, sentBy: number): number {
   const event = eventOf(history, sentBy);
   return event !== null && (event.kind === 'written' || event.written > 0) ? event.cause : sentBy;
 }

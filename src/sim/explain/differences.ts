@@ -1,22 +1,26 @@
 /** What differs between two worlds, most telling first: how two futures of one run are compared. */
 import { lastIndex, type Log } from '../../raft/log.ts';
 import type { ServerId } from '../../raft/types.ts';
-import type { Difference } from '../branches/types.ts';
-import type { Operation } from '../clients/operation.ts';
-import { heldAt } from '../commitment.ts';
-import { commandText } from '../machine.ts';
-import { configurationNow, configurationText } from '../members.ts';
+import type { BranchDifference } from '../branches/types.ts';
+import type { SimOperation } from '../clients/operation.ts';
+import { entryHeldAt } from '../commitment.ts';
+import { clientCommandText } from '../machine.ts';
+import { currentConfiguration, configurationText } from '../members.ts';
 import { messageKind, messageTerm } from '../message-kind.ts';
-import { messagesInFlight, sidesOf } from '../network.ts';
-import type { Node } from '../node.ts';
+import { messagesInFlight, partitionSides } from '../network.ts';
+import type { SimNode } from '../node.ts';
 import { toArray } from '../tail.ts';
 import { CLIENT, FIRST_CLIENT } from '../types.ts';
-import { linkOf, type World } from '../world.ts';
+import { linkIndex, type World } from '../world.ts';
 
 type Value = string | number;
 
 /** What a server is asked for, in the order in which it is told. A server that is down has nothing volatile to tell. */
-const OF_SERVERS: readonly { what: Difference['what']; volatile: boolean; value(node: Node, world: World): Value }[] = [
+const OF_SERVERS: readonly {
+  what: BranchDifference['what'];
+  volatile: boolean;
+  value(node: SimNode, world: World): Value;
+}[] = [
   { what: 'role', volatile: true, value: ({ server }) => server.volatile.role.name },
   { what: 'currentTerm', volatile: false, value: ({ server }) => server.persistent.currentTerm },
   { what: 'votes', volatile: true, value: votesFor },
@@ -30,7 +34,7 @@ const OF_SERVERS: readonly { what: Difference['what']; volatile: boolean; value(
 ];
 
 /** Equal differences of several servers are told once. */
-export function differences(a: World, b: World): readonly Difference[] {
+export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
   const found = OF_SERVERS.flatMap(({ what, volatile, value }) =>
     folded(
       what,
@@ -53,9 +57,9 @@ export function differences(a: World, b: World): readonly Difference[] {
 }
 
 /** The last operations of which one future has told its clients something else. A lone writer's show in the logs. */
-function ofAnswers(a: World, b: World): Difference[] {
+function ofAnswers(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [operationsOf(a), operationsOf(b)];
-  const isPlain = ({ client, way, retries }: Operation) => client === FIRST_CLIENT && way === null && retries === 0;
+  const isPlain = ({ client, way, retries }: SimOperation) => client === FIRST_CLIENT && way === null && retries === 0;
   if (inA.every(isPlain) && inB.every(isPlain)) return [];
   const [toldA, toldB] = [inA.map(answerText), inB.map(answerText)];
   const [onlyA, onlyB] = [without(toldA, toldB), without(toldB, toldA)];
@@ -63,18 +67,18 @@ function ofAnswers(a: World, b: World): Difference[] {
   return [{ what: 'answers', servers: [], a: shortened(onlyA.reverse()), b: shortened(onlyB.reverse()) }];
 }
 
-const operationsOf = ({ clients }: World): Operation[] => [...toArray(clients.closed), ...clients.open];
+const operationsOf = ({ clients }: World): SimOperation[] => [...toArray(clients.closed), ...clients.open];
 
 /** "C2 get x: 1". */
-function answerText({ client, command, outcome, result, remark }: Operation): string {
+function answerText({ client, command, outcome, result, remark }: SimOperation): string {
   const value = remark === 'noValue' ? 'no value' : result || 'empty';
   const done = command['op'] === 'get' || command['op'] === 'increment' ? value : 'done';
-  return `C${client} ${commandText(command)}: ${{ done, pending: 'waits', unknown: 'unknown', gaveUp: 'refused' }[outcome]}`;
+  return `C${client} ${clientCommandText(command)}: ${{ done, pending: 'waits', unknown: 'unknown', gaveUp: 'refused' }[outcome]}`;
 }
 
 /** Who belongs to the cluster, and who has been started in one of them alone. */
-function ofMembers(a: World, b: World): Difference[] {
-  const [inA, inB] = [a, b].map((world) => configurationText(configurationNow(world)));
+function ofMembers(a: World, b: World): BranchDifference[] {
+  const [inA, inB] = [a, b].map((world) => configurationText(currentConfiguration(world)));
   const changed = inA === inB ? [] : [{ what: 'members', servers: [], a: inA!, b: inB! } as const];
   const more = a.nodes.length > b.nodes.length ? a : b;
   const each = more.nodes
@@ -85,10 +89,10 @@ function ofMembers(a: World, b: World): Difference[] {
 const NOT_THERE = 'not there';
 
 function folded(
-  what: Difference['what'],
+  what: BranchDifference['what'],
   each: readonly { readonly server: ServerId; readonly a: Value; readonly b: Value }[],
-): Difference[] {
-  const found: Difference[] = [];
+): BranchDifference[] {
+  const found: BranchDifference[] = [];
   for (const { server, a, b } of each) {
     const position = found.findIndex((other) => other.a === a && other.b === b);
     if (position < 0) found.push({ what, servers: [server], a, b });
@@ -98,19 +102,19 @@ function folded(
 }
 
 /** Only a candidate counts votes. */
-function votesFor({ server }: Node): number {
+function votesFor({ server }: SimNode): number {
   const { role } = server.volatile;
   return role.name === 'candidate' ? role.votes.filter((vote) => vote === 1).length : 0;
 }
 
 function termsOf(world: World, log: Log): string {
   const terms: number[] = [];
-  for (let index = 1; index <= lastIndex(log); index++) terms.push(heldAt(world, log, index)?.term ?? 0);
+  for (let index = 1; index <= lastIndex(log); index++) terms.push(entryHeldAt(world, log, index)?.term ?? 0);
   return terms.join(' ');
 }
 
 /** Lists are told by their lengths; as long as each other, by what only one of them has. */
-function ofLists(what: Difference['what'], a: readonly string[], b: readonly string[]): Difference[] {
+function ofLists(what: BranchDifference['what'], a: readonly string[], b: readonly string[]): BranchDifference[] {
   const [onlyA, onlyB] = [without(a, b), without(b, a)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];
   if (a.length !== b.length) return [{ what, servers: [], a: a.length, b: b.length }];
@@ -146,9 +150,9 @@ const end = (server: ServerId): string => (server === 0 ? 'client' : `S${server}
 const violationsOf = ({ violations }: World): string[] => [...new Set(toArray(violations).map(({ check }) => check))];
 
 /** The sides of a partition, `1 2 | 3 4 5`; the single links where that says nothing; 0 where nothing is cut. */
-function ofCuts(a: World, b: World): Difference[] {
+function ofCuts(a: World, b: World): BranchDifference[] {
   const ids = [CLIENT, ...(a.nodes.length < b.nodes.length ? a : b).nodes.map(({ id }) => id)];
-  const isAlike = (from: ServerId, to: ServerId) => a.cut[linkOf(a, from, to)] === b.cut[linkOf(b, from, to)];
+  const isAlike = (from: ServerId, to: ServerId) => a.cut[linkIndex(a, from, to)] === b.cut[linkIndex(b, from, to)];
   if (ids.every((from) => ids.every((to) => isAlike(from, to)))) return [];
   const [sidesA, sidesB] = [sidesText(a), sidesText(b)];
   const [cutA, cutB] =
@@ -157,13 +161,13 @@ function ofCuts(a: World, b: World): Difference[] {
 }
 
 const sidesText = (world: World): string =>
-  sidesOf(world)
+  partitionSides(world)
     .map((side) => side.join(' '))
     .join(' | ');
 
 function linksText(world: World): Value {
   const ids = world.nodes.map(({ id }) => id);
-  const isCut = (from: ServerId, to: ServerId) => world.cut[linkOf(world, from, to)] === 1;
+  const isCut = (from: ServerId, to: ServerId) => world.cut[linkIndex(world, from, to)] === 1;
   const links = ids.flatMap((from) =>
     ids.flatMap((to) => {
       if (from === to || !isCut(from, to) || (from > to && isCut(to, from))) return [];

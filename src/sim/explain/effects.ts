@@ -1,9 +1,9 @@
 /** What an event led to so far, and what it sent that has not arrived yet. */
 import type { History } from '../history/history.ts';
-import { rowFor } from '../history/rows.ts';
+import { cachedEventRow } from '../history/rows.ts';
 import { messageKind } from '../message-kind.ts';
 import { messagesInFlight } from '../network.ts';
-import { type EventRow, Mark, type SimEvent } from '../types.ts';
+import { type EventRow, EventMark, type SimEvent } from '../types.ts';
 import { eventOf } from './reading.ts';
 import { silenceBefore } from './silence.ts';
 import type { Explanation } from './types.ts';
@@ -16,7 +16,7 @@ const MOST_SILENCES = 4;
 
 export function effectsOf(history: History, event: SimEvent): EventRow[] {
   const found: EventRow[] = [];
-  let silences = (event.marks & (Mark.act | Mark.lost)) === 0 ? MOST_SILENCES : 0;
+  let silences = (event.marks & (EventMark.act | EventMark.lost)) === 0 ? MOST_SILENCES : 0;
   for (let id = event.id + 1; id <= event.id + FAR_AHEAD && found.length < MOST_EFFECTS; id++) {
     const other = eventOf(history, id);
     if (other === null) break;
@@ -25,13 +25,13 @@ export function effectsOf(history: History, event: SimEvent): EventRow[] {
       silences++;
       follows = silenceBefore(history, other)?.id === event.id;
     }
-    if (follows) found.push(rowFor(history, other));
+    if (follows) found.push(cachedEventRow(history, other));
   }
   return found;
 }
 
 /** Messages of the event that are on their way at the present. */
-export function onTheirWay({ world }: History, event: SimEvent): Explanation['onTheirWay'] {
+export function messagesStillInFlight({ world }: History, event: SimEvent): Explanation['onTheirWay'] {
   return messagesInFlight(world)
     .filter(({ sentBy }) => sentBy === event.id)
     .map((envelope) => ({

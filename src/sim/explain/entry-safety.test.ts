@@ -1,10 +1,10 @@
 /** Entries from the starting logs are called safe or not safe, and what is called safe is never overwritten. */
 import { expect, test } from 'vitest';
 import { termAt } from '../../raft/log.ts';
-import { advance, createHistory, defaultRun, type History, issue, stepEvent } from '../index.ts';
-import { holdersWith } from '../logs/testing/holders.ts';
-import { mix } from '../random.ts';
-import { safetyOf } from './entry-safety.ts';
+import { advance, createHistory, defaultRun, type History, issueCommand, stepEvent } from '../index.ts';
+import { serverLogsFrom } from '../logs/testing/holders.ts';
+import { mixBits } from '../random.ts';
+import { entrySafetyOf } from './entry-safety.ts';
 import { explain } from './index.ts';
 import type { EntrySafety } from './types.ts';
 
@@ -13,7 +13,7 @@ const FIGURE_8_C = ['1 2', '1 2', '1 2', '1', '1 3'];
 
 function startFrom(logs: readonly string[], seed = 1): History {
   const { options, ...run } = defaultRun(seed, logs.length);
-  const initial = holdersWith(logs).map((holder) => ({ ...holder, currentTerm: 4, votedFor: 0 }));
+  const initial = serverLogsFrom(logs).map((holder) => ({ ...holder, currentTerm: 4, votedFor: 0 }));
   const history = createHistory({ ...run, options: { ...options, noop: false, maxEntries: 1 }, initial });
   advance(history, 0);
   return history;
@@ -36,7 +36,7 @@ test('an entry that an electable server lacks is not safe, even on a majority', 
 test('nothing is claimed for impossible logs, or after a rule was turned off', () => {
   expect(safetyAt(startFrom(['2 1', '2 1', '1']), 1, 1, 2)).toBe('undecided');
   const history = startFrom(EXAM);
-  issue(history, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
+  issueCommand(history, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
   expect(safetyAt(history, 3, 3, 2)).toBe('undecided');
 });
 
@@ -44,18 +44,18 @@ test('once an entry is called safe, every later leader holds it', () => {
   const verdicts = new Set<string>();
   for (let seed = 1; seed <= 40; seed++) {
     const logs = seed % 2 === 0 ? EXAM : FIGURE_8_C;
-    const entries = holdersWith(logs).flatMap(({ id, log }) => log.map((term, i) => [id, i + 1, term] as const));
+    const entries = serverLogsFrom(logs).flatMap(({ id, log }) => log.map((term, i) => [id, i + 1, term] as const));
     const history = startFrom(logs, seed);
     const safe = new Set<(typeof entries)[number]>();
     for (let step = 1; step <= 300; step++) {
-      if (step % 12 === 0) issue(history, 'timeout', { server: ((mix(seed * 1000 + step) >>> 0) % 5) + 1 });
+      if (step % 12 === 0) issueCommand(history, 'timeout', { server: ((mixBits(seed * 1000 + step) >>> 0) % 5) + 1 });
       stepEvent(history);
       const { before, after } = history.world.draft;
       if (after?.volatile.role.name === 'leader' && before?.volatile.role.name !== 'leader') {
         for (const [, index, term] of safe) expect(termAt(after.persistent.log, index)).toBe(term);
       }
       for (const entry of step % 5 === 1 ? entries.filter((one) => !safe.has(one)) : []) {
-        const safety = safetyOf(history.world, entry[1], entry[2]);
+        const safety = entrySafetyOf(history.world, entry[1], entry[2]);
         if (safety === 'safe') safe.add(entry);
         verdicts.add(`${safety} ${step === 1 ? 'at the start' : 'later'}`);
       }

@@ -6,16 +6,19 @@ import type { Entry } from '../../raft/log.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Index, Persistent, ServerId, Term } from '../../raft/types.ts';
 import { messagesInFlight, messagesWaiting } from '../network.ts';
-import type { Node } from '../node.ts';
+import type { SimNode } from '../node.ts';
 import { nodeOf, type World } from '../world.ts';
-import { agrees } from './reading.ts';
+import { logMatchesAt } from './reading.ts';
 
 /** Every server has the entry, and nothing that is under way takes it away again. */
-export function isEverywhere(world: World, index: Index, term: Term): boolean {
+export function isOnEveryServer(world: World, index: Index, term: Term): boolean {
   const { nodes, astray } = world;
-  if (astray || !nodes.every((node) => versionsOf(node).every(({ log }) => agrees(log, index, term)))) return false;
+  if (astray || !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term))))
+    return false;
   const { log } = nodes[0]!.durable;
-  return !entriesOfFormerLeaders(world).some((entry) => entry.index <= index && !agrees(log, entry.index, entry.term));
+  return !entriesOfFormerLeaders(world).some(
+    (entry) => entry.index <= index && !logMatchesAt(log, entry.index, entry.term),
+  );
 }
 
 /** Entries in flight from servers that no longer lead. They may replace newer entries; a current leader's are in its log. */
@@ -25,7 +28,7 @@ export const entriesOfFormerLeaders = (world: World): readonly Entry[] =>
   );
 
 /** What a server holds, and what it may find on its disk after a crash. */
-function versionsOf({ status, server, durable, writes }: Node): readonly Persistent[] {
+function versionsOf({ status, server, durable, writes }: SimNode): readonly Persistent[] {
   return status === 'down' ? [durable] : [durable, ...writes.map(({ persistent }) => persistent), server.persistent];
 }
 
@@ -41,6 +44,6 @@ function sentIn(world: World): readonly { readonly from: ServerId; readonly body
   ];
 }
 
-function leads({ status, server: { persistent, volatile } }: Node, term: Term): boolean {
+function leads({ status, server: { persistent, volatile } }: SimNode, term: Term): boolean {
   return status !== 'down' && volatile.role.name === 'leader' && persistent.currentTerm === term;
 }

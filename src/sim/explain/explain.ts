@@ -1,80 +1,88 @@
 /** Answers questions about a history, as data. */
-import type { Operation } from '../clients/operation.ts';
-import { rowFor } from '../history/rows.ts';
+import type { SimOperation } from '../clients/operation.ts';
+import { cachedEventRow } from '../history/rows.ts';
 import type { History } from '../history/history.ts';
-import { deadlockOf } from '../deadlock.ts';
-import { decisionIn } from '../decisions.ts';
+import { findElectionDeadlock } from '../deadlock.ts';
+import { quorumDecisionIn } from '../decisions.ts';
 import type { SimEvent } from '../types.ts';
 import { type World, nodeOf } from '../world.ts';
-import { absenceOfCommands, absenceOfCommitment, absenceOfLeader, absenceOfSending, noLeader } from './absence.ts';
-import { chainOf, linkTo } from './chain.ts';
-import { clashesIn } from './clashes.ts';
-import { effectsOf, onTheirWay } from './effects.ts';
-import { absenceOfChange, absenceOfMembers, absenceOfVote } from './members.ts';
-import { absenceOfAnswer } from './no-answer.ts';
-import { answeringOf, operationIn, operationOf } from './operations.ts';
+import {
+  diagnoseTransfer,
+  diagnoseCommit,
+  diagnoseLeadership,
+  diagnoseUnsentEntry,
+  diagnoseElection,
+} from './absence.ts';
+import { causalChainOf, toCausalLink } from './chain.ts';
+import { findQuorumConflicts } from './clashes.ts';
+import { effectsOf, messagesStillInFlight } from './effects.ts';
+import { diagnoseMembershipChange, diagnoseConfiguration, diagnoseNonVoter } from './members.ts';
+import { diagnosePendingOperation } from './no-answer.ts';
+import { serverResponseOf, operationIn, operationOf } from './operations.ts';
 import { originOf } from './origin.ts';
-import { keptAway } from './snapshots.ts';
-import { stalenessOf } from './stale.ts';
-import type { Absence, Explanation, Link, Question } from './types.ts';
+import { faultBehindLag } from './snapshots.ts';
+import { explainStaleRead } from './stale.ts';
+import type { Diagnosis, Explanation, CausalLink, ExplanationQuery } from './types.ts';
 
 /** Why something is as it is, up to the present. What the question names need not exist: the answer is then empty. */
-export function explain(history: History, question: Question): Explanation {
+export function explain(history: History, question: ExplanationQuery): Explanation {
   const { world } = history;
   const event = isAskable(world, question) ? originOf(history, question) : null;
   const absence = isAskable(world, question) ? absenceIn(history, question, event) : null;
   return {
     question,
     now: world.now,
-    event: event === null ? null : rowFor(history, event),
+    event: event === null ? null : cachedEventRow(history, event),
     causes: event === null ? [] : causesOf(history, event, absence),
     effects: event === null ? [] : effectsOf(history, event),
-    onTheirWay: event === null ? [] : onTheirWay(history, event),
+    onTheirWay: event === null ? [] : messagesStillInFlight(history, event),
     absence,
-    decision: event === null ? null : decisionIn(event),
-    clashes: event === null ? [] : clashesIn(history, event),
+    decision: event === null ? null : quorumDecisionIn(event),
+    clashes: event === null ? [] : findQuorumConflicts(history, event),
   };
 }
 
 /** A snapshot matters for whoever was left behind, so its story begins there also before anything is sent. */
-function causesOf(history: History, event: SimEvent, absence: Absence | null): readonly Link[] {
-  const causes = chainOf(history, event);
-  const apart = absence?.kind === 'packed' ? keptAway(history, event, absence.missing) : null;
+function causesOf(history: History, event: SimEvent, absence: Diagnosis | null): readonly CausalLink[] {
+  const causes = causalChainOf(history, event);
+  const apart = absence?.kind === 'packed' ? faultBehindLag(history, event, absence.missing) : null;
   if (apart === null || causes.some(({ row }) => row.id === apart.event.id)) return causes;
-  return [...causes, linkTo(history, apart)].sort((a, b) => a.row.id - b.row.id);
+  return [...causes, toCausalLink(history, apart)].sort((a, b) => a.row.id - b.row.id);
 }
 
 /** Whether there is such a server. */
-function isAskable({ nodes }: World, question: Question): boolean {
+function isAskable({ nodes }: World, question: ExplanationQuery): boolean {
   return !('server' in question) || nodes[question.server - 1] !== undefined;
 }
 
-function absenceIn(history: History, question: Question, event: SimEvent | null): Absence | null {
+function absenceIn(history: History, question: ExplanationQuery, event: SimEvent | null): Diagnosis | null {
   const { world } = history;
   switch (question.about) {
     case 'entry':
-      return absenceOfCommitment(history, question.server, question.index, question.term);
+      return diagnoseCommit(history, question.server, question.index, question.term);
     case 'unsent':
-      return absenceOfSending(world, question.server, question.index);
+      return diagnoseUnsentEntry(world, question.server, question.index);
     case 'leader':
-      return absenceOfLeader(world);
+      return diagnoseLeadership(world);
     case 'change':
-      return absenceOfChange(world);
+      return diagnoseMembershipChange(world);
     case 'voter':
-      return absenceOfVote(world, nodeOf(world, question.server));
+      return diagnoseNonVoter(world, nodeOf(world, question.server));
     case 'members':
-      return absenceOfMembers(world, nodeOf(world, question.server));
+      return diagnoseConfiguration(world, nodeOf(world, question.server));
     case 'role': {
       const node = nodeOf(world, question.server);
       if (node.status !== 'up') return null;
-      return /andidate$/.test(node.server.volatile.role.name) ? noLeader(world, node) : absenceOfCommands(world, node);
+      return /andidate$/.test(node.server.volatile.role.name)
+        ? diagnoseElection(world, node)
+        : diagnoseTransfer(world, node);
     }
     case 'client':
     case 'operation':
       return absenceForClient(history, operationOf(world, question), event);
     case 'event': {
       // Nothing in a single failed election shows that all later ones will fail too.
-      if (event?.operation === null && deadlockOf(world) !== null) return noLeader(world);
+      if (event?.operation === null && findElectionDeadlock(world) !== null) return diagnoseElection(world);
       // A read often waits with nothing to show for it. A write has its entry, which can be asked about.
       const operation = event && operationIn(history, event);
       return absenceForClient(
@@ -89,8 +97,12 @@ function absenceIn(history: History, question: Question, event: SimEvent | null)
 }
 
 /** What the answer in `event` should have shown; or why there is none yet. */
-function absenceForClient(history: History, operation: Operation | undefined, event: SimEvent | null): Absence | null {
-  const answering = event && answeringOf(history, event);
-  const stale = answering && stalenessOf(history, answering);
-  return stale?.absence ?? (operation?.outcome === 'pending' ? absenceOfAnswer(history, operation) : null);
+function absenceForClient(
+  history: History,
+  operation: SimOperation | undefined,
+  event: SimEvent | null,
+): Diagnosis | null {
+  const answering = event && serverResponseOf(history, event);
+  const stale = answering && explainStaleRead(history, answering);
+  return stale?.absence ?? (operation?.outcome === 'pending' ? diagnosePendingOperation(history, operation) : null);
 }

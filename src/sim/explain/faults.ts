@@ -1,5 +1,5 @@
 /** What the user's acts do to a link or a server, read off the commands themselves. */
-import { clientOn } from '../envelope.ts';
+import { clientOfEnvelope } from '../envelope.ts';
 import type { History } from '../history/history.ts';
 import { countWhile } from '../history/sorted.ts';
 import { CLIENT, type EventId, FIRST_CLIENT, type RunCommand, type SimEvent } from '../types.ts';
@@ -7,7 +7,7 @@ import type { ServerId } from '../../raft/types.ts';
 import { eventOf } from './reading.ts';
 
 /** Whether the event is the user's cutting of the way from one server to another. */
-export function cuts({ command, refusal }: SimEvent, from: ServerId, to: ServerId): boolean {
+export function cutsLink({ command, refusal }: SimEvent, from: ServerId, to: ServerId): boolean {
   return command !== null && refusal === null && cutsBetween(command, from, to);
 }
 
@@ -27,7 +27,7 @@ function cutsBetween({ name, args }: Pick<RunCommand, 'name' | 'args'>, from: Se
 }
 
 /** Whether the act opens the way between two servers, or brings `server` back, which was left behind. */
-export function reunites({ name, args }: RunCommand, server: ServerId, other: ServerId): boolean {
+export function reconnects({ name, args }: RunCommand, server: ServerId, other: ServerId): boolean {
   const are = (a: unknown, b: unknown) => (a === server && b === other) || (a === other && b === server);
   switch (name) {
     case 'healAll':
@@ -57,7 +57,7 @@ const sideOf = (sides: readonly (readonly ServerId[])[], server: ServerId): numb
   sides.findIndex((side) => side.includes(server));
 
 /** Whether the event took `server` out: it went down, or stands still. */
-export function stops(event: SimEvent, server: ServerId): boolean {
+export function stopsServer(event: SimEvent, server: ServerId): boolean {
   return isCommand(event, 'crash', 'pause', 'stall') && event.server === server;
 }
 
@@ -72,24 +72,24 @@ export function lastCut(history: History, before: EventId, from: ServerId, to: S
 }
 
 /** The act that cut the link on which this event's message is lost, a client's link too. */
-export function cutOf(history: History, { id, envelope }: SimEvent): SimEvent | null {
+export function cutThatDropped(history: History, { id, envelope }: SimEvent): SimEvent | null {
   const { from, to } = envelope!;
   if (from !== CLIENT && to !== CLIENT) return lastCut(history, id, from, to);
   return lastCommand(
     history,
     id,
-    ({ name, args }) => name === 'cutClient' && (args['client'] ?? FIRST_CLIENT) === clientOn(envelope!),
+    ({ name, args }) => name === 'cutClient' && (args['client'] ?? FIRST_CLIENT) === clientOfEnvelope(envelope!),
   );
 }
 
 /** The act that kept two servers from talking just before `before`; null where the last such act is undone. */
-export function stillApart(history: History, before: EventId, a: ServerId, b: ServerId): SimEvent | null {
+export function activeSeparation(history: History, before: EventId, a: ServerId, b: ServerId): SimEvent | null {
   const act = lastCommand(history, before, (command) => separates(command, a, b) || separates(command, b, a));
   if (act === null) return null;
-  const isStop = stops(act, act.server);
+  const isStop = stopsServer(act, act.server);
   const undone = lastCommand(history, before, (command) => {
     const isStart = command.name === 'restart' || command.name === 'resume';
-    return isStop ? isStart && command.args['server'] === act.server : !isStart && reunites(command, a, b);
+    return isStop ? isStart && command.args['server'] === act.server : !isStart && reconnects(command, a, b);
   });
   return undone !== null && undone.id > act.id ? null : act;
 }

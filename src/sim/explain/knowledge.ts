@@ -1,39 +1,39 @@
 /** What one server can know of the others: what reached it since it started, and nothing else. */
 import type { ServerId, Term } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
-import { findLast } from '../history/find.ts';
+import { findLastEvent } from '../history/find.ts';
 import type { History } from '../history/history.ts';
 import { messageTerm } from '../message-kind.ts';
-import { type EventId, Mark, NO_EVENT, type SimEvent } from '../types.ts';
+import { type EventId, EventMark, NO_EVENT, type SimEvent } from '../types.ts';
 import { isCommand } from './faults.ts';
 import { eventOf } from './reading.ts';
-import type { HeardOf, Knowledge } from './types.ts';
+import type { LastHeard, ServerKnowledge } from './types.ts';
 
 /** A server that is silent fell silent when roles changed or somebody did something: so many events are read before that. */
 const NEAR = 300;
-const TURNS = Mark.role | Mark.act;
+const TURNS = EventMark.role | EventMark.act;
 /** What was under way at such a moment arrived this soon. */
 const SOON = 300;
 /** In a very long run somebody may have been heard before all that is read. */
 const MOST_READ = 6000;
 
 /** Of every other server the last it heard from it, up to the present. A server that is down knows nothing. */
-export function knowledge(history: History, server: ServerId): Knowledge {
+export function serverKnowledge(history: History, server: ServerId): ServerKnowledge {
   const { nodes } = history.world;
   const node = nodes[server - 1];
-  const heard = new Map<ServerId, HeardOf>();
+  const heard = new Map<ServerId, LastHeard>();
   const others = nodes.filter(({ id }) => id !== server).map(({ id }) => id);
   if (node !== undefined && node.status !== 'down') listen(history, node.previous, others.length, heard);
   return { server, others: others.map((id) => heard.get(id) ?? nothingHeard(id)) };
 }
 
 /** From the server's event `last` back to its start, or until all others have been heard. */
-function listen(history: History, last: EventId, others: number, heard: Map<ServerId, HeardOf>): void {
+function listen(history: History, last: EventId, others: number, heard: Map<ServerId, LastHeard>): void {
   let event = eventOf(history, last);
   for (let read = 1; event !== null && read <= MOST_READ; read++) {
     const { envelope, kind, lost, marks, refusal } = event;
     if (kind === 'boot' || isCommand(event, 'restart')) return;
-    const reached = envelope !== null && lost === null && refusal === null && (marks & Mark.waits) === 0;
+    const reached = envelope !== null && lost === null && refusal === null && (marks & EventMark.waits) === 0;
     if (reached && event.before !== null && envelope.from !== 0 && !heard.has(envelope.from)) {
       heard.set(envelope.from, heardIn(event, envelope));
     }
@@ -44,19 +44,19 @@ function listen(history: History, last: EventId, others: number, heard: Map<Serv
 
 /** The server's event from which on it is worth reading again: soon after the last turn before `event`. */
 function beforeTurn(history: History, { id, previous, server }: SimEvent): SimEvent | null {
-  const turn = findLast(history, id, TURNS);
+  const turn = findLastEvent(history, id, TURNS);
   if (turn === null || turn.id + SOON >= previous) return eventOf(history, previous);
   let event = eventOf(history, turn.id + SOON);
   while (event !== null && event.server !== server) event = eventOf(history, event.id - 1);
   return event;
 }
 
-function heardIn({ id, at }: SimEvent, envelope: Envelope): HeardOf {
+function heardIn({ id, at }: SimEvent, envelope: Envelope): LastHeard {
   return { server: envelope.from, event: id, at, term: messageTerm(envelope), ...shownBy(envelope) };
 }
 
 /** What a message says of its sender. A refusal may come from anybody. */
-function shownBy({ body }: Envelope): Pick<HeardOf, 'role' | 'lastIndex'> & { readonly term?: Term } {
+function shownBy({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'> & { readonly term?: Term } {
   switch (body.type) {
     case 'AppendEntriesRequest':
       return { role: 'leader', lastIndex: body.prevLogIndex + body.entries.length };
@@ -85,7 +85,7 @@ function shownBy({ body }: Envelope): Pick<HeardOf, 'role' | 'lastIndex'> & { re
   }
 }
 
-const nothingHeard = (server: ServerId): HeardOf => ({
+const nothingHeard = (server: ServerId): LastHeard => ({
   server,
   event: NO_EVENT,
   at: 0,

@@ -1,10 +1,10 @@
 /** Whatever happens in random lives can be asked for, and every answer is a story: in order, with a beginning. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, DEFAULT_DIALS, type History, type SimEvent } from '../index.ts';
+import { advance, createHistory, DEFAULT_SETTINGS, type History, type SimEvent } from '../index.ts';
 import { busyHistory, MS } from '../testing/lives.ts';
-import { swarm } from '../swarm.ts';
-import { isStart } from './chain.ts';
-import { explain, knowledge } from './index.ts';
+import { simulateFaultRun } from '../swarm.ts';
+import { isChainStart } from './chain.ts';
+import { explain, serverKnowledge } from './index.ts';
 import { eventOf } from './reading.ts';
 
 const all = (history: History): SimEvent[] =>
@@ -21,7 +21,7 @@ function expectStories(history: History): void {
       causes.length <= 16 ? '' : 'is too long',
       ids.every((other, i) => i === 0 || other > ids[i - 1]!) ? '' : 'is out of order',
       causes.filter(({ by }) => by === 'self').length === 1 ? '' : 'has two ends',
-      isStart(eventOf(history, ids[0]!)!) ? '' : 'begins nowhere',
+      isChainStart(eventOf(history, ids[0]!)!) ? '' : 'begins nowhere',
       effects.every((row) => row.id > id) && effects.length <= 8 ? '' : 'has wrong effects',
     ].filter(Boolean);
     expect({ id, problems }).toEqual({ id, problems: [] });
@@ -35,7 +35,7 @@ describe('the chain of every event', () => {
 
   test.each([1, 2, 3, 4, 5, 6])('of a busy life beyond Figure 2 (seed %i)', { timeout: 60_000 }, (seed) => {
     const [preVote, checkQuorum, stickiness] = [seed % 2 === 0, seed > 2, seed % 3 === 0];
-    const dials = { ...DEFAULT_DIALS, compactAfter: seed % 4 };
+    const dials = { ...DEFAULT_SETTINGS, compactAfter: seed % 4 };
     const history = busyHistory(seed + 100, 40, { preVote, checkQuorum, stickiness, dials });
     // What was left behind is sent its snapshot now.
     advance(history, history.world.now + 500 * MS);
@@ -43,7 +43,7 @@ describe('the chain of every event', () => {
   });
 
   test.each([1, 2, 3, 4])('of a swarm’s life (seed %i)', { timeout: 60_000 }, (seed) => {
-    const history = createHistory(swarm(seed, { steps: 30 }).run);
+    const history = createHistory(simulateFaultRun(seed, { steps: 30 }).run);
     advance(history, history.end.run.commands.at(-1)!.at + 500 * MS);
     expectStories(history);
   });
@@ -62,7 +62,7 @@ test('every entry, role, message and server can be asked for, also when there is
         expect(answer.event?.server).toBe(id);
         expect(answer.absence === null).toBe(server.volatile.commitIndex >= index);
       }
-      for (const { event, server: other } of knowledge(history, id).others) {
+      for (const { event, server: other } of serverKnowledge(history, id).others) {
         expect(event).toBeLessThanOrEqual(previous);
         if (event >= 0) expect(eventOf(history, event)).toMatchObject({ server: id, envelope: { from: other } });
       }

@@ -6,7 +6,7 @@ import {
   createHistory,
   defaultRun,
   type History,
-  issue,
+  issueCommand,
   messagesInFlight,
   type RunOptions,
 } from '../index.ts';
@@ -18,7 +18,7 @@ function led(options: Partial<RunOptions> = {}): History {
   const run = defaultRun(1, 3);
   const history = createHistory({ ...run, options: { ...run.options, ...options } });
   advance(history, 0);
-  issue(history, 'timeout', { server: 1 });
+  issueCommand(history, 'timeout', { server: 1 });
   advance(history, 100 * MS);
   expect(leaderOf(history.world)).toBe(1);
   return history;
@@ -31,8 +31,8 @@ const voter = (server: ServerId) => ({ about: 'voter', server }) as const;
 describe('why the members have not changed', () => {
   test('an abort names only the new server that stalled', () => {
     const history = led();
-    issue(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
-    issue(history, 'crash', { server: 5 });
+    issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
+    issueCommand(history, 'crash', { server: 5 });
     goOn(history, 400);
     const { event } = explain(history, { about: 'change' });
     expect(event!.happenings[0]).toMatchObject({ what: 'givesUpChange', servers: [5], silent: true });
@@ -40,11 +40,11 @@ describe('why the members have not changed', () => {
 
   test('a future voter catches up, until it does not answer and all is given up', () => {
     const history = led();
-    issue(history, 'addServer', { as: 'voter', leader: 0 });
+    issueCommand(history, 'addServer', { as: 'voter', leader: 0 });
     const wait = { leader: 1, rule: 'MC-7', index: 1, round: 1, servers: [4] };
     expect(absenceOf(history, { about: 'change' })).toMatchObject({ kind: 'notChanged', wait });
     expect(absenceOf(history, voter(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disturbs: '' });
-    issue(history, 'crash', { server: 4 });
+    issueCommand(history, 'crash', { server: 4 });
     goOn(history, 400);
     const { absence, event } = explain(history, { about: 'change' });
     expect(absence).toBeNull();
@@ -53,10 +53,10 @@ describe('why the members have not changed', () => {
 
   test('the last change is not committed, and who keeps it', () => {
     const history = led();
-    issue(history, 'partition', { sides: [[1]] });
-    issue(history, 'removeServer', { server: 3, leader: 0 });
+    issueCommand(history, 'partition', { sides: [[1]] });
+    issueCommand(history, 'removeServer', { server: 3, leader: 0 });
     expect(absenceOf(history, { about: 'change' })).toMatchObject({ wait: { rule: 'MC-3', index: 2 } });
-    issue(history, 'removeServer', { server: 2, leader: 0 });
+    issueCommand(history, 'removeServer', { server: 2, leader: 0 });
     expect(absenceOf(history, { about: 'change' })).toMatchObject({
       wait: { rule: 'MC-4', index: 2, missing: [{ server: 2, because: 'cut' }] },
     });
@@ -64,18 +64,18 @@ describe('why the members have not changed', () => {
 
   test('the leader has committed nothing of its own term, or is handing over', () => {
     const early = led({ noop: false });
-    issue(early, 'removeServer', { server: 3, leader: 0 });
+    issueCommand(early, 'removeServer', { server: 3, leader: 0 });
     expect(absenceOf(early, { about: 'change' })).toMatchObject({ wait: { rule: 'MC-5', index: 0, missing: [] } });
     const leaving = led();
-    issue(leaving, 'cutOneWay', { from: 1, to: 2 });
-    issue(leaving, 'transfer', { server: 1, to: 2 });
-    issue(leaving, 'removeServer', { server: 3, leader: 0 });
+    issueCommand(leaving, 'cutOneWay', { from: 1, to: 2 });
+    issueCommand(leaving, 'transfer', { server: 1, to: 2 });
+    issueCommand(leaving, 'removeServer', { server: 3, leader: 0 });
     expect(absenceOf(leaving, { about: 'change' })).toMatchObject({ wait: { rule: 'LT-1' } });
   });
 
   test('old and new members must both agree', () => {
     const history = led();
-    issue(history, 'changeMembers', { voters: [1], learners: [], leader: 0 });
+    issueCommand(history, 'changeMembers', { voters: [1], learners: [], leader: 0 });
     expect(absenceOf(history, { about: 'change' })).toMatchObject({ wait: { rule: 'JC-1', index: 2 } });
     goOn(history, 200);
     expect(absenceOf(history, { about: 'change' })).toBeNull();
@@ -85,7 +85,7 @@ describe('why the members have not changed', () => {
 describe('why a server does not count', () => {
   test('it is a learner', () => {
     const history = led();
-    issue(history, 'addServer', { as: 'learner', leader: 0 });
+    issueCommand(history, 'addServer', { as: 'learner', leader: 0 });
     goOn(history, 200);
     expect(absenceOf(history, voter(4))).toEqual({
       kind: 'noVoter',
@@ -99,10 +99,10 @@ describe('why a server does not count', () => {
     [{ checkQuorum: true, stickiness: true }, 'ignored'],
   ])('it has been removed and was not told, so it disturbs the others (%j)', (options, disturbs) => {
     const history = led(options);
-    issue(history, 'cutOneWay', { from: 1, to: 3 });
-    issue(history, 'removeServer', { server: 3, leader: 0 });
+    issueCommand(history, 'cutOneWay', { from: 1, to: 3 });
+    issueCommand(history, 'removeServer', { server: 3, leader: 0 });
     goOn(history, 50);
-    issue(history, 'healAll', {});
+    issueCommand(history, 'healAll', {});
     expect(absenceOf(history, voter(3))).toMatchObject({ as: 'removed', disturbs });
     const { currentTerm } = history.world.nodes[0]!.server.persistent;
     goOn(history, 1500);
@@ -116,7 +116,7 @@ describe('why a server does not count', () => {
 
 test('a server goes by other members than the leader while the entry is on its way', () => {
   const history = led();
-  issue(history, 'removeServer', { server: 3, leader: 0 });
+  issueCommand(history, 'removeServer', { server: 3, leader: 0 });
   expect(messagesInFlight(history.world).some(({ to }) => to === 2)).toBe(true);
   expect(absenceOf(history, { about: 'members', server: 2 })).toMatchObject({
     kind: 'otherMembers',
@@ -132,11 +132,11 @@ test('a server goes by other members than the leader while the entry is on its w
 
 test('MC-10: a candidate that has been removed waits for the members alone, not for its own vote', () => {
   const history = led();
-  issue(history, 'partition', { sides: [[1]] });
-  issue(history, 'removeServer', { server: 1, leader: 0 });
-  issue(history, 'crash', { server: 1 });
-  issue(history, 'restart', { server: 1 });
-  issue(history, 'timeout', { server: 1 });
+  issueCommand(history, 'partition', { sides: [[1]] });
+  issueCommand(history, 'removeServer', { server: 1, leader: 0 });
+  issueCommand(history, 'crash', { server: 1 });
+  issueCommand(history, 'restart', { server: 1 });
+  issueCommand(history, 'timeout', { server: 1 });
   goOn(history, 1);
   const { candidates } = explain(history, { about: 'leader' }).absence as { candidates?: unknown };
   expect(candidates).toContainEqual(expect.objectContaining({ server: 1, votes: 0, needed: 2, isNoVoter: true }));

@@ -8,25 +8,25 @@ import {
   latestConfiguration,
   membersIn,
 } from '../../raft/configuration.ts';
-import { standsForElection } from '../../raft/election-timer.ts';
-import { entryAt, sameEntry, sameMembers } from '../../raft/log.ts';
-import { waitsFor } from '../../raft/membership.ts';
+import { canCampaign } from '../../raft/election-timer.ts';
+import { entryAt, sameEntry, sameConfiguration } from '../../raft/log.ts';
+import { changeBlockerOf } from '../../raft/membership.ts';
 import { isCommitted } from '../commitment.ts';
-import { configurationNow, newestLeader, standingIn } from '../members.ts';
-import type { Node } from '../node.ts';
+import { currentConfiguration, newestLeader, memberStatusIn } from '../members.ts';
+import type { SimNode } from '../node.ts';
 import { protectsLeader } from '../options.ts';
 import { nodeOf, type World } from '../world.ts';
 import { missingCopies } from './absence.ts';
-import { isLedStill } from './missing-votes.ts';
+import { stillHearsLeader } from './missing-votes.ts';
 import { whyNoCopy } from './missing.ts';
-import { progressOfLeader, roleOf, speaksTo } from './reach.ts';
-import type { Absence, ChangeWait } from './types.ts';
+import { progressOfLeader, leaderStateOf, replicatesTo } from './reach.ts';
+import type { Diagnosis, MembershipChangeWait } from './types.ts';
 
 /** What the change of the members that is wanted or under way waits for; null where there is none. */
-export function changeWait(world: World): ChangeWait | null {
+export function membershipChangeWait(world: World): MembershipChangeWait | null {
   const leader = newestLeader(world);
   if (leader === null) return unfinished(world);
-  const { extras } = roleOf(leader)!;
+  const { extras } = leaderStateOf(leader)!;
   const { log } = leader.server.persistent;
   const index = changeIndexOf(log);
   const about = { leader: leader.id, round: 0, servers: [] };
@@ -38,11 +38,11 @@ export function changeWait(world: World): ChangeWait | null {
   const { catchUp } = extras;
   if (catchUp !== null && !catchUp.isLevel) {
     const { round, upTo, servers } = catchUp;
-    const behind = laggingServers(roleOf(leader)!, catchUp);
+    const behind = laggingServers(leaderStateOf(leader)!, catchUp);
     const missing = behind.map((id) => whyNoCopy(world, leader, nodeOf(world, id), upTo));
     return { leader: leader.id, rule: 'MC-7', index: upTo, round, servers, missing };
   }
-  const rule = waitsFor(leader.server, world.options);
+  const rule = changeBlockerOf(leader.server, world.options);
   if (rule === null) return null;
   if (rule === 'MC-4') return { ...about, rule, index, missing: missingCopies(world, leader, index) };
   const progress = progressOfLeader(world, leader);
@@ -51,37 +51,37 @@ export function changeWait(world: World): ChangeWait | null {
 }
 
 /** Nobody leads, and the newest change in any log is not committed. */
-function unfinished(world: World): ChangeWait | null {
+function unfinished(world: World): MembershipChangeWait | null {
   const changes = world.nodes.flatMap(({ server }) => server.persistent.log.change ?? []);
   const newest = changes.sort((a, b) => b.term - a.term || b.index - a.index)[0];
   if (newest === undefined || isCommitted(world, newest)) return null;
   return { leader: 0, rule: 'noLeader', index: newest.index, round: 0, servers: [], missing: [] };
 }
 
-export function absenceOfChange(world: World): Absence | null {
-  const wait = changeWait(world);
+export function diagnoseMembershipChange(world: World): Diagnosis | null {
+  const wait = membershipChangeWait(world);
   return wait && { kind: 'notChanged', wait };
 }
 
 /** Why the votes and copies of a server count for nothing; null where they count. */
-export function absenceOfVote(world: World, node: Node): Absence | null {
-  const standing = standingIn(configurationNow(world), node.id);
+export function diagnoseNonVoter(world: World, node: SimNode): Diagnosis | null {
+  const standing = memberStatusIn(currentConfiguration(world), node.id);
   if (standing === 'voter' || standing === 'outgoing') return null;
   const leader = newestLeader(world);
-  const wanted = leader === null ? [] : roleOf(leader)!.extras.changes;
+  const wanted = leader === null ? [] : leaderStateOf(leader)!.extras.changes;
   const isWanted = wanted.some(({ voters }) => voters.includes(node.id));
   const as = standing === 'learner' ? 'learner' : wasMember(world, node) ? 'removed' : 'newcomer';
   return {
     kind: 'noVoter',
     server: node.id,
     as,
-    wait: isWanted ? changeWait(world) : null,
+    wait: isWanted ? membershipChangeWait(world) : null,
     disturbs: as === 'removed' ? disturbs(world, node) : '',
   };
 }
 
 /** As far as any log that still tells of it. */
-function wasMember({ nodes, run, options }: World, { id }: Node): boolean {
+function wasMember({ nodes, run, options }: World, { id }: SimNode): boolean {
   if (id <= run.options.servers) return true;
   return nodes.some(({ server }) => {
     const { entries, length, base } = server.persistent.log;
@@ -95,25 +95,25 @@ function wasMember({ nodes, run, options }: World, { id }: Node): boolean {
 }
 
 /** MC-12: it has not been told that it is no member, and hears no leader. */
-function disturbs(world: World, node: Node): 'deposes' | 'ignored' | '' {
+function disturbs(world: World, node: SimNode): 'deposes' | 'ignored' | '' {
   const { options } = world;
-  if (node.status !== 'up' || !standsForElection(node.server, options) || isLedStill(world, node)) return '';
+  if (node.status !== 'up' || !canCampaign(node.server, options) || stillHearsLeader(world, node)) return '';
   return protectsLeader(options) ? 'ignored' : 'deposes';
 }
 
 /** MC-2: why a server goes by other members than the leader; null where it does not, or nobody leads. */
-export function absenceOfMembers(world: World, node: Node): Absence | null {
+export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | null {
   const { options } = world;
   const leader = newestLeader(world);
   if (leader === null || leader === node) return null;
   const [own, now] = [configurationOf(node.server, options), configurationOf(leader.server, options)];
-  if (sameMembers(own, now)) return null;
+  if (sameConfiguration(own, now)) return null;
   const [since, leaderSince] = [inForceSince(node.server, options), inForceSince(leader.server, options)];
   const about = { kind: 'otherMembers' as const, server: node.id, own, since, leader: leader.id, now, leaderSince };
   const said = entryAt(node.server.persistent.log, since);
   const same = entryAt(leader.server.persistent.log, since);
-  const isSent = speaksTo(world, leader, node.id);
-  const hasIt = sameMembers(latestConfiguration(node.server.persistent.log, options), now);
+  const isSent = replicatesTo(world, leader, node.id);
+  const hasIt = sameConfiguration(latestConfiguration(node.server.persistent.log, options), now);
   const because = hasIt
     ? 'notApplied'
     : said !== undefined && same !== undefined && !sameEntry(said, same)

@@ -18,7 +18,7 @@ export interface Candidacy {
 }
 export interface MissingVote {
   readonly server: ServerId;
-  readonly because: WhyNoVote;
+  readonly because: MissingVoteReason;
   /** As in `MissingCopy`. */
   readonly at: Micros;
   /** To whom its vote went; 0 for nobody. */
@@ -26,9 +26,9 @@ export interface MissingVote {
   /** Whom it takes for the leader; 0 for nobody. */
   readonly leader: ServerId;
 }
-export type WhyNoVote =
+export type MissingVoteReason =
   | Exclude<
-      WhyMissing,
+      MissingCopyReason,
       | 'learner'
       | 'mismatch'
       | 'lacksConfirmed'
@@ -60,11 +60,11 @@ export type WhyNoVote =
 /** A server that something is missing of: its copy, its acknowledgement, or the news that an entry is committed. */
 export interface MissingCopy {
   readonly server: ServerId;
-  readonly because: WhyMissing;
+  readonly because: MissingCopyReason;
   /** When what is under way ends: the arrival, the write; Infinity when nothing is. */
   readonly at: Micros;
 }
-export type WhyMissing =
+export type MissingCopyReason =
   /** LN-1: it has the entry or not, and does not count. */
   | 'learner'
   | 'down'

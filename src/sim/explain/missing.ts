@@ -4,26 +4,26 @@ import { roundsOf } from '../../raft/rounds.ts';
 import type { Index, Persistent, Term } from '../../raft/types.ts';
 import type { Envelope } from '../envelope.ts';
 import { messagesInFlight, messagesWaiting } from '../network.ts';
-import type { DiskWrite, Node } from '../node.ts';
+import type { DiskWrite, SimNode } from '../node.ts';
 import type { Micros } from '../types.ts';
 import type { World } from '../world.ts';
-import { isCut, roleOf } from './reach.ts';
-import { agrees } from './reading.ts';
-import type { MissingCopy, WhyMissing } from './types.ts';
+import { isCut, leaderStateOf } from './reach.ts';
+import { logMatchesAt } from './reading.ts';
+import type { MissingCopy, MissingCopyReason } from './types.ts';
 
-export interface Reason<Because extends string = WhyMissing> {
+export interface WaitReason<Because extends string = MissingCopyReason> {
   readonly because: Because;
   readonly at: Micros;
 }
 
 /** Why `leader` has not heard that `node` holds its entry `index`. */
-export const whyNoCopy = (world: World, leader: Node, node: Node, index: Index): MissingCopy => ({
+export const whyNoCopy = (world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy => ({
   server: node.id,
   ...whyNotAcknowledged(world, leader, node, index),
 });
 
-function whyNotAcknowledged(world: World, leader: Node, node: Node, index: Index): Reason {
-  if (node.id === leader.id) return writing(world, node, index) ?? nothing('notSent');
+function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index: Index): WaitReason {
+  if (node.id === leader.id) return diskWriteWait(world, node, index) ?? indefiniteWait('notSent');
   const { currentTerm, log } = leader.server.persistent;
   const acknowledges = (body: Envelope['body']) =>
     (body.type === 'AppendEntriesResponse' && body.term === currentTerm && body.success && body.matchIndex >= index) ||
@@ -33,40 +33,40 @@ function whyNotAcknowledged(world: World, leader: Node, node: Node, index: Index
       body.lastIncludedIndex >= index);
   const obstacle = whyNotHeard(world, leader, node, acknowledges);
   if (obstacle !== null) return obstacle;
-  const isThere = agrees(node.server.persistent.log, index, termAt(log, index));
-  const written = isThere ? writing(world, node, index) : null;
+  const isThere = logMatchesAt(node.server.persistent.log, index, termAt(log, index));
+  const written = isThere ? diskWriteWait(world, node, index) : null;
   if (written !== null) return written;
-  const request = underWay(world, leader, node, (envelope) => {
+  const request = nextArrivalTime(world, leader, node, (envelope) => {
     return reaches(envelope, currentTerm, index) && fits(node, envelope);
   });
   if (request !== null) return { because: 'onItsWay', at: request };
   const differs = whyDiffering(leader, node);
   if (differs !== null) return differs;
-  const hasLeft = roleOf(leader)!.sentIndex[node.id]! >= index && leader.held.every(({ to }) => to !== node.id);
-  return nothing(hasLeft ? 'lost' : 'notSent');
+  const hasLeft = leaderStateOf(leader)!.sentIndex[node.id]! >= index && leader.held.every(({ to }) => to !== node.id);
+  return indefiniteWait(hasLeft ? 'lost' : 'notSent');
 }
 
 /** RI-3: why `leader` has no answer of `node` to this round of heartbeats, or a later one. */
-export function whyNotAnswered(world: World, leader: Node, node: Node, round: number): Reason {
+export function whyNotAnswered(world: World, leader: SimNode, node: SimNode, round: number): WaitReason {
   const { currentTerm, log } = leader.server.persistent;
   const counts = (body: Envelope['body']) => 'round' in body && body.term === currentTerm && body.round >= round;
   const obstacle = whyNotHeard(world, leader, node, counts);
   if (obstacle !== null) return obstacle;
-  const request = underWay(world, leader, node, ({ body }) => counts(body));
+  const request = nextArrivalTime(world, leader, node, ({ body }) => counts(body));
   if (request !== null) return { because: 'onItsWay', at: request };
-  if (roleOf(leader)!.nextIndex[node.id]! <= log.base.index) return nothing('snapshotFirst');
-  return nothing(roundsOf(leader.server).round < round ? 'laterRound' : 'lost');
+  if (leaderStateOf(leader)!.nextIndex[node.id]! <= log.base.index) return indefiniteWait('snapshotFirst');
+  return indefiniteWait(roundsOf(leader.server).round < round ? 'laterRound' : 'lost');
 }
 
 /** Such an answer is coming, or none can; null where that depends on what the leader sends. */
 function whyNotHeard(
   world: World,
-  leader: Node,
-  node: Node,
+  leader: SimNode,
+  node: SimNode,
   counts: (body: Envelope['body']) => boolean,
-): Reason | null {
+): WaitReason | null {
   // What it has said counts, whatever has become of it since.
-  const answer = underWay(world, node, leader, ({ body }) => counts(body));
+  const answer = nextArrivalTime(world, node, leader, ({ body }) => counts(body));
   if (answer !== null) return { because: 'answerOnItsWay', at: answer };
   const isHeard = !isCut(world, node.id, leader.id);
   const answerWaits = node.held.find(({ to, message }) => to === leader.id && message !== null && counts(message));
@@ -74,42 +74,45 @@ function whyNotHeard(
     return writtenBy(world, node, ({ write }) => write >= answerWaits.after);
   const unreached = whyUnreached(world, leader, node);
   if (unreached !== null) return unreached;
-  if (node.server.persistent.currentTerm > leader.server.persistent.currentTerm) return nothing('newerTerm');
-  return isHeard ? null : nothing('unheard');
+  if (node.server.persistent.currentTerm > leader.server.persistent.currentTerm) return indefiniteWait('newerTerm');
+  return isHeard ? null : indefiniteWait('unheard');
 }
 
 /** Why `node` has not heard from `leader`, which knows it, that its entry `index` is committed. */
-export function whyNotTold(world: World, leader: Node, node: Node, index: Index): MissingCopy {
-  if (leader.status !== 'up') return { server: leader.id, ...nothing(leader.status) };
+export function whyCommitUnknown(world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy {
+  if (leader.status !== 'up') return { server: leader.id, ...indefiniteWait(leader.status) };
   return { server: node.id, ...whyNoNews(world, leader, node, index) };
 }
 
-function whyNoNews(world: World, leader: Node, node: Node, index: Index): Reason {
+function whyNoNews(world: World, leader: SimNode, node: SimNode, index: Index): WaitReason {
   const unreached = whyUnreached(world, leader, node);
   if (unreached !== null) return unreached;
   const { currentTerm } = leader.server.persistent;
-  if (node.server.persistent.currentTerm > currentTerm) return nothing('newerTerm');
-  const news = underWay(world, leader, node, (envelope) => {
+  if (node.server.persistent.currentTerm > currentTerm) return indefiniteWait('newerTerm');
+  const news = nextArrivalTime(world, leader, node, (envelope) => {
     const { body } = envelope;
     const tells = body.type === 'AppendEntriesRequest' && body.leaderCommit >= index;
     return tells && reaches(envelope, currentTerm, index) && fits(node, envelope);
   });
   if (news !== null) return { because: 'onItsWay', at: news };
   const differs = whyDiffering(leader, node);
-  if (differs !== null) return isCut(world, node.id, leader.id) ? nothing('unheard') : differs;
+  if (differs !== null) return isCut(world, node.id, leader.id) ? indefiniteWait('unheard') : differs;
   return { because: 'nextRound', at: world.manual ? Infinity : leader.heartbeat.deadline };
 }
 
-export const nothing = <Because extends string>(because: Because): Reason<Because> => ({ because, at: Infinity });
+export const indefiniteWait = <Because extends string>(because: Because): WaitReason<Because> => ({
+  because,
+  at: Infinity,
+});
 
 /** Why nothing that is sent gets there, whatever it is. */
-function whyUnreached(world: World, sender: Node, node: Node): Reason | null {
-  if (node.status !== 'up') return nothing(node.status);
-  return isCut(world, sender.id, node.id) ? nothing('cut') : null;
+function whyUnreached(world: World, sender: SimNode, node: SimNode): WaitReason | null {
+  if (node.status !== 'up') return indefiniteWait(node.status);
+  return isCut(world, sender.id, node.id) ? indefiniteWait('cut') : null;
 }
 
 /** The disk is still writing what the server has at `index` of its log, or for 0 its term and vote. */
-export function writing(world: World, node: Node, index: Index): Reason<'writing'> | null {
+export function diskWriteWait(world: World, node: SimNode, index: Index): WaitReason<'writing'> | null {
   const { currentTerm, votedFor, log } = node.server.persistent;
   const has = (disk: Persistent) =>
     index === 0
@@ -120,16 +123,20 @@ export function writing(world: World, node: Node, index: Index): Reason<'writing
 }
 
 /** Until the first such write is over; one that waits to be heard of by its server is. */
-function writtenBy({ manual, now }: World, { writes }: Node, is: (write: DiskWrite) => boolean): Reason<'writing'> {
+function writtenBy(
+  { manual, now }: World,
+  { writes }: SimNode,
+  is: (write: DiskWrite) => boolean,
+): WaitReason<'writing'> {
   const write = writes.find(is);
   return { because: 'writing', at: manual ? Infinity : (write?.dueAt ?? now) };
 }
 
 /** When the first such message arrives; null when none will. One that is doomed is lost already. `from` null: anybody's. */
-export function underWay(
+export function nextArrivalTime(
   world: World,
-  from: Node | null,
-  to: Node,
+  from: SimNode | null,
+  to: SimNode,
   is: (envelope: Envelope) => boolean,
 ): Micros | null {
   const flying = messagesInFlight(world).filter(({ fate }) => fate !== 'lose');
@@ -150,17 +157,19 @@ function reaches({ body }: Envelope, currentTerm: Term, index: Index): boolean {
   return body.prevLogIndex + body.entries.length >= index;
 }
 
-function fits({ server }: Node, { body }: Envelope): boolean {
-  return body.type === 'AppendEntriesRequest' && agrees(server.persistent.log, body.prevLogIndex, body.prevLogTerm);
+function fits({ server }: SimNode, { body }: Envelope): boolean {
+  return (
+    body.type === 'AppendEntriesRequest' && logMatchesAt(server.persistent.log, body.prevLogIndex, body.prevLogTerm)
+  );
 }
 
 /** AE-2: whether the server refuses what the leader sends it next. No leader steps back behind what was confirmed. */
-function whyDiffering(leader: Node, node: Node): Reason | null {
-  const { nextIndex, matchIndex } = roleOf(leader)!;
+function whyDiffering(leader: SimNode, node: SimNode): WaitReason | null {
+  const { nextIndex, matchIndex } = leaderStateOf(leader)!;
   const index = nextIndex[node.id]! - 1;
   const own = node.server.persistent.log;
   const { log } = leader.server.persistent;
-  if (index < log.base.index) return nothing('snapshotFirst');
-  if (index <= lastIndex(own) && agrees(own, index, termAt(log, index))) return null;
-  return nothing(index > matchIndex[node.id]! ? 'mismatch' : 'lacksConfirmed');
+  if (index < log.base.index) return indefiniteWait('snapshotFirst');
+  if (index <= lastIndex(own) && logMatchesAt(own, index, termAt(log, index))) return null;
+  return indefiniteWait(index > matchIndex[node.id]! ? 'mismatch' : 'lacksConfirmed');
 }

@@ -1,28 +1,28 @@
 /** Why a client has no answer yet, in the true state of the world. */
-import { configurationOf, decidersIn } from '../../raft/configuration.ts';
-import { readsOf } from '../../raft/read-index.ts';
+import { configurationOf, allVotersIn } from '../../raft/configuration.ts';
+import { waitingReadsOf } from '../../raft/read-index.ts';
 import { roundsOf } from '../../raft/rounds.ts';
 import type { WaitingRead } from '../../raft/types.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import { clientOf } from '../clients/state.ts';
 import { noLeaseIn } from '../describe/reads.ts';
 import type { Envelope } from '../envelope.ts';
 import type { History } from '../history/history.ts';
-import { commandText } from '../machine.ts';
+import { clientCommandText } from '../machine.ts';
 import { messagesInFlight, messagesWaiting } from '../network.ts';
-import type { Node } from '../node.ts';
-import { Due } from '../queue.ts';
-import { Mark, type Micros, type SimEvent } from '../types.ts';
+import type { SimNode } from '../node.ts';
+import { DueKind } from '../queue.ts';
+import { EventMark, type Micros, type SimEvent } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
 import { missingCopies } from './absence.ts';
 import { lastCrash } from './faults.ts';
-import { whyNotAnswered, whyNotTold } from './missing.ts';
-import { isAbout } from './operations.ts';
-import { leadersOf, progressOfLeader, roleOf } from './reach.ts';
-import { lastWhere } from './reading.ts';
-import type { AnswerWait, NoAnswer } from './types.ts';
+import { whyNotAnswered, whyCommitUnknown } from './missing.ts';
+import { isAboutRequest } from './operations.ts';
+import { leadersOf, progressOfLeader, leaderStateOf } from './reach.ts';
+import { lastEventWhere } from './reading.ts';
+import type { OperationWait, PendingOperationDiagnosis } from './types.ts';
 
-export function absenceOfAnswer(history: History, operation: Operation): NoAnswer {
+export function diagnosePendingOperation(history: History, operation: SimOperation): PendingOperationDiagnosis {
   const { client, command, asked, registers } = operation;
   const until = patienceEnds(history.world, operation);
   const wait = waitOf(history, operation);
@@ -31,7 +31,7 @@ export function absenceOfAnswer(history: History, operation: Operation): NoAnswe
   return {
     kind: 'noAnswer',
     client,
-    command: commandText(command),
+    command: clientCommandText(command),
     asked,
     registers,
     wait,
@@ -41,15 +41,17 @@ export function absenceOfAnswer(history: History, operation: Operation): NoAnswe
 }
 
 /** The event in which the server handled the operation's current request. */
-const arrivalOf = (history: History, { asked, request }: Operation): SimEvent | null =>
-  lastWhere(history, history.world.events, Mark.client, asked, ({ envelope }) => isAbout(envelope, request));
+const arrivalOf = (history: History, { asked, request }: SimOperation): SimEvent | null =>
+  lastEventWhere(history, history.world.events, EventMark.client, asked, ({ envelope }) =>
+    isAboutRequest(envelope, request),
+  );
 
-function patienceEnds({ queue: { heap, size, kind, data, time } }: World, { request }: Operation): Micros {
-  const slot = heap.slice(0, size).find((one) => kind[one] === Due.clientTimeout && data[one] === request);
+function patienceEnds({ queue: { heap, size, kind, data, time } }: World, { request }: SimOperation): Micros {
+  const slot = heap.slice(0, size).find((one) => kind[one] === DueKind.clientTimeout && data[one] === request);
   return slot === undefined ? Infinity : time[slot]!;
 }
 
-function waitOf(history: History, { client, asked: server, request, search, askedBy }: Operation): AnswerWait {
+function waitOf(history: History, { client, asked: server, request, search, askedBy }: SimOperation): OperationWait {
   const { world } = history;
   const node = nodeOf(world, server);
   if (search === 'queued') return { server, for: 'session' };
@@ -59,10 +61,10 @@ function waitOf(history: History, { client, asked: server, request, search, aske
   if (message !== null) return message;
   if (!node.requests.some((open) => open.request === request))
     return { server, for: (lastCrash(history, world.events, server)?.id ?? 0) > askedBy ? 'crashed' : 'lost' };
-  const read = readsOf(node.server).find((one) => one.request === request);
+  const read = waitingReadsOf(node.server).find((one) => one.request === request);
   if (read !== undefined) return ofRead(world, node, read);
   if (node.status === 'paused') return { server, for: 'resume' };
-  const { index } = roleOf(node)!.pending.find((one) => one.request === request)!;
+  const { index } = leaderStateOf(node)!.pending.find((one) => one.request === request)!;
   return { server, for: 'entry', number: index, leader: server, missing: missingCopies(world, node, index) };
 }
 
@@ -74,9 +76,9 @@ const LEGS = {
 } as const;
 
 /** Null where no such message is going to be handled. */
-function travelling(world: World, request: number, type: keyof typeof LEGS): AnswerWait | null {
-  const isIt = (envelope: Envelope) => envelope.body.type === type && isAbout(envelope, request);
-  const leg = ({ from, to }: Envelope, at: Micros): AnswerWait => ({
+function travelling(world: World, request: number, type: keyof typeof LEGS): OperationWait | null {
+  const isIt = (envelope: Envelope) => envelope.body.type === type && isAboutRequest(envelope, request);
+  const leg = ({ from, to }: Envelope, at: Micros): OperationWait => ({
     server: type.endsWith('Request') ? to : from,
     for: LEGS[type],
     at,
@@ -93,7 +95,7 @@ function travelling(world: World, request: number, type: keyof typeof LEGS): Ans
   return null;
 }
 
-function ofRead(world: World, node: Node, { waitsFor, request, round, readIndex }: WaitingRead): AnswerWait {
+function ofRead(world: World, node: SimNode, { waitsFor, request, round, readIndex }: WaitingRead): OperationWait {
   const server = node.id;
   if (node.status === 'paused') return { server, for: 'resume' };
   switch (waitsFor) {
@@ -110,14 +112,14 @@ function ofRead(world: World, node: Node, { waitsFor, request, round, readIndex 
     }
     case 'round': {
       const { answered } = roundsOf(node.server);
-      const missing = decidersIn(configurationOf(node.server, world.options))
+      const missing = allVotersIn(configurationOf(node.server, world.options))
         .filter((id) => id !== server && (answered[id] ?? 0) < round)
         .map((id) => ({ server: id, ...whyNotAnswered(world, node, nodeOf(world, id), round) }));
       return { server, for: 'round', number: round, leader: server, missing };
     }
     case 'apply': {
       const leader = leadersOf(world).find((one) => one.server.volatile.commitIndex >= readIndex);
-      const missing = leader === undefined ? [] : [whyNotTold(world, leader, node, readIndex)];
+      const missing = leader === undefined ? [] : [whyCommitUnknown(world, leader, node, readIndex)];
       return { server, for: 'apply', number: readIndex, leader: leader?.id ?? 0, missing };
     }
     case 'leader':
@@ -126,11 +128,11 @@ function ofRead(world: World, node: Node, { waitsFor, request, round, readIndex 
 }
 
 /** RI-5: the follower's question is on its way there or back, waits at a leader, or is lost. */
-function ofQuestion(world: World, node: Node, request: number): AnswerWait {
+function ofQuestion(world: World, node: SimNode, request: number): OperationWait {
   const back = travelling(world, request, 'ReadIndexResponse');
   if (back !== null) return back;
   for (const leader of leadersOf(world)) {
-    const read = readsOf(leader.server).find((one) => one.request === request && one.follower === node.id);
+    const read = waitingReadsOf(leader.server).find((one) => one.request === request && one.follower === node.id);
     if (read !== undefined) return ofRead(world, leader, read);
   }
   return travelling(world, request, 'ReadIndexRequest') ?? { server: node.id, for: 'questionLost' };

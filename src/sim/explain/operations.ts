@@ -1,43 +1,47 @@
 /** Finds a client's operation in a history, and the events at which servers took and answered its requests. */
 import type { RequestId } from '../../raft/types.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import type { Envelope } from '../envelope.ts';
 import type { History } from '../history/history.ts';
 import { worldAt } from '../history/past.ts';
 import { toArray } from '../tail.ts';
 import { CLIENT, type EventId, type SimEvent } from '../types.ts';
 import type { World } from '../world.ts';
-import { eventOf, lastAt } from './reading.ts';
+import { eventOf, lastEventAtServer } from './reading.ts';
 
 /** As it stands now. */
 export function operationOf(
   { clients }: World,
   named: { readonly operation: number } | { readonly client: number },
-): Operation | undefined {
-  const isIt = ({ id, client }: Operation) => ('client' in named ? client === named.client : id === named.operation);
+): SimOperation | undefined {
+  const isIt = ({ id, client }: SimOperation) => ('client' in named ? client === named.client : id === named.operation);
   return clients.open.findLast(isIt) ?? toArray(clients.closed).findLast(isIt);
 }
 
 /** A client's request, a follower's question about it, or an answer to either. */
-export const isAbout = (envelope: Envelope | null, request: RequestId): boolean =>
+export const isAboutRequest = (envelope: Envelope | null, request: RequestId): boolean =>
   envelope !== null && 'request' in envelope.body && envelope.body.request === request;
 
 /** Where the server of event `from` took the request, from a client or from a follower. */
 export const arrivalOf = (history: History, from: EventId, request: RequestId): SimEvent | null =>
-  lastAt(history, from, ({ envelope }) => isAbout(envelope, request) && envelope!.body.type.endsWith('Request'));
+  lastEventAtServer(
+    history,
+    from,
+    ({ envelope }) => isAboutRequest(envelope, request) && envelope!.body.type.endsWith('Request'),
+  );
 
 /** A server's answer to one request. */
-export interface Answering {
+export interface ServerResponse {
   readonly event: SimEvent;
   /** Among the requests that it served. */
   readonly place: number;
   readonly arrival: SimEvent | null;
   /** As it stood when the client sent the request. */
-  readonly operation: Operation | null;
+  readonly operation: SimOperation | null;
 }
 
 /** The answer that a client hears in this event, or that a server gives: a read's, where there are several. */
-export function answeringOf(history: History, about: SimEvent): Answering | null {
+export function serverResponseOf(history: History, about: SimEvent): ServerResponse | null {
   const { envelope, kind, command, served } = about;
   const isHeard = envelope?.body.type === 'ClientAnswer' && (kind === 'deliver' || command?.name === 'deliver');
   const told = isHeard ? envelope.body : (served.find(({ asked }) => asked.command['op'] === 'get') ?? served[0])?.told;
@@ -51,13 +55,17 @@ export function answeringOf(history: History, about: SimEvent): Answering | null
 }
 
 /** The operation of the client that acts in this event, or whose request it is about. */
-export function operationIn(history: History, { operation, envelope }: SimEvent): Operation | null {
+export function operationIn(history: History, { operation, envelope }: SimEvent): SimOperation | null {
   if (operation !== null || envelope?.from !== CLIENT) return operation;
-  return sentIn(history, envelope.sentBy, ({ request }) => isAbout(envelope, request));
+  return operationSentIn(history, envelope.sentBy, ({ request }) => isAboutRequest(envelope, request));
 }
 
 /** An operation as it stood after this event. The event names one, but all writes that waited for a session leave together. */
-export function sentIn(history: History, id: EventId, fits: (operation: Operation) => boolean): Operation | null {
+export function operationSentIn(
+  history: History,
+  id: EventId,
+  fits: (operation: SimOperation) => boolean,
+): SimOperation | null {
   const named = eventOf(history, id)?.operation ?? null;
   if (named === null || fits(named)) return named;
   return worldAt(history, { events: id + 1, now: 0 }).clients.open.find(fits) ?? null;

@@ -2,23 +2,23 @@
 import { type Index, NOBODY, type ServerId, type Term } from '../../raft/types.ts';
 import { inForceSince } from '../../raft/configuration.ts';
 import { termAt } from '../../raft/log.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import type { CommandName } from '../commands/index.ts';
 import type { History } from '../history/history.ts';
 import { eventsFrom, worldAt } from '../history/past.ts';
 import { countWhile } from '../history/sorted.ts';
 import { messageInFlight } from '../network.ts';
-import { type EventId, Mark, type MessageId, type SimEvent } from '../types.ts';
+import { type EventId, EventMark, type MessageId, type SimEvent } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
-import { isCommand, stops } from './faults.ts';
-import { isAbout, operationOf } from './operations.ts';
-import { electionOf, eventOf, gained, holds, lastWhere } from './reading.ts';
+import { isCommand, stopsServer } from './faults.ts';
+import { isAboutRequest, operationOf } from './operations.ts';
+import { electionOf, eventOf, gainedEntry, holdsEntry, lastEventWhere } from './reading.ts';
 import { leaderOf } from './reach.ts';
-import { beginOfSending, packingOf } from './snapshots.ts';
-import type { Question } from './types.ts';
+import { snapshotTransferStart, compactionOf } from './snapshots.ts';
+import type { ExplanationQuery } from './types.ts';
 
 /** Null when no event up to the present answers it. */
-export function originOf(history: History, question: Question): SimEvent | null {
+export function originOf(history: History, question: ExplanationQuery): SimEvent | null {
   switch (question.about) {
     case 'event':
       return eventOf(history, question.event);
@@ -52,7 +52,7 @@ export function originOf(history: History, question: Question): SimEvent | null 
 /** An entry may be as old as the run: first the stretch in which the log got it is looked for, then the event. */
 function ofEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
   const { world, interval } = history;
-  const has = ({ nodes }: World) => holds(nodes[server - 1]!.server, index, term);
+  const has = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
   let after = world.events;
   if (has(world)) {
     const hadAt = (events: number) => has(worldAt(history, { events, now: 0 }));
@@ -67,7 +67,7 @@ function ofEntry(history: History, server: ServerId, index: Index, term: Term): 
       else before = middle;
     }
   }
-  return lastWhere(history, after, Mark.append, server, (event) => gained(event, index, term));
+  return lastEventWhere(history, after, EventMark.append, server, (event) => gainedEntry(event, index, term));
 }
 
 const isPacked = ({ world }: History, server: ServerId, index: Index): boolean =>
@@ -84,12 +84,12 @@ function ofPacked(history: History, server: ServerId, index: Index): SimEvent | 
     const [was, is] = [event.before?.persistent.log.base.index ?? 0, event.after?.persistent.log.base.index ?? 0];
     return body?.type === 'InstallSnapshotRequest' && from === server && was < index && is >= index;
   };
-  const last = now === undefined ? lastWhere(history, world.events, Mark.commit, 0, installed) : null;
+  const last = now === undefined ? lastEventWhere(history, world.events, EventMark.commit, 0, installed) : null;
   const begun =
     now === undefined
-      ? last && beginOfSending(history, eventOf(history, last.cause), last.server)
-      : beginOfSending(history, eventOf(history, nodeOf(world, server).previous), now.to);
-  return begun ?? packingOf(history, server, index, world.events);
+      ? last && snapshotTransferStart(history, eventOf(history, last.cause), last.server)
+      : snapshotTransferStart(history, eventOf(history, nodeOf(world, server).previous), now.to);
+  return begun ?? compactionOf(history, server, index, world.events);
 }
 
 const boundary = (events: number, interval: number): number => Math.floor(events / interval) * interval;
@@ -98,7 +98,7 @@ const boundary = (events: number, interval: number): number => Math.floor(events
 function ofChange(history: History): SimEvent | null {
   const isChange = ({ fired }: SimEvent) =>
     fired.some(({ rule, facts }) => ['MC-1', 'JC-1', 'JC-2'].includes(rule) || facts['givenUp'] === 1);
-  return lastWhere(history, history.world.events, Mark.append | Mark.refusal, 0, isChange);
+  return lastEventWhere(history, history.world.events, EventMark.append | EventMark.refusal, 0, isChange);
 }
 
 /** Where the server's log got the entry by which it goes; null where it began so. */
@@ -114,16 +114,16 @@ function ofMembers(history: History, server: ServerId): SimEvent | null {
 function ofRole(history: History, server: ServerId): SimEvent | null {
   const { world } = history;
   const lastThat = (marks: number, changes: (event: SimEvent) => boolean) =>
-    lastWhere(history, world.events, marks, server, changes);
+    lastEventWhere(history, world.events, marks, server, changes);
   if (nodeOf(world, server).status !== 'up')
-    return lastThat(Mark.act, (event) => stops(event, server)) ?? bootOf(history, server);
+    return lastThat(EventMark.act, (event) => stopsServer(event, server)) ?? bootOf(history, server);
   const isTold = (event: SimEvent) => (event.marks & ELECTIONS) !== 0 || isCommand(event, 'restart');
-  const last = lastThat(ELECTIONS | Mark.act, isTold) ?? bootOf(history, server);
+  const last = lastThat(ELECTIONS | EventMark.act, isTold) ?? bootOf(history, server);
   return (last && leaderHeardSince(history, last)) ?? last;
 }
 
 /** Marks of what changes role, currentTerm and votedFor. */
-const ELECTIONS = Mark.role | Mark.term | Mark.vote;
+const ELECTIONS = EventMark.role | EventMark.term | EventMark.vote;
 /** A leader is heard soon after its election, or not at all. */
 const SOON = 5000;
 
@@ -177,16 +177,16 @@ function ofMessage(history: History, message: MessageId): SimEvent | null {
 }
 
 /** Its end, or how far its last request has got. */
-function ofOperation(history: History, operation: Operation | undefined): SimEvent | null {
+function ofOperation(history: History, operation: SimOperation | undefined): SimEvent | null {
   if (operation === undefined) return null;
   const { outcome, returnedBy, askedBy, request } = operation;
   if (outcome !== 'pending') return eventOf(history, returnedBy);
-  const last = lastWhere(
+  const last = lastEventWhere(
     history,
     history.world.events,
-    Mark.client | Mark.lost | Mark.waits,
+    EventMark.client | EventMark.lost | EventMark.waits,
     0,
-    (event) => event.id <= askedBy || isAbout(event.envelope, request),
+    (event) => event.id <= askedBy || isAboutRequest(event.envelope, request),
   );
   return last !== null && last.id > askedBy ? last : eventOf(history, askedBy);
 }

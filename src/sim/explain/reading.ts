@@ -1,9 +1,9 @@
 /** How explanations read a history: by number, and backwards by what an event holds. */
 import { allLeaders, allTerms, createdAt } from '../checks/ghost.ts';
-import { findLast } from '../history/find.ts';
+import { findLastEvent } from '../history/find.ts';
 import type { History } from '../history/history.ts';
-import { eventNumbered, stretchOf } from '../history/past.ts';
-import { type EventId, Mark, NO_EVENT, type SimEvent } from '../types.ts';
+import { eventById, segmentOf } from '../history/past.ts';
+import { type EventId, EventMark, NO_EVENT, type SimEvent } from '../types.ts';
 import { entryAt, lastIndex, type Log, termAt } from '../../raft/log.ts';
 import type { Index, ServerId, Term } from '../../raft/types.ts';
 
@@ -11,11 +11,11 @@ import type { Index, ServerId, Term } from '../../raft/types.ts';
 const MOST_STRETCHES = 40;
 
 export function eventOf(history: History, id: EventId): SimEvent | null {
-  return id === NO_EVENT ? null : (eventNumbered(history, id) ?? null);
+  return id === NO_EVENT ? null : (eventById(history, id) ?? null);
 }
 
 /** The last event before `before` that has one of `marks` and `fits`; at `server` alone unless that is 0. */
-export function lastWhere(
+export function lastEventWhere(
   history: History,
   before: EventId,
   marks: number,
@@ -24,12 +24,12 @@ export function lastWhere(
 ): SimEvent | null {
   let stretches = 0;
   let stretch = -1;
-  let event = findLast(history, before, marks, server);
+  let event = findLastEvent(history, before, marks, server);
   while (event !== null) {
     if ((server === 0 || event.server === server) && fits(event)) return event;
-    event = findLast(history, event.id, marks, server);
-    if (event === null || stretchOf(history, event.id) === stretch) continue;
-    stretch = stretchOf(history, event.id);
+    event = findLastEvent(history, event.id, marks, server);
+    if (event === null || segmentOf(history, event.id) === stretch) continue;
+    stretch = segmentOf(history, event.id);
     if (++stretches > MOST_STRETCHES) return null;
   }
   return null;
@@ -39,7 +39,11 @@ export function lastWhere(
 const LATELY = 2000;
 
 /** The last event that `fits` at the server of event `from`, that one included. For what has no mark to be found by. */
-export function lastAt(history: History, from: EventId, fits: (event: SimEvent) => boolean): SimEvent | null {
+export function lastEventAtServer(
+  history: History,
+  from: EventId,
+  fits: (event: SimEvent) => boolean,
+): SimEvent | null {
   let event = eventOf(history, from);
   for (let read = 0; event !== null && read < LATELY; read++) {
     if (fits(event)) return event;
@@ -56,7 +60,13 @@ export function electionOf(history: History, server: ServerId, term: Term, befor
       return eventOf(history, leader.electedBy);
     }
   }
-  return lastWhere(history, before, Mark.role, server, (event) => becameLeader(event) && termAfter(event) === term);
+  return lastEventWhere(
+    history,
+    before,
+    EventMark.role,
+    server,
+    (event) => becameLeader(event) && termAfter(event) === term,
+  );
 }
 
 /** The event in which the entry came into the world, at the leader of its term; null for those a run starts with. */
@@ -66,27 +76,33 @@ export function creationOf(history: History, index: Index, term: Term, before: E
     const created = record.term === term ? createdAt(record, index) : undefined;
     if (created !== undefined) return created.event < before ? eventOf(history, created.event) : null;
   }
-  return lastWhere(history, before, Mark.append, 0, (event) => gained(event, index, term));
+  return lastEventWhere(history, before, EventMark.append, 0, (event) => gainedEntry(event, index, term));
 }
 
 /** Whether the server's log held the entry after the event and not before it. */
-export function gained({ before, after }: SimEvent, index: Index, term: Term): boolean {
-  return before !== null && after !== null && holds(after, index, term) && !holds(before, index, term);
+export function gainedEntry({ before, after }: SimEvent, index: Index, term: Term): boolean {
+  return before !== null && after !== null && holdsEntry(after, index, term) && !holdsEntry(before, index, term);
 }
 
-export function holds({ persistent }: NonNullable<SimEvent['after']>, index: Index, term: Term): boolean {
+export function holdsEntry({ persistent }: NonNullable<SimEvent['after']>, index: Index, term: Term): boolean {
   return entryAt(persistent.log, index) !== undefined && termAt(persistent.log, index) === term;
 }
 
 /** Where the server's log ended just before `before`. */
 export function logEndOf(history: History, server: ServerId, before: EventId): Index {
-  const changed = lastWhere(history, before, Mark.append | Mark.truncate, server, ({ after }) => after !== null);
+  const changed = lastEventWhere(
+    history,
+    before,
+    EventMark.append | EventMark.truncate,
+    server,
+    ({ after }) => after !== null,
+  );
   if (changed !== null) return lastIndex(changed.after!.persistent.log);
   return history.world.run.initial?.find(({ id }) => id === server)?.log.length ?? 0;
 }
 
 /** SN-9: what a snapshot covers is committed, so it agrees with whatever a leader has there. */
-export const agrees = (log: Log, index: Index, term: Term): boolean =>
+export const logMatchesAt = (log: Log, index: Index, term: Term): boolean =>
   index < log.base.index || termAt(log, index) === term;
 
 export function becameLeader({ before, after }: SimEvent): boolean {

@@ -1,12 +1,12 @@
 /** Faults that stop nothing outright: a clock that drifts, a link that is flaky or slow. */
 import type { ServerId } from '../../raft/types.ts';
 import type { History } from '../history/history.ts';
-import { RIGHT_CLOCK } from '../node.ts';
+import { ACCURATE_CLOCK } from '../node.ts';
 import type { EventId, RunCommand, SimEvent } from '../types.ts';
-import { lastCommand, reunites } from './faults.ts';
+import { lastCommand, reconnects } from './faults.ts';
 
 /** The act that this event has felt: its timer ran by that clock, its message took that link. */
-export function settingBehind(history: History, { id, kind, server, envelope, lost }: SimEvent): SimEvent | null {
+export function degradationBehind(history: History, { id, kind, server, envelope, lost }: SimEvent): SimEvent | null {
   if (kind === 'timeout') return driftOf(history, id, server);
   if (envelope === null) return null;
   const { sentBy, from, to } = envelope;
@@ -17,7 +17,7 @@ export function settingBehind(history: History, { id, kind, server, envelope, lo
 /** Null where the server's clock ran right just before `before`. */
 export function driftOf(history: History, before: EventId, server: ServerId): SimEvent | null {
   const act = lastCommand(history, before, ({ name, args }) => name === 'drift' && args['server'] === server);
-  return act?.command!.args['rate'] === RIGHT_CLOCK.rate ? null : act;
+  return act?.command!.args['rate'] === ACCURATE_CLOCK.rate ? null : act;
 }
 
 /** Null where that direction has been healed since. */
@@ -31,7 +31,7 @@ export function poorLinkOf(
   const act = lastCommand(history, before, (command: RunCommand) => {
     const { name, args } = command;
     if (name === fault || name === 'healOneWay') return args['from'] === from && args['to'] === to;
-    return name.startsWith('heal') && reunites(command, from, to);
+    return name.startsWith('heal') && reconnects(command, from, to);
   });
   return act?.command!.name === fault ? act : null;
 }

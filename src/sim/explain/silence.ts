@@ -6,10 +6,10 @@ import { membersOf } from '../../raft/configuration.ts';
 import type { Fired } from '../../raft/fired.ts';
 import { NOBODY, type ServerId } from '../../raft/types.ts';
 import type { History } from '../history/history.ts';
-import { RIGHT_CLOCK } from '../node.ts';
-import { type EventId, Mark, type Micros, NO_EVENT, type SimEvent } from '../types.ts';
-import { cuts, isCommand, lastCommand, lastCut, reunites, separates, stops } from './faults.ts';
-import { eventOf, lastWhere } from './reading.ts';
+import { ACCURATE_CLOCK } from '../node.ts';
+import { type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '../types.ts';
+import { cutsLink, isCommand, lastCommand, lastCut, reconnects, separates, stopsServer } from './faults.ts';
+import { eventOf, lastEventWhere } from './reading.ts';
 import { driftOf, poorLinkOf } from './settings.ts';
 
 /** The event that kept the server from hearing what would have restarted its timer; null when there is none. */
@@ -21,9 +21,9 @@ export function silenceBefore(history: History, timeout: SimEvent): SimEvent | n
   const removal = removalOf(history, timeout, since);
   if (removal !== null) return removal;
   const found = { stopped: NONE, single: NONE, deposed: NONE };
-  lastWhere(history, id, Mark.act | Mark.lost | Mark.role, 0, (event) => {
+  lastEventWhere(history, id, EventMark.act | EventMark.lost | EventMark.role, 0, (event) => {
     if (event.id <= since) return true;
-    if (stops(event, awaited) || cuts(event, awaited, server)) found.stopped = event;
+    if (stopsServer(event, awaited) || cutsLink(event, awaited, server)) found.stopped = event;
     else if (isStopped(event, awaited, server)) found.single = event;
     else if (event.server === awaited && wasDeposed(event)) found.deposed = event;
     return false;
@@ -43,7 +43,7 @@ export function silenceBefore(history: History, timeout: SimEvent): SimEvent | n
 
 /** MC-12: a leader has taken the server from the members, and sends it nothing more, not even this. */
 function removalOf(history: History, { id, server }: SimEvent, since: EventId): SimEvent | null {
-  const last = lastWhere(history, id, Mark.append, 0, ({ id: other, before, after, fired, options }) => {
+  const last = lastEventWhere(history, id, EventMark.append, 0, ({ id: other, before, after, fired, options }) => {
     if (other <= since) return true;
     if (!fired.some(({ rule }) => rule === 'MC-1' || rule === 'JC-2')) return false;
     return membersOf(before!, options).includes(server) && !membersOf(after!, options).includes(server);
@@ -65,12 +65,12 @@ export function answersStoppedBy(history: History, event: SimEvent): readonly Si
   );
   const acts = silent.flatMap((other) => {
     const apart = lastCommand(history, id, (command) => separates(command, other, server));
-    const again = lastCommand(history, id, (command) => reunites(command, other, server));
+    const again = lastCommand(history, id, (command) => reconnects(command, other, server));
     const isOver = again !== null && again.id > (apart?.id ?? 0) && again.at <= since;
     return apart === null || isOver ? [] : [apart];
   });
   if (acts.length > 0) return [...new Map(acts.map((act) => [act.id, act])).values()].sort((a, b) => b.id - a.id);
-  const lost = lastWhere(history, id, Mark.lost, 0, ({ at, envelope }) => {
+  const lost = lastEventWhere(history, id, EventMark.lost, 0, ({ at, envelope }) => {
     return at < since || (envelope !== null && silent.includes(envelope.from) && envelope.to === server);
   });
   return lost === null || lost.at < since ? [] : [lost];
@@ -106,7 +106,7 @@ const wasDeposed = ({ before, after }: SimEvent): boolean =>
 /** Heartbeats go by their sender's clock. */
 function slowClock(history: History, before: EventId, sender: ServerId): SimEvent | null {
   const drift = driftOf(history, before, sender);
-  return Number(drift?.command!.args['rate']) < RIGHT_CLOCK.rate ? drift : null;
+  return Number(drift?.command!.args['rate']) < ACCURATE_CLOCK.rate ? drift : null;
 }
 
 /** No message failed: the user has made heartbeats rarer, or slower, than this server could wait for. */

@@ -1,14 +1,14 @@
 /** Why an entry cannot be sent, and what is sent instead (§7). */
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../raft/log.ts';
-import { advance, createHistory, type History, issue, nodeOf } from '../index.ts';
+import { advance, createHistory, type History, issueCommand, nodeOf } from '../index.ts';
 import { leaderOf, MS, runWith } from '../testing/lives.ts';
-import { storyOf, until } from '../testing/stories.ts';
+import { summarizeCauses, stepUntil } from '../testing/stories.ts';
 import { explain } from './index.ts';
 
 const write = (history: History, times: number) => {
   const target = leaderOf(history.world);
-  for (let i = 0; i < times; i++) issue(history, 'write', { op: 'set', key: 'x', value: String(i), target });
+  for (let i = 0; i < times; i++) issueCommand(history, 'write', { op: 'set', key: 'x', value: String(i), target });
   advance(history, history.world.now + 60 * MS);
 };
 
@@ -18,7 +18,7 @@ function leftBehind(compactAfter = 0) {
   advance(history, 1000 * MS);
   const leader = leaderOf(history.world);
   const follower = leader === 3 ? 2 : 3;
-  issue(history, 'partition', { sides: [[follower]] });
+  issueCommand(history, 'partition', { sides: [[follower]] });
   write(history, 9);
   return { history, leader, follower };
 }
@@ -26,26 +26,26 @@ function leftBehind(compactAfter = 0) {
 describe('an entry that a snapshot covers', () => {
   test('cannot be sent: the cut, the snapshot, the healing, the sending', () => {
     const { history, leader, follower } = leftBehind();
-    issue(history, 'compact', { server: leader, upTo: 8 });
+    issueCommand(history, 'compact', { server: leader, upTo: 8 });
     const unsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
     const packed = { kind: 'packed', server: leader, index: 3, last: 8, leads: true };
     expect(unsent().absence).toEqual({ ...packed, missing: [{ server: follower, because: 'cut', at: Infinity }] });
-    expect(storyOf(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
+    expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
     expect(unsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
-    issue(history, 'healAll', {});
-    expect(storyOf(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
-    const sending = until(history, 'sendsPart');
+    issueCommand(history, 'healAll', {});
+    expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
+    const sending = stepUntil(history, 'sendsPart');
     const story = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
-    expect(storyOf(unsent())).toEqual([...story, `S${leader} sendsPart: self`]);
+    expect(summarizeCauses(unsent())).toEqual([...story, `S${leader} sendsPart: self`]);
     expect(unsent().event!.id).toBe(sending.id);
     expect(unsent().absence).toEqual({
       ...packed,
       missing: [{ server: follower, because: 'snapshotFirst', at: Infinity }],
     });
 
-    const { id } = until(history, 'installs');
+    const { id } = stepUntil(history, 'installs');
     const installed = [...story, `S${leader} sendsPart: message`, `S${follower} installs: self`];
-    expect(storyOf(explain(history, { about: 'event', event: id }))).toEqual(installed);
+    expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installed);
     // Long after it is over the answer is the same, and the follower's own entry 3 has come that way.
     advance(history, history.world.now + 1000 * MS);
     expect(unsent()).toMatchObject({ event: { id: sending.id }, absence: { ...packed, missing: [] } });
@@ -55,7 +55,7 @@ describe('an entry that a snapshot covers', () => {
 
   test('can be sent as long as the leader has it', () => {
     const { history, leader } = leftBehind();
-    issue(history, 'compact', { server: leader, upTo: 8 });
+    issueCommand(history, 'compact', { server: leader, upTo: 8 });
     expect(explain(history, { about: 'unsent', server: leader, index: 9 })).toMatchObject({
       event: null,
       absence: null,
@@ -65,11 +65,11 @@ describe('an entry that a snapshot covers', () => {
 
   test('where servers take snapshots by themselves, the dial is told', () => {
     const { history, leader, follower } = leftBehind();
-    issue(history, 'setDial', { dial: 'compactAfter', value: 4 });
+    issueCommand(history, 'setDial', { dial: 'compactAfter', value: 4 });
     write(history, 1);
-    issue(history, 'healAll', {});
-    const { id } = until(history, 'installs');
-    expect(storyOf(explain(history, { about: 'event', event: id }))).toEqual([
+    issueCommand(history, 'healAll', {});
+    const { id } = stepUntil(history, 'installs');
+    expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual([
       'partition: behind',
       'setDial: act',
       `S${leader} compacts: state`,
@@ -82,14 +82,14 @@ describe('an entry that a snapshot covers', () => {
 
 test('where the log of a server ended that was left behind is told as it was, whatever a new leader thinks', () => {
   const { history, leader, follower } = leftBehind();
-  issue(history, 'transfer', { server: leader, to: 6 - leader - follower });
+  issueCommand(history, 'transfer', { server: leader, to: 6 - leader - follower });
   advance(history, history.world.now + 100 * MS);
   const successor = leaderOf(history.world);
   expect(successor).not.toBe(leader);
-  issue(history, 'compact', { server: successor, upTo: 0 });
+  issueCommand(history, 'compact', { server: successor, upTo: 0 });
   write(history, 1);
-  issue(history, 'healAll', {});
-  until(history, 'installs');
+  issueCommand(history, 'healAll', {});
+  stepUntil(history, 'installs');
   const { causes } = explain(history, { about: 'unsent', server: successor, index: 3 });
   expect(causes.find(({ by }) => by === 'behind')!.left).toEqual({ server: follower, last: 1 });
 });
@@ -97,12 +97,12 @@ test('where the log of a server ended that was left behind is told as it was, wh
 test('a copy of a newer entry waits for the snapshot', () => {
   const { history, leader, follower } = leftBehind();
   const other = 6 - leader - follower;
-  issue(history, 'compact', { server: leader, upTo: 0 });
-  issue(history, 'pause', { server: other });
-  issue(history, 'healAll', {});
-  until(history, 'sendsPart');
-  issue(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
-  until(history, 'takesCommand');
+  issueCommand(history, 'compact', { server: leader, upTo: 0 });
+  issueCommand(history, 'pause', { server: other });
+  issueCommand(history, 'healAll', {});
+  stepUntil(history, 'sendsPart');
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
+  stepUntil(history, 'takesCommand');
   const { absence } = explain(history, { about: 'entry', server: leader, index: 11, term: 1 });
   const missing = [
     { server: other, because: 'paused', at: Infinity },

@@ -2,27 +2,27 @@
 import { entryAt, type Log, termAt } from '../../raft/log.ts';
 import type { Index } from '../../raft/types.ts';
 import { allLeaders } from '../checks/ghost.ts';
-import type { Operation } from '../clients/operation.ts';
+import type { SimOperation } from '../clients/operation.ts';
 import { showsValue, valueShown } from '../clients/staleness.ts';
-import { answerHappenings } from '../describe/answers.ts';
+import { responseHappenings } from '../describe/answers.ts';
 import { numberedCommands } from '../describe/sessions.ts';
 import type { History } from '../history/history.ts';
-import { applyEntry, machineAt } from '../machine.ts';
+import { applyEntry, stateMachineAt } from '../machine.ts';
 import { toArray } from '../tail.ts';
 import type { SimEvent } from '../types.ts';
-import type { Answering } from './operations.ts';
+import type { ServerResponse } from './operations.ts';
 import { creationOf, eventOf, termAfter } from './reading.ts';
-import type { Stale } from './types.ts';
+import type { StaleReadDiagnosis } from './types.ts';
 
 /** With the entries that a snapshot took in the same event. */
-export const logIn = ({ uncompacted, after }: SimEvent): Log => (uncompacted ?? after!).persistent.log;
+export const logBeforeCompaction = ({ uncompacted, after }: SimEvent): Log => (uncompacted ?? after!).persistent.log;
 
 /** Where a leader took the last write of the key that this answer shows. Null for none, or one within a snapshot. */
-export function writeShown(history: History, { event, place }: Answering): SimEvent | null {
-  const answer = answerHappenings(event)[place]!;
+export function writeObservedBy(history: History, { event, place }: ServerResponse): SimEvent | null {
+  const answer = responseHappenings(event)[place]!;
   if (answer.what !== 'answersRead') return null;
-  const log = logIn(event);
-  let machine = machineAt(log, log.base.index);
+  const log = logBeforeCompaction(event);
+  let machine = stateMachineAt(log, log.base.index);
   let last = 0;
   // Only the state machine knows which entries sessions have kept from being executed.
   for (const entry of log.entries.slice(0, Math.min(log.length, Math.max(0, answer.index - log.base.index)))) {
@@ -36,7 +36,7 @@ export function writeShown(history: History, { event, place }: Answering): SimEv
 }
 
 /** CL-3: the earlier entry with the same session and number; 0 where a snapshot has taken it. */
-export function firstCopy(log: Log, repeat: Index): Index {
+export function firstExecutionIndex(log: Log, repeat: Index): Index {
   const payload = entryAt(log, repeat)?.payload;
   if (payload?.kind !== 'command') return 0;
   const { clientId, sequenceNum } = payload.command;
@@ -45,16 +45,19 @@ export function firstCopy(log: Log, repeat: Index): Index {
   return 0;
 }
 
-export interface Staleness {
-  readonly absence: Stale;
+export interface StaleReadExplanation {
+  readonly absence: StaleReadDiagnosis;
   /** Where a client heard of the newer state, and where the server's successor was elected. */
   readonly heard: SimEvent | null;
   readonly elected: SimEvent | null;
 }
 
 /** Null unless a client knew of a later state, with another value, before this read began. */
-export function stalenessOf(history: History, { event, place, operation: read }: Answering): Staleness | null {
-  const answer = answerHappenings(event)[place]!;
+export function explainStaleRead(
+  history: History,
+  { event, place, operation: read }: ServerResponse,
+): StaleReadExplanation | null {
+  const answer = responseHappenings(event)[place]!;
   if (answer.what !== 'answersRead' || read === null) return null;
   const known = toArray(history.end.clients.closed)
     .filter(
@@ -79,8 +82,8 @@ export function stalenessOf(history: History, { event, place, operation: read }:
   };
 }
 
-function tookEffectAt(history: History, { remark, index, answeredBy }: Operation): Index {
-  return remark === 'repeated' ? firstCopy(logIn(eventOf(history, answeredBy)!), index) : index;
+function tookEffectAt(history: History, { remark, index, answeredBy }: SimOperation): Index {
+  return remark === 'repeated' ? firstExecutionIndex(logBeforeCompaction(eventOf(history, answeredBy)!), index) : index;
 }
 
 /** The first election of a term that the server of this event knows nothing of. */

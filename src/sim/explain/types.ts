@@ -1,17 +1,17 @@
 /** What can be asked about a history, and the answers as data. Words are made from them elsewhere. */
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/types.ts';
-import type { Deadlock } from '../deadlock.ts';
-import type { Decision } from '../decisions.ts';
-import type { Alone } from '../reach.ts';
+import type { ElectionDeadlock } from '../deadlock.ts';
+import type { QuorumDecision } from '../decisions.ts';
+import type { IsolationReason } from '../reach.ts';
 import type { EventId, EventRow, MessageId, MessageKind, Micros, Violation } from '../types.ts';
-import type { NoAnswer, Stale } from './answer-types.ts';
+import type { PendingOperationDiagnosis, StaleReadDiagnosis } from './answer-types.ts';
 import type { Candidacy, MissingCopy } from './missing-types.ts';
 
 export type * from './answer-types.ts';
 export type * from './missing-types.ts';
 
-export type Question =
+export type ExplanationQuery =
   | { readonly about: 'event'; readonly event: EventId }
   /** Why this entry is in this log. */
   | { readonly about: 'entry'; readonly server: ServerId; readonly index: Index; readonly term: Term }
@@ -35,14 +35,14 @@ export type Question =
   | { readonly about: 'change' };
 
 /** One step of a causal chain. */
-export interface Link {
+export interface CausalLink {
   readonly row: EventRow;
   /** How this step led to the next one towards the event in question. */
-  readonly by: LinkBy;
+  readonly by: CausalLinkKind;
   /** With `behind`: who was left behind, and where its log ended then. */
   readonly left?: { readonly server: ServerId; readonly last: Index };
 }
-export type LinkBy =
+export type CausalLinkKind =
   /** It sent the message that arrived, or was lost. */
   | 'message'
   /** It set the timer that ran out. */
@@ -65,13 +65,13 @@ export type LinkBy =
   | 'self';
 
 export interface Explanation {
-  readonly question: Question;
+  readonly question: ExplanationQuery;
   /** The moment that it is true of. */
   readonly now: Micros;
   /** The event that answers the question: it appended the entry, made the leader. Null when nothing did. */
   readonly event: EventRow | null;
   /** Oldest first; the last is the event itself. It begins at a timer, a client, a fault or an act. */
-  readonly causes: readonly Link[];
+  readonly causes: readonly CausalLink[];
   /** What it led to so far, in the order of time. */
   readonly effects: readonly EventRow[];
   /** Messages it sent that are still on their way. */
@@ -82,26 +82,26 @@ export interface Explanation {
     readonly deliverAt: Micros;
   }[];
   /** About an entry, a role: what is missing. Null when nothing is. */
-  readonly absence: Absence | null;
+  readonly absence: Diagnosis | null;
   /** What the event decided, and who agreed: an election, a commit. Null where it decided nothing. */
-  readonly decision: Decision | null;
+  readonly decision: QuorumDecision | null;
   /** Of the properties that the event broke, those that stand on decisions: which, and whose majorities should have met. */
-  readonly clashes: readonly Clash[];
+  readonly clashes: readonly QuorumConflict[];
 }
 
 /** The decisions behind a broken property (Figure 10). */
-export interface Clash {
+export interface QuorumConflict {
   readonly violation: Violation;
   /** Two that exclude each other, the earlier one first; or one alone, which no majority has made. */
-  readonly decisions: readonly Decision[];
+  readonly decisions: readonly QuorumDecision[];
   /** Who agreed to both, and why that did not help; nobody where the two quorums do not meet. */
-  readonly both: readonly InBoth[];
+  readonly both: readonly QuorumOverlap[];
 }
-export interface InBoth {
+export interface QuorumOverlap {
   readonly server: ServerId;
-  readonly because: WhyInVain;
+  readonly because: OverlapFailure;
 }
-export type WhyInVain =
+export type OverlapFailure =
   /** Of two elections: it voted in both. */
   | 'votedTwice'
   /** It was counted for a vote that it did not give, or for an entry that it never had. */
@@ -120,9 +120,9 @@ export type WhyInVain =
 export type EntrySafety = 'safe' | 'unsafe' | 'undecided';
 
 /** Why something has not happened. */
-export type Absence =
-  | NoAnswer
-  | Stale
+export type Diagnosis =
+  | PendingOperationDiagnosis
+  | StaleReadDiagnosis
   /** An entry has not been committed in this run. */
   | {
       readonly kind: 'notCommitted';
@@ -144,7 +144,7 @@ export type Absence =
        * so it waits for an entry of the leader's own (CM-1), or would if that rule were on; the leader can commit nothing
        * new.
        */
-      readonly blocked: 'noLeader' | 'leaderLacksIt' | 'olderTerm' | 'ruleOff' | Stuck | '';
+      readonly blocked: 'noLeader' | 'leaderLacksIt' | 'olderTerm' | 'ruleOff' | LeaderStuckReason | '';
       /** With `olderTerm`: the leader's own entry that it waits for; 0 while there is none. */
       readonly own: Index;
       readonly missing: readonly MissingCopy[];
@@ -195,14 +195,14 @@ export type Absence =
       readonly missing: MissingCopy | null;
     }
   /** The members are to change, and have not yet, or not for good. */
-  | { readonly kind: 'notChanged'; readonly wait: ChangeWait }
+  | { readonly kind: 'notChanged'; readonly wait: MembershipChangeWait }
   /** The votes and copies of a server do not count. */
   | {
       readonly kind: 'noVoter';
       readonly server: ServerId;
       readonly as: 'learner' | 'newcomer' | 'removed';
       /** It is to become a voter: what that waits for. */
-      readonly wait: ChangeWait | null;
+      readonly wait: MembershipChangeWait | null;
       /** MC-12: it goes on standing for election, which may end the term of any leader, or is ignored (PV-2, CQ-3). */
       readonly disturbs: 'deposes' | 'ignored' | '';
     }
@@ -242,7 +242,7 @@ export type Absence =
       /** Timers and votes do not go together (EL-7): a round of votes may take longer than a timer; null when not. */
       readonly slow: { readonly round: Micros; readonly shortest: Micros; readonly longest: Micros } | null;
       /** Present when no server can ever be elected. */
-      readonly deadlock?: Deadlock;
+      readonly deadlock?: ElectionDeadlock;
       /** Whose election timer ends first, and when; 0 when all hear a leader, or none ends by itself: see `manual`. */
       readonly next: ServerId;
       readonly at: Micros;
@@ -250,7 +250,7 @@ export type Absence =
     };
 
 /** What a change of the members waits for. */
-export interface ChangeWait {
+export interface MembershipChangeWait {
   /** 0 for nobody. */
   readonly leader: ServerId;
   /**
@@ -267,7 +267,7 @@ export interface ChangeWait {
 }
 
 /** Why a leader commits nothing, whatever it holds. */
-export type Stuck = Exclude<Alone, ''> | 'paused';
+export type LeaderStuckReason = Exclude<IsolationReason, ''> | 'paused';
 
 /** How often a rule was tested and what came of it, up to the present. */
 export interface RuleCount {
@@ -277,7 +277,7 @@ export interface RuleCount {
 }
 
 /** What a server can know of another: the last it heard from it. */
-export interface HeardOf {
+export interface LastHeard {
   readonly server: ServerId;
   /** NO_EVENT when it has heard nothing since it started. */
   readonly event: EventId;
@@ -289,7 +289,7 @@ export interface HeardOf {
   /** Last index that it has shown to hold; 0 when none was shown. */
   readonly lastIndex: Index;
 }
-export interface Knowledge {
+export interface ServerKnowledge {
   readonly server: ServerId;
-  readonly others: readonly HeardOf[];
+  readonly others: readonly LastHeard[];
 }

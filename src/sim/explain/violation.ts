@@ -1,21 +1,25 @@
 /** What belongs to a broken safety property: the event it contradicts, the broken steps, the votes cast twice. */
 import type { History } from '../history/history.ts';
 import { toArray } from '../tail.ts';
-import { Mark, type SimEvent, type Violation } from '../types.ts';
-import { brokenSteps } from './broken.ts';
-import { grantOf, votersOf } from './deciding.ts';
+import { EventMark, type SimEvent, type Violation } from '../types.ts';
+import { findRuleDeviations } from './broken.ts';
+import { voteGrantEvent, voteEventsOf } from './deciding.ts';
 import { eventOf } from './reading.ts';
 
 /** Of a violation that shows in many places the first ones. */
 const MOST_EVENTS = 6;
 
 /** In the order of their importance. */
-export function behindViolation(history: History, event: SimEvent): SimEvent[] {
-  if ((event.marks & Mark.violation) === 0) return [];
+export function eventsBehindViolation(history: History, event: SimEvent): SimEvent[] {
+  if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
   const against = violations.map((violation) => eventOf(history, violation.against));
   const roots = violations.flatMap(({ event: id, against: other }) => [id, other]);
-  const found = [...brokenSteps(history, roots), ...violations.flatMap((v) => doubleVotes(history, v)), ...against];
+  const found = [
+    ...findRuleDeviations(history, roots),
+    ...violations.flatMap((v) => doubleVotes(history, v)),
+    ...against,
+  ];
   const earlier = found.filter((other): other is SimEvent => other !== null && other.id < event.id);
   return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MOST_EVENTS);
 }
@@ -34,6 +38,6 @@ function doubleVotes(history: History, { check, event, against }: Violation): Si
 /** Every vote that an election counted but the winner's own. */
 function allVotes(history: History, elected: SimEvent): SimEvent[] {
   const { envelope } = elected;
-  const deciding = envelope === null ? null : eventOf(history, grantOf(history, envelope.sentBy));
-  return [...(deciding === null ? [] : [deciding]), ...votersOf(history, elected)];
+  const deciding = envelope === null ? null : eventOf(history, voteGrantEvent(history, envelope.sentBy));
+  return [...(deciding === null ? [] : [deciding]), ...voteEventsOf(history, elected)];
 }

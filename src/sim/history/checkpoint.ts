@@ -22,7 +22,7 @@ const LARGEST_GAP = 1e9;
  * The list, or when it has grown too large, the list with its older half further apart, but evenly: a moment of long ago
  * is then found as quickly wherever it lies. One that stands by itself, behind an event that takes long, stays.
  */
-export function thinned(checkpoints: Checkpoint[], interval: number): Checkpoint[] {
+export function thinCheckpoints(checkpoints: Checkpoint[], interval: number): Checkpoint[] {
   const most = mostOf(checkpoints);
   if (checkpoints.length <= most) return checkpoints;
   const half = checkpoints.length >> 1;
@@ -36,7 +36,9 @@ export function thinned(checkpoints: Checkpoint[], interval: number): Checkpoint
 }
 
 /** Lines that share a past share their checkpoints. Together they may keep twice as many as one alone. */
-export function thinTogether(lines: readonly { checkpoints: Checkpoint[]; readonly interval: number }[]): void {
+export function thinSharedCheckpoints(
+  lines: readonly { checkpoints: Checkpoint[]; readonly interval: number }[],
+): void {
   const [first] = lines;
   if (first === undefined) return;
   const most = 2 * mostOf(first.checkpoints);

@@ -4,7 +4,7 @@
  */
 import type { Index, ServerId } from '../../raft/types.ts';
 import type { EventId, Micros } from '../types.ts';
-import { evenly, firstNot } from './sorted.ts';
+import { sampleEvenly, partitionPoint } from './sorted.ts';
 
 /** A leader advanced its commitIndex to `index`. */
 export interface TimelineCommit {
@@ -51,13 +51,13 @@ export function addCommit(record: CommitRecord, { at, event, server, index }: Ti
 
 /** What was recorded before the event `id`. */
 export function forkCommits(record: CommitRecord, id: EventId): CommitRecord {
-  const length = firstNot(0, record.length, (place) => record.events[place]! < id);
+  const length = partitionPoint(0, record.length, (place) => record.events[place]! < id);
   return copied(record, 0, length, Math.max(FIRST_ROOM, length));
 }
 
 /** From `from` to `to`, of more than `most` about as many, evenly in time: each tells how far it went by then. */
-export function commitsIn(record: CommitRecord, from: Micros, to: Micros, most: number): TimelineCommit[] {
-  return evenly((place) => record.at[place]!, record.length, from, to, most).map((place) => ({
+export function commitsBetween(record: CommitRecord, from: Micros, to: Micros, most: number): TimelineCommit[] {
+  return sampleEvenly((place) => record.at[place]!, record.length, from, to, most).map((place) => ({
     at: record.at[place]!,
     event: record.events[place]!,
     server: record.servers[place]!,

@@ -2,10 +2,10 @@
 import type { ServerId } from '../../raft/types.ts';
 import type { EventId, EventRow, SimEvent } from '../types.ts';
 import type { History } from './history.ts';
-import { stretch, stretchOf } from './past.ts';
-import { rowFor } from './rows.ts';
-import { concerns, type EventFilter, passes } from './concerning.ts';
-import { countIn } from './tally.ts';
+import { segmentEvents, segmentOf } from './past.ts';
+import { cachedEventRow } from './rows.ts';
+import { concernsServer, type EventFilter, passesFilter } from './concerning.ts';
+import { talliedEvents } from './tally.ts';
 
 export interface EventQuery {
   readonly filter: EventFilter;
@@ -28,29 +28,29 @@ export interface EventPage {
   readonly total: number;
 }
 
-export function events(history: History, query: EventQuery): EventPage {
+export function listEvents(history: History, query: EventQuery): EventPage {
   const { filter, server = 0, before = Infinity, after = -1, limit } = query;
-  const matches = (event: SimEvent) => passes(event, filter) && concerns(event, server);
+  const matches = (event: SimEvent) => passesFilter(event, filter) && concernsServer(event, server);
   const hasAny = (number: number) => countBetween(history, filter, server, number) > 0;
-  const rows = newestFirst(history, { before, after, limit }, hasAny, matches);
-  return { rows, matching: countOf(history, filter, server), total: history.world.events };
+  const rows = listRowsNewestFirst(history, { before, after, limit }, hasAny, matches);
+  return { rows, matching: countEvents(history, filter, server), total: history.world.events };
 }
 
 /** How many events pass `filter`, from the start to the present; `server` 0 for all. */
-export function countOf(history: History, filter: EventFilter, server: ServerId = 0): number {
+export function countEvents(history: History, filter: EventFilter, server: ServerId = 0): number {
   const { world, tallies, interval } = history;
   if (filter === 'all' && server === 0) return world.events;
-  const number = stretchOf(history, world.events);
-  let count = countIn(tallies[number]!, filter, server);
+  const number = segmentOf(history, world.events);
+  let count = talliedEvents(tallies[number]!, filter, server);
   const rest = world.events % interval;
   if (rest === 0) return count;
-  const events = stretch(history, number);
-  for (let i = 0; i < rest; i++) if (passes(events[i]!, filter) && concerns(events[i]!, server)) count++;
+  const events = segmentEvents(history, number);
+  for (let i = 0; i < rest; i++) if (passesFilter(events[i]!, filter) && concernsServer(events[i]!, server)) count++;
   return count;
 }
 
 /** Rows of the events that match, up to the present; stretches that are known to hold none are passed by. */
-export function newestFirst(
+export function listRowsNewestFirst(
   history: History,
   { before, after, limit }: { readonly before: EventId; readonly after: EventId; readonly limit: number },
   hasAny: (stretch: number) => boolean,
@@ -60,13 +60,13 @@ export function newestFirst(
   const { interval, tallies } = history;
   let id = Math.min(before, history.world.events) - 1;
   while (id > after && rows.length < limit) {
-    const number = stretchOf(history, id);
+    const number = segmentOf(history, id);
     const first = number * interval;
     if (number === tallies.length - 1 || hasAny(number)) {
-      const events = stretch(history, number);
+      const events = segmentEvents(history, number);
       for (; id >= first && id > after && rows.length < limit; id--) {
         const event = events[id - first]!;
-        if (matches(event)) rows.push(rowFor(history, event));
+        if (matches(event)) rows.push(cachedEventRow(history, event));
       }
     } else id = first - 1;
   }
@@ -75,6 +75,6 @@ export function newestFirst(
 
 function countBetween(history: History, filter: EventFilter, server: ServerId, number: number): number {
   const { tallies } = history;
-  const upTo = (boundary: number) => countIn(tallies[boundary]!, filter, server);
+  const upTo = (boundary: number) => talliedEvents(tallies[boundary]!, filter, server);
   return upTo(number + 1) - upTo(number);
 }

@@ -1,18 +1,18 @@
 /** Looks for events by their marks, as far as the history is known; stretches without any are passed by. */
 import type { ServerId } from '../../raft/types.ts';
 import type { EventId, SimEvent } from '../types.ts';
-import { concerns } from './concerning.ts';
+import { concernsServer } from './concerning.ts';
 import type { History } from './history.ts';
-import { stretch, stretchOf } from './past.ts';
-import { marksIn } from './tally.ts';
+import { segmentEvents, segmentOf } from './past.ts';
+import { talliedMarks } from './tally.ts';
 
 /** The first event from `from` on with one of `marks` at `server` (0: anywhere); null when none is known. */
-export function findNext(history: History, from: EventId, marks: number, server: ServerId = 0): SimEvent | null {
+export function findNextEvent(history: History, from: EventId, marks: number, server: ServerId = 0): SimEvent | null {
   const { interval, tallies, end } = history;
   for (let id = Math.max(0, from); id < end.events;) {
-    const number = stretchOf(history, id);
+    const number = segmentOf(history, id);
     if (mayHold(history, number, marks, server)) {
-      const events = stretch(history, number);
+      const events = segmentEvents(history, number);
       for (let i = id % interval; i < events.length; i++) if (isWanted(events[i]!, marks, server)) return events[i]!;
     }
     if (number === tallies.length - 1) break;
@@ -22,12 +22,12 @@ export function findNext(history: History, from: EventId, marks: number, server:
 }
 
 /** The last such event before `before`. */
-export function findLast(history: History, before: EventId, marks: number, server: ServerId = 0): SimEvent | null {
+export function findLastEvent(history: History, before: EventId, marks: number, server: ServerId = 0): SimEvent | null {
   const { interval, end } = history;
   for (let id = Math.min(before, end.events) - 1; id >= 0;) {
-    const number = stretchOf(history, id);
+    const number = segmentOf(history, id);
     if (mayHold(history, number, marks, server)) {
-      const events = stretch(history, number);
+      const events = segmentEvents(history, number);
       for (let i = id % interval; i >= 0; i--) if (isWanted(events[i]!, marks, server)) return events[i]!;
     }
     id = number * interval - 1;
@@ -37,8 +37,8 @@ export function findLast(history: History, before: EventId, marks: number, serve
 
 function mayHold({ tallies }: History, number: number, marks: number, server: ServerId): boolean {
   const tally = tallies[number + 1];
-  return tally === undefined || (marksIn(tally, server) & marks) !== 0;
+  return tally === undefined || (talliedMarks(tally, server) & marks) !== 0;
 }
 
 const isWanted = (event: SimEvent, marks: number, server: ServerId): boolean =>
-  (event.marks & marks) !== 0 && concerns(event, server);
+  (event.marks & marks) !== 0 && concernsServer(event, server);

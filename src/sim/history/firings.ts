@@ -2,12 +2,12 @@
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { RuleCount } from '../explain/types.ts';
 import type { EventId, EventRow, SimEvent } from '../types.ts';
-import { newestFirst } from './events.ts';
+import { listRowsNewestFirst } from './events.ts';
 import type { History } from './history.ts';
-import { stretch, stretchOf } from './past.ts';
-import { firingsIn } from './tally.ts';
+import { segmentEvents, segmentOf } from './past.ts';
+import { talliedFirings } from './tally.ts';
 
-export interface FiringsQuery {
+export interface RuleFiringsQuery {
   readonly rule: RuleId;
   readonly verdict: 'acted' | 'refused' | 'both';
   /** Only events older than this one. */
@@ -16,9 +16,9 @@ export interface FiringsQuery {
 }
 
 /** Every rule that has been tested, in no particular order. */
-export function ruleCounts(history: History): RuleCount[] {
+export function countRuleFirings(history: History): RuleCount[] {
   const { world, tallies, rules, interval } = history;
-  const number = stretchOf(history, world.events);
+  const number = segmentOf(history, world.events);
   const tally = tallies[number]!;
   const counts = new Map<RuleId, { rule: RuleId; acted: number; refused: number }>();
   const countFor = (rule: RuleId) => {
@@ -28,23 +28,28 @@ export function ruleCounts(history: History): RuleCount[] {
   };
   for (const [rule, at] of rules) {
     const count = countFor(rule);
-    count.acted = firingsIn(tally, at, 'acted');
-    count.refused = firingsIn(tally, at, 'refused');
+    count.acted = talliedFirings(tally, at, 'acted');
+    count.refused = talliedFirings(tally, at, 'refused');
   }
   const rest = world.events % interval;
-  const events = rest === 0 ? [] : stretch(history, number);
+  const events = rest === 0 ? [] : segmentEvents(history, number);
   for (let i = 0; i < rest; i++) for (const { rule, verdict } of events[i]!.fired) countFor(rule)[verdict]++;
   return [...counts.values()].filter(({ acted, refused }) => acted + refused > 0);
 }
 
 /** Events in which a rule gave this verdict, newest first. */
-export function firings(history: History, { rule, verdict, before, limit }: FiringsQuery): EventRow[] {
+export function listRuleFirings(history: History, { rule, verdict, before, limit }: RuleFiringsQuery): EventRow[] {
   const { tallies, rules } = history;
   const at = rules.get(rule);
   const upTo = (boundary: number, of: 'acted' | 'refused') =>
-    at === undefined || (verdict !== 'both' && verdict !== of) ? 0 : firingsIn(tallies[boundary]!, at, of);
+    at === undefined || (verdict !== 'both' && verdict !== of) ? 0 : talliedFirings(tallies[boundary]!, at, of);
   const count = (boundary: number) => upTo(boundary, 'acted') + upTo(boundary, 'refused');
   const matches = ({ fired }: SimEvent) =>
     fired.some((one) => one.rule === rule && (verdict === 'both' || one.verdict === verdict));
-  return newestFirst(history, { before, after: -1, limit }, (number) => count(number + 1) > count(number), matches);
+  return listRowsNewestFirst(
+    history,
+    { before, after: -1, limit },
+    (number) => count(number + 1) > count(number),
+    matches,
+  );
 }

@@ -1,22 +1,23 @@
 /** A line of its own that shares a past with another. */
-import { forkAnswers } from '../answers/record.ts';
+import { forkLinearizationRecord } from '../answers/record.ts';
 import type { History } from './history.ts';
 import type { Moment } from './moment.ts';
-import { momentOf } from './moving.ts';
-import { stretch, stretchOf, worldAt } from './past.ts';
+import { currentMoment } from './moving.ts';
+import { segmentEvents, segmentOf, worldAt } from './past.ts';
 import { countWhile } from './sorted.ts';
-import { createStretchCache, keepStretch } from './stretch-cache.ts';
+import { createSegmentCache, cacheSegment } from './stretch-cache.ts';
 import { forkTimeline } from './timeline-record.ts';
 
 /** What `history` is up to `moment`, and nothing beyond: no event that was taken, no command of the run. */
-export function forkHistory(history: History, moment: Moment = momentOf(history)): History {
+export function forkHistory(history: History, moment: Moment = currentMoment(history)): History {
   const world = worldAt(history, moment);
   const { events, run, nextCommand } = world;
   world.run = { ...run, commands: run.commands.slice(0, nextCommand) };
-  const number = stretchOf(history, events);
-  const newest = events % history.interval === 0 ? [] : stretch(history, number).slice(0, events % history.interval);
-  const stretches = createStretchCache();
-  for (const [kept, list] of history.stretches) if (kept < number) keepStretch(stretches, kept, list);
+  const number = segmentOf(history, events);
+  const newest =
+    events % history.interval === 0 ? [] : segmentEvents(history, number).slice(0, events % history.interval);
+  const stretches = createSegmentCache();
+  for (const [kept, list] of history.stretches) if (kept < number) cacheSegment(stretches, kept, list);
   return {
     world,
     end: world,
@@ -32,13 +33,13 @@ export function forkHistory(history: History, moment: Moment = momentOf(history)
     stretches,
     rows: new Map(),
     timeline: forkTimeline(history.timeline, events, world.nodes.length),
-    answers: forkAnswers(history.answers, events),
+    answers: forkLinearizationRecord(history.answers, events),
     commandEvents: history.commandEvents.slice(0, nextCommand),
   };
 }
 
 /** Gives up what can be made again at once: for a line that is not looked at. */
-export function rest(history: History): void {
+export function dropCaches(history: History): void {
   history.stretches.clear();
   history.rows.clear();
 }

@@ -1,31 +1,31 @@
 /** A world that grows while it is remembered: before a server existed it does not exist. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
-  act,
-  actNow,
+  executeCommand,
+  issueOnBranch,
   advance,
-  atEnd,
+  isAtEnd,
   type Branches,
   createBranches,
   createHistory,
   createWorld,
-  digest,
+  stateHash,
   type EventFilter,
-  events,
+  listEvents,
   eventsFrom,
   forkWorld,
   type History,
-  issue,
+  issueCommand,
   type Moment,
-  momentOf,
-  present,
+  currentMoment,
+  shownHistory,
   seek,
   showBranch,
   takeEvent,
-  timeline,
+  queryTimeline,
 } from '../index.ts';
-import { compare } from '../branches/compare.ts';
-import { configurationNow, configurationText } from '../members.ts';
+import { compareBranches } from '../branches/compare.ts';
+import { currentConfiguration, configurationText } from '../members.ts';
 import { leaderOf, MS, runWith } from '../testing/lives.ts';
 
 interface Seen {
@@ -51,12 +51,12 @@ function grown(): { history: History; seen: readonly Seen[] } {
   const seen: Seen[] = [];
   const look = () => {
     const { world } = history;
-    seen.push({ moment: momentOf(history), servers: world.nodes.length, digest: digest(world) });
+    seen.push({ moment: currentMoment(history), servers: world.nodes.length, digest: stateHash(world) });
   };
   advance(history, 2000 * MS);
   look();
   for (const [name, args] of CHANGES) {
-    issue(history, name, args);
+    issueCommand(history, name, args);
     look();
     for (let i = 0; i < 4; i++) {
       advance(history, history.world.now + 1500 * MS);
@@ -75,7 +75,7 @@ describe('a world that has grown', () => {
 
   test('has done all of it', () => {
     expect(history.world.nodes.length).toBe(7);
-    expect(configurationText(configurationNow(history.world))).toBe('S3–7');
+    expect(configurationText(currentConfiguration(history.world))).toBe('S3–7');
     expect(history.world.violations.length).toBe(0);
     expect(history.world.events).toBeGreaterThan(3000);
   });
@@ -84,10 +84,10 @@ describe('a world that has grown', () => {
     const order = [...seen.keys()].sort((a, b) => ((a * 7) % seen.length) - ((b * 7) % seen.length));
     for (const i of order) {
       seek(history, seen[i]!.moment);
-      expect([history.world.nodes.length, digest(history.world)]).toEqual([seen[i]!.servers, seen[i]!.digest]);
+      expect([history.world.nodes.length, stateHash(history.world)]).toEqual([seen[i]!.servers, seen[i]!.digest]);
     }
     seek(history, seen.at(-1)!.moment);
-    expect(atEnd(history)).toBe(true);
+    expect(isAtEnd(history)).toBe(true);
   });
 
   test('lives again from its run, and a fork grows by itself', () => {
@@ -95,20 +95,25 @@ describe('a world that has grown', () => {
     while (again.events < history.world.events) takeEvent(again);
     expect(again.nodes.length).toBe(7);
     const fork = forkWorld(history.world);
-    act(fork, 'addServer', { as: 'voter', leader: 0 });
+    executeCommand(fork, 'addServer', { as: 'voter', leader: 0 });
     expect([fork.nodes.length, history.world.nodes.length]).toEqual([8, 7]);
-    expect(digest(history.world)).toBe(seen.at(-1)!.digest);
+    expect(stateHash(history.world)).toBe(seen.at(-1)!.digest);
   });
 
   test('counts the events of a server that came later', () => {
     for (const server of [1, 4, 7]) {
       for (const filter of ['all', 'key', 'refused'] as const satisfies readonly EventFilter[]) {
         const listed: number[] = [];
-        let page = events(history, { filter, server, limit: 500 });
+        let page = listEvents(history, { filter, server, limit: 500 });
         const { matching } = page;
         while (page.rows.length > 0) {
           listed.push(...page.rows.map(({ id }) => id));
-          page = events(history, { filter, server, limit: 500, before: Math.min(...page.rows.map(({ id }) => id)) });
+          page = listEvents(history, {
+            filter,
+            server,
+            limit: 500,
+            before: Math.min(...page.rows.map(({ id }) => id)),
+          });
         }
         expect([server, filter, new Set(listed).size]).toEqual([server, filter, matching]);
       }
@@ -118,7 +123,12 @@ describe('a world that has grown', () => {
   });
 
   test('has a row for each server from when it came, its side of a cut, and who decided from when to when', () => {
-    const { tracks, cuts, members } = timeline(history, { from: 0, to: history.world.now, maxStrokes: 0, maxDots: 0 });
+    const { tracks, cuts, members } = queryTimeline(history, {
+      from: 0,
+      to: history.world.now,
+      maxStrokes: 0,
+      maxDots: 0,
+    });
     expect(tracks.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5, 6, 7]);
     expect(tracks[3]!.pieces[0]!.at).toBe(2000 * MS);
     expect(cuts.map(({ sides }) => sides)).toEqual([
@@ -139,19 +149,19 @@ describe('a world that has grown', () => {
 
 test('another future from before a server came has a server of its own with that name', () => {
   const branches: Branches = createBranches(createHistory(runWith({}, 3)));
-  advance(present(branches), 1000 * MS);
-  const before = momentOf(present(branches));
+  advance(shownHistory(branches), 1000 * MS);
+  const before = currentMoment(shownHistory(branches));
   const [first] = [branches.shown];
-  actNow(branches, 'addServer', { as: 'voter', leader: 0 });
-  advance(present(branches), 2000 * MS);
-  seek(present(branches), before);
-  actNow(branches, 'addServer', { as: 'learner', leader: 0 });
-  advance(present(branches), 2000 * MS);
+  issueOnBranch(branches, 'addServer', { as: 'voter', leader: 0 });
+  advance(shownHistory(branches), 2000 * MS);
+  seek(shownHistory(branches), before);
+  issueOnBranch(branches, 'addServer', { as: 'learner', leader: 0 });
+  advance(shownHistory(branches), 2000 * MS);
   const second = branches.shown;
   expect(second).not.toBe(first);
-  expect(configurationText(configurationNow(present(branches).world))).toBe('S1–3, learner S4');
-  expect(compare(branches, first)).not.toBeNull();
+  expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('S1–3, learner S4');
+  expect(compareBranches(branches, first)).not.toBeNull();
   showBranch(branches, first);
-  expect(configurationText(configurationNow(present(branches).world))).toBe('S1–4');
-  expect(leaderOf(present(branches).world)).toBeGreaterThan(0);
+  expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('S1–4');
+  expect(leaderOf(shownHistory(branches).world)).toBeGreaterThan(0);
 });

@@ -3,14 +3,14 @@
  * and a few others are there as they were, every other is made again by replaying the run from a checkpoint. So every
  * event of a run of millions stays reachable, and checkpoints are a cache: they can be thinned.
  */
-import { type AnswerRecord, createAnswerRecord } from '../answers/record.ts';
+import { type LinearizationRecord, createLinearizationRecord } from '../answers/record.ts';
 import { createWorld, type WorldOptions } from '../create.ts';
-import { digest } from '../digest.ts';
-import { type EventId, type EventRow, Mark, type Run, type SimEvent } from '../types.ts';
+import { stateHash } from '../digest.ts';
+import { type EventId, type EventRow, EventMark, type Run, type SimEvent } from '../types.ts';
 import { forkWorld, type World } from '../world.ts';
-import { type Checkpoint, thinned } from './checkpoint.ts';
-import { createStretchCache, type StretchCache } from './stretch-cache.ts';
-import { emptyTally, type RuleNumbers, type Tally, tallied } from './tally.ts';
+import { type Checkpoint, thinCheckpoints } from './checkpoint.ts';
+import { createSegmentCache, type SegmentCache } from './stretch-cache.ts';
+import { emptyTally, type RuleNumbers, type Tally, extendTally } from './tally.ts';
 import { addToTimeline, createTimelineRecord, type TimelineRecord } from './timeline-record.ts';
 
 export interface History {
@@ -30,12 +30,12 @@ export interface History {
   readonly rules: RuleNumbers;
   /** The events after the last boundary. */
   newest: SimEvent[];
-  readonly stretches: StretchCache;
+  readonly stretches: SegmentCache;
   /** Rows that were told, ready to be told again. */
   readonly rows: Map<EventId, EventRow>;
   readonly timeline: TimelineRecord;
   /** Filled only when somebody asks whether the clients' history is linearizable. */
-  readonly answers: AnswerRecord;
+  readonly answers: LinearizationRecord;
   /** The event of each command of the run that has been taken, in the same order. */
   readonly commandEvents: EventId[];
 }
@@ -58,10 +58,10 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     tallies: [emptyTally()],
     rules: new Map(),
     newest: [],
-    stretches: createStretchCache(),
+    stretches: createSegmentCache(),
     rows: new Map(),
     timeline: createTimelineRecord(world),
-    answers: createAnswerRecord(),
+    answers: createLinearizationRecord(),
     commandEvents: [],
   };
   addCheckpoint(history);
@@ -69,14 +69,14 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
 }
 
 /** Remembers the event that has just been taken at the end. */
-export function record(history: History): void {
+export function recordEvent(history: History): void {
   const { end, newest, timeline, commandEvents } = history;
   const { draft } = end;
   newest.push(draft);
   if (draft.marks !== 0) addToTimeline(timeline, end, draft);
   if (draft.command !== null) commandEvents.push(draft.id);
   if (newest.length === history.interval) passBoundary(history);
-  else if ((draft.marks & Mark.apply) !== 0 && isLongToReplay(draft)) addCheckpoint(history);
+  else if ((draft.marks & EventMark.apply) !== 0 && isLongToReplay(draft)) addCheckpoint(history);
 }
 
 /** A server that has restarted applies its whole log again. No replay to a later moment has to go through that. */
@@ -87,7 +87,7 @@ function isLongToReplay({ before, after }: SimEvent): boolean {
 /** The events are let go, though somebody may be about to look at them again: those that die young cost least. */
 function passBoundary(history: History): void {
   const { end, tallies, newest, rules } = history;
-  tallies.push(tallied(tallies[tallies.length - 1]!, newest, end.nodes.length, rules));
+  tallies.push(extendTally(tallies[tallies.length - 1]!, newest, end.nodes.length, rules));
   history.newest = [];
   addCheckpoint(history);
 }
@@ -97,6 +97,6 @@ function addCheckpoint(history: History): void {
   const world = forkWorld(end);
   // Whoever replays says of which run; the list of commands as it was then would be kept alive for nothing.
   world.run = { ...end.run, commands: [] };
-  history.checkpoints.push({ world, digest: digest(end) });
-  history.checkpoints = thinned(history.checkpoints, history.interval);
+  history.checkpoints.push({ world, digest: stateHash(end) });
+  history.checkpoints = thinCheckpoints(history.checkpoints, history.interval);
 }

@@ -8,7 +8,7 @@ export interface Moment {
 }
 
 /** A year: no run lasts longer. */
-export const LATEST: Micros = 365 * 24 * 3600 * 1_000_000;
+export const MAX_RUN_TIME: Micros = 365 * 24 * 3600 * 1_000_000;
 
 /** Whether `a` comes before `b` on the same line. */
 export const isBefore = (a: Moment, b: Moment): boolean =>

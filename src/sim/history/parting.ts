@@ -3,7 +3,7 @@ import type { EventId, RunCommand } from '../types.ts';
 import type { History } from './history.ts';
 
 /** The first event that is not the same in both; Infinity where none is known to differ, though one may be known further. */
-export function partingEvent(a: History, b: History): EventId {
+export function firstDivergentEvent(a: History, b: History): EventId {
   const [ofA, ofB] = [a.end.run.commands, b.end.run.commands];
   const both = Math.min(ofA.length, ofB.length);
   let place = 0;

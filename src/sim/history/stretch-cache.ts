@@ -2,22 +2,22 @@
 import type { SimEvent } from '../types.ts';
 
 /** By number of the stretch; the one that was wanted last comes last. */
-export type StretchCache = Map<number, readonly SimEvent[]>;
+export type SegmentCache = Map<number, readonly SimEvent[]>;
 
-const MOST_STRETCHES = 12;
+const MAX_SEGMENTS = 12;
 
-export function createStretchCache(): StretchCache {
+export function createSegmentCache(): SegmentCache {
   return new Map();
 }
 
-export function keepStretch(cache: StretchCache, number: number, events: readonly SimEvent[]): void {
+export function cacheSegment(cache: SegmentCache, number: number, events: readonly SimEvent[]): void {
   cache.delete(number);
   cache.set(number, events);
-  if (cache.size > MOST_STRETCHES) for (const oldest of cache.keys()) return void cache.delete(oldest);
+  if (cache.size > MAX_SEGMENTS) for (const oldest of cache.keys()) return void cache.delete(oldest);
 }
 
-export function keptStretch(cache: StretchCache, number: number): readonly SimEvent[] | undefined {
+export function cachedSegment(cache: SegmentCache, number: number): readonly SimEvent[] | undefined {
   const events = cache.get(number);
-  if (events !== undefined) keepStretch(cache, number, events);
+  if (events !== undefined) cacheSegment(cache, number, events);
   return events;
 }

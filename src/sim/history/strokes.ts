@@ -1,6 +1,6 @@
 /** Messages and events of a stretch of time, one by one, while they are few enough to be drawn. */
 import type { Fired } from '../../raft/fired.ts';
-import { newsToClient } from '../clients/knowledge.ts';
+import { clientStatusChange } from '../clients/knowledge.ts';
 import { messageKind, messageTerm } from '../message-kind.ts';
 import { messagesInFlight } from '../network.ts';
 import type { Envelope } from '../envelope.ts';
@@ -10,16 +10,16 @@ import { endsMessage } from './concerning.ts';
 import type { History } from './history.ts';
 import { eventsFrom, worldAtTime } from './past.ts';
 import { countWhile } from './sorted.ts';
-import type { Dot, Stroke } from './timeline.ts';
+import type { TimelineEvent, TimelineMessage } from './timeline.ts';
 
 /** So many events are looked at for one picture, and so many behind it for the ends of what was on its way. */
 const MOST_EVENTS = 30_000;
 const MOST_BEHIND = 2000;
 
 /** Messages that were on their way at some time of the stretch; null when there are more than `most`. */
-export function strokesIn(history: History, from: Micros, to: Micros, most: number): Stroke[] | null {
+export function messagesBetween(history: History, from: Micros, to: Micros, most: number): TimelineMessage[] | null {
   if (arrivals(history, from, to) > most) return null;
-  const strokes = new Map<MessageId, Stroke>();
+  const strokes = new Map<MessageId, TimelineMessage>();
   const first = firstEvent(history, from);
   let looked = 0;
   let last = NO_EVENT;
@@ -38,8 +38,8 @@ export function strokesIn(history: History, from: Micros, to: Micros, most: numb
 }
 
 /** Events at servers and at the client; null when there are more than `most`. */
-export function dotsIn(history: History, from: Micros, to: Micros, most: number): Dot[] | null {
-  const dots: Dot[] = [];
+export function eventsBetween(history: History, from: Micros, to: Micros, most: number): TimelineEvent[] | null {
+  const dots: TimelineEvent[] = [];
   const first = firstEvent(history, from);
   if (firstEvent(history, to) - first > most + 2 * history.interval) return null;
   for (const event of eventsFrom(history, first)) {
@@ -47,7 +47,7 @@ export function dotsIn(history: History, from: Micros, to: Micros, most: number)
     if (at > to) break;
     if (at < from || (server === CLIENT && operation === null)) continue;
     if (dots.length === most) return null;
-    const client = server === CLIENT ? newsToClient(event) : undefined;
+    const client = server === CLIENT ? clientStatusChange(event) : undefined;
     const where = server === CLIENT && { atClient: operation!.client };
     dots.push({ event: id, at, server, marks, ...where, ...(client && { client }) });
   }
@@ -55,7 +55,7 @@ export function dotsIn(history: History, from: Micros, to: Micros, most: number)
 }
 
 /** What is on its way at `to`: where and when it ended is seen a little later, if that is known. */
-function addFlying(history: History, strokes: Map<MessageId, Stroke>, next: EventId, to: Micros): void {
+function addFlying(history: History, strokes: Map<MessageId, TimelineMessage>, next: EventId, to: Micros): void {
   const { end } = history;
   const world: World = to >= end.now ? end : worldAtTime(history, to);
   const flying = new Map<MessageId, Envelope>();
@@ -76,7 +76,7 @@ function addFlying(history: History, strokes: Map<MessageId, Stroke>, next: Even
   for (const envelope of flying.values()) strokes.set(envelope.id, strokeOf(envelope, null));
 }
 
-function strokeOf(envelope: Envelope, end: SimEvent | null): Stroke {
+function strokeOf(envelope: Envelope, end: SimEvent | null): TimelineMessage {
   const { id, from, to, sentAt, sentBy, deliverAt, body } = envelope;
   return {
     id,

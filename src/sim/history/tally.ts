@@ -4,7 +4,7 @@
  */
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { ServerId } from '../../raft/types.ts';
-import { CLIENT, KEY_MARKS, Mark, type SimEvent } from '../types.ts';
+import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../types.ts';
 import { endsMessage, type EventFilter, FAULT_MARKS } from './concerning.ts';
 
 const FILTERS = ['all', 'key', 'faults', 'refused'] as const satisfies readonly EventFilter[];
@@ -27,7 +27,7 @@ const JOINED = FILTERS.length;
 export const emptyTally = (): Tally => ({ servers: new Int32Array(WIDTH), rules: new Int32Array() });
 
 /** The tally after `events`, which follow the one after which `before` was taken. `servers`: how many there are by now. */
-export function tallied(before: Tally, events: readonly SimEvent[], servers: number, numbers: RuleNumbers): Tally {
+export function extendTally(before: Tally, events: readonly SimEvent[], servers: number, numbers: RuleNumbers): Tally {
   for (const { fired } of events) {
     for (const { rule } of fired) if (!numbers.has(rule)) numbers.set(rule, numbers.size);
   }
@@ -54,19 +54,19 @@ function count(counts: Int32Array, server: ServerId, marks: number): void {
   const at = WIDTH * server;
   counts[at]!++;
   if (marks === 0) return;
-  if ((marks & KEY_MARKS) !== 0) counts[at + 1]!++;
+  if ((marks & KEY_EVENT_MARKS) !== 0) counts[at + 1]!++;
   if ((marks & FAULT_MARKS) !== 0) counts[at + 2]!++;
-  if ((marks & Mark.refusal) !== 0) counts[at + 3]!++;
+  if ((marks & EventMark.refusal) !== 0) counts[at + 3]!++;
   counts[at + JOINED]! |= marks;
 }
 
 /** Events since the start that pass `filter`; `server` 0 for all. */
-export const countIn = ({ servers }: Tally, filter: EventFilter, server: ServerId): number =>
+export const talliedEvents = ({ servers }: Tally, filter: EventFilter, server: ServerId): number =>
   servers[WIDTH * server + FILTERS.indexOf(filter)] ?? 0;
 
 /** The marks that the events of the stretch before hold; `server` 0 for all. */
-export const marksIn = ({ servers }: Tally, server: ServerId): number => servers[WIDTH * server + JOINED] ?? 0;
+export const talliedMarks = ({ servers }: Tally, server: ServerId): number => servers[WIDTH * server + JOINED] ?? 0;
 
 /** How often rule number `rule` gave this verdict since the start. */
-export const firingsIn = ({ rules }: Tally, rule: number, verdict: 'acted' | 'refused'): number =>
+export const talliedFirings = ({ rules }: Tally, rule: number, verdict: 'acted' | 'refused'): number =>
   rules[2 * rule + (verdict === 'acted' ? 0 : 1)] ?? 0;

@@ -1,16 +1,16 @@
 /** What the timeline needs to draw a long run: the lives of the servers, the faults, the partitions; only changes. */
-import { sameMembers } from '../../raft/log.ts';
+import { sameConfiguration } from '../../raft/log.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/types.ts';
-import { commandNamed } from '../commands/index.ts';
-import { configurationNow } from '../members.ts';
-import { messageSort } from '../message-kind.ts';
-import { sidesOf } from '../network.ts';
-import type { Node, Status } from '../node.ts';
+import { findCommand } from '../commands/index.ts';
+import { currentConfiguration } from '../members.ts';
+import { summarizeMessage } from '../message-kind.ts';
+import { partitionSides } from '../network.ts';
+import type { SimNode, ServerStatus } from '../node.ts';
 import {
   type CommandArgs,
   type EventId,
-  Mark,
-  type MessageSort,
+  EventMark,
+  type MessageSummary,
   type Micros,
   NO_EVENT,
   type RunCommand,
@@ -18,17 +18,17 @@ import {
 } from '../types.ts';
 import { nodeOf, type World } from '../world.ts';
 import { addCommit, type CommitRecord, createCommitRecord, forkCommits } from './commits.ts';
-import { createRecent, type Recent, remember } from './recent.ts';
+import { createBoundedList, type BoundedList, pushBounded } from './recent.ts';
 import { countWhile } from './sorted.ts';
 
 export interface TimelineRecord {
   /** By server, position id - 1. */
-  readonly tracks: Recent<TrackPoint>[];
+  readonly tracks: BoundedList<TrackPoint>[];
   /** By kind, since some are many and others tell more. Clients' writes and reads are commands of the run and need no list. */
-  readonly marks: Readonly<Record<RecordedKind, Recent<TimelineMark>>>;
-  readonly cuts: Recent<CutPoint>;
+  readonly marks: Readonly<Record<RecordedKind, BoundedList<TimelineMark>>>;
+  readonly cuts: BoundedList<PartitionPoint>;
   /** The first holds from the beginning. */
-  readonly members: Recent<MembersPoint>;
+  readonly members: BoundedList<ConfigurationPoint>;
   readonly commits: CommitRecord;
 }
 type RecordedKind = Exclude<TimelineMark['kind'], 'client'>;
@@ -38,7 +38,7 @@ export interface TrackPiece {
   readonly at: Micros;
   readonly role: RoleName;
   readonly term: Term;
-  readonly status: Status;
+  readonly status: ServerStatus;
 }
 /** A piece with the event that began it: a fork takes what lies before an event. */
 interface TrackPoint extends TrackPiece {
@@ -56,18 +56,18 @@ export interface TimelineMark {
   /** The command's; `upTo` of `compact` is what the snapshot covers, 0 where none was taken. */
   readonly args: CommandArgs;
   /** What a command was done to, where that is a message. */
-  readonly message?: MessageSort;
+  readonly message?: MessageSummary;
 }
 
 /** The sides into which the network is cut from here on; empty when all servers reach each other. */
-export interface CutPoint {
+export interface PartitionPoint {
   readonly at: Micros;
   readonly event: EventId;
   readonly sides: readonly (readonly ServerId[])[];
 }
 
 /** Who decides from here on (MC-2). */
-export interface MembersPoint {
+export interface ConfigurationPoint {
   readonly at: Micros;
   readonly event: EventId;
   readonly configuration: Configuration;
@@ -80,22 +80,22 @@ const NO_ARGS: CommandArgs = {};
 
 export function createTimelineRecord(world: World): TimelineRecord {
   const tracks = world.nodes.map((node) => createTrack(world, node, NO_EVENT));
-  const marks = () => createRecent<TimelineMark>(MOST_MARKS);
-  const members = createRecent<MembersPoint>(MOST_MARKS);
-  remember(members, { at: world.now, event: NO_EVENT, configuration: configurationNow(world) });
+  const marks = () => createBoundedList<TimelineMark>(MOST_MARKS);
+  const members = createBoundedList<ConfigurationPoint>(MOST_MARKS);
+  pushBounded(members, { at: world.now, event: NO_EVENT, configuration: currentConfiguration(world) });
   return {
     tracks,
     marks: { command: marks(), timeout: marks(), leader: marks(), violation: marks(), snapshot: marks() },
-    cuts: createRecent(MOST_MARKS),
+    cuts: createBoundedList(MOST_MARKS),
     members,
     commits: createCommitRecord(),
   };
 }
 
-function createTrack({ nodes, now }: World, { server, status }: Node, event: EventId): Recent<TrackPoint> {
-  const points = createRecent<TrackPoint>(Math.floor(MOST_POINTS / nodes.length));
+function createTrack({ nodes, now }: World, { server, status }: SimNode, event: EventId): BoundedList<TrackPoint> {
+  const points = createBoundedList<TrackPoint>(Math.floor(MOST_POINTS / nodes.length));
   const { persistent, volatile } = server;
-  remember(points, { at: now, event, role: volatile.role.name, term: persistent.currentTerm, status });
+  pushBounded(points, { at: now, event, role: volatile.role.name, term: persistent.currentTerm, status });
   return points;
 }
 
@@ -105,50 +105,58 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
   const added = world.nodes.slice(timeline.tracks.length);
   for (const node of added) timeline.tracks.push(createTrack(world, node, id));
   // A new server stands on one of the sides.
-  if (added.length > 0) addCut(timeline, { at, event: id, sides: sidesOf(world) });
-  if (event.server !== 0 && (marks & (Mark.role | Mark.term | Mark.act)) !== 0) addToTrack(timeline, world, event);
+  if (added.length > 0) addCut(timeline, { at, event: id, sides: partitionSides(world) });
+  if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.act)) !== 0)
+    addToTrack(timeline, world, event);
   if (mayChangeMembers(timeline, event)) addMembers(timeline, world, event);
-  const packed = packedIn(event);
+  const packed = compactedIndex(event);
   if (packed > 0 && command?.name !== 'compact') {
     const args = { server: event.server, upTo: packed };
-    remember(timeline.marks.snapshot, { at, event: id, server: event.server, kind: 'snapshot', name: 'compact', args });
+    pushBounded(timeline.marks.snapshot, {
+      at,
+      event: id,
+      server: event.server,
+      kind: 'snapshot',
+      name: 'compact',
+      args,
+    });
   }
   if (command !== null) {
     const { name } = command;
     const args = name === 'compact' ? { ...command.args, upTo: packed } : command.args;
     const { server, envelope } = event;
-    const message = 'message' in args && envelope !== null ? { message: messageSort(envelope) } : {};
-    if (!isOperation(command))
-      remember(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
-    if (refusal === null && changesLinks(name)) addCut(timeline, { at, event: id, sides: sidesOf(world) });
-  } else if (kind === 'timeout' && (marks & Mark.term) !== 0) mark(timeline, event, 'timeout');
-  if ((marks & Mark.commit) !== 0 && event.after?.volatile.role.name === 'leader')
+    const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
+    if (!isClientCommand(command))
+      pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
+    if (refusal === null && changesLinks(name)) addCut(timeline, { at, event: id, sides: partitionSides(world) });
+  } else if (kind === 'timeout' && (marks & EventMark.term) !== 0) mark(timeline, event, 'timeout');
+  if ((marks & EventMark.commit) !== 0 && event.after?.volatile.role.name === 'leader')
     addCommit(timeline.commits, { at, event: id, server: event.server, index: event.after.volatile.commitIndex });
-  if ((marks & Mark.role) !== 0 && event.after?.volatile.role.name === 'leader') mark(timeline, event, 'leader');
-  if ((marks & Mark.violation) !== 0) mark(timeline, event, 'violation');
+  if ((marks & EventMark.role) !== 0 && event.after?.volatile.role.name === 'leader') mark(timeline, event, 'leader');
+  if ((marks & EventMark.violation) !== 0) mark(timeline, event, 'violation');
 }
 
 /** An entry that names the members came or went; once there is one, another leader or a commit may bring it into force. */
 function mayChangeMembers({ members }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
-  if (members.items.length > 1 && (marks & (Mark.role | Mark.commit)) !== 0) return true;
+  if (members.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
   return before?.persistent.log.change !== after?.persistent.log.change;
 }
 
 function addMembers({ members }: TimelineRecord, world: World, { at, id }: SimEvent): void {
-  const configuration = configurationNow(world);
+  const configuration = currentConfiguration(world);
   const last = members.items.at(-1)!;
-  if (!sameMembers(last.configuration, configuration)) remember(members, { at, event: id, configuration });
+  if (!sameConfiguration(last.configuration, configuration)) pushBounded(members, { at, event: id, configuration });
 }
 
 /** SN-1: up to which entry the server's own log went into a snapshot; 0 when it took none. */
-function packedIn({ before, after, fired }: SimEvent): Index {
+function compactedIndex({ before, after, fired }: SimEvent): Index {
   const base = after?.persistent.log.base;
   if (base === undefined || base === before?.persistent.log.base) return 0;
   return fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? base.index : 0;
 }
 
 /** The message that an act was done to, the first one at or after the event `from`; empty where it was none. */
-export function messageOfAct(
+export function messageOfCommand(
   { marks }: TimelineRecord,
   { args }: RunCommand,
   from: EventId,
@@ -165,7 +173,7 @@ export function forkTimeline(
   id: EventId,
   servers: number,
 ): TimelineRecord {
-  const before = <T extends { readonly event: EventId }>({ items, most }: Recent<T>): Recent<T> => ({
+  const before = <T extends { readonly event: EventId }>({ items, most }: BoundedList<T>): BoundedList<T> => ({
     items: items.slice(
       0,
       countWhile(items, ({ event }) => event < id),
@@ -188,21 +196,21 @@ export function forkTimeline(
 }
 
 function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: RecordedKind): void {
-  remember(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
+  pushBounded(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
 }
 
-export const isOperation = ({ name }: RunCommand): boolean => name === 'write' || name === 'read';
+export const isClientCommand = ({ name }: RunCommand): boolean => name === 'write' || name === 'read';
 
 /** Whatever is done to a link or to the network may change who reaches whom. */
 function changesLinks(name: string): boolean {
-  const { subject } = commandNamed(name)!;
+  const { subject } = findCommand(name)!;
   return subject === 'link' || subject === 'network';
 }
 
-function addCut({ cuts }: TimelineRecord, point: CutPoint): void {
+function addCut({ cuts }: TimelineRecord, point: PartitionPoint): void {
   const sides = cuts.items.at(-1)?.sides ?? [];
   const same = sides.length === point.sides.length && sides.every((side, i) => side.join() === point.sides[i]!.join());
-  if (!same) remember(cuts, point);
+  if (!same) pushBounded(cuts, point);
 }
 
 function addToTrack(timeline: TimelineRecord, world: World, { at, id, server, after }: SimEvent): void {
@@ -212,5 +220,5 @@ function addToTrack(timeline: TimelineRecord, world: World, { at, id, server, af
   const role = after!.volatile.role.name;
   const term = after!.persistent.currentTerm;
   if (last !== undefined && last.role === role && last.term === term && last.status === status) return;
-  remember(track, { at, event: id, role, term, status });
+  pushBounded(track, { at, event: id, role, term, status });
 }

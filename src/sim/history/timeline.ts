@@ -1,15 +1,15 @@
 /** What the timeline draws of a stretch of time: lives of the servers, marks, partitions, and messages while few. */
 import type { Configuration, ServerId, Term } from '../../raft/types.ts';
-import { CLIENT, type EventId, type LostWhy, type MessageId, type MessageKind, type Micros } from '../types.ts';
-import type { ClientKnows } from '../clients/knowledge.ts';
-import { commitsIn, type TimelineCommit } from './commits.ts';
+import { CLIENT, type EventId, type LossReason, type MessageId, type MessageKind, type Micros } from '../types.ts';
+import type { ClientStatus } from '../clients/knowledge.ts';
+import { commitsBetween, type TimelineCommit } from './commits.ts';
 import type { History } from './history.ts';
-import { countWhile, evenly } from './sorted.ts';
-import { dotsIn, strokesIn } from './strokes.ts';
+import { countWhile, sampleEvenly } from './sorted.ts';
+import { eventsBetween, messagesBetween } from './strokes.ts';
 import {
-  type CutPoint,
-  isOperation,
-  type MembersPoint,
+  type PartitionPoint,
+  isClientCommand,
+  type ConfigurationPoint,
   type TimelineMark,
   type TrackPiece,
 } from './timeline-record.ts';
@@ -23,32 +23,32 @@ export interface TimelineQuery {
   readonly maxDots: number;
 }
 
-export interface Timeline {
+export interface TimelineData {
   readonly from: Micros;
   readonly to: Micros;
-  readonly tracks: readonly Track[];
+  readonly tracks: readonly TimelineTrack[];
   readonly marks: readonly TimelineMark[];
   /** In the order of events. */
   readonly commits: readonly TimelineCommit[];
-  readonly strokes: readonly Stroke[];
+  readonly strokes: readonly TimelineMessage[];
   /** There are more messages in this stretch than were asked for. Of what is older than the recent events none is left. */
   readonly strokesLeftOut: boolean;
-  readonly cuts: readonly TimelineCut[];
+  readonly cuts: readonly TimelinePartition[];
   /** Who decided from when to when; nothing where the members have never changed. */
-  readonly members: readonly TimelineMembers[];
+  readonly members: readonly TimelineConfiguration[];
   /** In the order of time. */
-  readonly dots: readonly Dot[];
+  readonly dots: readonly TimelineEvent[];
   readonly dotsLeftOut: boolean;
 }
 
 /** One server's row. */
-export interface Track {
+export interface TimelineTrack {
   readonly server: ServerId;
   /** Each holds until the next one; the first may begin before `from`. */
   readonly pieces: readonly TrackPiece[];
 }
 /** One message between servers, or between one and the client. */
-export interface Stroke {
+export interface TimelineMessage {
   readonly id: MessageId;
   readonly from: ServerId;
   readonly to: ServerId;
@@ -61,7 +61,7 @@ export interface Stroke {
   readonly term: Term;
   /** Entries of an append, else 0. */
   readonly count: number;
-  readonly end: 'arrived' | 'flying' | LostWhy;
+  readonly end: 'arrived' | 'flying' | LossReason;
   /** CQ-3: it arrived at a server that hears a leader, and that gives no answer. */
   readonly ignored?: true;
   /** The event that sent it, and the one in which it ended; NO_EVENT while it flies. */
@@ -69,7 +69,7 @@ export interface Stroke {
   readonly endedBy: EventId;
 }
 /** One event on its server's row, or the client's. */
-export interface Dot {
+export interface TimelineEvent {
   readonly event: EventId;
   readonly at: Micros;
   readonly server: ServerId;
@@ -78,10 +78,10 @@ export interface Dot {
   /** At which client it happened; absent at a server. */
   readonly atClient?: number;
   /** What the client knows from here on. */
-  readonly client?: ClientKnows;
+  readonly client?: ClientStatus;
 }
 /** The network was, or is, cut into these sides. */
-export interface TimelineCut {
+export interface TimelinePartition {
   readonly at: Micros;
   /** Infinity while it lasts. */
   readonly until: Micros;
@@ -89,7 +89,7 @@ export interface TimelineCut {
 }
 
 /** These servers decide; while old and new members must both agree, `outgoing` are the old ones. */
-export interface TimelineMembers {
+export interface TimelineConfiguration {
   readonly at: Micros;
   /** Infinity while they still do. */
   readonly until: Micros;
@@ -101,20 +101,20 @@ const MOST_PIECES = 2000;
 const MOST_MARKS = 250;
 const MOST_COMMITS = 250;
 
-export function timeline(history: History, { from, to, maxStrokes, maxDots }: TimelineQuery): Timeline {
+export function queryTimeline(history: History, { from, to, maxStrokes, maxDots }: TimelineQuery): TimelineData {
   const { tracks, marks, cuts, members, commits } = history.timeline;
-  const strokes = maxStrokes === 0 ? null : strokesIn(history, from, to, maxStrokes);
-  const dots = maxDots === 0 ? [] : dotsIn(history, from, to, maxDots);
+  const strokes = maxStrokes === 0 ? null : messagesBetween(history, from, to, maxStrokes);
+  const dots = maxDots === 0 ? [] : eventsBetween(history, from, to, maxDots);
   const most = Math.floor(MOST_PIECES / tracks.length);
   const recorded = Object.values(marks).flatMap(({ items }) =>
-    evenly(timeOf(items), items.length, from, to, MOST_MARKS).map((place) => items[place]!),
+    sampleEvenly(timeOf(items), items.length, from, to, MOST_MARKS).map((place) => items[place]!),
   );
   return {
     from,
     to,
     tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, most) })),
     marks: [...recorded, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
-    commits: commitsIn(commits, from, to, MOST_COMMITS),
+    commits: commitsBetween(commits, from, to, MOST_COMMITS),
     strokes: strokes ?? [],
     strokesLeftOut: strokes === null,
     cuts: cutsIn(cuts.items, from, to),
@@ -137,7 +137,7 @@ function piecesIn(points: readonly TrackPiece[], from: Micros, to: Micros, most:
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
   const since = points[first]!.at;
-  const later = evenly(timeOf(points), points.length, Math.max(from, since + 1), to, most);
+  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, most);
   return [first, ...later].map((place) => {
     const { at, role, term, status } = points[place]!;
     return { at, role, term, status };
@@ -149,11 +149,11 @@ function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros)
   const { commands } = end.run;
   const marks: TimelineMark[] = [];
   let before = -1;
-  for (const place of evenly(timeOf(commands), commandEvents.length, from, to, MOST_MARKS)) {
+  for (const place of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MOST_MARKS)) {
     // Of neighbours that are drawn as one, the last that is an operation; none where all are something else.
     let last = place;
-    while (last > before && !isOperation(commands[last]!) && commands[last]!.at >= from) last--;
-    if (last > before && isOperation(commands[last]!)) {
+    while (last > before && !isClientCommand(commands[last]!) && commands[last]!.at >= from) last--;
+    if (last > before && isClientCommand(commands[last]!)) {
       const { at, name, args } = commands[last]!;
       marks.push({ at, event: commandEvents[last]!, server: CLIENT, kind: 'client', name, args });
     }
@@ -162,7 +162,7 @@ function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros)
   return marks;
 }
 
-function membersIn(points: readonly MembersPoint[], from: Micros, to: Micros): readonly TimelineMembers[] {
+function membersIn(points: readonly ConfigurationPoint[], from: Micros, to: Micros): readonly TimelineConfiguration[] {
   if (points.length === 1) return [];
   const first =
     Math.max(
@@ -170,7 +170,7 @@ function membersIn(points: readonly MembersPoint[], from: Micros, to: Micros): r
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
   const since = points[first]!.at;
-  const later = evenly(timeOf(points), points.length, Math.max(from, since + 1), to, MOST_MARKS);
+  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MOST_MARKS);
   return [first, ...later].map((place, i, places) => {
     const { at, configuration } = points[place]!;
     const next = points[places[i + 1] ?? place + 1];
@@ -179,15 +179,18 @@ function membersIn(points: readonly MembersPoint[], from: Micros, to: Micros): r
 }
 
 /** The last of them that began before `from` may last into it. */
-function cutsIn(points: readonly CutPoint[], from: Micros, to: Micros): TimelineCut[] {
+function cutsIn(points: readonly PartitionPoint[], from: Micros, to: Micros): TimelinePartition[] {
   const first =
     Math.max(
       1,
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
-  const cuts: TimelineCut[] = [];
+  const cuts: TimelinePartition[] = [];
   const since = points[first]?.at ?? 0;
-  for (const place of [first, ...evenly(timeOf(points), points.length, Math.max(from, since + 1), to, MOST_MARKS)]) {
+  for (const place of [
+    first,
+    ...sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MOST_MARKS),
+  ]) {
     const { at, sides } = points[place] ?? { at: 0, sides: [] };
     const until = points[place + 1]?.at ?? Infinity;
     if (sides.length > 0 && at <= to && until >= from) cuts.push({ at, until, sides });

@@ -1,9 +1,9 @@
 /** Who can be elected among servers that all follow, and with whose votes. */
 import { majorityOf } from '../../raft/configuration.ts';
 import type { ServerId, Term } from '../../raft/types.ts';
-import { type Holder, isUpToDate } from './possible.ts';
+import { type ServerLog, isUpToDate } from './possible.ts';
 
-export interface Electable {
+export interface Electability {
   /** Above the current term of every server that runs, so that all of them still have their votes. */
   readonly term: Term;
   /** EL-3: a majority of all, whoever runs. */
@@ -14,7 +14,7 @@ export interface Electable {
   readonly winners: readonly ServerId[];
 }
 
-export function electableAmong(holders: readonly Holder[], isDown: (id: ServerId) => boolean): Electable {
+export function electabilityOf(holders: readonly ServerLog[], isDown: (id: ServerId) => boolean): Electability {
   const running = holders.filter(({ id }) => !isDown(id));
   const needed = majorityOf(holders.map(({ id }) => id));
   const candidates = running.map(({ id, log }) => ({

@@ -1,16 +1,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { brings, stands } from '../../explorer/claims/claim.ts';
-import { elected } from '../../explorer/facts.ts';
-import { search } from '../../explorer/search.ts';
+import { replicate, campaign } from '../../explorer/claims/claim.ts';
+import { electedIn } from '../../explorer/facts.ts';
+import { runStandaloneSearch } from '../../explorer/search.ts';
 import { termAt, type Log } from '../../raft/index.ts';
-import { electableAmong } from './electable.ts';
-import { type Fate, fatesOf } from './fates.ts';
-import { problemsIn } from './possible.ts';
-import { holdersWith, shortLogs } from './testing/holders.ts';
+import { electabilityOf } from './electable.ts';
+import { type EntrySafetyStatus, entrySafetyRanges } from './fates.ts';
+import { findLogProblems } from './possible.ts';
+import { serverLogsFrom, shortLogs } from './testing/holders.ts';
 
 const told = (...logs: readonly string[]) =>
-  fatesOf(holdersWith(logs)).map(({ fate, first, last, holders }) => `${fate} ${first}-${last} ${holders.join('')}`);
+  entrySafetyRanges(serverLogsFrom(logs)).map(
+    ({ fate, first, last, holders }) => `${fate} ${first}-${last} ${holders.join('')}`,
+  );
 
 test('Figure 8 (c): an entry of an earlier term on a majority may be lost; in (e) it is safe', () => {
   expect(told('1 2 4', '1 2', '1 2', '1', '1 3')).toEqual([
@@ -39,15 +41,15 @@ test('a later term alone is no danger: its server must find votes enough, now or
 
 test('all who can win now may have an entry that a later leader lacks', () => {
   const logs = ['1 2 2 4', '1 2 5', '1 2 5', '1', '1 3'];
-  const holders = holdersWith(logs);
-  expect(problemsIn(holders)).toEqual([]);
-  expect(electableAmong(holders, () => false).winners).toEqual([1, 2, 3]);
+  const holders = serverLogsFrom(logs);
+  expect(findLogProblems(holders)).toEqual([]);
+  expect(electabilityOf(holders, () => false).winners).toEqual([1, 2, 3]);
   expect(told(...logs)).toContain('open 2-2 123');
 
-  const { run } = search({
+  const { run } = runStandaloneSearch({
     start: { servers: 5, logs, maxEntries: 1 },
     // S1 repairs the logs of S2 and S3 by one entry: they end in term 2 then, and can vote for S5.
-    after: [...stands(1, 4, 5), ...brings(1, 2, 3), ...stands(5), ...stands(5, 2, 3, 4)],
+    after: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
     bounds: { term: 7, entries: 4, steps: 1 },
     is: ({ after }) => after.ghost.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
     named: true,
@@ -61,20 +63,20 @@ const isIn = (log: Log, index: number, term: number): boolean => log.length >= i
 function exhaustively(logs: readonly string[], entries: readonly { index: number; term: number }[]) {
   const [gone, passedOver, committed] = [new Set<number>(), new Set<number>(), new Set<number>()];
   const latest = Math.max(...logs.flatMap((log) => log.split(' ').map(Number)));
-  search({
+  runStandaloneSearch({
     start: { servers: logs.length, logs, maxEntries: 1 },
     bounds: { term: latest + 1, entries: 3 },
     is: (taken) => {
       const { servers, ghost } = taken.after;
       for (const [i, { index, term }] of entries.entries()) {
         if (!servers.some(({ persistent }) => isIn(persistent.log, index, term))) gone.add(i);
-        if (elected(taken).some(({ persistent }) => !isIn(persistent.log, index, term))) passedOver.add(i);
+        if (electedIn(taken).some(({ persistent }) => !isIn(persistent.log, index, term))) passedOver.add(i);
         if (isIn(ghost.committed, index, term)) committed.add(i);
       }
       return false;
     },
   });
-  return entries.map((_, i): Fate => {
+  return entries.map((_, i): EntrySafetyStatus => {
     if (!gone.has(i) && !passedOver.has(i)) return 'safe';
     return gone.has(i) && !committed.has(i) ? 'removed' : 'open';
   });
@@ -84,10 +86,10 @@ test('what is safe is never lost in any run of three servers, what may be lost i
   const log = fc.constantFrom(...shortLogs(3));
   const logs = fc
     .tuple(log, log, log)
-    .filter((some) => some.some(Boolean) && problemsIn(holdersWith(some)).length === 0);
+    .filter((some) => some.some(Boolean) && findLogProblems(serverLogsFrom(some)).length === 0);
   fc.assert(
     fc.property(logs, (some) => {
-      const stretches = fatesOf(holdersWith(some));
+      const stretches = entrySafetyRanges(serverLogsFrom(some));
       const entries = stretches.flatMap(({ fate, first, last, holders }) =>
         Array.from({ length: last - first + 1 }, (_, i) => {
           const index = first + i;
@@ -108,11 +110,11 @@ test('exactly those who are said to win are elected first in some run', () => {
     [2, 3, 4, 5],
     [1, 5],
   ]) {
-    const { term, winners } = electableAmong(holdersWith(logs), (id) => !among.includes(id));
+    const { term, winners } = electabilityOf(serverLogsFrom(logs), (id) => !among.includes(id));
     expect(term).toBe(4);
     const first = new Set<number>();
     const note = (after: readonly number[]) => void (after[term] && first.add(after[term]));
-    search({
+    runStandaloneSearch({
       start: { servers: 5, logs },
       bounds: { term, entries: 0, among, steps: 4 },
       is: (taken) => (note(taken.after.ghost.leaders), false),

@@ -4,15 +4,15 @@
  */
 import { majorityOf } from '../../raft/configuration.ts';
 import type { Index, ServerId, Term } from '../../raft/types.ts';
-import type { Holder } from './possible.ts';
-import { successorsAmong } from './successors.ts';
+import type { ServerLog } from './possible.ts';
+import { possibleLeaders } from './successors.ts';
 
 /** `safe`: every later leader holds it. `removed`: another entry is safe at its place or before it. `open`: may be lost. */
-export type Fate = 'safe' | 'open' | 'removed';
+export type EntrySafetyStatus = 'safe' | 'open' | 'removed';
 
 /** Neighbours that the same servers hold and that fare alike. */
-export interface Stretch {
-  readonly fate: Fate;
+export interface EntrySafetyRange {
+  readonly fate: EntrySafetyStatus;
   readonly first: Index;
   readonly last: Index;
   /** Of the last of them. */
@@ -27,10 +27,10 @@ export interface Stretch {
 }
 
 /** In the order of their places; the logs must be possible beside each other. */
-export function fatesOf(holders: readonly Holder[]): readonly Stretch[] {
+export function entrySafetyRanges(holders: readonly ServerLog[]): readonly EntrySafetyRange[] {
   const needed = majorityOf(holders.map(({ id }) => id));
   const having = (index: Index, term: Term) => holders.filter(({ log }) => log[index - 1] === term);
-  const successors = successorsAmong(holders);
+  const successors = possibleLeaders(holders);
   /** Who can be elected without the entry: where there is nobody, every later leader holds it. */
   const rivalsOf = (index: Index, term: Term) => successors.filter(({ log }) => log[index - 1] !== term);
 
@@ -39,12 +39,12 @@ export function fatesOf(holders: readonly Holder[]): readonly Stretch[] {
     .map(({ log }) => log.slice(0, log.findLastIndex((term, i) => rivalsOf(i + 1, term).length === 0) + 1))
     .reduce((longest, log) => (log.length > longest.length ? log : longest), []);
 
-  const stretches = new Map<string, Stretch>();
+  const stretches = new Map<string, EntrySafetyRange>();
   for (const { log } of holders) {
     const parts = log.findIndex((term, i) => i < safe.length && term !== safe[i]);
     for (const [i, term] of log.entries()) {
       const index = i + 1;
-      const fate: Fate = parts >= 0 && i >= parts ? 'removed' : i < safe.length ? 'safe' : 'open';
+      const fate: EntrySafetyStatus = parts >= 0 && i >= parts ? 'removed' : i < safe.length ? 'safe' : 'open';
       const ids = having(index, term).map(({ id }) => id);
       const key = `${fate} ${ids.join(' ')}`;
       const begun = stretches.get(key);

@@ -9,22 +9,26 @@ import type { Index, ServerId, Term } from '../../raft/types.ts';
 import type { InitialServer, Run } from '../types.ts';
 
 /** All servers of a cluster are needed: those that are down hold entries, too. */
-export type Holder = Pick<InitialServer, 'id' | 'currentTerm' | 'log'>;
+export type ServerLog = Pick<InitialServer, 'id' | 'currentTerm' | 'log'>;
 
 /** The logs and terms that a run's servers start with. */
-export const startingLogs = ({ initial = [], options }: Run): readonly Holder[] =>
+export const startingLogs = ({ initial = [], options }: Run): readonly ServerLog[] =>
   Array.from(
     { length: options.servers },
     (_, i) => initial.find(({ id }) => id === i + 1) ?? { id: i + 1, currentTerm: 0, log: [] },
   );
 
-export type Impossible =
+export type StartingLogProblem =
   /** The entry is of an earlier term than the one before it. */
   | { readonly kind: 'falls'; readonly server: ServerId; readonly index: Index; readonly term: Term }
   /** The entry is of a later term than its server has reached. */
   | { readonly kind: 'ahead'; readonly server: ServerId; readonly index: Index; readonly term: Term }
   /** Both hold the same entry at `index`, and before it, at `differs`, two others (Log Matching). */
-  | ({ readonly kind: 'mismatch'; readonly servers: readonly [ServerId, ServerId]; readonly term: Term } & Mismatch)
+  | ({
+      readonly kind: 'mismatch';
+      readonly servers: readonly [ServerId, ServerId];
+      readonly term: Term;
+    } & LogMatchingViolation)
   /** The entries of a term begin at two places, so two leaders have made them (Election Safety). */
   | {
       readonly kind: 'twoLeaders';
@@ -35,13 +39,13 @@ export type Impossible =
   /** The entry is of a term in which no majority can have voted for a leader with the log before it. */
   | { readonly kind: 'unwon'; readonly server: ServerId; readonly index: Index; readonly term: Term };
 
-export interface Mismatch {
+export interface LogMatchingViolation {
   readonly index: Index;
   readonly differs: Index;
 }
 
 /** Log Matching (§5.3): two logs that hold the same term at an index are the same up to there. Null where they are. */
-export function mismatchOf(a: readonly Term[], b: readonly Term[]): Mismatch | null {
+export function findLogMatchingViolation(a: readonly Term[], b: readonly Term[]): LogMatchingViolation | null {
   const shared = a.findLastIndex((term, i) => b[i] === term);
   const differs = a.findIndex((term, i) => i < shared && b[i] !== term);
   return differs < 0 ? null : { index: shared + 1, differs: differs + 1 };
@@ -51,10 +55,10 @@ export function mismatchOf(a: readonly Term[], b: readonly Term[]): Mismatch | n
  * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is reported
  * for the later of two servers, and one wrong log doesn't make the others look wrong.
  */
-export function problemsIn(holders: readonly Holder[]): readonly Impossible[] {
-  const passed: Holder[] = [];
+export function findLogProblems(holders: readonly ServerLog[]): readonly StartingLogProblem[] {
+  const passed: ServerLog[] = [];
   const begun = new Map<Term, Begun>();
-  const problems: Impossible[] = [];
+  const problems: StartingLogProblem[] = [];
   for (const holder of holders) {
     const problem = wrongAlone(holder) ?? mismatched(holder, passed) ?? secondLeader(holder, begun);
     if (problem !== null) {
@@ -75,24 +79,24 @@ export function problemsIn(holders: readonly Holder[]): readonly Impossible[] {
 export function withCurrentTerms(
   logs: readonly (readonly Term[])[],
   currentTerms: readonly (Term | null)[] = [],
-): readonly Holder[] {
+): readonly ServerLog[] {
   const highest = Math.max(0, ...logs.flat());
   const inTerm = (term: Term) => logs.map((log, i) => ({ id: i + 1, currentTerm: currentTerms[i] ?? term, log }));
   // With as many problems in both terms, the lower term is used.
   const [same, next] = [inTerm(highest), inTerm(highest + 1)];
-  return problemsIn(next).length < problemsIn(same).length ? next : same;
+  return findLogProblems(next).length < findLogProblems(same).length ? next : same;
 }
 
-function wrongAlone({ id: server, currentTerm, log }: Holder): Impossible | null {
+function wrongAlone({ id: server, currentTerm, log }: ServerLog): StartingLogProblem | null {
   const falls = log.findIndex((term, i) => i > 0 && term < log[i - 1]!);
   if (falls >= 0) return { kind: 'falls', server, index: falls + 1, term: log[falls]! };
   const ahead = log.findIndex((term) => term > currentTerm);
   return ahead < 0 ? null : { kind: 'ahead', server, index: ahead + 1, term: log[ahead]! };
 }
 
-function mismatched({ id, log }: Holder, others: readonly Holder[]): Impossible | null {
+function mismatched({ id, log }: ServerLog, others: readonly ServerLog[]): StartingLogProblem | null {
   for (const other of others) {
-    const mismatch = mismatchOf(other.log, log);
+    const mismatch = findLogMatchingViolation(other.log, log);
     if (mismatch) return { kind: 'mismatch', servers: [other.id, id], term: log[mismatch.index - 1]!, ...mismatch };
   }
   return null;
@@ -100,11 +104,11 @@ function mismatched({ id, log }: Holder, others: readonly Holder[]): Impossible 
 
 /** Where the entries of a term begin: behind them stands the log with which its leader was elected. */
 interface Begun {
-  readonly holder: Holder;
+  readonly holder: ServerLog;
   readonly index: Index;
 }
 
-function secondLeader({ id, log }: Holder, begun: ReadonlyMap<Term, Begun>): Impossible | null {
+function secondLeader({ id, log }: ServerLog, begun: ReadonlyMap<Term, Begun>): StartingLogProblem | null {
   for (const [i, term] of log.entries()) {
     const other = begun.get(term);
     if (other === undefined || term === log[i - 1] || other.index === i + 1) continue;
@@ -113,8 +117,8 @@ function secondLeader({ id, log }: Holder, begun: ReadonlyMap<Term, Begun>): Imp
   return null;
 }
 
-function unwon(holders: readonly Holder[], begun: ReadonlyMap<Term, Begun>): readonly Impossible[] {
-  const problems = new Map<ServerId, Impossible>();
+function unwon(holders: readonly ServerLog[], begun: ReadonlyMap<Term, Begun>): readonly StartingLogProblem[] {
+  const problems = new Map<ServerId, StartingLogProblem>();
   const needed = majorityOf(holders.map(({ id }) => id));
   const bringers = holders.map((holder) => latestBringer(holder, holders, begun, needed));
   for (const [term, { holder, index }] of [...begun].sort(([a], [b]) => a - b)) {
@@ -137,8 +141,8 @@ function unwon(holders: readonly Holder[], begun: ReadonlyMap<Term, Begun>): rea
 
 /** The latest term whose leader can have brought a server all of its log without an entry of its own; 0 for none. */
 function latestBringer(
-  { currentTerm, log }: Holder,
-  holders: readonly Holder[],
+  { currentTerm, log }: ServerLog,
+  holders: readonly ServerLog[],
   begun: ReadonlyMap<Term, Begun>,
   needed: number,
 ): Term {

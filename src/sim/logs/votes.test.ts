@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { holdersWith } from './testing/holders.ts';
-import { votedFor } from './votes.ts';
+import { serverLogsFrom } from './testing/holders.ts';
+import { inferVotedFor } from './votes.ts';
 
 test('every vote is spent: on the leader of the term, or on oneself', () => {
   const votes = (logs: readonly string[], terms?: readonly number[]) => {
-    const holders = holdersWith(logs, terms);
-    return holders.map((holder) => votedFor(holder, holders));
+    const holders = serverLogsFrom(logs, terms);
+    return holders.map((holder) => inferVotedFor(holder, holders));
   };
   expect(votes(['1 2', '1 2 2', '1'])).toEqual([2, 2, 2]);
   // S4 has more than the leader of term 2 had, and S5 has gone on.

@@ -1,8 +1,8 @@
 /** Lives in which several clients read, write and retry among faults. */
-import { WAY_IDS } from '../clients/ways.ts';
-import { advance, commandNamed, createHistory, type History, issue, type SimEvent } from '../index.ts';
-import { eventNumbered } from '../history/past.ts';
-import { createDice, randomArgs } from '../swarm.ts';
+import { READ_MODE_IDS } from '../clients/ways.ts';
+import { advance, findCommand, createHistory, type History, issueCommand, type SimEvent } from '../index.ts';
+import { eventById } from '../history/past.ts';
+import { createRandomSource, randomArgs } from '../swarm.ts';
 import { leaderOf, MS, runWith } from './lives.ts';
 
 const ACTS = [
@@ -11,9 +11,9 @@ const ACTS = [
 ];
 
 /** Six seeds in a row go through the six ways to read. `watch` looks before every act. */
-export function clientLife(seed: number, watch?: (history: History) => void): History {
-  const dice = createDice(seed);
-  const reads = WAY_IDS[seed % WAY_IDS.length]!;
+export function randomClientHistory(seed: number, watch?: (history: History) => void): History {
+  const dice = createRandomSource(seed);
+  const reads = READ_MODE_IDS[seed % READ_MODE_IDS.length]!;
   const leases = reads === 'lease';
   const clients = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * dice(1) };
   const dials = { ...clients, mostSessions: 2 + dice(1), loss: dice(80), diskLatency: dice(1) * 3 * MS };
@@ -24,9 +24,9 @@ export function clientLife(seed: number, watch?: (history: History) => void): Hi
   for (let i = 0; i < 30; i++) {
     advance(history, history.world.now + dice(200 * MS));
     watch?.(history);
-    const definition = commandNamed(ACTS[dice(ACTS.length - 1)]!)!;
+    const definition = findCommand(ACTS[dice(ACTS.length - 1)]!)!;
     const args = randomArgs(history.world, definition, dice);
-    issue(
+    issueCommand(
       history,
       definition.id,
       definition.id === 'transfer' ? { ...args, server: leaderOf(history.world) || 1 } : args,
@@ -36,4 +36,4 @@ export function clientLife(seed: number, watch?: (history: History) => void): Hi
 }
 
 export const allEvents = (history: History): SimEvent[] =>
-  Array.from({ length: history.end.events }, (_, id) => eventNumbered(history, id)!);
+  Array.from({ length: history.end.events }, (_, id) => eventById(history, id)!);

@@ -1,3 +1,3 @@
 /** What tests look at behind the door. */
-export { Due } from '../queue.ts';
+export { DueKind } from '../queue.ts';
 export type { CheckId, Envelope, SimEvent, World } from '../index.ts';

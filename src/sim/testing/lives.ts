@@ -1,26 +1,26 @@
 /** Small lives of worlds and histories that many tests need. */
 import {
-  act,
+  executeCommand,
   advance,
   advanceTo,
   type CommandArgs,
   createHistory,
   createWorld,
   defaultRun,
-  type Dials,
+  type Settings,
   type History,
-  issue,
+  issueCommand,
   messagesInFlight,
   randomChoice,
   type Run,
   type RunOptions,
   type World,
 } from '../index.ts';
-import { anyCommand, createDice, goOn, heal, randomArgs } from '../swarm.ts';
+import { randomCommand, createRandomSource, maybeResumeClock, healAllFaults, randomArgs } from '../swarm.ts';
 
 export const MS = 1000;
 
-export function runWith(dials: Partial<Dials>, servers = 5, seed = 1): Run {
+export function runWith(dials: Partial<Settings>, servers = 5, seed = 1): Run {
   const run = defaultRun(seed, servers);
   return { ...run, options: { ...run.options, dials: { ...run.options.dials, ...dials } } };
 }
@@ -41,25 +41,25 @@ export function followerOf(world: World): number {
 }
 
 export function write(world: World, key: string, value: string, target = 0): void {
-  act(world, 'write', { op: 'set', key, value, target });
+  executeCommand(world, 'write', { op: 'set', key, value, target });
 }
 
 /** A history in which the user has done `acts` random things, and has healed everything in the end. */
 export function busyHistory(seed: number, acts = 60, options: Partial<RunOptions> = {}): History {
-  const dice = createDice(seed);
+  const dice = createRandomSource(seed);
   const run = runWith({ diskLatency: dice(1) * 5 * MS }, 1 + dice(4), seed);
   const dials = { ...run.options.dials, ...options.dials };
   const history = createHistory({ ...run, options: { ...run.options, ...options, dials } });
   for (let i = 0; i < acts; i++) {
     advance(history, history.world.now + dice(100 * MS));
-    const definition = anyCommand(dice);
-    issue(history, definition.id, randomArgs(history.world, definition, dice));
-    goOn(history.world, dice, (name, args) => {
-      issue(history, name, args);
+    const definition = randomCommand(dice);
+    issueCommand(history, definition.id, randomArgs(history.world, definition, dice));
+    maybeResumeClock(history.world, dice, (name, args) => {
+      issueCommand(history, name, args);
     });
   }
-  heal(history.world, (name, args) => {
-    issue(history, name, args);
+  healAllFaults(history.world, (name, args) => {
+    issueCommand(history, name, args);
   });
   return history;
 }
@@ -76,8 +76,8 @@ const STARTS = [
  * waits; under both clocks, with links that are cut one way; every fourth beyond Figure 2. `watch` looks after every step; `lose`: what a disk loses
  * in a restart.
  */
-export function heirs(seed: number, watch: (history: History) => void, steps = 40, lose = 'none'): void {
-  const dice = createDice(seed);
+export function simulateLeaderChurn(seed: number, watch: (history: History) => void, steps = 40, lose = 'none'): void {
+  const dice = createRandomSource(seed);
   const servers = 3 + 2 * (seed % 2);
   const logs = STARTS[dice(STARTS.length - 1)]!;
   const dials = { diskLatency: [0, 0, 4, 100][dice(3)]! * MS, loss: dice(1) * dice(150) };
@@ -108,11 +108,11 @@ export function heirs(seed: number, watch: (history: History) => void, steps = 4
     ];
     // Half of the time all goes on by itself.
     const chosen = acts[dice(2 * acts.length - 1)];
-    if (chosen !== undefined) issue(history, ...chosen);
+    if (chosen !== undefined) issueCommand(history, ...chosen);
     if (!world.manual) advance(history, world.now + dice(dice(1) === 0 ? 20 * MS : 200 * MS));
     for (let choices = world.manual ? dice(14) : 0; choices > 0; choices--) {
       const choice = randomChoice(history.world);
-      if (choice !== null) issue(history, choice.name, choice.args);
+      if (choice !== null) issueCommand(history, choice.name, choice.args);
     }
     watch(history);
   }

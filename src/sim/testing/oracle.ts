@@ -3,8 +3,14 @@
  * event, with nothing remembered but what happened. Slow, and meant to be obviously right.
  */
 import { type Entry, type Log, snapshotOf } from '../../raft/log.ts';
-import { applyEntry, EMPTY_MACHINE, type Machine, machineFrom, machineText } from '../machine.ts';
-import { type CheckId, Due, type Envelope, type SimEvent, type World } from './inside.ts';
+import {
+  applyEntry,
+  EMPTY_STATE_MACHINE,
+  type StateMachine,
+  restoreStateMachine,
+  serializeStateMachine,
+} from '../machine.ts';
+import { type CheckId, DueKind, type Envelope, type SimEvent, type World } from './inside.ts';
 
 /** What a log has at an index: an entry, or a snapshot that covers it. */
 type Place = Entry | 'covered';
@@ -29,7 +35,7 @@ interface Row {
   readonly claimed: boolean;
 }
 
-export interface Oracle {
+export interface SafetyOracle {
   readonly ledger: Row[];
   /** `check event index term servers`, each broken property once. */
   readonly violations: string[];
@@ -44,14 +50,14 @@ interface Part {
   readonly disk: State['persistent'];
 }
 
-export function createOracle(world: World): Oracle & { observe(event: SimEvent): void } {
+export function createSafetyOracle(world: World): SafetyOracle & { observe(event: SimEvent): void } {
   const leaders: Leader[] = [];
   const ledger: Row[] = [];
   const violations: string[] = [];
   const reported = new Set<string>();
   /** By index, who applied an entry there first, and what its state machine was then. */
   const applied = new Map<number, { entry: Entry; server: number; state: string }>();
-  const machines = new Map<number, Machine>();
+  const machines = new Map<number, StateMachine>();
   /** `index term`: what it holds, and who held it first. */
   const created = new Map<string, { readonly content: string; readonly server: number }>();
   const founders: Members = { voters: world.nodes.map(({ id }) => id), outgoing: [] };
@@ -204,7 +210,7 @@ export function createOracle(world: World): Oracle & { observe(event: SimEvent):
       }
     }
     if (restarts || (snapshot !== null && snapshot.index > before.volatile.lastApplied)) {
-      machines.set(server, snapshot === null ? EMPTY_MACHINE : machineFrom(snapshot));
+      machines.set(server, snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot));
     }
     if (after.volatile.commitIndex > before.volatile.commitIndex) {
       let isFirst = true;
@@ -227,14 +233,14 @@ export function createOracle(world: World): Oracle & { observe(event: SimEvent):
       // It came with the snapshot.
       if (entry === 'covered') continue;
       const { index } = entry;
-      const machine = applyEntry(machines.get(server) ?? EMPTY_MACHINE, entry);
+      const machine = applyEntry(machines.get(server) ?? EMPTY_STATE_MACHINE, entry);
       machines.set(server, machine);
       const previous = log[position - 1];
       const first = applied.get(index);
       // A log that jumps over an index is applied with that gap.
       if (index !== (previous === 'covered' ? position : (previous?.index ?? 0)) + 1)
         report('applyOrder', id, index, entry.term, [server]);
-      else if (first === undefined) applied.set(index, { entry, server, state: machineText(machine) });
+      else if (first === undefined) applied.set(index, { entry, server, state: serializeStateMachine(machine) });
       if (first !== undefined && !same(first.entry, entry))
         report('stateMachineSafety', id, index, entry.term, [server, first.server]);
     }
@@ -254,7 +260,7 @@ export function logsMatch(a: Log, b: Log): boolean {
 /** Every message that left in this event, whatever became of it. */
 function sentIn({ queue, held }: World, { firstSent, sent }: SimEvent): Envelope[] {
   const queued = [...queue.heap.subarray(0, queue.size)]
-    .filter((slot) => queue.kind[slot] === Due.message || queue.kind[slot] === Due.cut)
+    .filter((slot) => queue.kind[slot] === DueKind.message || queue.kind[slot] === DueKind.cut)
     .map((slot) => queue.envelope[slot]!);
   return [...queued, ...held].filter(({ id }) => id >= firstSent && id < firstSent + sent);
 }

@@ -6,23 +6,26 @@ import type { Envelope, SimEvent, World } from './inside.ts';
 
 type Node = World['nodes'][number];
 type Log = Node['durable']['log'];
-export type Entry = Log['entries'][number];
+export type OracleEntry = Log['entries'][number];
 
 /**
  * All that a log says, from entry 1 on. A snapshot stands for what is committed; that is not known where servers have applied
  * different entries.
  */
-export function allOf({ ghost, violations }: World, { base, entries, length }: Log): readonly (Entry | undefined)[] {
+export function allEntries(
+  { ghost, violations }: World,
+  { base, entries, length }: Log,
+): readonly (OracleEntry | undefined)[] {
   const committed = violations.length === 0 ? ghost!.ledger.items.map(({ entry }) => entry) : [];
   return [...Array.from({ length: base.index }, (_, i) => committed[i]), ...entries.slice(0, length)];
 }
 
-const termIn = (world: World, log: Log, index: number): number => allOf(world, log)[index - 1]?.term ?? 0;
+const termIn = (world: World, log: Log, index: number): number => allEntries(world, log)[index - 1]?.term ?? 0;
 const nodeOf = ({ nodes }: World, id: number): Node => nodes.find((node) => node.id === id)!;
 export const termOf = (node: Node): number => node.server.persistent.currentTerm;
 
 /** Who decides by this server's log: the last change in it, or where changes count once applied, the last applied one. */
-export function membersOf(world: World, { server }: Node): Members {
+export function configurationAt(world: World, { server }: Node): Members {
   const { log } = server.persistent;
   const counts =
     world.options.membersAtApply === true ? Math.max(server.volatile.lastApplied, log.applied ?? 0) : Infinity;
@@ -50,66 +53,68 @@ export function isMajority(members: Members, ids: readonly number[]): boolean {
 }
 
 /** By the leader of the newest term; without one, by the newest change in any log. */
-export function membersNow(world: World): Members {
-  const [leader] = leading(world).sort((a, b) => termOf(b) - termOf(a));
-  if (leader !== undefined) return membersOf(world, leader);
+export function clusterConfiguration(world: World): Members {
+  const [leader] = runningLeaders(world).sort((a, b) => termOf(b) - termOf(a));
+  if (leader !== undefined) return configurationAt(world, leader);
   const since = ({ server: { persistent } }: Node) =>
     persistent.log.change ?? (persistent.log.base.lastConfig ? persistent.log.base : { index: 0, term: 0 });
   const [newest] = world.nodes.toSorted((a, b) => {
     return since(b).term - since(a).term || since(b).index - since(a).index;
   });
-  return membersOf({ ...world, options: { ...world.options, membersAtApply: false } }, newest!);
+  return configurationAt({ ...world, options: { ...world.options, membersAtApply: false } }, newest!);
 }
 
-export const entryOf = (world: World, index: number, term: number): Entry =>
+export const entryOf = (world: World, index: number, term: number): OracleEntry =>
   world.nodes
     .flatMap(({ durable, server }) => [server.persistent.log, durable.log])
-    .map((log) => allOf(world, log)[index - 1])
+    .map((log) => allEntries(world, log)[index - 1])
     .find((entry) => entry?.term === term)!;
 
 /** Who has stored the entry: on disk, and still in memory where there is one. */
-export const having = (world: World, entry: Entry): number[] =>
+export const serversStoring = (world: World, entry: OracleEntry): number[] =>
   world.nodes
     .filter(({ durable, status, server }) => {
       return isIn(world, durable.log, entry) && (status === 'down' || isIn(world, server.persistent.log, entry));
     })
     .map(({ id }) => id);
 
-const isIn = (world: World, log: Log, entry: Entry): boolean =>
-  JSON.stringify(allOf(world, log)[entry.index - 1]) === JSON.stringify(entry);
+const isIn = (world: World, log: Log, entry: OracleEntry): boolean =>
+  JSON.stringify(allEntries(world, log)[entry.index - 1]) === JSON.stringify(entry);
 
-export function passes({ cut, nodes }: World, from: number, to: number): boolean {
+export function isLinkOpen({ cut, nodes }: World, from: number, to: number): boolean {
   return from === to || cut[from * (nodes.length + 1) + to] === 0;
 }
 
 /** The running servers that a running one can speak to and hear, itself included. */
-export const talksWith = (world: World, id: number): Node[] =>
+export const connectedServers = (world: World, id: number): Node[] =>
   nodeOf(world, id).status === 'up'
-    ? world.nodes.filter((node) => node.status === 'up' && passes(world, id, node.id) && passes(world, node.id, id))
+    ? world.nodes.filter(
+        (node) => node.status === 'up' && isLinkOpen(world, id, node.id) && isLinkOpen(world, node.id, id),
+      )
     : [];
 
-export const leading = ({ nodes }: World): Node[] =>
+export const runningLeaders = ({ nodes }: World): Node[] =>
   nodes.filter(({ status, server }) => status !== 'down' && server.volatile.role.name === 'leader');
 
 /** Whether heartbeats reach the server, in its term or a newer one. */
 export const hearsLeader = (world: World, id: number): boolean =>
-  leading(world).some((leader) => {
-    return leader.status === 'up' && passes(world, leader.id, id) && termOf(leader) >= termOf(nodeOf(world, id));
+  runningLeaders(world).some((leader) => {
+    return leader.status === 'up' && isLinkOpen(world, leader.id, id) && termOf(leader) >= termOf(nodeOf(world, id));
   });
 
 /** Whether a majority can hear this leader, answer it, and is in no newer term. */
 export function canCommit(world: World, leader: Node): boolean {
-  const following = talksWith(world, leader.id).filter((node) => termOf(node) <= termOf(leader));
+  const following = connectedServers(world, leader.id).filter((node) => termOf(node) <= termOf(leader));
   return isMajority(
-    membersOf(world, leader),
+    configurationAt(world, leader),
     following.map(({ id }) => id),
   );
 }
 
 /** How the log of a server stands to that of a leader. */
-export function besides(world: World, leader: Node, { server, durable }: Node) {
-  const own = allOf(world, server.persistent.log);
-  const all = allOf(world, leader.server.persistent.log);
+export function compareWithLeader(world: World, leader: Node, { server, durable }: Node) {
+  const own = allEntries(world, server.persistent.log);
+  const all = allEntries(world, leader.server.persistent.log);
   if (!own.every((entry, i) => entry?.term === all[i]?.term)) return 'differs';
   if (own.length < all.length) return `${all.length - own.length} behind`;
   return termIn(world, durable.log, all.length) === (all.at(-1)?.term ?? 0) ? 'stored' : 'writing';
@@ -122,11 +127,11 @@ export function committedAt({ ghost }: World, index: number): number {
 }
 
 /** The leaders that know that what they have at an index is committed, and can talk with the server in its term. */
-export function tellers(world: World, id: number, index: number): number[] {
+export function leadersKnowingCommit(world: World, id: number, index: number): number[] {
   const listener = nodeOf(world, id);
-  return leading(world)
+  return runningLeaders(world)
     .filter((leader) => {
-      const talks = passes(world, leader.id, id) && passes(world, id, leader.id);
+      const talks = isLinkOpen(world, leader.id, id) && isLinkOpen(world, id, leader.id);
       const isHeard = leader.status === 'up' && listener.status === 'up' && termOf(listener) <= termOf(leader);
       return leader.server.volatile.commitIndex >= index && talks && isHeard;
     })
@@ -134,28 +139,28 @@ export function tellers(world: World, id: number, index: number): number[] {
 }
 
 /** What a leader needs to commit more, and with which entry of its own term. */
-export function needOf(world: World, leader: Node) {
+export function commitRequirement(world: World, leader: Node) {
   const { server } = leader;
   const { log } = server.persistent;
   const { commitIndex } = server.volatile;
-  const open = allOf(world, log).slice(commitIndex);
+  const open = allEntries(world, log).slice(commitIndex);
   if (open.length === 0) return { needs: 'nothing', own: 0, copies: 0, needed: 0 };
   const own = open.find((entry) => entry?.term === server.persistent.currentTerm);
   if (own === undefined) return { needs: 'ownEntry', own: 0, copies: 0, needed: 0 };
-  const { agreed: copies, needed } = countIn(membersOf(world, leader), having(world, own));
+  const { agreed: copies, needed } = countIn(configurationAt(world, leader), serversStoring(world, own));
   return { needs: copies < needed ? 'copies' : 'answers', own: own.index, copies, needed };
 }
 
 /** Every AppendEntries that has been sent: those that ended, by their events, and those under way. */
-export interface Sent {
+export interface SentAppend {
   readonly envelope: Envelope;
   readonly lost: boolean;
 }
-export const ended = (events: Iterable<SimEvent>): Sent[] =>
+export const endedAppends = (events: Iterable<SimEvent>): SentAppend[] =>
   [...events].flatMap(({ envelope, lost }) => (envelope === null ? [] : [{ envelope, lost: lost !== null }]));
 
 /** The entries that servers knew to be committed after these events, as "server index term". */
-export const known = (events: Iterable<SimEvent>): string[] =>
+export const knownCommits = (events: Iterable<SimEvent>): string[] =>
   [...events].flatMap(({ server, after }) => {
     if (after === null) return [];
     const { persistent, volatile } = after;
@@ -165,17 +170,17 @@ export const known = (events: Iterable<SimEvent>): string[] =>
       .map(({ index, term }) => `${server} ${index} ${term}`);
   });
 
-export function carries({ envelope: { body } }: Sent, index: number, term: number): boolean {
+export function carries({ envelope: { body } }: SentAppend, index: number, term: number): boolean {
   return (
     body.type === 'AppendEntriesRequest' && body.entries.some((entry) => entry.index === index && entry.term === term)
   );
 }
 
 /** Whether what is said of a missing copy, answer or vote is so; `asker`: who waits for it. */
-export function isSo(world: World, because: string, id: number, asker: number): boolean {
+export function reasonHolds(world: World, because: string, id: number, asker: number): boolean {
   const node = nodeOf(world, id);
   const waiting = nodeOf(world, asker);
-  const [there, back] = [passes(world, asker, id), passes(world, id, asker)];
+  const [there, back] = [isLinkOpen(world, asker, id), isLinkOpen(world, id, asker)];
   // Whoever asks first asks about the term after its own.
   const term = termOf(waiting) + (waiting.server.volatile.role.name === 'preCandidate' ? 1 : 0);
   const voted = node.server.persistent.votedFor === asker && termOf(node) === term;

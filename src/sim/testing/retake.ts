@@ -2,7 +2,7 @@
 import { lastIndex, type Log, rules, step } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/log.ts';
 import type { Effect, Input, Options, Server, Step } from '../../raft/types.ts';
-import { Mark, type SimEvent } from '../types.ts';
+import { EventMark, type SimEvent } from '../types.ts';
 
 /** Whether the rules in force made another step of it than the published ones make; null where it was no single step. */
 export function isDisobeyed(event: SimEvent): boolean | null {
@@ -15,7 +15,7 @@ export function isDisobeyed(event: SimEvent): boolean | null {
 
 /** What the server was given; null where it was given nothing. */
 function inputOf({ kind, command, refusal, lost, marks, timer, envelope, written, after }: SimEvent): Input | null {
-  if (refusal !== null || lost !== null || (marks & Mark.waits) !== 0) return null;
+  if (refusal !== null || lost !== null || (marks & EventMark.waits) !== 0) return null;
   if (kind === 'boot') return { type: 'start' };
   if (command?.name === 'restart') return { type: 'restart' };
   if (timer !== null) return { type: 'timeout', timer };

@@ -1,24 +1,24 @@
 import { describe, expect, test, vi } from 'vitest';
-import { writeRun } from '../../address/index.ts';
+import { writeRunLink } from '../../address/index.ts';
 import { defaultRun } from '../../sim/index.ts';
-import { leaderOf, type Scene, startScene } from '../testing/scene.ts';
-import { FakeStorage, settled } from '../testing/environment.ts';
+import { findLeader, type TestStore, startTestStore } from '../testing/scene.ts';
+import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // What is sent, and what whoever opens it sees: two stores with a worker each, and nothing between them but a text.
 
 const LONG = { timeout: 20_000 };
 const until = (holds: () => void) => vi.waitFor(holds, LONG);
-const open = (hash: string) => startScene((s) => (s.hash = hash.replace(/^#/, '')));
+const open = (hash: string) => startTestStore((s) => (s.hash = hash.replace(/^#/, '')));
 
-async function pausedWithLeader(prepare: Parameters<typeof startScene>[0] = () => {}): Promise<Scene> {
-  const scene = await startScene(prepare);
-  await scene.until((state) => leaderOf(state) !== null);
+async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
+  const scene = await startTestStore(prepare);
+  await scene.until((state) => findLeader(state) !== null);
   scene.actions.pause();
-  await settled();
+  await flushPromises();
   return scene;
 }
 /** What is shown, as far as anybody could tell two apart. */
-const picture = async ({ state, actions }: Scene) => {
+const picture = async ({ state, actions }: TestStore) => {
   const { clock, events, takenNow, servers, logs, messages, network, branch, branches, end, selection, dock } = state();
   const plain = servers.map((server) => ({ ...server, revision: 0 }));
   const { rows, entries } = logs;
@@ -32,7 +32,7 @@ describe('a link', () => {
   test('opens the same run at the same moment, with its branches and what was looked at, and says what it is', async () => {
     const sender = await pausedWithLeader();
     const { actions, state } = sender;
-    const { id } = leaderOf(state())!;
+    const { id } = findLeader(state())!;
     await actions.command('crash', { server: id });
     actions.runTo(state().clock + 700_000);
     await until(() => expect(state().search).toBeNull());
@@ -48,7 +48,7 @@ describe('a link', () => {
     await actions.command('restart', { server: id });
     await until(() => expect(state().branches).toHaveLength(2));
     actions.step();
-    await settled();
+    await flushPromises();
     actions.setDock('spaceTime');
     actions.select({ kind: 'server', server: 2 });
     const { hash, acts, branches } = (await actions.fetchLink('moment'))!;
@@ -79,8 +79,8 @@ describe('a link', () => {
     const { actions, state } = sender;
     expect(state().network.options).toMatchObject({ preVote: true, checkQuorum: true });
     actions.runTo(1_000_000);
-    await until(() => expect(leaderOf(state())?.lastApplied).toBeGreaterThan(0));
-    const { id } = leaderOf(state())!;
+    await until(() => expect(findLeader(state())?.lastApplied).toBeGreaterThan(0));
+    const { id } = findLeader(state())!;
     expect(await actions.command('compact', { server: id })).toBe('');
     expect(await actions.command('setOption', { option: 'stickiness', state: 'off' })).toBe('');
     const receiver = await open((await actions.fetchLink('moment'))!.hash);
@@ -93,7 +93,7 @@ describe('a link', () => {
   test('from another version of the simulator opens, and says that it may play differently', async () => {
     const run = { ...defaultRun(7), simulatorVersion: 2 };
     const moment = { events: 5, now: 0 };
-    const hash = await writeRun({ run, branches: null, moment, end: moment, look: {}, title: '' });
+    const hash = await writeRunLink({ run, branches: null, moment, end: moment, look: {}, title: '' });
     const { state } = await open(hash);
     expect(state()).toMatchObject({ playing: false, run: { seed: 7 } });
     expect(state().notices[0]!.text).toMatch(/version 2 .* may play differently/);
@@ -150,9 +150,9 @@ describe('the address', () => {
   });
 
   test('of a page where nothing was done stays as it is', async () => {
-    const { environment, state } = await startScene((s) => (s.reducedMotion = true));
+    const { environment, state } = await startTestStore((s) => (s.reducedMotion = true));
     await environment.pass(2000);
-    await settled();
+    await flushPromises();
     expect(environment.hash).toBe('');
     expect(state().playing).toBe(false);
   });
@@ -174,7 +174,7 @@ describe('the address', () => {
 
   test('within somebody else’s page is left alone, and nothing is kept', async () => {
     const store = new FakeStorage();
-    const { environment, actions, state } = await startScene((s) => {
+    const { environment, actions, state } = await startTestStore((s) => {
       s.isEmbedded = true;
       s.store = store;
       s.hash = 'cluster?seed=3&servers=3';
@@ -196,7 +196,7 @@ describe('the address', () => {
     actions.addBookmark('here');
     await environment.pass(1000);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    const again = await startScene((s) => {
+    const again = await startTestStore((s) => {
       s.store = store;
       s.hash = environment.hash;
     });
@@ -212,13 +212,13 @@ describe('the address', () => {
     const other = await pausedWithLeader();
     await other.actions.command('crash', { server: 3 });
     const { hash } = (await other.actions.fetchLink('moment'))!;
-    const linked = await startScene((s) => {
+    const linked = await startTestStore((s) => {
       s.store = store;
       s.hash = hash.slice(1);
     });
     await linked.environment.pass(1000);
     expect(linked.state()).toMatchObject({ continuable: null });
-    const { state, actions } = await startScene((s) => (s.store = store));
+    const { state, actions } = await startTestStore((s) => (s.store = store));
     expect(state()).toMatchObject({ continuable: { commands: 1 } });
     actions.continueRun();
     await until(() => expect(state().servers[2]).toMatchObject({ status: 'down' }));
@@ -227,10 +227,10 @@ describe('the address', () => {
 
 describe('an address that cannot be read', () => {
   const BAD = 'figure-99';
-  const problems = ({ state }: Scene) => state().notices.filter(({ tone }) => tone === 'problem');
+  const problems = ({ state }: TestStore) => state().notices.filter(({ tone }) => tone === 'problem');
 
   test('stays while it is told of, and goes when that is dismissed', async () => {
-    const scene = await startScene((s) => {
+    const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
     });
@@ -242,7 +242,7 @@ describe('an address that cannot be read', () => {
   });
 
   test('goes when something is done, and can still be copied', async () => {
-    const scene = await startScene((s) => {
+    const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
     });
@@ -255,7 +255,7 @@ describe('an address that cannot be read', () => {
   });
 
   test('stands in the address bar again where the browser does not copy', async () => {
-    const scene = await startScene((s) => {
+    const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
       s.copies = false;
@@ -356,7 +356,7 @@ test.each([
   ['cluster?seed=9&servers=3', 3],
   ['figure-99', 5],
 ])('a link that is pasted while the first one is still read, %s, leaves no empty page', async (hash, size) => {
-  const { state } = await startScene((s) => {
+  const { state } = await startTestStore((s) => {
     s.hash = 'figure-8';
     void Promise.resolve().then(() => s.visit(hash));
   });
@@ -407,14 +407,14 @@ describe('giving away', () => {
     const { link, local } = (await actions.fetchLink('moment'))!;
     expect(link).toMatch(/^https:\/\/example\.org\/raft\/#1/);
     expect(local).toBe(false);
-    const again = await startScene((s) => (s.store = store));
+    const again = await startTestStore((s) => (s.store = store));
     expect(again.actions.addressForOthers()).toBe('https://example.org/raft/');
     again.actions.setAddressForOthers('');
     expect(again.actions.addressForOthers()).toBe('https://example.org/raft/');
   });
 
   test('a link is too long where it does not fit into a message of 2,000 characters', async () => {
-    const { actions } = await startScene();
+    const { actions } = await startTestStore();
     const rest = 'https://example.org/#cluster?seed=1&servers=5';
     for (const length of [2000, 2001]) {
       actions.setAddressForOthers(`https://example.org/${'a'.repeat(length - rest.length)}`);

@@ -2,22 +2,22 @@
  * The address and what is shown keep to each other: what the address asks for is opened, and while the run is paused the
  * address tells where it stands.
  */
-import { isBare } from '../../address/bare.ts';
-import { writeCluster } from '../../address/write-readable.ts';
-import type { Look } from '../../address/types.ts';
-import { defaultRun, type KeptBranches } from '../../sim/index.ts';
+import { isEmptyHash } from '../../address/bare.ts';
+import { writeClusterLink } from '../../address/write-readable.ts';
+import type { LinkViewState } from '../../address/types.ts';
+import { defaultRun, type StoredBranches } from '../../sim/index.ts';
 import type { Parts } from '../parts.ts';
-import { atStart } from '../run/runs.ts';
+import { toStoredRun } from '../run/runs.ts';
 import type { State } from '../state.ts';
 import type { StoredRun } from '../storage/run.ts';
-import { words as pageWords } from '../words.ts';
-import { lookAt, lookOf } from './look.ts';
-import { DEFAULT_SEED, type Read, reads } from './reading.ts';
-import { createRefusing, PLACE, type Refused } from './refusing.ts';
-import { words } from './words.ts';
-import { hashOf, lessonHash } from './writing.ts';
+import { storeText as pageWords } from '../words.ts';
+import { fromViewParams, toViewParams } from './look.ts';
+import { DEFAULT_SEED, type LinkTarget, resolveLink } from './reading.ts';
+import { createBrokenLinkNotice, LINK_NOTICE_PLACE, type BrokenLink } from './refusing.ts';
+import { linkText } from './words.ts';
+import { writeRunHash, writePageHash } from './writing.ts';
 
-export interface Address {
+export interface UrlSync {
   /** Once, at load: opens what the address asks for, and listens to it from then on. */
   begin(): void;
   /** Another run is shown now: it has an entry of its own, and the one before it leads back to what was left. */
@@ -27,7 +27,7 @@ export interface Address {
 /** Wall milliseconds after which the address follows what was done. */
 const SETTLED = 500;
 /** What an address tells. */
-const TOLD = [
+const LINKED_FIELDS = [
   'run',
   'scenario',
   'events',
@@ -46,20 +46,20 @@ const TOLD = [
 ] as const satisfies readonly (keyof State)[];
 
 /** A run that was left, as it was, and what was looked at. */
-interface Left {
+interface VisitedRun {
   readonly stored: StoredRun;
-  readonly look: Look;
+  readonly look: LinkViewState;
 }
 
 /** So many of them. */
 const MOST_LEFT = 20;
 /** What a page without an address shows. */
-const BARE = writeCluster(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
+const BARE = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
 
-export function createAddress(parts: Parts): Address {
+export function createUrlSync(parts: Parts): UrlSync {
   const { environment } = parts;
   const { getState, setState, subscribe } = parts.store;
-  const left = new Map<string, Left>();
+  const left = new Map<string, VisitedRun>();
   /** What stands in the address bar, as far as the page has read or written it. */
   let here = '';
   /** The same as the browser spells it; another one where it refuses to be written. */
@@ -81,16 +81,16 @@ export function createAddress(parts: Parts): Address {
     return writing;
   }
 
-  const refusing = createRefusing(parts, {
+  const refusing = createBrokenLinkNotice(parts, {
     restore: (hash) => void (isAnotherComing() || say(hash, 'replace')),
     dismissed: () => void (getState().playing || write()),
   });
-  const openDefault = () => parts.runs.begin(atStart(defaultRun(DEFAULT_SEED)), true);
+  const openDefault = () => parts.runs.begin(toStoredRun(defaultRun(DEFAULT_SEED)), true);
   const complain = () => parts.notices.say('problem', pageWords.partMissing);
 
   let cancel = () => {};
   subscribe((state, before) => {
-    if (TOLD.every((key) => state[key] === before[key])) return;
+    if (LINKED_FIELDS.every((key) => state[key] === before[key])) return;
     cancel();
     if (state.phase !== 'ready') return;
     if (!state.playing) cancel = environment.after(SETTLED, () => void write());
@@ -114,15 +114,15 @@ export function createAddress(parts: Parts): Address {
   /** A link that was pasted, or Back: the browser changes the address first, and tells of it a little later. */
   const isAnotherComing = () => environment.addressHash() !== spelled;
 
-  function remember(stored: StoredRun | null, look: Look): void {
+  function remember(stored: StoredRun | null, look: LinkViewState): void {
     if (stored === null || shown === null) return;
     left.delete(shown);
     left.set(shown, { stored, look });
     for (const oldest of [...left.keys()].slice(0, left.size - MOST_LEFT)) left.delete(oldest);
   }
 
-  const addressOf = async (state: State, branches: KeptBranches | null): Promise<string> =>
-    lessonHash(state) ?? hashOf({ state, branches, opensAt: 'moment' }, parts);
+  const addressOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
+    writePageHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }, parts);
 
   const hashOfShown = async (): Promise<string> => {
     const state = getState();
@@ -130,7 +130,7 @@ export function createAddress(parts: Parts): Address {
   };
 
   /** A page that was opened without an address keeps none while nothing was done. */
-  async function hashNow(state: State, branches: KeptBranches | null): Promise<string> {
+  async function hashNow(state: State, branches: StoredBranches | null): Promise<string> {
     const hash = await addressOf(state, branches);
     return here === '' && hash === BARE ? here : hash;
   }
@@ -152,11 +152,11 @@ export function createAddress(parts: Parts): Address {
     const after = getState();
     if (after.embedded) return;
     void inTurn(async (isWanted) => {
-      const was = before.run && (await hashNow(before, (stored?.branches ?? null) as KeptBranches | null));
+      const was = before.run && (await hashNow(before, (stored?.branches ?? null) as StoredBranches | null));
       const is = await addressOf(after, null);
       if (!isWanted()) return;
       if (was !== null) put(was, 'replace');
-      if (lessonHash(before) === null) remember(stored, lookOf(before));
+      if (writePageHash(before) === null) remember(stored, toViewParams(before));
       // Even where another one comes, what was left keeps its address for itself.
       shown = is;
       put(is, 'push');
@@ -180,15 +180,15 @@ export function createAddress(parts: Parts): Address {
   }
 
   /** The page itself needs no reader of links: it comes with the first of them. */
-  async function readThat(hash: string, first: boolean): Promise<Read> {
-    const { readAddress } = await import('../../address/read.ts');
-    return reads(await readAddress(hash), parts, first, openDefault);
+  async function readThat(hash: string, first: boolean): Promise<LinkTarget> {
+    const { readLink: readAddress } = await import('../../address/read.ts');
+    return resolveLink(await readAddress(hash), parts, first, openDefault);
   }
 
   async function openThat(hash: string, first: boolean, isWanted: () => boolean): Promise<void> {
     const address = environment.wholeAddress();
-    if (!first && parts.runStorage.isWhole() && lessonHash(getState()) === null)
-      remember(parts.runStorage.present(), lookOf(getState()));
+    if (!first && parts.runStorage.isWhole() && writePageHash(getState()) === null)
+      remember(parts.runStorage.present(), toViewParams(getState()));
     const again = left.get(hash);
     const read = again ? asItWas(again) : await readThat(hash, first);
     if (!isWanted()) return;
@@ -210,16 +210,16 @@ export function createAddress(parts: Parts): Address {
       : await parts.runs.visit(stored, { playing: false, entry: false });
     if (problem === '') shown = hash;
     if (!isWanted()) return;
-    if (problem !== '') return refuse(words.notARun(problem), { hash, address }, first);
-    if (look !== null) setState(lookAt(look, getState()));
+    if (problem !== '') return refuse(linkText.notARun(problem), { hash, address }, first);
+    if (look !== null) setState(fromViewParams(look, getState()));
     const says = getState().embedded ? read.warns : read.says(getState());
     // What was said of the address before is past.
-    for (const { id, at } of getState().notices) if (at === PLACE) parts.notices.dismiss(id);
-    if (says !== '') parts.notices.say('info', says, PLACE);
+    for (const { id, at } of getState().notices) if (at === LINK_NOTICE_PLACE) parts.notices.dismiss(id);
+    if (says !== '') parts.notices.say('info', says, LINK_NOTICE_PLACE);
   }
 
-  function refuse(problem: string, refused: Refused, first: boolean): void {
-    const told = first ? words.showsDefault(problem) : words.changesNothing(problem);
+  function refuse(problem: string, refused: BrokenLink, first: boolean): void {
+    const told = first ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
     const opened = first ? openDefault() : Promise.resolve('');
     refusing.refuse(told, refused, () => opened.then(hashOfShown));
   }
@@ -227,10 +227,10 @@ export function createAddress(parts: Parts): Address {
   return {
     begin() {
       here = spelled = environment.addressHash();
-      if (isBare(here)) shown = here;
+      if (isEmptyHash(here)) shown = here;
       // The next one may come before the first has shown anything.
       environment.onAddressChange(() => void open(getState().phase === 'loading').catch(complain));
-      if (isBare(here)) return void openDefault();
+      if (isEmptyHash(here)) return void openDefault();
       void open(true).catch(() => {
         complain();
         return openDefault();
@@ -240,7 +240,7 @@ export function createAddress(parts: Parts): Address {
   };
 }
 
-const asItWas = ({ stored, look }: Left): Read => ({
+const asItWas = ({ stored, look }: VisitedRun): LinkTarget => ({
   kind: 'run',
   stored,
   look,

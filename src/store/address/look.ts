@@ -1,11 +1,11 @@
 /** What the reader looks at, as it travels in an address: what stands at its default is left out. */
-import type { Look } from '../../address/index.ts';
+import type { LinkViewState } from '../../address/index.ts';
 import type { State } from '../state.ts';
 import type { PanelTab, Selection } from '../view/state.ts';
 
 const TABS: readonly PanelTab[] = ['why', 'events', 'rules', 'inspect', 'safety', 'network'];
 
-export function lookOf({ dock, phoneView, panelTab, selection, viewAs, rule }: State): Look {
+export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, rule }: State): LinkViewState {
   const view = dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
   const selected = selectionText(selection);
   return {
@@ -19,7 +19,7 @@ export function lookOf({ dock, phoneView, panelTab, selection, viewAs, rule }: S
 }
 
 /** What is not there any more is not looked at. */
-export function lookAt(look: Look, state: State): Partial<State> {
+export function fromViewParams(look: LinkViewState, state: State): Partial<State> {
   const { view, tab, selection = '', as = 0, rule = '' } = look;
   return {
     dock: view === 'space-time' ? 'spaceTime' : 'timeline',

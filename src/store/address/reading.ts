@@ -1,22 +1,22 @@
 /** What an address asks for, as a run that can be opened. */
-import type { Address, Look, SharedRun } from '../../address/index.ts';
-import type { Asked } from '../../lessons/from-scenario.ts';
-import { nearest } from '../../scenarios/format/nearest.ts';
+import type { ParsedLink, LinkViewState, SharedRun } from '../../address/index.ts';
+import type { LinkedQuestion } from '../../lessons/from-scenario.ts';
+import { closestMatch } from '../../scenarios/format/nearest.ts';
 import { defaultRun, type Run, SIMULATOR_VERSION } from '../../sim/index.ts';
 import { FIRST_BRANCH } from '../run/bookmarks.ts';
 import type { Parts } from '../parts.ts';
-import { atStart } from '../run/runs.ts';
-import { libraryOf } from '../scenarios/library.ts';
+import { toStoredRun } from '../run/runs.ts';
+import { loadLibrary } from '../scenarios/library.ts';
 import type { OpenScenario } from '../scenarios/state.ts';
 import type { State } from '../state.ts';
 import type { StoredRun } from '../storage/run.ts';
-import { isSame } from './same.ts';
-import { words } from './words.ts';
+import { deepEqual } from './same.ts';
+import { linkText } from './words.ts';
 
 /** The run of a bare address: its first timer runs out soon and its first election is won at once. */
 export const DEFAULT_SEED = 1;
 
-export type Read =
+export type LinkTarget =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'problem'; readonly problem: string }
   /** Lessons open themselves; the answer is '' or why they cannot be opened. */
@@ -25,7 +25,7 @@ export type Read =
       readonly kind: 'run';
       readonly stored: StoredRun;
       /** Null: as it is. */
-      readonly look: Look | null;
+      readonly look: LinkViewState | null;
       /** Told of it as it is shown then. */
       readonly says: (shown: Pick<State, 'clock' | 'takenNow'>) => string;
       /** Of that, what must be said even where there is little room. */
@@ -33,12 +33,12 @@ export type Read =
     };
 
 /** `openDefault`: opens the run of an address that says nothing. */
-export async function reads(
-  address: Address,
+export async function resolveLink(
+  address: ParsedLink,
   parts: Parts,
   first: boolean,
   openDefault: () => Promise<string>,
-): Promise<Read> {
+): Promise<LinkTarget> {
   switch (address.kind) {
     case 'none':
       return { kind: 'nothing' };
@@ -46,7 +46,7 @@ export async function reads(
       return { kind: 'problem', problem: address.problem };
     case 'cluster': {
       const { seed = DEFAULT_SEED, servers, preset } = address;
-      const stored = atStart(defaultRun(seed, servers, preset));
+      const stored = toStoredRun(defaultRun(seed, servers, preset));
       return { kind: 'run', stored, look: null, says: () => '', warns: '' };
     }
     case 'lessons':
@@ -75,7 +75,7 @@ export async function reads(
   }
 }
 
-async function readRun({ shared }: Extract<Address, { kind: 'run' }>, parts: Parts): Promise<Read> {
+async function readRun({ shared }: Extract<ParsedLink, { kind: 'run' }>, parts: Parts): Promise<LinkTarget> {
   const { run, branches, moment, end, look, title } = shared;
   const { simulatorVersion } = run;
   const asked = askedBy(shared);
@@ -95,14 +95,14 @@ async function readRun({ shared }: Extract<Address, { kind: 'run' }>, parts: Par
     scenario: await scenarioOf(shared, parts),
   };
   const differs = simulatorVersion !== SIMULATOR_VERSION;
-  const warns = differs ? words.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
+  const warns = differs ? linkText.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
   const says = ({ clock }: Pick<State, 'clock'>) =>
-    `${words.shared(title, run.commands.length, clock)} ${warns}`.trimEnd();
+    `${linkText.shared(title, run.commands.length, clock)} ${warns}`.trimEnd();
   return { kind: 'run', stored, look, says, warns };
 }
 
 /** A question whose answer stays with whoever asks comes last, and nothing of the run lies beyond it. */
-function askedBy({ run, title, story }: SharedRun): Asked | null {
+function askedBy({ run, title, story }: SharedRun): LinkedQuestion | null {
   if (typeof story !== 'object' || story.at(-1)?.question?.answers.some(({ right }) => right) !== false) return null;
   return { title, run: { ...run, simulatorVersion: SIMULATOR_VERSION }, story };
 }
@@ -124,26 +124,26 @@ async function scenarioOf(
 }
 
 async function readScenario(
-  { name, place, look }: Extract<Address, { kind: 'scenario' }>,
+  { name, place, look }: Extract<ParsedLink, { kind: 'scenario' }>,
   { scenarios }: Parts,
-): Promise<Read> {
+): Promise<LinkTarget> {
   const stored = await scenarios.runOf(name);
   if (stored === null) {
-    const { cards } = await libraryOf();
+    const { cards } = await loadLibrary();
     const names = cards.map((card) => card.name);
-    return { kind: 'problem', problem: words.noScenario(name, nearest(name, names)) };
+    return { kind: 'problem', problem: linkText.noScenario(name, closestMatch(name, names)) };
   }
   const title = stored.scenario?.title ?? name;
-  if (place === null) return { kind: 'run', stored, look, says: () => words.scenario(title, stored.at), warns: '' };
+  if (place === null) return { kind: 'run', stored, look, says: () => linkText.scenario(title, stored.at), warns: '' };
   const { events: _, ...rest } = stored;
   const end = stored.known.now;
   // Where time passes by itself, the run goes on behind its last step.
   const isBeyond = place.at > end && endsStill(stored.run);
   const standing: StoredRun = isBeyond ? { ...rest, at: end, events: stored.known.events } : { ...rest, ...place };
   const says = ({ clock, takenNow }: Pick<State, 'clock' | 'takenNow'>): string => {
-    if (isBeyond) return words.beyondEnd(title, clock, place.at);
+    if (isBeyond) return linkText.beyondEnd(title, clock, place.at);
     const isShort = clock === place.at && takenNow < place.taken;
-    return isShort ? words.fewerEvents(title, clock, takenNow, place.taken) : words.scenario(title, clock);
+    return isShort ? linkText.fewerEvents(title, clock, takenNow, place.taken) : linkText.scenario(title, clock);
   };
   return { kind: 'run', stored: standing, look, says, warns: '' };
 }
@@ -155,11 +155,11 @@ function endsStill({ clock, commands }: Run): boolean {
 }
 
 /** The page was loaded anew: the run is the one that was left here, with the bookmarks and all that a link leaves out. */
-function continued(read: Read, { reload }: Parts): Read {
+function continued(read: LinkTarget, { reload }: Parts): LinkTarget {
   if (read.kind !== 'run') return read;
   const found = reload.found();
   const isIt =
-    found !== null && isSame(found.run, read.stored.run) && sameBranches(found.branches, read.stored.branches);
+    found !== null && deepEqual(found.run, read.stored.run) && sameBranches(found.branches, read.stored.branches);
   if (!isIt) return read;
   reload.decline();
   const { bookmarks, scenario } = found;

@@ -5,7 +5,7 @@ import type { Micros } from '../../sim/index.ts';
 /** "2.6": no more digits than say something. */
 const seconds = (at: Micros): string => formatClock(at).replace(/\.?0+$/, '');
 
-export const words = {
+export const linkText = {
   shared: (title: string, steps: number, at: Micros) =>
     `${title === '' ? 'Shared run' : `Shared run, “${title}”`}${steps === 0 ? '' : `, ${steps} ${steps === 1 ? 'step' : 'steps'}`}, paused at ${seconds(at)} s.`,
   scenario: (title: string, at: Micros) =>

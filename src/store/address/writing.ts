@@ -1,38 +1,38 @@
 /** What is shown, as the part of an address from behind `#` on: the readable form where there is one, else the run itself. */
 import {
-  GAME,
-  writeCluster,
-  writeExperiment,
-  writeLesson,
-  writeLessons,
+  GAME_PATH,
+  writeClusterLink,
+  writeExperimentLink,
+  writeLessonLink,
+  writeCatalogLink,
   writeScenarioLink,
 } from '../../address/write-readable.ts';
-import type { Look, SharedRun } from '../../address/types.ts';
-import { defaultRun, type KeptBranches, type Moment, presetOf, type Run, switchesOf } from '../../sim/index.ts';
+import type { LinkViewState, SharedRun } from '../../address/types.ts';
+import { defaultRun, type StoredBranches, type Moment, presetOf, type Run, optionValuesOf } from '../../sim/index.ts';
 import type { Parts } from '../parts.ts';
-import type { OpensAt } from '../sharing/sharing.ts';
-import { askedIn, toldIn } from '../sharing/story.ts';
+import type { LinkStart } from '../sharing/sharing.ts';
+import { getStoryUpToQuestion, getSharedStory } from '../sharing/story.ts';
 import type { State } from '../state.ts';
-import { lookOf } from './look.ts';
-import { isSame } from './same.ts';
+import { toViewParams } from './look.ts';
+import { deepEqual } from './same.ts';
 
 /** What is to be said of it. */
-interface Shared {
+interface LinkSource {
   /** Its run is there. */
   readonly state: State;
   /** All branches, where there are several. */
-  readonly branches: KeptBranches | null;
-  readonly opensAt: OpensAt;
+  readonly branches: StoredBranches | null;
+  readonly opensAt: LinkStart;
 }
 
 /** All servers have started, and nothing else has happened. */
 const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
 
 /** The lesson that is open, the list of them, the experiment or the game, without the `#`; null where the run itself is what is shown. */
-export function lessonHash({ page, lesson }: Pick<State, 'page' | 'lesson'>): string | null {
-  if (page === 'lessons') return writeLessons().slice(1);
-  if (page === 'game') return GAME;
-  if (page === 'experiment') return writeExperiment().slice(1);
+export function writePageHash({ page, lesson }: Pick<State, 'page' | 'lesson'>): string | null {
+  if (page === 'lessons') return writeCatalogLink().slice(1);
+  if (page === 'game') return GAME_PATH;
+  if (page === 'experiment') return writeExperimentLink().slice(1);
   return lesson?.link ?? stepHash(lesson)?.slice(1) ?? null;
 }
 
@@ -40,11 +40,11 @@ export function lessonHash({ page, lesson }: Pick<State, 'page' | 'lesson'>): st
 function stepHash(lesson: State['lesson']): string | null {
   if (lesson === null || lesson.ofScenario) return null;
   const { id, steps } = lesson.lesson;
-  return writeLesson(id, steps[lesson.standing.step]!.id);
+  return writeLessonLink(id, steps[lesson.standing.step]!.id);
 }
 
 /** Without the `#`. */
-export async function hashOf(shared: Shared, parts: Parts): Promise<string> {
+export async function writeRunHash(shared: LinkSource, parts: Parts): Promise<string> {
   const { opensAt, state } = shared;
   if (opensAt === 'question') return (await questionHash(shared.state, parts)).slice(1);
   const step = opensAt === 'step' ? stepHash(state.lesson) : null;
@@ -54,7 +54,7 @@ export async function hashOf(shared: Shared, parts: Parts): Promise<string> {
 
 /** A run as a text of its own: what writes it comes when there is one to write. */
 const writeRun = async (shared: SharedRun): Promise<string> =>
-  (await import('../../address/write.ts')).writeRun(shared);
+  (await import('../../address/write.ts')).writeRunLink(shared);
 
 /** The cluster before anything was done to it. */
 function blankHash({ initial: _, ...rest }: Run): Promise<string> {
@@ -64,26 +64,26 @@ function blankHash({ initial: _, ...rest }: Run): Promise<string> {
   return writeRun({ run, branches: null, moment: startOf(run), end: startOf(run), look: {}, title: '' });
 }
 
-async function runHash({ state, branches, opensAt }: Shared, parts: Parts): Promise<string> {
+async function runHash({ state, branches, opensAt }: LinkSource, parts: Parts): Promise<string> {
   const { run, events, clock, takenNow, end, scenario } = state;
   const start = startOf(run!);
   const isStart = opensAt === 'start' || (clock === 0 && events <= start.events);
-  const seen = lookOf(state);
+  const seen = toViewParams(state);
   // What is selected at this moment is not there at the start.
   const look = opensAt === 'start' ? pickView(seen) : seen;
   if (state.branches.length < 2) {
-    const fresh = isStart && isSame(look, {}) ? freshHash(run!) : null;
+    const fresh = isStart && deepEqual(look, {}) ? freshHash(run!) : null;
     if (fresh !== null) return fresh;
     const place = isStart ? null : { at: clock, taken: takenNow };
     if (await isScripted(state, parts)) return writeScenarioLink(scenario!.name, place, look);
   }
   const moment = isStart ? start : { events, now: clock };
-  return writeRun({ run: run!, branches, moment, end, look, title: scenario?.title ?? '', ...toldIn(state) });
+  return writeRun({ run: run!, branches, moment, end, look, title: scenario?.title ?? '', ...getSharedStory(state) });
 }
 
 /** The run up to the question that stands, and nothing that came later; as it is shown where none stands. */
 async function questionHash(state: State, parts: Parts): Promise<string> {
-  const story = askedIn(state);
+  const story = getStoryUpToQuestion(state);
   const asked = story?.at(-1);
   if (!story || !asked) return runHash({ state, branches: null, opensAt: 'moment' }, parts);
   const { moment } = asked;
@@ -105,14 +105,16 @@ async function takenAt({ events, now }: Moment, { actions }: Parts): Promise<num
 /** The link of a cluster to which nothing was done and nothing was set but a preset; null for any other. */
 function freshHash(run: Run): string | null {
   const { seed, options } = run;
-  const preset = presetOf(switchesOf(run))?.id;
-  return isSame(run, defaultRun(seed, options.servers, preset)) ? writeCluster(seed, options.servers, preset) : null;
+  const preset = presetOf(optionValuesOf(run))?.id;
+  return deepEqual(run, defaultRun(seed, options.servers, preset))
+    ? writeClusterLink(seed, options.servers, preset)
+    : null;
 }
-const pickView = ({ view }: Look): Look => (view === undefined ? {} : { view });
+const pickView = ({ view }: LinkViewState): LinkViewState => (view === undefined ? {} : { view });
 
 /** Whether it is a scenario of the library to which nothing was done. */
 async function isScripted({ scenario, run }: State, parts: Parts): Promise<boolean> {
   if (scenario === null || scenario.name === '') return false;
   const performance = await parts.scenarios.performanceOf(scenario.name);
-  return performance !== null && isSame(performance.run, run);
+  return performance !== null && deepEqual(performance.run, run);
 }

@@ -1,18 +1,18 @@
 /** The searches of this visit, the newest first. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import type { Query } from '../../questions/worker/protocol.ts';
-import { isSame } from '../address/same.ts';
+import type { ModelCheckRequest } from '../../questions/worker/protocol.ts';
+import { deepEqual } from '../address/same.ts';
 import type { WorkerLike } from '../run/connection.ts';
-import { type RunningSearch, type SearchState, startSearch } from './search.ts';
+import { type RunningModelCheck, type ModelCheckState, startModelCheck } from './search.ts';
 
-export interface Answer extends SearchState {
+export interface ModelCheckEntry extends ModelCheckState {
   readonly id: number;
 }
 
-export interface Answers {
-  readonly useAnswers: UseBoundStore<StoreApi<{ readonly answers: readonly Answer[] }>>;
+export interface ModelCheckResults {
+  readonly useAnswers: UseBoundStore<StoreApi<{ readonly answers: readonly ModelCheckEntry[] }>>;
   /** Takes the place of an earlier search for the same. The answer is its id. */
-  search(query: Query): number;
+  search(query: ModelCheckRequest): number;
   stop(id: number): void;
   goOn(id: number): void;
   /** False where none was running. */
@@ -24,13 +24,13 @@ const MOST_KEPT = 10;
 /** Each of them may take a core and some hundred megabytes. */
 const MOST_WORKERS = 2;
 
-export function createAnswers(startWorker: () => WorkerLike): Answers {
-  const useAnswers: Answers['useAnswers'] = create(() => ({ answers: [] as readonly Answer[] }));
+export function createModelCheckResults(startWorker: () => WorkerLike): ModelCheckResults {
+  const useAnswers: ModelCheckResults['useAnswers'] = create(() => ({ answers: [] as readonly ModelCheckEntry[] }));
   /** Those that have a worker, the oldest first. */
-  const running = new Map<number, RunningSearch>();
+  const running = new Map<number, RunningModelCheck>();
   let lastId = 0;
 
-  function put(answer: Answer): void {
+  function put(answer: ModelCheckEntry): void {
     if (answer.phase !== 'searching' && answer.phase !== 'stopped') running.delete(answer.id);
     useAnswers.setState(({ answers }) => ({
       answers: [answer, ...answers.filter(({ id }) => id !== answer.id)].sort((a, b) => b.id - a.id),
@@ -45,12 +45,12 @@ export function createAnswers(startWorker: () => WorkerLike): Answers {
     useAnswers,
     search(query) {
       for (const [i, answer] of useAnswers.getState().answers.entries())
-        if (i >= MOST_KEPT - 1 || isSame(answer.query, query)) forget(answer.id);
+        if (i >= MOST_KEPT - 1 || deepEqual(answer.query, query)) forget(answer.id);
       for (const search of running.values()) if (running.size >= MOST_WORKERS) search.release();
       const id = ++lastId;
       running.set(
         id,
-        startSearch(startWorker, query, (state) => put({ ...state, id })),
+        startModelCheck(startWorker, query, (state) => put({ ...state, id })),
       );
       return id;
     },

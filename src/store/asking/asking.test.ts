@@ -1,19 +1,19 @@
 import { expect, test, vi } from 'vitest';
-import { startScene } from '../testing/scene.ts';
-import { searchWorkers } from '../testing/searches.ts';
-import { createAnswers } from './answers.ts';
-import { createAsking, queryOf } from './asking.ts';
-import { createClient } from './client.ts';
-import { createFound } from './found.ts';
+import { startTestStore } from '../testing/scene.ts';
+import { createFakeModelCheckerWorkers } from '../testing/searches.ts';
+import { createModelCheckResults } from './answers.ts';
+import { createQueryForm, toModelCheckQuery } from './asking.ts';
+import { createModelCheckerClient } from './client.ts';
+import { createFoundRuns } from './found.ts';
 
 const until = (is: () => unknown) => vi.waitUntil(is, { timeout: 60_000, interval: 1 });
 const SMALL = { start: { kind: 'small' } } as const;
 
 async function open(hash = 'cluster?seed=1&servers=3') {
-  const scene = await startScene((environment) => Object.assign(environment, { hash, reducedMotion: true }));
-  const workers = searchWorkers();
-  const answers = createAnswers(workers.start);
-  const asking = createAsking(scene, createClient(workers.start), answers);
+  const scene = await startTestStore((environment) => Object.assign(environment, { hash, reducedMotion: true }));
+  const workers = createFakeModelCheckerWorkers();
+  const answers = createModelCheckResults(workers.start);
+  const asking = createQueryForm(scene, createModelCheckerClient(workers.start), answers);
   const all = () => answers.useAnswers.getState().answers;
   const newest = () => all()[0]!;
   async function found() {
@@ -25,7 +25,7 @@ async function open(hash = 'cluster?seed=1&servers=3') {
     await scene.player.move({ type: 'seek', to: { kind: 'end' } });
     return scene.state();
   }
-  return { ...scene, ...createFound(scene), workers, answers, asking, all, newest, found, toEnd };
+  return { ...scene, ...createFoundRuns(scene), workers, answers, asking, all, newest, found, toEnd };
 }
 
 test('a found run is a branch that ends as its picture does, and one undo takes it back', async () => {
@@ -78,7 +78,7 @@ test('bounds that the reader has set stay when the question changes', async () =
   await asking.ask({});
   asking.setBounds({ steps: 3 });
   await asking.setQuestion({ kind: 'staleRead' });
-  const { bounds } = queryOf(asking.useAsking.getState().form!);
+  const { bounds } = toModelCheckQuery(asking.useAsking.getState().form!);
   expect(bounds.steps).toBe(3);
   expect(bounds.reads).toBeGreaterThan(0);
 });

@@ -1,10 +1,13 @@
 /** The page's end of the line to a worker that searches. The worker starts with the first request, and anew after its end. */
-import type { Reply, Service } from '../../questions/worker/protocol.ts';
+import type { ModelCheckerReply, ModelCheckerService } from '../../questions/worker/protocol.ts';
 import type { WorkerLike } from '../run/connection.ts';
 
-export interface Client {
+export interface ModelCheckerClient {
   /** Rejects with a sentence for the reader. */
-  ask<Name extends keyof Service>(name: Name, ...args: Parameters<Service[Name]>): Promise<ReturnType<Service[Name]>>;
+  ask<Name extends keyof ModelCheckerService>(
+    name: Name,
+    ...args: Parameters<ModelCheckerService[Name]>
+  ): Promise<ReturnType<ModelCheckerService[Name]>>;
   close(): void;
 }
 
@@ -13,9 +16,9 @@ const GONE = {
   problem: 'The search could not be loaded, or ran out of memory. The run is as you left it.',
 } as const;
 
-export function createClient(startWorker: () => WorkerLike): Client {
+export function createModelCheckerClient(startWorker: () => WorkerLike): ModelCheckerClient {
   let worker: WorkerLike | null = null;
-  const waiting: ((reply: Reply<never>) => void)[] = [];
+  const waiting: ((reply: ModelCheckerReply<never>) => void)[] = [];
 
   function close(): void {
     worker?.terminate();
@@ -24,7 +27,10 @@ export function createClient(startWorker: () => WorkerLike): Client {
   }
   function connect(): WorkerLike {
     const fresh = startWorker();
-    fresh.addEventListener('message', ({ data }) => worker === fresh && waiting.shift()?.(data as Reply<never>));
+    fresh.addEventListener(
+      'message',
+      ({ data }) => worker === fresh && waiting.shift()?.(data as ModelCheckerReply<never>),
+    );
     for (const end of ['error', 'messageerror'] as const)
       fresh.addEventListener(end, () => worker === fresh && close());
     return fresh;

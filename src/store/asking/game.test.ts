@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest';
-import { isSame } from '../address/same.ts';
-import { startScene } from '../testing/scene.ts';
-import { searchWorkers } from '../testing/searches.ts';
+import { deepEqual } from '../address/same.ts';
+import { startTestStore } from '../testing/scene.ts';
+import { createFakeModelCheckerWorkers } from '../testing/searches.ts';
 import { createGame } from './game.ts';
 
 async function enter() {
-  const scene = await startScene();
-  const game = createGame(scene, searchWorkers().start);
+  const scene = await startTestStore();
+  const game = createGame(scene, createFakeModelCheckerWorkers().start);
   await game.enter();
   const state = game.useGame.getState;
   const round = () => state().round!;
@@ -24,14 +24,14 @@ test('hints lead to par; the better score is kept, and the next visit begins wit
     expect(round().isBroken).toBe(false);
     game.hint();
     const { choice } = (await searched()).found!.steps[step]!;
-    expect(round().next.filter((offered) => isSame(offered.choice, choice))).toHaveLength(1);
+    expect(round().next.filter((offered) => deepEqual(offered.choice, choice))).toHaveLength(1);
     await game.take(choice);
   }
   expect(state().scores).toEqual({ [level.rule]: { steps: level.par, hints: level.par } });
   const { steps } = round().run;
   await game.begin(level);
   for (const { choice } of steps) await game.take(choice);
-  const later = createGame(scene, searchWorkers().start);
+  const later = createGame(scene, createFakeModelCheckerWorkers().start);
   await later.enter();
   expect(later.useGame.getState()).toMatchObject({
     scores: { [level.rule]: { hints: 0 } },

@@ -1,41 +1,41 @@
 /** "Break it": the reader takes the steps of the search by hand, with one rule off, and then with all rules on. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import type { Choice } from '../../questions/types.ts';
-import type { Level, Position, Query } from '../../questions/worker/protocol.ts';
+import type { ModelChoice } from '../../questions/types.ts';
+import type { GameLevel, GamePosition, ModelCheckRequest } from '../../questions/worker/protocol.ts';
 import type { Parts } from '../parts.ts';
 import type { WorkerLike } from '../run/connection.ts';
-import { createClient } from './client.ts';
-import { type RunningSearch, type SearchState, startSearch } from './search.ts';
+import { createModelCheckerClient } from './client.ts';
+import { type RunningModelCheck, type ModelCheckState, startModelCheck } from './search.ts';
 
-export interface Game {
+export interface GameState {
   /** The easiest first. */
-  readonly levels: readonly Level[];
-  readonly round: Round | null;
+  readonly levels: readonly GameLevel[];
+  readonly round: GameRound | null;
   /** With the rule off, the search for a hint from the present step. With it on, the search from the start. */
-  readonly search: SearchState | null;
+  readonly search: ModelCheckState | null;
   /** The best solution on this device, by the rule that was off. */
-  readonly scores: Readonly<Partial<Record<string, Score>>>;
+  readonly scores: Readonly<Partial<Record<string, GameScore>>>;
   readonly problem: string;
 }
 
-export interface Round extends Position {
-  readonly level: Level;
+export interface GameRound extends GamePosition {
+  readonly level: GameLevel;
   /** All rules are on. */
   readonly on: boolean;
   readonly hints: number;
 }
 
-export interface Score {
+export interface GameScore {
   readonly steps: number;
   readonly hints: number;
 }
 
 export interface GameActions {
-  readonly useGame: UseBoundStore<StoreApi<Game>>;
+  readonly useGame: UseBoundStore<StoreApi<GameState>>;
   /** Where the reader was, else at the first level that is not solved. */
   enter(): Promise<void>;
-  begin(level: Level, on?: boolean): Promise<void>;
-  take(choice: Choice): Promise<void>;
+  begin(level: GameLevel, on?: boolean): Promise<void>;
+  take(choice: ModelChoice): Promise<void>;
   takeBack(): Promise<void>;
   hint(): void;
   leave(): void;
@@ -45,11 +45,14 @@ export interface GameActions {
 const SPARE = 2;
 const KEY = 'scores';
 
-export const allowedIn = ({ par }: Level): number => par + SPARE;
-export const stepsLeft = ({ level, run }: Round): number => allowedIn(level) - run.steps.length;
-const choicesOf = ({ run }: Round): readonly Choice[] => run.steps.map(({ choice }) => choice);
+export const getStepLimit = ({ par }: GameLevel): number => par + SPARE;
+export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(level) - run.steps.length;
+const choicesOf = ({ run }: GameRound): readonly ModelChoice[] => run.steps.map(({ choice }) => choice);
 
-export function queryIn({ level, on }: Pick<Round, 'level' | 'on'>, steps: number = allowedIn(level)): Query {
+export function toRoundQuery(
+  { level, on }: Pick<GameRound, 'level' | 'on'>,
+  steps: number = getStepLimit(level),
+): ModelCheckRequest {
   return {
     start: { kind: 'rule', rule: level.rule, on },
     question: level.question,
@@ -58,32 +61,32 @@ export function queryIn({ level, on }: Pick<Round, 'level' | 'on'>, steps: numbe
 }
 
 export function createGame({ storage }: Pick<Parts, 'storage'>, startWorker: () => WorkerLike): GameActions {
-  const useGame = create<Game>()(() => ({ levels: [], round: null, search: null, scores: {}, problem: '' }));
+  const useGame = create<GameState>()(() => ({ levels: [], round: null, search: null, scores: {}, problem: '' }));
   const { getState, setState } = useGame;
-  const client = createClient(startWorker);
-  let running: RunningSearch | null = null;
+  const client = createModelCheckerClient(startWorker);
+  let running: RunningModelCheck | null = null;
   const fail = ({ message }: Error) => setState({ problem: message });
 
-  function searchFor(query: Query | null): void {
+  function searchFor(query: ModelCheckRequest | null): void {
     running?.release();
     setState({ search: null });
-    running = query && startSearch(startWorker, query, (search) => setState({ search }));
+    running = query && startModelCheck(startWorker, query, (search) => setState({ search }));
   }
 
-  async function walk(from: Omit<Round, keyof Position>, after: readonly Choice[]): Promise<void> {
-    const round = { ...from, ...(await client.ask('walk', { ...queryIn(from), after })) };
+  async function walk(from: Omit<GameRound, keyof GamePosition>, after: readonly ModelChoice[]): Promise<void> {
+    const round = { ...from, ...(await client.ask('walk', { ...toRoundQuery(from), after })) };
     if (!round.on) searchFor(null);
     setState({ round, problem: '' });
     if (round.isBroken) keepScore(round);
   }
-  async function begin(level: Level, on = false): Promise<void> {
+  async function begin(level: GameLevel, on = false): Promise<void> {
     await walk({ level, on, hints: 0 }, []);
-    if (on) searchFor(queryIn({ level, on }));
+    if (on) searchFor(toRoundQuery({ level, on }));
   }
 
   /** Another tab may have solved other levels meanwhile. */
-  const scoresNow = (): Game['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
-  function keepScore({ level, run, hints }: Round): void {
+  const scoresNow = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
+  function keepScore({ level, run, hints }: GameRound): void {
     const scores = scoresNow();
     const [best, steps] = [scores[level.rule], run.steps.length];
     if (best && (best.hints - hints || best.steps - steps) <= 0) return;
@@ -96,7 +99,7 @@ export function createGame({ storage }: Pick<Parts, 'storage'>, startWorker: () 
     setState({ levels, scores, problem: '' });
     const { round } = getState();
     if (round === null) await begin(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
-    else if (round.on) searchFor(queryIn(round));
+    else if (round.on) searchFor(toRoundQuery(round));
   }
 
   return {
@@ -105,7 +108,7 @@ export function createGame({ storage }: Pick<Parts, 'storage'>, startWorker: () 
     begin: (level, on) => begin(level, on).catch(fail),
     async take(choice) {
       const { round } = getState();
-      if (round && !round.isBroken && stepsLeft(round) > 0)
+      if (round && !round.isBroken && getStepsLeft(round) > 0)
         await walk(round, [...choicesOf(round), choice]).catch(fail);
     },
     async takeBack() {
@@ -116,7 +119,7 @@ export function createGame({ storage }: Pick<Parts, 'storage'>, startWorker: () 
       const { round, search } = getState();
       if (round === null || search !== null) return;
       setState({ round: { ...round, hints: round.hints + 1 } });
-      searchFor({ ...queryIn(round, stepsLeft(round)), after: choicesOf(round) });
+      searchFor({ ...toRoundQuery(round, getStepsLeft(round)), after: choicesOf(round) });
     },
     leave() {
       searchFor(null);
@@ -125,8 +128,9 @@ export function createGame({ storage }: Pick<Parts, 'storage'>, startWorker: () 
   };
 }
 
-function readScores(value: unknown): Game['scores'] | null {
+function readScores(value: unknown): GameState['scores'] | null {
   if (typeof value !== 'object' || value === null) return null;
-  const isScore = (score: Partial<Score> | null) => Number.isInteger(score?.steps) && Number.isInteger(score?.hints);
-  return Object.values(value).every(isScore) ? (value as Game['scores']) : null;
+  const isScore = (score: Partial<GameScore> | null) =>
+    Number.isInteger(score?.steps) && Number.isInteger(score?.hints);
+  return Object.values(value).every(isScore) ? (value as GameState['scores']) : null;
 }

@@ -1,10 +1,10 @@
 /** One search in a worker of its own. The page asks for it slice by slice, so to stop is to ask no more. */
-import type { Advanced, Query } from '../../questions/worker/protocol.ts';
+import type { ModelCheckUpdate, ModelCheckRequest } from '../../questions/worker/protocol.ts';
 import type { WorkerLike } from '../run/connection.ts';
-import { createClient } from './client.ts';
+import { createModelCheckerClient } from './client.ts';
 
-export interface SearchState extends Advanced {
-  readonly query: Query;
+export interface ModelCheckState extends ModelCheckUpdate {
+  readonly query: ModelCheckRequest;
   /** stopped: it can go on where it is. released: it has given its memory back, and would begin anew. */
   readonly phase: 'searching' | 'stopped' | 'released' | 'ended' | 'failed';
   readonly assumes: readonly string[];
@@ -12,7 +12,7 @@ export interface SearchState extends Advanced {
   readonly problem: string;
 }
 
-export interface RunningSearch {
+export interface RunningModelCheck {
   stop(): void;
   goOn(): void;
   release(): void;
@@ -20,20 +20,20 @@ export interface RunningSearch {
 
 /** Wall milliseconds: counts that change more often cannot be read. */
 const SLICE = 500;
-const NOT_BEGUN: Advanced = { progress: { states: 0, depth: 0, share: 0, ending: null }, took: 0, found: null };
+const NOT_BEGUN: ModelCheckUpdate = { progress: { states: 0, depth: 0, share: 0, ending: null }, took: 0, found: null };
 
 /** `onChange` is called at once, and with every change. */
-export function startSearch(
+export function startModelCheck(
   startWorker: () => WorkerLike,
-  query: Query,
-  onChange: (state: SearchState) => void,
-): RunningSearch {
-  const client = createClient(startWorker);
-  let state: SearchState = { ...NOT_BEGUN, query, phase: 'searching', assumes: [], problem: '' };
+  query: ModelCheckRequest,
+  onChange: (state: ModelCheckState) => void,
+): RunningModelCheck {
+  const client = createModelCheckerClient(startWorker);
+  let state: ModelCheckState = { ...NOT_BEGUN, query, phase: 'searching', assumes: [], problem: '' };
   let isWorking = false;
   const hasWorker = () => state.phase === 'searching' || state.phase === 'stopped';
 
-  function change(changes: Partial<SearchState>): void {
+  function change(changes: Partial<ModelCheckState>): void {
     if (!hasWorker()) return;
     state = { ...state, ...changes };
     if (!hasWorker()) client.close();

@@ -2,8 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { handleExperiment } from '../../experiments/handler.ts';
 import { type ExperimentRequest, type ExperimentResponse, randomTimeouts } from '../../experiments/index.ts';
 import type { WorkerLike } from '../run/connection.ts';
-import { createExperimenting } from './experimenting.ts';
-import { fastest, figureAt, lineOf, longestTail, meanOf, publishedAt, trialAt, withTrials } from './results.ts';
+import { createExperimentStore } from './experimenting.ts';
+import {
+  findFastestSetting,
+  getTimeAtQuantile,
+  createTrialSeries,
+  findLongestTailSetting,
+  getMeanTime,
+  getPublishedTime,
+  getTrialAtQuantile,
+  withTrials,
+} from './results.ts';
 
 /** The real handler, whose answers wait until the test lets them come. */
 class Bench implements WorkerLike {
@@ -36,7 +45,7 @@ class Bench implements WorkerLike {
 
 function begin(settings = randomTimeouts.settings.slice(-2)) {
   const benches: Bench[] = [];
-  const { useExperiment, experimentActions } = createExperimenting(
+  const { useExperiment, experimentActions } = createExperimentStore(
     { ...randomTimeouts, settings },
     () => benches[benches.push(new Bench()) - 1]!,
     5,
@@ -137,25 +146,25 @@ describe('its figures', () => {
   const setting = { ...randomTimeouts.settings[0]!, cap: 1000 };
   const line = (...took: readonly (number | null)[]) =>
     withTrials(
-      lineOf(setting, took.length),
+      createTrialSeries(setting, took.length),
       took.map((took, i) => ({ setting: setting.id, seed: i + 1, took })),
     );
 
   test('a share of the trials was no longer than its figure', () => {
     const ten = line(10, 90, 20, 80, 30, 70, 40, 60, 50, 100);
-    expect([0.5, 0.9, 0.99].map((share) => figureAt(ten, share)?.time)).toEqual([50, 90, 100]);
-    expect(trialAt(ten, 0.5)).toMatchObject({ seed: 9, took: 50 });
-    expect(meanOf(ten)).toEqual({ time: 55, atLeast: false });
-    expect(figureAt(line(), 0.5)).toBeNull();
-    expect(meanOf(line())).toBeNull();
+    expect([0.5, 0.9, 0.99].map((share) => getTimeAtQuantile(ten, share)?.time)).toEqual([50, 90, 100]);
+    expect(getTrialAtQuantile(ten, 0.5)).toMatchObject({ seed: 9, took: 50 });
+    expect(getMeanTime(ten)).toEqual({ time: 55, atLeast: false });
+    expect(getTimeAtQuantile(line(), 0.5)).toBeNull();
+    expect(getMeanTime(line())).toBeNull();
   });
 
   test('what was given up is longer than all others, and makes means lower bounds', () => {
     const four = line(null, 10, 20, 30);
     expect(four.capped).toBe(1);
-    expect(figureAt(four, 0.75)).toEqual({ time: 30, atLeast: false });
-    expect(figureAt(four, 0.99)).toEqual({ time: 1000, atLeast: true });
-    expect(meanOf(four)).toEqual({ time: 265, atLeast: true });
+    expect(getTimeAtQuantile(four, 0.75)).toEqual({ time: 30, atLeast: false });
+    expect(getTimeAtQuantile(four, 0.99)).toEqual({ time: 1000, atLeast: true });
+    expect(getMeanTime(four)).toEqual({ time: 265, atLeast: true });
   });
 
   test('the fastest and the longest, once all have some', () => {
@@ -163,14 +172,14 @@ describe('its figures', () => {
       ...line(...took),
       setting: { ...setting, id },
     });
-    expect(fastest([named('a', 5), named('b')])).toBe('');
+    expect(findFastestSetting([named('a', 5), named('b')])).toBe('');
     const lines = [named('a', 30, 40, 50), named('b', 10, 20, 60), named('c', 1, 25, null)];
-    expect([fastest(lines), longestTail(lines)]).toEqual(['b', 'c']);
+    expect([findFastestSetting(lines), findLongestTailSetting(lines)]).toEqual(['b', 'c']);
   });
 
   test('what was published, where it was', () => {
     const { published } = randomTimeouts.settings[2]!;
-    expect(publishedAt(published, 0.5)).toBe(287_000);
-    expect(publishedAt(published, 0.4)).toBeNull();
+    expect(getPublishedTime(published, 0.5)).toBe(287_000);
+    expect(getPublishedTime(published, 0.4)).toBeNull();
   });
 });

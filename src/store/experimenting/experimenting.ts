@@ -1,10 +1,10 @@
 /** An experiment as the page follows it: predicted, started, stopped, gone on with; trials come in slices. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import type { Experiment, ExperimentRequest, ExperimentResponse, OpenTrial } from '../../experiments/index.ts';
+import type { Experiment, ExperimentRequest, ExperimentResponse, TrialScenario } from '../../experiments/index.ts';
 import type { WorkerLike } from '../run/connection.ts';
-import { type Line, lineOf, withTrials } from './results.ts';
+import { type TrialSeries, createTrialSeries, withTrials } from './results.ts';
 
-export interface Experimenting {
+export interface ExperimentState {
   /** asking: nothing is shown before the reader has said what he expects. */
   readonly phase: 'asking' | 'running' | 'stopped' | 'done' | 'failed';
   /** Settings by their ids; '' where nothing has been said. */
@@ -12,11 +12,11 @@ export interface Experimenting {
   /** How often each setting is to be tried, as far as it may be tried so often. */
   readonly wanted: number;
   /** In the order of the settings. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly TrialSeries[];
 }
 
 export interface ExperimentActions {
-  expect(changes: Partial<Experimenting['expected']>): void;
+  expect(changes: Partial<ExperimentState['expected']>): void;
   setWanted(trials: number): void;
   /** Locks in what is expected, and tries whatever is missing. */
   start(): void;
@@ -26,11 +26,11 @@ export interface ExperimentActions {
   /** Stopped, with what has come; the worker ends. */
   leave(): void;
   /** A trial as a scenario; null when the worker died. */
-  fetchTrial(setting: string, seed: number): Promise<OpenTrial | null>;
+  fetchTrial(setting: string, seed: number): Promise<TrialScenario | null>;
 }
 
-export interface Assembled {
-  readonly useExperiment: UseBoundStore<StoreApi<Experimenting>>;
+export interface ExperimentStore {
+  readonly useExperiment: UseBoundStore<StoreApi<ExperimentState>>;
   readonly experimentActions: ExperimentActions;
 }
 
@@ -38,18 +38,18 @@ export interface Assembled {
 type Question = ExperimentRequest extends infer R ? (R extends ExperimentRequest ? Omit<R, 'n'> : never) : never;
 
 /** `trials`: how often each setting is tried at first. */
-export function createExperimenting(
+export function createExperimentStore(
   { id, settings }: Experiment,
   startWorker: () => WorkerLike,
   trials: number,
-): Assembled {
-  const linesFor = (wanted: number, before: readonly Line[]): readonly Line[] =>
+): ExperimentStore {
+  const linesFor = (wanted: number, before: readonly TrialSeries[]): readonly TrialSeries[] =>
     settings.map((setting, i) => {
-      const line = before[i] ?? lineOf(setting, 0);
+      const line = before[i] ?? createTrialSeries(setting, 0);
       return { ...line, wanted: Math.max(line.trials.length, Math.min(wanted, setting.trials)) };
     });
   const NOTHING = { phase: 'asking', expected: { fastest: '', longestTail: '' } } as const;
-  const useExperiment = create<Experimenting>()(() => ({
+  const useExperiment = create<ExperimentState>()(() => ({
     ...NOTHING,
     wanted: trials,
     lines: linesFor(trials, []),

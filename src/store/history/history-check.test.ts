@@ -1,25 +1,25 @@
 import { expect, test, vi } from 'vitest';
-import { createHistoryHandler, type HistoryRequest } from '../../histories/handler.ts';
+import { createHistoryCheckHandler, type HistoryCheckRequest } from '../../histories/handler.ts';
 import type { WorkerLike } from '../run/connection.ts';
-import { createHistoryCheck } from './history-check.ts';
+import { createHistoryCheckStore } from './history-check.ts';
 
 /** A worker that answers only when the test lets it. */
 class ManualWorker extends EventTarget {
-  readonly requests: HistoryRequest[] = [];
+  readonly requests: HistoryCheckRequest[] = [];
   readonly terminate = vi.fn<() => void>();
 
-  postMessage(request: HistoryRequest): void {
+  postMessage(request: HistoryCheckRequest): void {
     this.requests.push(request);
   }
 
   answer(): void {
-    this.dispatchEvent(new MessageEvent('message', { data: createHistoryHandler()(this.requests[0]!) }));
+    this.dispatchEvent(new MessageEvent('message', { data: createHistoryCheckHandler()(this.requests[0]!) }));
   }
 }
 
 function setUp() {
   const workers: ManualWorker[] = [];
-  const { useHistoryCheck, historyActions } = createHistoryCheck(() => {
+  const { useHistoryCheck, historyActions } = createHistoryCheckStore(() => {
     workers.push(new ManualWorker());
     return workers.at(-1) as unknown as WorkerLike;
   });

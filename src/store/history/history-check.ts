@@ -1,24 +1,24 @@
 /** The state of checking one history file, and the client of the worker that does it. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import type { Excerpt, ExcerptQuery } from '../../histories/excerpt.ts';
-import type { HistoryRequest, HistoryResponse, HistorySummary } from '../../histories/handler.ts';
+import type { HistoryExcerpt, ExcerptQuery } from '../../histories/excerpt.ts';
+import type { HistoryCheckRequest, HistoryCheckResponse, HistoryCheckSummary } from '../../histories/handler.ts';
 import type { HistoryProblem } from '../../histories/types.ts';
 import type { WorkerLike } from '../run/connection.ts';
 
-export type HistoryResult =
+export type HistoryCheckStatus =
   | { readonly type: 'checking' }
   | { readonly type: 'rejected'; readonly problem: HistoryProblem }
-  | { readonly type: 'checked'; readonly summary: HistorySummary; readonly excerpt: Excerpt };
+  | { readonly type: 'checked'; readonly summary: HistoryCheckSummary; readonly excerpt: HistoryExcerpt };
 
 export interface HistoryCheckState {
   /** Null while no file is open. */
   readonly file: File | null;
   /** The value of keys that were never written. */
   readonly initial: string | null;
-  readonly result: HistoryResult;
+  readonly result: HistoryCheckStatus;
 }
 
-export interface HistoryCheck {
+export interface HistoryCheckStore {
   readonly useHistoryCheck: UseBoundStore<StoreApi<HistoryCheckState>>;
   readonly historyActions: {
     /** Cancels any check that is running. */
@@ -37,11 +37,11 @@ const words = {
   crashed: 'The check stopped unexpectedly. Try again, or use the “raftarium history” command.',
 } as const;
 
-export function createHistoryCheck(startWorker: () => WorkerLike): HistoryCheck {
+export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryCheckStore {
   const useHistoryCheck = create<HistoryCheckState>()(() => CLOSED);
   const { getState, setState } = useHistoryCheck;
   let worker: WorkerLike | null = null;
-  const send = (request: HistoryRequest): void => worker?.postMessage(request);
+  const send = (request: HistoryCheckRequest): void => worker?.postMessage(request);
 
   function stopWorker(): void {
     worker?.terminate();
@@ -53,7 +53,7 @@ export function createHistoryCheck(startWorker: () => WorkerLike): HistoryCheck 
     setState({ result: { type: 'rejected', problem: { line: 0, problem, source: '' } } });
   }
 
-  function receive(response: HistoryResponse): void {
+  function receive(response: HistoryCheckResponse): void {
     const { result } = getState();
     if (response.type !== 'excerpt') setState({ result: response });
     else if (result.type === 'checked') setState({ result: { ...result, excerpt: response.excerpt } });
@@ -64,7 +64,7 @@ export function createHistoryCheck(startWorker: () => WorkerLike): HistoryCheck 
     setState({ file, initial, result: { type: 'checking' } });
     if (file.size > MAX_MEGABYTES * 1_000_000) return fail(words.tooLarge);
     const started = (worker = startWorker());
-    started.addEventListener('message', ({ data }) => worker === started && receive(data as HistoryResponse));
+    started.addEventListener('message', ({ data }) => worker === started && receive(data as HistoryCheckResponse));
     started.addEventListener('error', () => worker === started && fail(words.crashed));
     const buffer = await file.arrayBuffer().catch(() => null);
     if (worker !== started) return;

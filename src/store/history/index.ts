@@ -1,15 +1,15 @@
 /** The history file that the page checks. This module is loaded when a file is dropped or opened. */
 import { looksLikeHistory } from '../../histories/syntax.ts';
-import { encodingOf } from '../../scenarios/format/decode.ts';
+import { detectEncoding } from '../../scenarios/format/decode.ts';
 import { actions, useStore } from '../index.ts';
 import { startHistoryWorker } from '../workers.ts';
-import { createHistoryCheck } from './history-check.ts';
+import { createHistoryCheckStore } from './history-check.ts';
 
-export type { Excerpt, ExcerptOperation, ExcerptQuery } from '../../histories/excerpt.ts';
-export type { HistorySummary } from '../../histories/handler.ts';
+export type { HistoryExcerpt, ExcerptOperation, ExcerptQuery } from '../../histories/excerpt.ts';
+export type { HistoryCheckSummary } from '../../histories/handler.ts';
 export type { HistoryProblem } from '../../histories/types.ts';
 
-export const { useHistoryCheck, historyActions } = createHistoryCheck(startHistoryWorker);
+export const { useHistoryCheck, historyActions } = createHistoryCheckStore(startHistoryWorker);
 
 useStore.subscribe(({ dialog }, before) => {
   if (before.dialog === 'history' && dialog !== 'history') historyActions.close();
@@ -20,7 +20,7 @@ const HEAD_BYTES = 65_536;
 /** Checks the file in the history dialog if it looks like a history. Returns whether it does. */
 export async function openIfHistory(file: File): Promise<boolean> {
   const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
-  const isHistory = looksLikeHistory(file.name, new TextDecoder(encodingOf(head)).decode(head));
+  const isHistory = looksLikeHistory(file.name, new TextDecoder(detectEncoding(head)).decode(head));
   if (isHistory) {
     void historyActions.check(file);
     actions.openDialog('history');

@@ -1,23 +1,23 @@
 /** Answers before they are locked in, one reader's or a whole class's. */
-import { choicesOf, chosenText } from '../../lessons/choices.ts';
-import type { Happening } from '../../lessons/course.ts';
-import type { Answer, Prompt } from '../../lessons/types.ts';
-import { isComplete, tidyLog } from '../../lessons/verdicts.ts';
+import { pollChoicesFor, chosenText } from '../../lessons/choices.ts';
+import type { LessonEvent } from '../../lessons/course.ts';
+import type { LessonAnswer, AnswerPrompt } from '../../lessons/types.ts';
+import { isCompleteAnswer, normalizeLogAnswer } from '../../lessons/verdicts.ts';
 import type { Parts } from '../parts.ts';
 import type { LessonActions } from './lessons.ts';
-import type { KeptProgress } from './progress.ts';
+import type { ProgressTracker } from './progress.ts';
 import type { OpenLesson } from './state.ts';
 
-type Answering = Pick<LessonActions, 'draftAnswer' | 'lockIn' | 'setHands' | 'reveal'>;
+type AnswerActions = Pick<LessonActions, 'draftAnswer' | 'lockIn' | 'setHands' | 'reveal'>;
 
 /** No room holds more people. */
 const MOST_HANDS = 999;
 
-export function createAnswering(
+export function createAnswerActions(
   { store: { getState, setState } }: Parts,
-  progress: KeptProgress,
-  tell: (happening: Happening) => void,
-): Answering {
+  progress: ProgressTracker,
+  tell: (happening: LessonEvent) => void,
+): AnswerActions {
   const asking = (): OpenLesson | null => {
     const { lesson } = getState();
     return lesson?.standing.phase === 'asking' ? lesson : null;
@@ -31,7 +31,7 @@ export function createAnswering(
     lockIn() {
       const open = asking();
       const step = open?.lesson.steps[open.standing.step];
-      if (!open || !step?.question || !isComplete(step.question.prompt, open.draft)) return;
+      if (!open || !step?.question || !isCompleteAnswer(step.question.prompt, open.draft)) return;
       const answer = open.draft;
       tell({ kind: 'lock', answer });
       const verdict = getState().lesson?.verdict;
@@ -57,7 +57,7 @@ export function createAnswering(
 }
 
 /** As words, as it is kept: "S3", "1 1 4", the option's text. */
-function answerText(prompt: Prompt, answer: Answer): string {
+function answerText(prompt: AnswerPrompt, answer: LessonAnswer): string {
   switch (answer.kind) {
     case 'choice':
       return chosenText(prompt, answer.option);
@@ -73,7 +73,7 @@ function answerText(prompt: Prompt, answer: Answer): string {
     case 'entry':
       return `S${answer.server}, index ${answer.index}`;
     case 'log':
-      return tidyLog(answer.log);
+      return normalizeLogAnswer(answer.log);
     case 'number':
       return prompt.kind === 'number' ? `${answer.number} ${prompt.unit}`.trim() : String(answer.number);
     case 'hands':
@@ -84,5 +84,5 @@ function answerText(prompt: Prompt, answer: Answer): string {
 const end = (id: number): string => (id === 0 ? 'client' : `S${id}`);
 
 /** As many counts as there is to choose from; else right and wrong. */
-export const noHands = (prompt: Prompt | undefined, servers: number): readonly number[] =>
-  Array.from({ length: prompt === undefined ? 0 : choicesOf(prompt, servers).length || 2 }, () => 0);
+export const createEmptyHandCounts = (prompt: AnswerPrompt | undefined, servers: number): readonly number[] =>
+  Array.from({ length: prompt === undefined ? 0 : pollChoicesFor(prompt, servers).length || 2 }, () => 0);

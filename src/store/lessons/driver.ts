@@ -1,31 +1,36 @@
 /** Has the run stand where a lesson wants it, on the lesson's own line, whatever the reader has done meanwhile. */
-import type { Stand } from '../../lessons/course.ts';
-import type { Place } from '../../lessons/types.ts';
+import type { PlaybackTarget } from '../../lessons/course.ts';
+import type { RunMarker } from '../../lessons/types.ts';
 import { isBefore, type Moment } from '../../sim/history/moment.ts';
-import { firstBranch } from '../scenarios/story.ts';
+import { getRootBranch } from '../scenarios/story.ts';
 import type { Parts } from '../parts.ts';
-import type { Holding } from './holding.ts';
-import { isWhole, type Line, standsAt } from './lines.ts';
+import type { RunControl } from './holding.ts';
+import { containsLessonRun, type LoadedLessonRun, isAtMoment } from './lines.ts';
 
-export interface Driver {
+export interface LessonDriver {
   /**
    * Leads the run to where it has to stand; `arrived` is called once it does. Gives up what was wanted before. The answer
    * is '' or why its run cannot be opened, which `open` does where it is another one than before.
    */
-  lead(stand: Stand, line: Line, open?: Open): Promise<string>;
+  lead(stand: PlaybackTarget, line: LoadedLessonRun, open?: Open): Promise<string>;
   /** Where this place lies, once the lesson's own line is shown again; null where there is none. */
-  returnFor(place: Place): Promise<Moment | null>;
+  returnFor(place: RunMarker): Promise<Moment | null>;
   /** What is looked at is no longer ours, or nobody's. */
   stop(): void;
 }
 
-type Open = (line: Line) => Promise<string>;
+type Open = (line: LoadedLessonRun) => Promise<string>;
 
 /** `arrived`: the run stands where it was led; `left`: another run has been opened by somebody else. */
-export function createDriver(parts: Parts, holding: Holding, arrived: () => void, left: () => void): Driver {
+export function createLessonDriver(
+  parts: Parts,
+  holding: RunControl,
+  arrived: () => void,
+  left: () => void,
+): LessonDriver {
   const { getState, subscribe } = parts.store;
   let run = '';
-  let line: Line | null = null;
+  let line: LoadedLessonRun | null = null;
   let held: Moment | null = null;
   let turn = 0;
   let opening = 0;
@@ -35,17 +40,17 @@ export function createDriver(parts: Parts, holding: Holding, arrived: () => void
     if (state.scenario !== line.stored.scenario) return void (stop(), left());
     // Another worker knows nothing of it.
     const isLost = held !== null && state.hold === null && before.hold !== null;
-    if (isLost && isOnLine() && isWhole(line, state)) void holding.hold(held);
+    if (isLost && isOnLine() && containsLessonRun(line, state)) void holding.hold(held);
   });
 
   function isOnLine(): boolean {
     const { branches, branch } = getState();
-    return branches.length < 2 || branch === firstBranch(branches, branch);
+    return branches.length < 2 || branch === getRootBranch(branches, branch);
   }
 
   const again: Open = ({ stored }) => parts.runs.begin(stored, false);
 
-  async function opened(its: Line, open: Open): Promise<string> {
+  async function opened(its: LoadedLessonRun, open: Open): Promise<string> {
     opening++;
     const problem = await open(its);
     opening--;
@@ -53,14 +58,14 @@ export function createDriver(parts: Parts, holding: Holding, arrived: () => void
   }
 
   /** On the lesson's own line, whatever the reader has done to it. */
-  async function returnTo(its: Line): Promise<string> {
+  async function returnTo(its: LoadedLessonRun): Promise<string> {
     const { branches, branch } = getState();
-    const first = firstBranch(branches, branch);
+    const first = getRootBranch(branches, branch);
     if (!isOnLine()) await parts.player.move({ type: 'branch', change: { op: 'show', branch: first } });
-    return isWhole(its, getState()) ? '' : opened(its, again);
+    return containsLessonRun(its, getState()) ? '' : opened(its, again);
   }
 
-  async function lead(stand: Stand, its: Line, open: Open = again): Promise<string> {
+  async function lead(stand: PlaybackTarget, its: LoadedLessonRun, open: Open = again): Promise<string> {
     const mine = ++turn;
     const isWanted = () => mine === turn;
     const moment = momentIn(its, stand.to);
@@ -71,16 +76,16 @@ export function createDriver(parts: Parts, holding: Holding, arrived: () => void
     held = momentIn(its, stand.hold);
     if (isOnLine()) await holding.hold(held);
     const from = momentIn(its, stand.from);
-    if (isWanted() && from !== null && !standsAt(getState(), from)) await holding.jumpTo(from);
+    if (isWanted() && from !== null && !isAtMoment(getState(), from)) await holding.jumpTo(from);
     if (!isWanted() || (moment !== null && !(await stands(moment, stand.how, isWanted)))) return '';
     if (isWanted()) arrived();
     return '';
   }
 
   /** False where the reader has left the line on the way: then he says when to go on. */
-  async function stands(moment: Moment, how: Stand['how'], isWanted: () => boolean): Promise<boolean> {
+  async function stands(moment: Moment, how: PlaybackTarget['how'], isWanted: () => boolean): Promise<boolean> {
     const { events, clock } = getState();
-    if (standsAt({ events, clock }, moment)) return true;
+    if (isAtMoment({ events, clock }, moment)) return true;
     const isAhead = isBefore({ events, now: clock }, moment);
     if (how !== 'jump' && isAhead && (await holding.playTo(moment, how))) return true;
     // Another worker has taken its place meanwhile, or the run stands beyond.
@@ -93,7 +98,7 @@ export function createDriver(parts: Parts, holding: Holding, arrived: () => void
     line = held = null;
   }
 
-  async function returnFor(place: Place): Promise<Moment | null> {
+  async function returnFor(place: RunMarker): Promise<Moment | null> {
     const its = line;
     if (its === null || (await returnTo(its)) !== '') return null;
     return momentIn(its, place);
@@ -102,5 +107,5 @@ export function createDriver(parts: Parts, holding: Holding, arrived: () => void
   return { lead, returnFor, stop };
 }
 
-const momentIn = (line: Line, place: Place | null): Moment | null =>
+const momentIn = (line: LoadedLessonRun, place: RunMarker | null): Moment | null =>
   place === null ? null : (line.momentOf(place) ?? null);

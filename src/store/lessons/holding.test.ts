@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from 'vitest';
 import { defaultRun, type Moment } from '../../sim/index.ts';
-import { createHolding } from './holding.ts';
-import { atStart } from '../run/runs.ts';
-import { startScene } from '../testing/scene.ts';
-import { settled } from '../testing/environment.ts';
-import { words } from '../words.ts';
+import { createRunControl } from './holding.ts';
+import { toStoredRun } from '../run/runs.ts';
+import { startTestStore } from '../testing/scene.ts';
+import { flushPromises } from '../testing/environment.ts';
+import { storeText } from '../words.ts';
 
 // A lesson leads the run: up to a moment and no further, whatever the reader presses.
 
@@ -13,8 +13,8 @@ const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages
 
 /** Two seconds are known; the present stands at the start. */
 async function known(clock: 'auto' | 'manual' = 'auto') {
-  const scene = await startScene();
-  await scene.runs.begin(atStart({ ...defaultRun(1), clock }), false);
+  const scene = await startTestStore();
+  await scene.runs.begin(toStoredRun({ ...defaultRun(1), clock }), false);
   const { ask } = scene.session;
   const { state, environment } = scene;
   if (clock === 'auto') await ask({ type: 'frame', to: 2 * SECOND, budgetMs: 1e9, stopOnKey: false, view: VIEW });
@@ -34,7 +34,7 @@ async function known(clock: 'auto' | 'manual' = 'auto') {
     half,
     later,
     end,
-    holding: createHolding(scene),
+    holding: createRunControl(scene),
     stands: (): Moment => ({ events: state().events, now: state().clock }),
     /** Wall milliseconds until it pauses. */
     untilPaused: async (): Promise<number> => {
@@ -45,7 +45,7 @@ async function known(clock: 'auto' | 'manual' = 'auto') {
   };
 }
 const met = async (promise: Promise<boolean>): Promise<boolean | 'waits'> => {
-  await settled();
+  await flushPromises();
   return Promise.race([promise, Promise.resolve('waits' as const)]);
 };
 
@@ -76,14 +76,14 @@ describe.each(['auto', 'manual'] as const)('under the clock %s', (clock) => {
     const said = () => state().notices.map(({ text }) => text);
     for (const press of [actions.play, actions.step, actions.goToEnd, actions.nextKey, actions.nextMessage]) {
       press();
-      await settled();
-      await settled();
-      expect([stands(), state().playing, said()]).toEqual([half, false, [words.waitsForLesson]]);
+      await flushPromises();
+      await flushPromises();
+      expect([stands(), state().playing, said()]).toEqual([half, false, [storeText.waitsForLesson]]);
     }
     actions.nudge(10_000);
     actions.seek(end.now);
-    await settled();
-    expect([stands(), said()]).toEqual([half, [words.waitsForLesson]]);
+    await flushPromises();
+    expect([stands(), said()]).toEqual([half, [storeText.waitsForLesson]]);
     await holding.hold(null);
     expect(state()).toMatchObject({ hold: null, end });
   });
@@ -106,7 +106,7 @@ test('with a question open it is the answer that the run waits for', async () =>
   await holding.jumpTo(half);
   store.setState({ lesson: { standing: { phase: 'asking' } } as never });
   actions.play();
-  expect(state().notices.map(({ text }) => text)).toEqual([words.waitsForAnswer]);
+  expect(state().notices.map(({ text }) => text)).toEqual([storeText.waitsForAnswer]);
 });
 
 test('who pauses on the way and plays on still stops where it leads; who steps there has come, too', async () => {

@@ -5,9 +5,9 @@
 import type { CommandArgs, Moment } from '../../sim/index.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
-import { isAt } from '../time/playing.ts';
+import { hasReached } from '../time/playing.ts';
 
-export interface Holding {
+export interface RunControl {
   /** Nobody looks beyond this moment from now on; null frees the run. False when the worker is gone or knows no such moment. */
   hold(moment: Moment | null): Promise<boolean>;
   /**
@@ -22,7 +22,7 @@ export interface Holding {
   watch(condition: { readonly name: string; readonly args: CommandArgs } | null): Promise<boolean>;
 }
 
-export function createHolding(parts: Parts): Holding {
+export function createRunControl(parts: Parts): RunControl {
   const { getState, subscribe } = parts.store;
   let leaveWay = () => {};
   let leaveWatch = () => {};
@@ -88,4 +88,4 @@ export function createHolding(parts: Parts): Holding {
 }
 
 /** Or beyond it, as whoever steps on by hand. */
-const isThere = ({ events, clock }: State, moment: Moment): boolean => isAt(moment, events, clock);
+const isThere = ({ events, clock }: State, moment: Moment): boolean => hasReached(moment, events, clock);

@@ -1,30 +1,42 @@
 /** The lesson that is open: what happens in it, what is kept of it, and the run that follows. */
-import { begin, happen, type Happening, type Stand, type Standing, standOf } from '../../lessons/course.ts';
-import { type Asked, lessonOfQuestion, lessonOfScenario, stepPlace } from '../../lessons/from-scenario.ts';
-import type { Lesson, Task } from '../../lessons/types.ts';
-import { verdictOf } from '../../lessons/verdicts.ts';
-import { isSame } from '../address/same.ts';
+import {
+  startLesson,
+  reduceLesson,
+  type LessonEvent,
+  type PlaybackTarget,
+  type LessonPosition,
+  playbackTargetFor,
+} from '../../lessons/course.ts';
+import {
+  type LinkedQuestion,
+  lessonFromQuestion,
+  lessonFromScenario,
+  stepMarker,
+} from '../../lessons/from-scenario.ts';
+import type { Lesson, LessonTask } from '../../lessons/types.ts';
+import { gradeAnswer } from '../../lessons/verdicts.ts';
+import { deepEqual } from '../address/same.ts';
 import type { Parts } from '../parts.ts';
 import type { OpenScenario } from '../scenarios/state.ts';
-import { presentStep } from '../scenarios/story.ts';
-import { whyNotAsked } from '../scenarios/telling.ts';
+import { getCurrentStep } from '../scenarios/story.ts';
+import { whyQuestionIncomplete } from '../scenarios/telling.ts';
 import type { State } from '../state.ts';
 import type { StoredRun } from '../storage/run.ts';
-import { isStill } from '../time/playing.ts';
-import { createAnswering, noHands } from './answering.ts';
-import { createDriver } from './driver.ts';
-import { findLesson, findStep, resumeAt } from './finding.ts';
-import { createHolding } from './holding.ts';
+import { isManualClockIdle } from '../time/playing.ts';
+import { createAnswerActions, createEmptyHandCounts } from './answering.ts';
+import { createLessonDriver } from './driver.ts';
+import { findLesson, findStep, findResumeStep } from './finding.ts';
+import { createRunControl } from './holding.ts';
 import type { Lessons } from './lessons.ts';
-import { type Line, linesOf } from './lines.ts';
-import type { KeptProgress } from './progress.ts';
+import { type LoadedLessonRun, createLessonRunLoader } from './lines.ts';
+import type { ProgressTracker } from './progress.ts';
 import type { OpenLesson } from './state.ts';
-import { words } from './words.ts';
+import { lessonText } from './words.ts';
 
 /** How another run takes its place: the page begins with it; with an entry in the history; or there is one already. */
-export type How = 'first' | 'entry' | 'there';
+export type LessonOpenMode = 'first' | 'entry' | 'there';
 
-type OneLesson = Omit<
+type LessonPlayer = Omit<
   Lessons,
   'fetchSyllabus' | 'fetchDue' | 'openQuestion' | 'answerQuiz' | 'openProof' | 'fetchResults' | 'eraseProgress'
 >;
@@ -34,14 +46,14 @@ const SYLLABUS: Origin = { ofScenario: false };
 
 /** What keeps a question from being asked; '' for nothing. */
 const missingIn = (scenario: OpenScenario | null): string =>
-  scenario?.story.map(({ question }) => (question === null ? '' : whyNotAsked(question))).find(Boolean) ?? '';
+  scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
 
 const nameOf = ({ lesson, standing }: Pick<OpenLesson, 'lesson' | 'standing'>) => `${lesson.id}/${standing.step}`;
 
-export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
+export function createLessonPlayer(parts: Parts, progress: ProgressTracker): LessonPlayer {
   const { getState, setState, subscribe } = parts.store;
-  const holding = createHolding(parts);
-  let lineNamed: ((run: string) => Promise<Line | null>) | null = null;
+  const holding = createRunControl(parts);
+  let lineNamed: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
   /** By step, as "lesson/position": a step back by mistake costs no count. */
   const counted = new Map<string, readonly number[]>();
   /** As the reader had it before. */
@@ -49,20 +61,20 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
   /** The run with its other futures, of which a lesson has none. */
   let runBefore: StoredRun | null = null;
 
-  const driver = createDriver(parts, holding, () => tell({ kind: 'arrived' }), free);
+  const driver = createLessonDriver(parts, holding, () => tell({ kind: 'arrived' }), free);
 
   // Whoever has acted wants to see what comes of it.
   subscribe((state, before) => {
     if (state.lesson?.standing.phase !== 'doing' || state.run === before.run || state.playing) return;
     const acted = state.run?.commands.at(-1);
-    if (acted?.at === state.clock && !isStill(state) && !state.reducedMotion) parts.player.play();
+    if (acted?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) parts.player.play();
   });
 
-  function tell(happening: Happening): void {
+  function tell(happening: LessonEvent): void {
     const { lesson: open } = getState();
     if (open === null) return;
     const { step, phase } = open.standing;
-    const standing = happen(open.lesson, open.standing, happening);
+    const standing = reduceLesson(open.lesson, open.standing, happening);
     if (standing.step === step && standing.phase === phase && happening.kind !== 'goTo') return;
     become(open, standing);
     // What is passed over is not waited for.
@@ -70,14 +82,14 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
     void follow(happening.kind === 'arrived');
   }
 
-  function become({ lesson, ofScenario, told, link, hands }: OpenLesson, standing: Standing): void {
+  function become({ lesson, ofScenario, told, link, hands }: OpenLesson, standing: LessonPosition): void {
     const step = lesson.steps[standing.step]!;
     const { phase } = standing;
     const { prompt } = step.question ?? {};
     const { lesson: before, size } = getState();
     if (before && before.hands.length > 0) counted.set(nameOf(before), before.hands);
-    const asked = () => counted.get(nameOf({ lesson, standing })) ?? noHands(prompt, size);
-    const last = told?.story.find((_, i) => stepPlace(i) === lesson.steps[standing.step - 1]?.id);
+    const asked = () => counted.get(nameOf({ lesson, standing })) ?? createEmptyHandCounts(prompt, size);
+    const last = told?.story.find((_, i) => stepMarker(i) === lesson.steps[standing.step - 1]?.id);
     setState({
       lesson: {
         lesson,
@@ -87,7 +99,7 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
         ...(last && { toldUntil: last.moment.now }),
         standing,
         draft: null,
-        verdict: verdictOf(step, standing.answer),
+        verdict: gradeAnswer(step, standing.answer),
         hands: phase === 'going' ? [] : phase === 'asking' ? asked() : hands,
       },
     });
@@ -106,7 +118,7 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
     if (comparing !== 0) parts.actions.compareWith(0);
   }
 
-  function afterArriving({ steps }: Lesson, standing: Standing): void {
+  function afterArriving({ steps }: Lesson, standing: LessonPosition): void {
     const { step, phase } = standing;
     const { task, compare } = steps[step]!;
     if (phase === 'doing' && task !== undefined) void awaitTask(task, standing);
@@ -114,7 +126,7 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
     if (phase === 'reading' && on !== undefined) parts.actions.replayWith(on, true);
   }
 
-  async function awaitTask({ until: { condition: name, args } }: Task, standing: Standing): Promise<void> {
+  async function awaitTask({ until: { condition: name, args } }: LessonTask, standing: LessonPosition): Promise<void> {
     if ((await holding.watch({ name, args })) && getState().lesson?.standing === standing) tell({ kind: 'done' });
   }
 
@@ -124,21 +136,24 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
     const problem = await lead((stand) => stand);
     if (problem !== '') {
       close();
-      parts.notices.say('problem', words.refused(problem));
+      parts.notices.say('problem', lessonText.refused(problem));
     } else if (arrived && lesson !== null && getState().lesson?.standing === lesson.standing) {
       afterArriving(lesson.lesson, lesson.standing);
     }
   }
 
   /** Leads the run where the lesson wants it. The answer is '' or why the run of the step cannot be opened. */
-  async function lead(how: (stand: Stand) => Stand, open?: (line: Line) => Promise<string>): Promise<string> {
+  async function lead(
+    how: (stand: PlaybackTarget) => PlaybackTarget,
+    open?: (line: LoadedLessonRun) => Promise<string>,
+  ): Promise<string> {
     const { lesson } = getState();
     if (lesson === null || lineNamed === null) return '';
-    const stand = standOf(lesson.lesson, lesson.standing);
+    const stand = playbackTargetFor(lesson.lesson, lesson.standing);
     const line = await lineNamed(stand.run);
     // Meanwhile something else may have happened in it, which has led the run itself.
     if (getState().lesson?.standing !== lesson.standing) return '';
-    return line === null ? words.notThere : driver.lead(how(stand), line, open);
+    return line === null ? lessonText.notThere : driver.lead(how(stand), line, open);
   }
 
   function close(): void {
@@ -156,13 +171,13 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
     void holding.hold(null);
   }
 
-  async function start(lesson: Lesson, step: number, origin: Origin, how: How): Promise<string> {
-    const named = linesOf(lesson, parts);
-    const standing = begin(lesson, step);
-    const stand = standOf(lesson, standing);
+  async function start(lesson: Lesson, step: number, origin: Origin, how: LessonOpenMode): Promise<string> {
+    const named = createLessonRunLoader(lesson, parts);
+    const standing = startLesson(lesson, step);
+    const stand = playbackTargetFor(lesson, standing);
     const line = await named(stand.run);
     // Nothing changes where its run cannot be had.
-    if (line === null) return words.notThere;
+    if (line === null) return lessonText.notThere;
     driver.stop();
     runBefore = null;
     lineNamed = named;
@@ -177,14 +192,15 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
       return opening;
     });
     if (problem !== '') close();
-    return problem === '' ? '' : words.refused(problem);
+    return problem === '' ? '' : lessonText.refused(problem);
   }
 
-  async function openAt(id: string, stepId: string, how: How): Promise<string> {
+  async function openAt(id: string, stepId: string, how: LessonOpenMode): Promise<string> {
     const found = await findLesson(id);
     if ('problem' in found) return found.problem;
     const { lesson } = found;
-    if (stepId === '') return start(lesson, resumeAt(lesson, findStep(lesson, progress.stepOf(id)).at), SYLLABUS, how);
+    if (stepId === '')
+      return start(lesson, findResumeStep(lesson, findStep(lesson, progress.stepOf(id)).at), SYLLABUS, how);
     const { at, problem } = findStep(lesson, stepId);
     if (problem !== '') parts.notices.say('info', problem);
     return start(lesson, at, SYLLABUS, how);
@@ -198,9 +214,9 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
     const { scenario, branches } = getState();
     const before = branches.length > 1 ? parts.runStorage.present() : null;
     const played = scenario && (await parts.scenarios.played({ text: await textOf(scenario) }));
-    const lesson = played && lessonOfScenario(played, played.text, played.performance);
-    if (lesson === null) return parts.notices.say('info', words.noNotes(missingIn(scenario)));
-    const told = Array.from({ length: presentStep(getState()) + 1 }, (_, step) => stepPlace(step));
+    const lesson = played && lessonFromScenario(played, played.text, played.performance);
+    if (lesson === null) return parts.notices.say('info', lessonText.noNotes(missingIn(scenario)));
+    const told = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
     // A step that the class watches past is no step.
     const here = lesson.steps.findLastIndex(({ id }) => told.includes(id));
     const problem = await start(
@@ -218,12 +234,12 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
     const { run, clock, events } = getState();
     const { known } = before;
     const seen = events <= known.events ? { at: clock, events } : { at: known.now, events: known.events };
-    const stored = isSame(before.run.commands, run?.commands) ? { ...before, ...seen } : before;
+    const stored = deepEqual(before.run.commands, run?.commands) ? { ...before, ...seen } : before;
     void parts.runs.visit(stored, { playing: false, entry: false });
   }
 
-  function openAsked(asked: Asked, link: string, how: How): Promise<string> {
-    const lesson = lessonOfQuestion(asked);
+  function openAsked(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
+    const lesson = lessonFromQuestion(asked);
     return start(lesson, lesson.steps.length - 1, { ofScenario: true, link }, how);
   }
 
@@ -286,7 +302,7 @@ export function createLesson(parts: Parts, progress: KeptProgress): OneLesson {
       tell({ kind: 'goTo', step: phase === 'ended' ? step : step - 1 });
     },
     goToLessonStep: (step) => tell({ kind: 'goTo', step }),
-    ...createAnswering(parts, progress, tell),
+    ...createAnswerActions(parts, progress, tell),
     observe: (option) => tell({ kind: 'observe', option }),
     skipTask() {
       tell({ kind: 'done' });

@@ -1,15 +1,15 @@
 /** Lessons and questions: what the page can ask of them, and their syllabus, which comes when it is first asked for. */
-import type { Asked } from '../../lessons/from-scenario.ts';
-import type { Answer, Part, Playlist, QuizItem, Lesson } from '../../lessons/types.ts';
+import type { LinkedQuestion } from '../../lessons/from-scenario.ts';
+import type { LessonAnswer, SyllabusPart, Playlist, QuizItem, Lesson } from '../../lessons/types.ts';
 import type { Parts } from '../parts.ts';
-import { createLesson, type How } from './lesson.ts';
-import { keepProgress, resultsOf } from './progress.ts';
+import { createLessonPlayer, type LessonOpenMode } from './lesson.ts';
+import { createProgressTracker, formatResultsCsv } from './progress.ts';
 import { createQuiz } from './quiz.ts';
 import type { Due } from './state.ts';
-import { words } from './words.ts';
+import { lessonText } from './words.ts';
 
 export interface Syllabus {
-  readonly parts: readonly Part[];
+  readonly parts: readonly SyllabusPart[];
   /** In teaching order. */
   readonly lessons: readonly Lesson[];
   readonly playlists: readonly Playlist[];
@@ -32,7 +32,7 @@ export interface LessonActions {
   backInLesson(): void;
   goToLessonStep(step: number): void;
   /** Not yet locked in. */
-  draftAnswer(answer: Answer | null): void;
+  draftAnswer(answer: LessonAnswer | null): void;
   lockIn(): void;
   observe(option: number): void;
   /** The task is passed over. */
@@ -58,25 +58,25 @@ export interface LessonActions {
 
 export interface Lessons extends LessonActions {
   /** `step` '': where the reader stopped. The answer is '' or a sentence that says why not. */
-  openAt(id: string, step: string, how: How): Promise<string>;
+  openAt(id: string, step: string, how: LessonOpenMode): Promise<string>;
   /** A question that somebody has sent; `link`: the address that asks it. Answers as `openAt`. */
-  openAsked(asked: Asked, link: string, how: How): Promise<string>;
+  openAsked(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string>;
 }
 
 export function createLessons(parts: Parts): Lessons {
   const { store } = parts;
-  const progress = keepProgress(parts);
+  const progress = createProgressTracker(parts);
   return {
-    ...createLesson(parts, progress),
+    ...createLessonPlayer(parts, progress),
     ...createQuiz(parts, progress),
     async fetchSyllabus() {
-      const { PARTS, LESSONS, PLAYLISTS, QUIZ } = await import('../../lessons/index.ts');
+      const { SYLLABUS_PARTS: PARTS, LESSONS, PLAYLISTS, QUIZ } = await import('../../lessons/index.ts');
       return { parts: PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
     },
-    fetchResults: () => Promise.resolve(resultsOf(store.getState().progress.answers)),
+    fetchResults: () => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),
     eraseProgress() {
       progress.erase();
-      parts.notices.say('info', words.erased);
+      parts.notices.say('info', lessonText.erased);
     },
   };
 }

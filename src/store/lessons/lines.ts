@@ -1,30 +1,33 @@
 /** The runs that a lesson leads through, each played once, and where its places lie in them. */
-import { stepPlace } from '../../lessons/from-scenario.ts';
-import type { GivenRun, Lesson, Place, RunSource } from '../../lessons/types.ts';
+import { stepMarker } from '../../lessons/from-scenario.ts';
+import type { InlineLessonRun, Lesson, RunMarker, LessonRunSource } from '../../lessons/types.ts';
 import type { Moment } from '../../sim/index.ts';
-import { atStart } from '../run/runs.ts';
-import { partingOf } from '../scenarios/story.ts';
+import { toStoredRun } from '../run/runs.ts';
+import { findDivergence } from '../scenarios/story.ts';
 import type { StoredRun } from '../storage/run.ts';
 import type { Parts } from '../parts.ts';
-import { runOfPerformance } from '../scenarios/performing.ts';
+import { toScenarioRun } from '../scenarios/performing.ts';
 import type { State } from '../state.ts';
 
 /** A run of a lesson. */
-export interface Line {
+export interface LoadedLessonRun {
   /** From its start, all of it known. Its scenario tells nothing: the lesson does. */
   readonly stored: StoredRun;
   /** Undefined for what is no place of it. */
-  momentOf(place: Place): Moment | undefined;
+  momentOf(place: RunMarker): Moment | undefined;
 }
 
-export async function lineOf(source: RunSource | GivenRun, parts: Parts): Promise<Line | null> {
-  if ('run' in source) return lineOfRun(source);
+export async function loadLessonRun(
+  source: LessonRunSource | InlineLessonRun,
+  parts: Parts,
+): Promise<LoadedLessonRun | null> {
+  if ('run' in source) return fromGivenRun(source);
   const played = await parts.scenarios.played(source);
   if (played === null) return null;
   const { performance, title, text } = played;
-  const { scenario, ...stored } = runOfPerformance(performance, { name: '', title, text });
+  const { scenario, ...stored } = toScenarioRun(performance, { name: '', title, text });
   const places = new Map(Object.entries(performance.places));
-  performance.story.forEach(({ moment }, i) => places.set(stepPlace(i), moment));
+  performance.story.forEach(({ moment }, i) => places.set(stepMarker(i), moment));
   places.set('start', { events: stored.events ?? 0, now: stored.at });
   places.set('end', performance.end);
   return {
@@ -33,32 +36,35 @@ export async function lineOf(source: RunSource | GivenRun, parts: Parts): Promis
   };
 }
 
-function lineOfRun({ title, run, places }: GivenRun): Line {
+function fromGivenRun({ title, run, places }: InlineLessonRun): LoadedLessonRun {
   const start: Moment = { events: run.options.servers, now: 0 };
   const known = Object.values(places).at(-1) ?? start;
   const scenario = { name: '', title, story: [], acts: run.commands, text: '' };
   return {
-    stored: { ...atStart(run), events: start.events, known, scenario },
+    stored: { ...toStoredRun(run), events: start.events, known, scenario },
     momentOf: (place) => (place === 'start' ? start : places[place]),
   };
 }
 
 /** Played when it is first needed. */
-export function linesOf({ runs }: Lesson, parts: Parts): (run: string) => Promise<Line | null> {
-  const lines = new Map<string, Promise<Line | null>>();
+export function createLessonRunLoader(
+  { runs }: Lesson,
+  parts: Parts,
+): (run: string) => Promise<LoadedLessonRun | null> {
+  const lines = new Map<string, Promise<LoadedLessonRun | null>>();
   return (run) => {
-    const known = lines.get(run) ?? lineOf(runs[run]!, parts);
+    const known = lines.get(run) ?? loadLessonRun(runs[run]!, parts);
     lines.set(run, known);
     return known;
   };
 }
 
 /** Whether the shown branch has all that the lesson's line has, act by act. */
-export function isWhole({ stored }: Line, { run }: Pick<State, 'run'>): boolean {
+export function containsLessonRun({ stored }: LoadedLessonRun, { run }: Pick<State, 'run'>): boolean {
   const [told, done] = [stored.run.commands, run?.commands ?? []];
-  return run?.seed === stored.run.seed && done.length >= told.length && partingOf(told, done).told === undefined;
+  return run?.seed === stored.run.seed && done.length >= told.length && findDivergence(told, done).told === undefined;
 }
 
 /** Nothing more happens before it, and its time has come. */
-export const standsAt = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
+export const isAtMoment = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
   events === moment.events && clock >= moment.now;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { type Lesson, LESSONS } from '../../lessons/index.ts';
-import { rightAnswer, rightLook } from '../../lessons/testing/answers.ts';
-import type { Response } from '../../worker/protocol.ts';
-import { MATTERS } from '../time/looking.ts';
-import { type Scene, startScene } from '../testing/scene.ts';
+import { rightAnswer, rightObservation } from '../../lessons/testing/answers.ts';
+import type { SimulationResponse } from '../../worker/protocol.ts';
+import { DWELL_MARKS } from '../time/looking.ts';
+import { type TestStore, startTestStore } from '../testing/scene.ts';
 
 // Nobody sees what lasts a tenth of a second: every lesson is gone through, and what matters in it has its time.
 
@@ -24,12 +24,12 @@ const PICTURE = 50;
 const WAITS = new Set(['reading', 'asking', 'observing', 'explaining', 'doing', 'ended']);
 
 async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly Way[]> {
-  const scene = await startScene((environment) => (environment.reducedMotion = reducedMotion));
+  const scene = await startTestStore((environment) => (environment.reducedMotion = reducedMotion));
   const { actions, state, environment } = scene;
   await actions.openLesson(lesson.id);
   let seen: Seen[] = [];
   let events = Infinity;
-  environment.worker.addEventListener('message', ({ data }: { readonly data: Response }) => {
+  environment.worker.addEventListener('message', ({ data }: { readonly data: SimulationResponse }) => {
     if (data.type !== 'frame') return;
     if (state().playing && data.frame.events > events) seen.push({ at: environment.now, marks: data.frame.stoppedOn });
     ({ events } = data.frame);
@@ -44,7 +44,7 @@ async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly 
     if (phase === 'asking') {
       await actions.draftAnswer(rightAnswer(lesson.steps[step]!.question!.prompt));
       await actions.lockIn();
-    } else if (phase === 'observing') await actions.observe(rightLook(lesson.steps[step]!.question!));
+    } else if (phase === 'observing') await actions.observe(rightObservation(lesson.steps[step]!.question!));
     else if (phase === 'doing') await actions.skipTask();
     else await actions.continueLesson();
     await comeToWords(scene);
@@ -53,7 +53,7 @@ async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly 
   }
 }
 
-async function comeToWords({ state, environment }: Scene): Promise<void> {
+async function comeToWords({ state, environment }: TestStore): Promise<void> {
   for (let pictures = 0; pictures < 2000; pictures++) {
     if (WAITS.has(state().lesson?.standing.phase ?? '')) return;
     await environment.picture(PICTURE);
@@ -67,7 +67,7 @@ async function comeToWords({ state, environment }: Scene): Promise<void> {
 function looksOf({ seen, to, decides }: Way): readonly number[] {
   const times = new Map<number, number>();
   return seen.flatMap(({ at, marks }, i) => {
-    const kind = marks & MATTERS;
+    const kind = marks & DWELL_MARKS;
     times.set(kind, (times.get(kind) ?? 0) + 1);
     const isNew = kind !== 0 && times.get(kind)! <= 2;
     return isNew || (decides && i === seen.length - 1) ? [(seen[i + 1]?.at ?? to) - at] : [];

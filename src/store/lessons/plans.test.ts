@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { PLAYLISTS } from '../../lessons/index.ts';
-import { startScene } from '../testing/scene.ts';
+import { startTestStore } from '../testing/scene.ts';
 import { FakeStorage } from '../testing/environment.ts';
 
 // A plan that was started is followed, on this device, until it ends or something else is opened.
@@ -11,12 +11,12 @@ const last = plan!.lessons.at(-1)!;
 
 test('a plan goes on with its own lessons, is there again when the page is, and ends with another lesson', async () => {
   const store = new FakeStorage();
-  const { actions, state } = await startScene((environment) => void (environment.store = store));
+  const { actions, state } = await startTestStore((environment) => void (environment.store = store));
   await actions.openLesson(first!, '', plan!.id);
   await actions.openLesson(second!);
   expect(state().progress.plan).toBe(plan!.id);
 
-  const again = await startScene((environment) => void (environment.store = store));
+  const again = await startTestStore((environment) => void (environment.store = store));
   await again.actions.fetchSyllabus();
   expect(again.state().progress.plan).toBe(plan!.id);
   await again.actions.openLesson('an-ordered-log');
@@ -25,7 +25,7 @@ test('a plan goes on with its own lessons, is there again when the page is, and 
 });
 
 test('a plan that was not begun is not followed', async () => {
-  const { actions, state } = await startScene();
+  const { actions, state } = await startTestStore();
   await actions.openLesson(last);
   expect(state().progress.plan).toBeUndefined();
 });

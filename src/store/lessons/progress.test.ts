@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { assemble } from '../assemble.ts';
+import { createAppStore } from '../assemble.ts';
 import { FakeEnvironment, FakeStorage } from '../testing/environment.ts';
-import { keepProgress, loadProgress } from './progress.ts';
+import { createProgressTracker, loadProgress } from './progress.ts';
 
 // Two tabs of one browser: what is kept in one is there for the other.
 
 function tab(store: FakeStorage | null) {
   const environment = new FakeEnvironment();
   environment.store = store;
-  const parts = assemble(environment);
+  const parts = createAppStore(environment);
   loadProgress(parts);
-  return { environment, progress: keepProgress(parts), known: () => parts.store.getState().progress };
+  return { environment, progress: createProgressTracker(parts), known: () => parts.store.getState().progress };
 }
 const answer = (question: string) => ({ question, right: true, given: 'S1', misconception: '' });
 

@@ -1,16 +1,16 @@
 /** What is known of the reader, on this device alone: how far each lesson was gone through, and what was answered. */
 import type { Parts } from '../parts.ts';
-import { cell, LINE_END } from '../sharing/csv.ts';
-import type { GivenAnswer, Progress } from './state.ts';
+import { formatCsvCell, CSV_LINE_END } from '../sharing/csv.ts';
+import type { GivenAnswer, LessonProgress } from './state.ts';
 
 const KEY = 'progress';
-const NOTHING: Progress = { lessons: {}, answers: [] };
+const NOTHING: LessonProgress = { lessons: {}, answers: [] };
 /** Older ones are forgotten: storage is bounded, and nobody reads on. */
 const MOST_ANSWERS = 2000;
 
-type Change = (progress: Progress) => Progress;
+type Change = (progress: LessonProgress) => LessonProgress;
 
-export interface KeptProgress {
+export interface ProgressTracker {
   /** Where to go on in a lesson: the step's id; '' for its start. */
   stepOf(lesson: string): string;
   reached(lesson: string, step: string, done: boolean): void;
@@ -27,13 +27,13 @@ export function loadProgress({ store, storage, environment }: Pick<Parts, 'store
   environment.onVisibilityChange(load);
 }
 
-export function keepProgress(parts: Parts): KeptProgress {
+export function createProgressTracker(parts: Parts): ProgressTracker {
   const { setState } = parts.store;
   /** What storage has not taken: where it is forbidden or full, all that was done since the page was opened. */
   let unkept: readonly Change[] = [];
 
   /** Another tab may have kept something since: each change is made to what is stored now. */
-  const latest = (): Progress =>
+  const latest = (): LessonProgress =>
     unkept.reduce((progress, change) => change(progress), parts.storage.load(KEY, readProgress) ?? NOTHING);
 
   function keep(change: Change): void {
@@ -72,12 +72,12 @@ export function keepProgress(parts: Parts): KeptProgress {
 }
 
 /** Null when it is not what is kept here. */
-function readProgress(value: unknown): Progress | null {
+function readProgress(value: unknown): LessonProgress | null {
   const { lessons, answers, plan } = fields(value);
   if (typeof lessons !== 'object' || lessons === null || !Array.isArray(answers)) return null;
   const read = Object.entries(lessons).filter(([id]) => id !== '__proto__');
   if (!read.every(([, one]) => isReached(one)) || !answers.every(isAnswer)) return null;
-  const kept = { lessons: Object.fromEntries(read) as Progress['lessons'], answers };
+  const kept = { lessons: Object.fromEntries(read) as LessonProgress['lessons'], answers };
   return typeof plan === 'string' ? { ...kept, plan } : kept;
 }
 
@@ -97,9 +97,9 @@ function isAnswer(value: unknown): value is GivenAnswer {
 const COLUMNS = ['when', 'question', 'given', 'right', 'misconception'] as const;
 
 /** The answers as a table for spreadsheets. */
-export function resultsOf(answers: readonly GivenAnswer[]): string {
+export function formatResultsCsv(answers: readonly GivenAnswer[]): string {
   const lines = answers.map(({ when, question, given, right, misconception }) =>
-    [when, question, given, right ? 'yes' : 'no', misconception].map(cell).join(','),
+    [when, question, given, right ? 'yes' : 'no', misconception].map(formatCsvCell).join(','),
   );
-  return [COLUMNS.join(','), ...lines, ''].join(LINE_END);
+  return [COLUMNS.join(','), ...lines, ''].join(CSV_LINE_END);
 }

@@ -1,22 +1,22 @@
 /** Questions apart from lessons: which are due, what was answered, and the run that proves it. */
 import { optionText } from '../../lessons/choices.ts';
-import { askedAs, dueOf } from '../../lessons/quiz/due.ts';
+import { quizVariantKey, dueQuizItems } from '../../lessons/quiz/due.ts';
 import type { Parts } from '../parts.ts';
 import type { LessonActions } from './lessons.ts';
-import { lineOf } from './lines.ts';
-import type { KeptProgress } from './progress.ts';
-import { words } from './words.ts';
+import { loadLessonRun } from './lines.ts';
+import type { ProgressTracker } from './progress.ts';
+import { lessonText } from './words.ts';
 
 type QuizActions = Pick<LessonActions, 'fetchDue' | 'openQuestion' | 'answerQuiz' | 'openProof'>;
 
-export function createQuiz(parts: Parts, progress: KeptProgress): QuizActions {
+export function createQuiz(parts: Parts, progress: ProgressTracker): QuizActions {
   const { store } = parts;
   return {
     async fetchDue() {
       const { LESSONS, QUIZ } = await import('../../lessons/index.ts');
       const { lessons, answers } = store.getState().progress;
       const done = Object.keys(lessons).filter((id) => lessons[id]!.done);
-      return dueOf(QUIZ, LESSONS, { done, answers });
+      return dueQuizItems(QUIZ, LESSONS, { done, answers });
     },
     openQuestion(item, form) {
       parts.actions.setPage('quiz');
@@ -28,21 +28,21 @@ export function createQuiz(parts: Parts, progress: KeptProgress): QuizActions {
       const { wrong } = chosen;
       const given = optionText(chosen);
       const misconception = wrong?.misconception ?? '';
-      progress.answered({ question: askedAs(item.id, form), right: wrong === null, given, misconception });
+      progress.answered({ question: quizVariantKey(item.id, form), right: wrong === null, given, misconception });
     },
     async openProof(id) {
       const { QUIZ } = await import('../../lessons/index.ts');
       const item = QUIZ.find((one) => one.id === id);
-      if (item === undefined) return parts.notices.say('problem', words.noItem(id));
+      if (item === undefined) return parts.notices.say('problem', lessonText.noItem(id));
       const { run, at } = item.proof;
-      const line = await lineOf(run, parts);
+      const line = await loadLessonRun(run, parts);
       const moment = line?.momentOf(at);
-      if (line === null || moment === undefined) return parts.notices.say('problem', words.noProof);
+      if (line === null || moment === undefined) return parts.notices.say('problem', lessonText.noProof);
       // A scenario of the library is opened as one: its notes tell more.
       const stored = ('scenario' in run ? await parts.scenarios.runOf(run.scenario) : null) ?? line.stored;
       const standing = { ...stored, at: moment.now, events: moment.events };
       const problem = await parts.runs.visit(standing, { playing: false, entry: true });
-      if (problem !== '') return parts.notices.say('problem', words.refused(problem));
+      if (problem !== '') return parts.notices.say('problem', lessonText.refused(problem));
       const event = moment.events - 1;
       store.setState({ page: 'run', ...(event >= 0 && { selection: { kind: 'event', event } }) });
     },

@@ -1,17 +1,17 @@
 /** Lessons and questions: which is open, where the reader stands, and what is stored of it on this device. */
 import type { Micros } from '../../sim/types.ts';
-import type { Answer, Lesson, QuizForm, QuizItem } from '../../lessons/types.ts';
+import type { LessonAnswer, Lesson, QuizVariant, QuizItem } from '../../lessons/types.ts';
 import type { OpenScenario } from '../scenarios/state.ts';
-import type { Standing, Verdict } from '../../lessons/course.ts';
+import type { LessonPosition, AnswerGrade } from '../../lessons/course.ts';
 
 export interface LessonState {
   readonly lesson: OpenLesson | null;
-  readonly progress: Progress;
+  readonly progress: LessonProgress;
   /** The question that “Check yourself” opens with, in this guise; null: what is due. */
   readonly asked: { readonly item: string; readonly form: number } | null;
 }
 
-export const initialLessons: LessonState = {
+export const initialLessonState: LessonState = {
   lesson: null,
   progress: { lessons: {}, answers: [] },
   asked: null,
@@ -27,17 +27,17 @@ export interface OpenLesson {
   readonly link?: string;
   /** When the step before this one was told, in a scenario; absent elsewhere. */
   readonly toldUntil?: Micros;
-  readonly standing: Standing;
+  readonly standing: LessonPosition;
   /** What is being answered on the picture or by a field, before it is locked in. */
-  readonly draft: Answer | null;
+  readonly draft: LessonAnswer | null;
   /** Of what was locked in; null while asking, and for a class. */
-  readonly verdict: Verdict | null;
+  readonly verdict: AnswerGrade | null;
   /** Hands for each option of the question, typed or tapped; all 0 before. */
   readonly hands: readonly number[];
 }
 
 /** What is known of the reader, on this device alone. */
-export interface Progress {
+export interface LessonProgress {
   /** By lesson: the step to go on from, and whether its end was reached. */
   readonly lessons: Readonly<Record<string, { readonly step: string; readonly done: boolean }>>;
   /** In the order in which they were given. */
@@ -62,5 +62,5 @@ export interface Due {
   readonly item: QuizItem;
   /** From 0. */
   readonly form: number;
-  readonly asked: QuizForm;
+  readonly asked: QuizVariant;
 }

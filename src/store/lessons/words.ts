@@ -1,5 +1,5 @@
 /** What is said of lessons and questions. */
-export const words = {
+export const lessonText = {
   noLesson: (id: string, near: string | undefined) =>
     `There is no lesson “${id}”${near === undefined ? '. The list of lessons has all there are.' : `; did you mean “${near}”?`}`,
   noStep: (id: string, near: string | undefined) =>

@@ -1,9 +1,9 @@
 /** What presenting takes from the browser, beside what every page does (`../environment.ts`); tests bring their own. */
-import { isPresentationName, openLine, type Line } from './line.ts';
+import { isPresentationName, openPresentationChannel, type PresentationChannel } from './line.ts';
 
 export interface PresentationEnvironment {
   /** Null where the browser has no such line. */
-  openLine(name: string): Line | null;
+  openLine(name: string): PresentationChannel | null;
   /** The same through a reload, so that a window that is open already finds the presentation again. */
   presentationName(): string;
   /** The clock of the talk as it was kept with that name; '' for none. */
@@ -28,8 +28,8 @@ const TALK = 'raftarium.talk';
 const PLACE = 'raftarium.place';
 let named = '';
 
-export const browser: PresentationEnvironment = {
-  openLine,
+export const browserPresentationEnvironment: PresentationEnvironment = {
+  openLine: openPresentationChannel,
   presentationName() {
     if (named !== '') return named;
     try {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Phase } from '../../lessons/course.ts';
+import type { LessonPhase } from '../../lessons/course.ts';
 import type { OpenLesson } from '../lessons/state.ts';
-import { goOn } from './going.ts';
+import { pressClicker } from './going.ts';
 
 /** What one press leads to. */
-function press(direction: 1 | -1, phase: Phase | null, playing = true): string {
+function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): string {
   const did: string[] = [];
   const note = (name: string) => () => void did.push(name);
   const observe = { ask: '', options: [{ text: 'S2' }, { text: 'S1', right: true as const }] };
@@ -12,7 +12,7 @@ function press(direction: 1 | -1, phase: Phase | null, playing = true): string {
     lesson: { steps: [{ id: 'a', text: '', question: { observe } }] },
     standing: { step: 0, phase },
   };
-  goOn(
+  pressClicker(
     { lesson: lesson as unknown as OpenLesson | null, playing },
     {
       nextKey: note('nextKey'),
@@ -35,7 +35,7 @@ test('without a lesson the clicker goes by key events', () => {
   expect(press(-1, null)).toBe('previousKey');
 });
 
-test.each<[Phase, string]>([
+test.each<[LessonPhase, string]>([
   ['reading', 'continue'],
   ['doing', 'skip'],
   ['asking', 'reveal'],

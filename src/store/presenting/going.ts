@@ -3,7 +3,7 @@ import type { OpenLesson } from '../lessons/state.ts';
 import type { Actions } from '../parts.ts';
 import type { State } from '../state.ts';
 
-type Used = Pick<
+type ClickerActions = Pick<
   Actions,
   'backInLesson' | 'continueLesson' | 'goToLessonStep' | 'nextKey' | 'observe' | 'previousKey' | 'reveal' | 'skipTask'
 > & {
@@ -11,13 +11,17 @@ type Used = Pick<
   openFollowing(lesson: OpenLesson): void;
 };
 
-export function goOn({ lesson, playing }: Pick<State, 'lesson' | 'playing'>, actions: Used, direction: 1 | -1): void {
+export function pressClicker(
+  { lesson, playing }: Pick<State, 'lesson' | 'playing'>,
+  actions: ClickerActions,
+  direction: 1 | -1,
+): void {
   if (lesson === null) return direction === 1 ? actions.nextKey() : actions.previousKey();
   if (direction === -1) return actions.backInLesson();
   forward(lesson, playing, actions);
 }
 
-function forward(open: OpenLesson, playing: boolean, actions: Used): void {
+function forward(open: OpenLesson, playing: boolean, actions: ClickerActions): void {
   const { lesson, standing } = open;
   switch (standing.phase) {
     case 'reading':

@@ -1,6 +1,6 @@
 /** The line between the windows of one presentation: a channel that has the presentation's own name, so no other presentation hears it. */
 
-export interface Line {
+export interface PresentationChannel {
   say(message: unknown): void;
   listen(heard: (message: unknown) => void): void;
   close(): void;
@@ -10,7 +10,7 @@ const PREFIX = 'raftarium-presentation-';
 export const isPresentationName = (name: string): boolean => /^[a-z0-9]{6,24}$/.test(name);
 
 /** Null where the browser has no such channel. */
-export function openLine(name: string): Line | null {
+export function openPresentationChannel(name: string): PresentationChannel | null {
   if (typeof BroadcastChannel === 'undefined') return null;
   const channel = new BroadcastChannel(PREFIX + name);
   return {

@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Lesson } from '../../lessons/types.ts';
 import { initialState, type State } from '../state.ts';
-import type { Line } from './line.ts';
-import { heardFromSpeaker, heardFromPresentation } from './messages.ts';
-import { noteOf } from './note.ts';
-import { createSpeaking } from './speaking.ts';
-import { createPresentation } from './presentation.ts';
+import type { PresentationChannel } from './line.ts';
+import { parseNotesWindowMessage, parseProjectorMessage } from './messages.ts';
+import { buildSpeakerNotes } from './note.ts';
+import { createNotesConnection } from './speaking.ts';
+import { createProjectorConnection } from './presentation.ts';
 
 const scene: State = {
   ...initialState,
@@ -61,7 +61,7 @@ const taught = (hands: readonly number[] = [0, 0]): State => ({
 });
 
 /** Lines that hear each other, as windows of one browser do; what is said is copied on its way. */
-function channel(): () => Line {
+function channel(): () => PresentationChannel {
   const ends = new Set<(message: unknown) => void>();
   return () => {
     let own = (_: unknown) => {};
@@ -78,12 +78,12 @@ function channel(): () => Line {
   };
 }
 
-function presentationOn(line: Line, presentation: string, state: () => State = taught) {
+function presentationOn(line: PresentationChannel, presentation: string, state: () => State = taught) {
   const listeners = new Set<() => void>();
   const did: string[] = [];
   let time = 0;
   const timers: (() => void)[] = [];
-  const end = createPresentation({
+  const end = createProjectorConnection({
     line,
     presentation,
     state: () => ({ ...state(), speaker: true }),
@@ -113,7 +113,7 @@ function presentationOn(line: Line, presentation: string, state: () => State = t
 
 describe('what the speaker is told', () => {
   test('is what the presentation hides: the notes, the next step, which answer is right', () => {
-    const note = noteOf(taught([3, 1]), talk, 'Nobody wins');
+    const note = buildSpeakerNotes(taught([3, 1]), talk, 'Nobody wins');
     expect(note).toMatchObject({
       title: 'A vote',
       step: 1,
@@ -133,26 +133,28 @@ describe('what the speaker is told', () => {
       const { lesson: open, ...rest } = taught();
       return { ...rest, lesson: { ...open!, standing: { ...open!.standing, step: 1, phase } } };
     };
-    expect(noteOf(at('explaining'), talk, 'Nobody wins').next).toBe('This is the last step. Then: Nobody wins');
-    expect(noteOf(at('ended'), talk, 'Nobody wins').next).toBe('The lesson “Nobody wins”');
-    expect(noteOf(at('ended'), talk, '').next).toBe('This is the end.');
+    expect(buildSpeakerNotes(at('explaining'), talk, 'Nobody wins').next).toBe(
+      'This is the last step. Then: Nobody wins',
+    );
+    expect(buildSpeakerNotes(at('ended'), talk, 'Nobody wins').next).toBe('The lesson “Nobody wins”');
+    expect(buildSpeakerNotes(at('ended'), talk, '').next).toBe('This is the end.');
   });
 
   test('is, without a lesson, what is true now', () => {
-    const note = noteOf({ ...scene, blank: false, lesson: null }, talk, '');
+    const note = buildSpeakerNotes({ ...scene, blank: false, lesson: null }, talk, '');
     expect(note).toMatchObject({ title: '', of: 0, question: null, headline: scene.headline.text, clock: '1.288 s' });
   });
 });
 
 describe('messages', () => {
-  const note = { kind: 'note', presentation: 'w', note: noteOf(taught(), talk, '') };
+  const note = { kind: 'note', presentation: 'w', note: buildSpeakerNotes(taught(), talk, '') };
 
   test('of this version are heard', () => {
-    expect(heardFromPresentation(structuredClone(note))).toEqual(note);
-    expect(heardFromPresentation({ kind: 'closed', presentation: 'w' })).not.toBeNull();
-    expect(heardFromSpeaker({ kind: 'ask', presentation: '' })).not.toBeNull();
-    expect(heardFromSpeaker({ kind: 'hands', presentation: 'w', option: 1, count: 12 })).not.toBeNull();
-    expect(heardFromSpeaker({ kind: 'act', presentation: 'w', act: 'reveal' })).not.toBeNull();
+    expect(parseProjectorMessage(structuredClone(note))).toEqual(note);
+    expect(parseProjectorMessage({ kind: 'closed', presentation: 'w' })).not.toBeNull();
+    expect(parseNotesWindowMessage({ kind: 'ask', presentation: '' })).not.toBeNull();
+    expect(parseNotesWindowMessage({ kind: 'hands', presentation: 'w', option: 1, count: 12 })).not.toBeNull();
+    expect(parseNotesWindowMessage({ kind: 'act', presentation: 'w', act: 'reveal' })).not.toBeNull();
   });
 
   test.each([
@@ -171,13 +173,13 @@ describe('messages', () => {
     { kind: 'hands', presentation: 'w', option: '0', count: 1 },
     { kind: 'note', presentation: 'w', note: {} },
   ])('that are none are not: %j', (data) => {
-    expect(heardFromSpeaker(data)).toBeNull();
-    expect(heardFromPresentation(data)).toBeNull();
+    expect(parseNotesWindowMessage(data)).toBeNull();
+    expect(parseProjectorMessage(data)).toBeNull();
   });
 
   test('with a part that is wrong are not', () => {
     for (const key of Object.keys(note.note))
-      expect(heardFromPresentation({ ...note, note: { ...note.note, [key]: Symbol.iterator } }), key).toBeNull();
+      expect(parseProjectorMessage({ ...note, note: { ...note.note, [key]: Symbol.iterator } }), key).toBeNull();
   });
 });
 
@@ -186,7 +188,7 @@ describe('the line between presentation and speaker', () => {
     const join = channel();
     let hands = [0, 0];
     const presentation = presentationOn(join(), 'w', () => taught(hands));
-    const speaking = createSpeaking(join(), () => 0);
+    const speaking = createNotesConnection(join(), () => 0);
     expect(speaking.heard()).toMatchObject({ presentation: 'open', note: { title: 'A vote' } });
     hands = [4, 0];
     presentation.changed();
@@ -196,7 +198,7 @@ describe('the line between presentation and speaker', () => {
   test('says a thing once while nothing changes', () => {
     const join = channel();
     const presentation = presentationOn(join(), 'w');
-    const speaking = createSpeaking(join(), () => 0);
+    const speaking = createNotesConnection(join(), () => 0);
     const changed = vi.fn();
     speaking.onChange(changed);
     presentation.changed();
@@ -207,7 +209,7 @@ describe('the line between presentation and speaker', () => {
   test('carries the remote control, and the hands', () => {
     const join = channel();
     const presentation = presentationOn(join(), 'w');
-    const speaking = createSpeaking(join(), () => 0);
+    const speaking = createNotesConnection(join(), () => 0);
     speaking.act('next');
     speaking.setHands(1, 12);
     expect(presentation.did).toEqual(['speaker', 'speaker', 'next', 'speaker', 'hands 1 12']);
@@ -216,7 +218,7 @@ describe('the line between presentation and speaker', () => {
   test('follows the presentation that answered first: a second one neither takes over nor is moved', () => {
     const join = channel();
     const first = presentationOn(join(), 'first');
-    const speaking = createSpeaking(join(), () => 0);
+    const speaking = createNotesConnection(join(), () => 0);
     const second = presentationOn(join(), 'second', () => ({ ...taught(), lesson: null }));
     second.changed();
     speaking.tick();
@@ -229,7 +231,7 @@ describe('the line between presentation and speaker', () => {
   test('is lost when the presentation closes, and found again by the next', () => {
     const join = channel();
     const presentation = presentationOn(join(), 'w');
-    const speaking = createSpeaking(join(), () => 0);
+    const speaking = createNotesConnection(join(), () => 0);
     presentation.close();
     expect(speaking.heard()).toMatchObject({ presentation: 'closed', note: { title: 'A vote' } });
     presentationOn(join(), 'another');
@@ -242,7 +244,7 @@ describe('the line between presentation and speaker', () => {
     const join = channel();
     const line = join();
     presentationOn(line, 'w');
-    const speaking = createSpeaking(join(), () => time);
+    const speaking = createNotesConnection(join(), () => time);
     line.close();
     time = 10_000;
     speaking.tick();
@@ -252,7 +254,7 @@ describe('the line between presentation and speaker', () => {
   test('tells the presentation when nobody speaks any more', () => {
     const join = channel();
     const presentation = presentationOn(join(), 'w');
-    const speaking = createSpeaking(join(), () => 0);
+    const speaking = createNotesConnection(join(), () => 0);
     speaking.leave();
     expect(presentation.did.at(-1)).toBe('nobody');
     speaking.tick();
@@ -264,12 +266,12 @@ describe('the line between presentation and speaker', () => {
   test('keeps the clock of the talk at the presentation, whichever window asks', () => {
     const join = channel();
     const presentation = presentationOn(join(), 'w');
-    const speaking = createSpeaking(join(), () => 0);
+    const speaking = createNotesConnection(join(), () => 0);
     speaking.act('start');
     presentation.pass(60_000);
     speaking.act('stop');
     speaking.leave();
-    const again = createSpeaking(join(), () => 0);
+    const again = createNotesConnection(join(), () => 0);
     expect(again.heard().note?.talk).toEqual({ since: null, before: 60_000 });
     again.act('reset');
     expect(again.heard().note?.talk).toEqual({ since: null, before: 0 });

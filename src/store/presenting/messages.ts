@@ -58,24 +58,24 @@ const fromPresentation = v.variant('kind', [
   v.object({ kind: v.literal('closed'), presentation: id }),
 ]);
 
-export const ACTS = ['next', 'previous', 'blank', 'code', 'reveal', 'start', 'stop', 'reset'] as const;
+export const NOTES_COMMANDS = ['next', 'previous', 'blank', 'code', 'reveal', 'start', 'stop', 'reset'] as const;
 
 const fromSpeaker = v.variant('kind', [
   /** Said every second: whoever presents answers. */
   v.object({ kind: v.literal('ask'), presentation: v.union([id, v.literal('')]) }),
-  v.object({ kind: v.literal('act'), presentation: id, act: v.picklist(ACTS) }),
+  v.object({ kind: v.literal('act'), presentation: id, act: v.picklist(NOTES_COMMANDS) }),
   v.object({ kind: v.literal('hands'), presentation: id, option: count, count }),
   v.object({ kind: v.literal('gone'), presentation: id }),
 ]);
 
-export type Note = v.InferOutput<typeof note>;
-export type Talk = v.InferOutput<typeof talk>;
-export type SpeakerAct = (typeof ACTS)[number];
-export type FromPresentation = v.InferOutput<typeof fromPresentation>;
-export type FromSpeaker = v.InferOutput<typeof fromSpeaker>;
+export type SpeakerNotes = v.InferOutput<typeof note>;
+export type TalkTimer = v.InferOutput<typeof talk>;
+export type NotesCommand = (typeof NOTES_COMMANDS)[number];
+export type ProjectorMessage = v.InferOutput<typeof fromPresentation>;
+export type NotesWindowMessage = v.InferOutput<typeof fromSpeaker>;
 
 /** Not going, at zero, for what is no clock of a talk. */
-export function readTalk(json: string): Talk {
+export function parseTalkTimer(json: string): TalkTimer {
   try {
     return v.parse(talk, JSON.parse(json));
   } catch {
@@ -84,13 +84,13 @@ export function readTalk(json: string): Talk {
 }
 
 /** Null for what no presentation says. */
-export function heardFromPresentation(data: unknown): FromPresentation | null {
+export function parseProjectorMessage(data: unknown): ProjectorMessage | null {
   const read = v.safeParse(fromPresentation, data);
   return read.success ? read.output : null;
 }
 
 /** Null for what no speaker says. */
-export function heardFromSpeaker(data: unknown): FromSpeaker | null {
+export function parseNotesWindowMessage(data: unknown): NotesWindowMessage | null {
   const read = v.safeParse(fromSpeaker, data);
   return read.success ? read.output : null;
 }

@@ -1,20 +1,20 @@
 /** What the lecturer's own window is told of the page. */
-import { choicesOf } from '../../lessons/choices.ts';
-import type { LessonStep, Question } from '../../lessons/types.ts';
+import { pollChoicesFor } from '../../lessons/choices.ts';
+import type { LessonStep, LessonQuestion } from '../../lessons/types.ts';
 import { formatClock } from '../../narration/numbers.ts';
-import { presentStep } from '../scenarios/story.ts';
+import { getCurrentStep } from '../scenarios/story.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 import type { State } from '../state.ts';
-import type { Note, Talk } from './messages.ts';
-import { words } from './words.ts';
+import type { SpeakerNotes, TalkTimer } from './messages.ts';
+import { presentationText } from './words.ts';
 
 type Told = Pick<
-  Note,
+  SpeakerNotes,
   'title' | 'step' | 'of' | 'text' | 'phase' | 'own' | 'teacher' | 'next' | 'nextAsks' | 'question' | 'seen'
 >;
 
 /** `following`: the title of the lesson after the open one; '' for none. */
-export function noteOf(state: State, talk: Talk, following: string): Note {
+export function buildSpeakerNotes(state: State, talk: TalkTimer, following: string): SpeakerNotes {
   const { lesson, headline, clock, blank, theme } = state;
   return {
     ...(lesson ? ofLesson(lesson, state.size, following) : ofScenario(state)),
@@ -41,7 +41,11 @@ function ofLesson(open: OpenLesson, size: number, following: string): Told {
     phase,
     own: step?.speaker ?? '',
     teacher: lesson.teacher,
-    next: next ? next.text : phase === 'ended' ? words.following(following) : words.lastStep(following),
+    next: next
+      ? next.text
+      : phase === 'ended'
+        ? presentationText.following(following)
+        : presentationText.lastStep(following),
     nextAsks: next?.question?.ask ?? '',
     question: question ? asked(question, open, size) : null,
     seen: question?.observe ? { ask: question.observe.ask, options: seenOf(question.observe) } : null,
@@ -51,18 +55,22 @@ function ofLesson(open: OpenLesson, size: number, following: string): Told {
 const textOf = (step: LessonStep | undefined, explains: boolean): string =>
   [step?.text ?? '', explains ? (step?.question?.because ?? '') : ''].join(' ').trim();
 
-function asked({ ask, prompt }: Question, { hands }: OpenLesson, size: number): NonNullable<Note['question']> {
-  const options = choicesOf(prompt, size).map(({ text, right }) => ({ text, right }));
+function asked(
+  { ask, prompt }: LessonQuestion,
+  { hands }: OpenLesson,
+  size: number,
+): NonNullable<SpeakerNotes['question']> {
+  const options = pollChoicesFor(prompt, size).map(({ text, right }) => ({ text, right }));
   return { ask, options, hands: options.map((_, i) => hands[i] ?? 0) };
 }
 
-const seenOf = ({ options }: NonNullable<Question['observe']>) =>
+const seenOf = ({ options }: NonNullable<LessonQuestion['observe']>) =>
   options.map(({ text, right = false }) => ({ text, right }));
 
 function ofScenario(state: State): Told {
   const { scenario } = state;
   const story = scenario?.story ?? [];
-  const at = presentStep(state);
+  const at = getCurrentStep(state);
   return {
     title: scenario?.title ?? '',
     step: at + 1,
@@ -71,7 +79,7 @@ function ofScenario(state: State): Told {
     phase: 'free',
     own: '',
     teacher: '',
-    next: story[at + 1]?.note ?? (story.length > 0 ? words.lastStep('') : ''),
+    next: story[at + 1]?.note ?? (story.length > 0 ? presentationText.lastStep('') : ''),
     nextAsks: '',
     question: null,
     seen: null,

@@ -1,14 +1,14 @@
 /** The presentation's end of the line: tells whoever speaks what is shown, and does what it is asked. */
-import { noteOf } from './note.ts';
-import { heardFromSpeaker, type FromPresentation, type SpeakerAct, type Talk } from './messages.ts';
-import type { Line } from './line.ts';
+import { buildSpeakerNotes } from './note.ts';
+import { parseNotesWindowMessage, type ProjectorMessage, type NotesCommand, type TalkTimer } from './messages.ts';
+import type { PresentationChannel } from './line.ts';
 import type { State } from '../state.ts';
 
 /** Milliseconds without a word after which nobody speaks any more. */
 const SILENT = 4000;
 
-interface PresentationParts {
-  readonly line: Line;
+interface ProjectorDependencies {
+  readonly line: PresentationChannel;
   /** Of this page alone: a copy of it has the same name, and another of these. */
   readonly presentation: string;
   readonly state: () => State;
@@ -17,29 +17,29 @@ interface PresentationParts {
   /** Milliseconds of this device's time. */
   readonly time: () => number;
   readonly after: (milliseconds: number, callback: () => void) => () => void;
-  readonly act: (act: Exclude<SpeakerAct, 'start' | 'stop' | 'reset'>) => void;
+  readonly act: (act: Exclude<NotesCommand, 'start' | 'stop' | 'reset'>) => void;
   readonly setHands: (option: number, count: number) => void;
   /** Whether a second window listens. */
   readonly setSpeaker: (listens: boolean) => void;
   /** The clock of the talk outlives the presentation. */
-  readonly talk: { load(): Talk; save(talk: Talk): void };
+  readonly talk: { load(): TalkTimer; save(talk: TalkTimer): void };
   /** The title of the lesson that comes after the open one; '' for none. */
   readonly following: () => string;
 }
 
-export interface Presentation {
+export interface ProjectorConnection {
   close(): void;
 }
 
-export function createPresentation(parts: PresentationParts): Presentation {
+export function createProjectorConnection(parts: ProjectorDependencies): ProjectorConnection {
   const { line, presentation, state, onChange, time, after, act, setHands, setSpeaker } = parts;
   let talk = parts.talk.load();
   let told = '';
   let forget = () => {};
 
-  const say = (message: FromPresentation) => line.say(message);
+  const say = (message: ProjectorMessage) => line.say(message);
   function tell(always: boolean): void {
-    const note = noteOf(state(), talk, parts.following());
+    const note = buildSpeakerNotes(state(), talk, parts.following());
     const text = JSON.stringify(note);
     if (!always && text === told) return;
     told = text;
@@ -58,7 +58,7 @@ export function createPresentation(parts: PresentationParts): Presentation {
     setSpeaker(false);
   }
   line.listen((data) => {
-    const heard = heardFromSpeaker(data);
+    const heard = parseNotesWindowMessage(data);
     // Who follows another presentation means another presentation.
     if (heard === null || (heard.presentation !== presentation && heard.presentation !== '')) return;
     if (heard.kind === 'gone') return silence();

@@ -3,8 +3,8 @@ import { create } from 'zustand';
 import type { Parts } from '../parts.ts';
 import { initialState, type State } from '../state.ts';
 import type { PresentationEnvironment } from './environment.ts';
-import { createPresenting } from './presenting.ts';
-import type { FromPresentation } from './messages.ts';
+import { createPresentation } from './presenting.ts';
+import type { ProjectorMessage } from './messages.ts';
 
 const LESSONS = [
   { id: 'a', title: 'A', steps: [{ id: 'one' }] },
@@ -15,7 +15,7 @@ const LESSONS = [
 /** Presenting in a browser made of nothing. */
 function start(changes: Partial<State> = {}, opens = true) {
   const store = create<State>()(() => ({ ...initialState, ...changes }));
-  const said: FromPresentation[] = [];
+  const said: ProjectorMessage[] = [];
   let hear = (_: unknown) => {};
   let hide = () => {};
   const opened: string[] = [];
@@ -23,7 +23,7 @@ function start(changes: Partial<State> = {}, opens = true) {
   let later = () => {};
   const around: PresentationEnvironment = {
     openLine: () => ({
-      say: (it) => said.push(it as FromPresentation),
+      say: (it) => said.push(it as ProjectorMessage),
       listen: (heard) => (hear = heard),
       close: () => {},
     }),
@@ -55,7 +55,7 @@ function start(changes: Partial<State> = {}, opens = true) {
     environment: { after: (_: number, callback: () => void) => ((later = callback), () => {}) },
     actions,
   } as unknown as Parts;
-  const presenting = createPresenting(parts, around);
+  const presenting = createPresentation(parts, around);
   return {
     ...presenting,
     store,

@@ -1,17 +1,17 @@
 /** What presenting does: goes on by the clicker, hides, points, and joins the second window. */
-import { followingIn } from '../../lessons/following.ts';
+import { findNextLesson } from '../../lessons/following.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 import type { Syllabus } from '../lessons/lessons.ts';
 import type { Parts } from '../parts.ts';
-import { browser, type PresentationEnvironment } from './environment.ts';
-import { goOn } from './going.ts';
-import { readTalk, type SpeakerAct } from './messages.ts';
-import { createPresentation, type Presentation } from './presentation.ts';
-import { createReturning } from './returning.ts';
+import { browserPresentationEnvironment, type PresentationEnvironment } from './environment.ts';
+import { pressClicker } from './going.ts';
+import { parseTalkTimer, type NotesCommand } from './messages.ts';
+import { createProjectorConnection, type ProjectorConnection } from './presentation.ts';
+import { createPresentationReload } from './returning.ts';
 import type { PresentationState } from './state.ts';
-import { words } from './words.ts';
+import { presentationText } from './words.ts';
 
-export interface Presenting {
+export interface PresentationActions {
   /** Full screen where the browser allows it. A scenario with questions is presented as a lesson. */
   present(): void;
   /** Once, at load: a reload in front of a class leads back to where it was. */
@@ -32,20 +32,20 @@ const MEANT = 700;
 
 const OFF = { presenting: false, blank: false, pointer: null, spotlight: false } as const;
 
-export function createPresenting(
+export function createPresentation(
   parts: Pick<Parts, 'store' | 'environment' | 'actions' | 'runs' | 'runStorage'>,
-  around: PresentationEnvironment = browser,
-): Presenting {
+  around: PresentationEnvironment = browserPresentationEnvironment,
+): PresentationActions {
   const { store, environment } = parts;
   const { getState, setState } = store;
-  let presentation: Presentation | null = null;
+  let presentation: ProjectorConnection | null = null;
   /** Known as soon as a lesson is presented. */
   let syllabus: Syllabus | null = null;
   /** Nobody who follows this page takes a copy of it for it. */
   const self = around.token();
 
   const after = ({ lesson }: OpenLesson) =>
-    syllabus && followingIn(syllabus, lesson.id, getState().progress.plan ?? '').next;
+    syllabus && findNextLesson(syllabus, lesson.id, getState().progress.plan ?? '').next;
   async function learn(): Promise<void> {
     syllabus ??= await parts.actions.fetchSyllabus();
   }
@@ -56,7 +56,7 @@ export function createPresenting(
   }
   function go(direction: 1 | -1): void {
     if (direction === 1 && getState().justAsked) return;
-    goOn(getState(), { ...parts.actions, openFollowing: (open) => void openFollowing(open) }, direction);
+    pressClicker(getState(), { ...parts.actions, openFollowing: (open) => void openFollowing(open) }, direction);
   }
   store.subscribe(({ lesson, presenting }, before) => {
     const comes = lesson?.standing.phase === 'asking' && before.lesson?.standing.phase === 'going';
@@ -65,7 +65,7 @@ export function createPresenting(
     environment.after(MEANT, () => setState({ justAsked: false }));
   });
 
-  function act(asked: Exclude<SpeakerAct, 'start' | 'stop' | 'reset'>): void {
+  function act(asked: Exclude<NotesCommand, 'start' | 'stop' | 'reset'>): void {
     const { blank, dialog } = getState();
     // Nothing goes on unseen: what is asked for first shows the presentation again, as any key on it does.
     if (blank && asked !== 'code') return setState({ blank: false });
@@ -85,7 +85,7 @@ export function createPresenting(
   function join(): void {
     const line = presentation === null ? around.openLine(around.presentationName()) : null;
     if (line === null) return;
-    presentation = createPresentation({
+    presentation = createProjectorConnection({
       line,
       presentation: self,
       state: getState,
@@ -94,7 +94,7 @@ export function createPresenting(
       after: environment.after,
       act,
       setHands: (option, count) => parts.actions.setHands(option, count),
-      talk: { load: () => readTalk(around.keptTalk()), save: (talk) => around.keepTalk(JSON.stringify(talk)) },
+      talk: { load: () => parseTalkTimer(around.keptTalk()), save: (talk) => around.keepTalk(JSON.stringify(talk)) },
       following() {
         const { lesson } = getState();
         if (lesson !== null && syllabus === null) void learn();
@@ -117,7 +117,7 @@ export function createPresenting(
     around.onShow(() => getState().presenting && join());
   };
 
-  const returning = createReturning(parts, around, () => parts.actions.present());
+  const returning = createPresentationReload(parts, around, () => parts.actions.present());
 
   return {
     presentAgain: returning.comeBack,
@@ -142,8 +142,8 @@ export function createPresenting(
     setSpotlight: (spotlight) => setState({ spotlight }),
     openSpeaker() {
       const name = around.presentationName();
-      if (presentation === null) return words.noLine;
-      return around.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : words.blocked;
+      if (presentation === null) return presentationText.noLine;
+      return around.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
     },
   };
 }

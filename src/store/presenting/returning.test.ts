@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import { create } from 'zustand';
 import { defaultRun } from '../../sim/index.ts';
-import { atStart } from '../run/runs.ts';
+import { toStoredRun } from '../run/runs.ts';
 import type { Parts } from '../parts.ts';
 import { initialState, type State } from '../state.ts';
-import { createReturning } from './returning.ts';
+import { createPresentationReload } from './returning.ts';
 
 const run = defaultRun(7);
-const stored = { ...atStart(run), at: 1234 };
+const stored = { ...toStoredRun(run), at: 1234 };
 
 /** Two pages after each other in one tab. */
 function page(kept: { place: string }, changes: Partial<State> = {}) {
@@ -23,7 +23,7 @@ function page(kept: { place: string }, changes: Partial<State> = {}) {
       return place;
     },
   };
-  return { ...createReturning(parts, around, present), store, begin, present };
+  return { ...createPresentationReload(parts, around, present), store, begin, present };
 }
 
 test('a run comes back into the presentation at its moment, once it can', async () => {

@@ -1,25 +1,25 @@
 /** A reload in front of a class leads back into the presentation, to the moment it was at. */
 import type { Parts } from '../parts.ts';
-import { parse } from '../storage/storage.ts';
+import { tryParseJson } from '../storage/storage.ts';
 import { readStoredRun } from '../storage/stored-run.ts';
 import type { PresentationEnvironment } from './environment.ts';
 
-export interface Returning {
+export interface PresentationReload {
   /** The page is being left. */
   keep(): void;
   /** Once, at load. */
   comeBack(): void;
 }
 
-export function createReturning(
+export function createPresentationReload(
   parts: Pick<Parts, 'store' | 'runs' | 'runStorage'>,
   around: Pick<PresentationEnvironment, 'takePlace' | 'keepPlace'>,
   present: () => void,
-): Returning {
+): PresentationReload {
   const { getState, subscribe } = parts.store;
 
   async function goThere(place: string): Promise<void> {
-    const stored = readStoredRun(parse(place));
+    const stored = readStoredRun(tryParseJson(place));
     if (stored !== null && getState().lesson === null) await parts.runs.begin(stored, false);
     present();
   }

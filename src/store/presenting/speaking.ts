@@ -1,39 +1,39 @@
 /** The speaker's end of the line: follows one presentation, the first that answers, for as long as it does. */
-import type { Line } from './line.ts';
-import { heardFromPresentation, type FromSpeaker, type Note, type SpeakerAct } from './messages.ts';
+import type { PresentationChannel } from './line.ts';
+import { parseProjectorMessage, type NotesWindowMessage, type SpeakerNotes, type NotesCommand } from './messages.ts';
 
 /** Milliseconds between two questions, and without an answer after which the presentation is closed. */
-export const ASKING = 1000;
+export const POLL_INTERVAL_MS = 1000;
 const SILENT = 3500;
 
-export interface Heard {
+export interface NotesConnectionState {
   /** waiting: nobody has answered yet. */
   readonly presentation: 'waiting' | 'open' | 'closed';
   /** The last that was told. */
-  readonly note: Note | null;
+  readonly note: SpeakerNotes | null;
 }
 
-export interface Speaking {
-  heard(): Heard;
+export interface NotesConnection {
+  heard(): NotesConnectionState;
   /** Calls back when it has changed; the answer ends it. */
   onChange(changed: () => void): () => void;
   /** Every second, by a timer. */
   tick(): void;
-  act(act: SpeakerAct): void;
+  act(act: NotesCommand): void;
   setHands(option: number, count: number): void;
   /** The window is closed; one that comes back goes on asking. */
   leave(): void;
 }
 
 /** `time`: milliseconds of any clock. */
-export function createSpeaking(line: Line, time: () => number): Speaking {
+export function createNotesConnection(line: PresentationChannel, time: () => number): NotesConnection {
   let followed = '';
   let heardAt = time();
-  let now: Heard = { presentation: 'waiting', note: null };
+  let now: NotesConnectionState = { presentation: 'waiting', note: null };
   const listeners = new Set<() => void>();
 
-  const say = (message: FromSpeaker) => line.say(message);
-  function set(next: Heard): void {
+  const say = (message: NotesWindowMessage) => line.say(message);
+  function set(next: NotesConnectionState): void {
     now = next;
     for (const listener of listeners) listener();
   }
@@ -42,7 +42,7 @@ export function createSpeaking(line: Line, time: () => number): Speaking {
     if (now.presentation === 'open') set({ ...now, presentation: 'closed' });
   }
   line.listen((data) => {
-    const heard = heardFromPresentation(data);
+    const heard = parseProjectorMessage(data);
     if (heard === null || (followed !== '' && heard.presentation !== followed)) return;
     if (heard.kind === 'closed') return lose();
     followed = heard.presentation;

@@ -13,7 +13,7 @@ export interface PresentationState {
   readonly speaker: boolean;
 }
 
-export const initialPresentation: PresentationState = {
+export const initialPresentationState: PresentationState = {
   presenting: false,
   blank: false,
   pointer: null,

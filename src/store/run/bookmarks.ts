@@ -58,7 +58,7 @@ export function readBookmarks(value: unknown, alone: boolean): readonly Bookmark
 export const FIRST_BRANCH = 1;
 
 /** Those of branches that could be had again. Where only the one that was shown could, it has another number now. */
-export function bookmarksIn(
+export function restoreBookmarks(
   { branch, branches }: Pick<State, 'branch' | 'branches'>,
   kept: { readonly branch: BranchId; readonly bookmarks: readonly Bookmark[] },
 ): readonly Bookmark[] {
@@ -71,8 +71,15 @@ export function bookmarksIn(
 function readBookmark(value: unknown): Bookmark | null {
   const { moment, note, branch = FIRST_BRANCH } = (value ?? {}) as Record<string, unknown>;
   const { events, now } = (moment ?? {}) as Record<string, unknown>;
-  if (!isTime(events) || !isTime(now) || !isTime(branch) || typeof note !== 'string') return null;
+  if (
+    !isNonNegativeInteger(events) ||
+    !isNonNegativeInteger(now) ||
+    !isNonNegativeInteger(branch) ||
+    typeof note !== 'string'
+  )
+    return null;
   return { id: 0, branch, moment: { events, now }, note: trimmed(note) };
 }
 
-export const isTime = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+export const isNonNegativeInteger = (value: unknown): value is number =>
+  Number.isSafeInteger(value) && (value as number) >= 0;

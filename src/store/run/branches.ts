@@ -1,10 +1,10 @@
 /** Moves between the futures of the run, undo and redo among them. */
-import { branchesRemoved } from '../../narration/index.ts';
-import type { BranchId, SwitchId } from '../../sim/index.ts';
+import { branchesRemovedText } from '../../narration/index.ts';
+import type { BranchId, WhatIfSwitch } from '../../sim/index.ts';
 import type { BranchChange } from '../../worker/protocol.ts';
-import { whyNoAct, whyNoUndo } from '../lessons/refusing.ts';
+import { whyNoCommand, whyNoUndo } from '../lessons/refusing.ts';
 import type { Parts } from '../parts.ts';
-import type { Move } from '../time/player.ts';
+import type { MoveRequest } from '../time/player.ts';
 
 export interface BranchActions {
   undo(): void;
@@ -13,7 +13,7 @@ export interface BranchActions {
   renameBranch(branch: BranchId, name: string): void;
   removeBranch(branch: BranchId): void;
   /** A branch from the same start with this rule, option or way of reading, all else the same; `compare`: beside the one left. */
-  replayWith(on: SwitchId, compare?: boolean): void;
+  replayWith(on: WhatIfSwitch, compare?: boolean): void;
   /** 0 ends the comparison. */
   compareWith(branch: BranchId): void;
   /** The manual clock's dice. */
@@ -29,7 +29,7 @@ export function createBranches(parts: Parts): BranchActions {
     if (branch === comparing || branches.every(({ id }) => id !== comparing)) setState({ comparing: 0 });
   });
 
-  async function move(question: Move): Promise<boolean> {
+  async function move(question: MoveRequest): Promise<boolean> {
     parts.actions.cancelSearch();
     const answer = await parts.player.move(question);
     if (answer?.type !== 'failed') return true;
@@ -44,7 +44,7 @@ export function createBranches(parts: Parts): BranchActions {
     if (!(await change({ op: 'remove', branch }))) return;
     const left = new Set(getState().branches.map(({ id }) => id));
     const gone = before.map(({ id }) => id).filter((id) => !left.has(id));
-    if (gone.length > 0) parts.notices.say('info', branchesRemoved(gone), 'branches');
+    if (gone.length > 0) parts.notices.say('info', branchesRemovedText(gone), 'branches');
   }
 
   function compareWith(branch: BranchId): void {
@@ -75,9 +75,9 @@ export function createBranches(parts: Parts): BranchActions {
     compareWith,
     async replayWith(on, compare = false) {
       const { branch } = getState();
-      if (isRefused(whyNoAct(getState()))) return;
+      if (isRefused(whyNoCommand(getState()))) return;
       if ((await move({ type: 'replayWith', on })) && compare) compareWith(branch);
     },
-    randomChoice: () => void (isRefused(whyNoAct(getState())) || move({ type: 'randomChoice' })),
+    randomChoice: () => void (isRefused(whyNoCommand(getState())) || move({ type: 'randomChoice' })),
   };
 }

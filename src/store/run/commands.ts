@@ -1,15 +1,15 @@
 /** Does something to the run: every act is a command of the registry. */
-import { refusalSentence } from '../../sim/index.ts';
-import type { CommandArgs, DialId } from '../../sim/types.ts';
-import { whyNoAct } from '../lessons/refusing.ts';
+import { commandRejectionText } from '../../sim/index.ts';
+import type { CommandArgs, SettingId } from '../../sim/types.ts';
+import { whyNoCommand } from '../lessons/refusing.ts';
 import type { Parts } from '../parts.ts';
-import { words } from '../words.ts';
-import { followOperation } from './redirects.ts';
+import { storeText } from '../words.ts';
+import { reportRedirect } from './redirects.ts';
 
 export interface CommandActions {
   /** Carry out a command of the registry now; the answer is a sentence when it is refused, '' when done. */
   command(name: string, args: CommandArgs): Promise<string>;
-  setDial(dial: DialId, value: number): Promise<string>;
+  setDial(dial: SettingId, value: number): Promise<string>;
 }
 
 /** Whoever does one of these has more to do, or to wait for. */
@@ -19,15 +19,15 @@ export function createCommands(parts: Parts): CommandActions {
   const { getState, setState } = parts.store;
 
   async function command(name: string, args: CommandArgs): Promise<string> {
-    const refused = whyNoAct(getState());
+    const refused = whyNoCommand(getState());
     if (refused !== '') return refused;
     const { selection, events } = getState();
     const movesAlong = selection.kind === 'event' && selection.event === events - 1;
     const answer = await parts.session.ask({ type: 'command', name, args, view: parts.viewing.port() });
     if (answer?.type === 'failed') return answer.problem.message;
-    if (answer?.type !== 'frame') return words.workerGone;
-    if (answer.frame.refusal !== null) return refusalSentence(answer.frame.refusal);
-    if (name === 'write' || name === 'read') followOperation(parts, answer.frame.clients ?? []);
+    if (answer?.type !== 'frame') return storeText.workerGone;
+    if (answer.frame.refusal !== null) return commandRejectionText(answer.frame.refusal);
+    if (name === 'write' || name === 'read') reportRedirect(parts, answer.frame.clients ?? []);
     parts.actions.cancelSearch();
     parts.actions.dismissHint();
     parts.events.refresh();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { connect } from './connection.ts';
 import { frame } from '../testing/frames.ts';
-import { FakeEnvironment, settled } from '../testing/environment.ts';
+import { FakeEnvironment, flushPromises } from '../testing/environment.ts';
 
 function scene() {
   const environment = new FakeEnvironment();
@@ -58,7 +58,7 @@ describe('the connection', () => {
     const { connection, deaths } = scene();
     const answer = connection.ask(question);
     connection.close();
-    await settled();
+    await flushPromises();
     expect(await answer).toBeNull();
     expect(deaths).toEqual([]);
   });

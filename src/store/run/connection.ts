@@ -1,20 +1,24 @@
 /** The page's end of the line to the simulation: every request gets its answer as a promise, or the news of a death. */
-import type { Request, Response } from '../../worker/protocol.ts';
-import type { PortLike } from '../../worker/port.ts';
-import type { Environment } from '../environment.ts';
+import type { SimulationRequest, SimulationResponse } from '../../worker/protocol.ts';
+import type { MessagePortLike } from '../../worker/port.ts';
+import type { StoreEnvironment } from '../environment.ts';
 
-export interface WorkerLike extends PortLike {
+export interface WorkerLike extends MessagePortLike {
   addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void;
   addEventListener(type: 'error' | 'messageerror', listener: (event: { readonly message?: string }) => void): void;
   terminate(): void;
 }
 
 /** A request without its number, which the connection gives. */
-export type Question = Request extends infer R ? (R extends Request ? Omit<R, 'n'> : never) : never;
+export type SimulationRequestBody = SimulationRequest extends infer R
+  ? R extends SimulationRequest
+    ? Omit<R, 'n'>
+    : never
+  : never;
 
-export interface Connection {
+export interface SimulationConnection {
   /** Never rejects: null when the worker died or was closed before it answered. */
-  ask(question: Question): Promise<Response | null>;
+  ask(question: SimulationRequestBody): Promise<SimulationResponse | null>;
   close(): void;
 }
 
@@ -22,7 +26,7 @@ export interface Connection {
 const PATIENCE = 10_000;
 /** What replays a whole run may take longer. */
 const PATIENCE_OPENING = 60_000;
-const REPLAYING: ReadonlySet<Question['type']> = new Set([
+const REPLAYING: ReadonlySet<SimulationRequestBody['type']> = new Set([
   'open',
   'restore',
   'perform',
@@ -33,9 +37,9 @@ const REPLAYING: ReadonlySet<Question['type']> = new Set([
 ]);
 
 /** `onDeath` is called at most once, with what is known of the cause, after all that was asked has been answered null. */
-export function connect(environment: Environment, onDeath: (cause: string) => void): Connection {
+export function connect(environment: StoreEnvironment, onDeath: (cause: string) => void): SimulationConnection {
   const worker = environment.startWorker();
-  const waiting = new Map<number, (response: Response | null) => void>();
+  const waiting = new Map<number, (response: SimulationResponse | null) => void>();
   let asked = 0;
   let open = true;
 
@@ -53,7 +57,7 @@ export function connect(environment: Environment, onDeath: (cause: string) => vo
   }
 
   worker.addEventListener('message', ({ data }) => {
-    const response = data as Response;
+    const response = data as SimulationResponse;
     const settle = waiting.get(response.n);
     waiting.delete(response.n);
     settle?.(response);

@@ -3,13 +3,13 @@
  * it grows by at most four rows a second, and it never moves under a pointer or a focus: what is newer waits on top.
  */
 import type { ServerId } from '../../raft/types.ts';
-import type { EventsQuery, Response } from '../../worker/protocol.ts';
+import type { EventsQuery, SimulationResponse } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
-import type { Feed } from './state.ts';
+import type { EventListState } from './state.ts';
 
 export interface EventListActions {
-  setFeedFilter(filter: Feed['filter'], server: ServerId): void;
+  setFeedFilter(filter: EventListState['filter'], server: ServerId): void;
   showOlderEvents(): void;
   showWaitingEvents(): void;
   holdFeed(held: boolean): void;
@@ -24,7 +24,7 @@ export interface EventList extends EventListActions {
   moved(): void;
 }
 
-type Answer = Extract<Response, { type: 'events' }>;
+type Answer = Extract<SimulationResponse, { type: 'events' }>;
 
 /** Rows of one query: an answer stays below the size of a frame. */
 const PAGE = 24;
@@ -44,7 +44,7 @@ export function createEventList(parts: Parts): EventList {
   let shownMatching = 0;
   let epoch = -1;
 
-  const update = (changes: Partial<Feed>) => setState({ feed: { ...getState().feed, ...changes } });
+  const update = (changes: Partial<EventListState>) => setState({ feed: { ...getState().feed, ...changes } });
 
   async function query(before: EventsQuery['before']) {
     const { feed, epoch: askedIn } = getState();

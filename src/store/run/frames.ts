@@ -6,15 +6,15 @@ import { headlineOf } from '../../narration/index.ts';
 import type { EventId } from '../../sim/types.ts';
 import type { Frame } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
-import { isStill } from '../time/playing.ts';
+import { isManualClockIdle } from '../time/playing.ts';
 import type { State } from '../state.ts';
-import type { TimeState } from '../time/state.ts';
-import { clusterOf } from '../view/cluster.ts';
+import type { PlaybackState } from '../time/state.ts';
+import { toClusterView } from '../view/cluster.ts';
 import type { HeadlineText } from '../view/state.ts';
-import { words } from '../words.ts';
-import { emptyPicture, mergeFrame, type Picture } from './picture.ts';
+import { storeText } from '../words.ts';
+import { emptyMergedFrame, mergeFrame, type MergedFrame } from './picture.ts';
 
-export interface Frames {
+export interface FramePublisher {
   /** `asked`: it answers the clock's credit. */
   receive(frame: Frame, asked: boolean): void;
   /** Between frames: lets the clock run on. */
@@ -27,11 +27,11 @@ export interface Frames {
 const BETWEEN_PICTURES = 80;
 const BETWEEN_CLOCKS = 100;
 
-export function createFrames(parts: Parts): Frames {
+export function createFramePublisher(parts: Parts): FramePublisher {
   const { environment, live } = parts;
   const { getState, setState } = parts.store;
-  let picture = emptyPicture;
-  let published: Picture | null = null;
+  let picture = emptyMergedFrame;
+  let published: MergedFrame | null = null;
   let publishedAt = -Infinity;
   let clockAt = -Infinity;
   let jumps = 0;
@@ -47,7 +47,7 @@ export function createFrames(parts: Parts): Frames {
     // A broken property stops the clock; playing on is the reader's own decision.
     if (free && frame.broke) parts.player.pause();
     // Played over what is known under the manual clock: from here on it stands still.
-    else if (free && frame.manual && isStill(getState())) parts.player.pause();
+    else if (free && frame.manual && isManualClockIdle(getState())) parts.player.pause();
     if (!live.playing) parts.events.moved();
     if (frame.verdict?.kind === 'checking') void fetchVerdict();
   }
@@ -55,7 +55,7 @@ export function createFrames(parts: Parts): Frames {
   /** Has the worker load the checker. Later verdicts come with the frames. */
   async function fetchVerdict(): Promise<void> {
     const answer = await parts.session.ask({ type: 'verdict' });
-    if (answer?.type === 'failed') parts.notices.say('problem', words.noChecker);
+    if (answer?.type === 'failed') parts.notices.say('problem', storeText.noChecker);
     if (answer?.type !== 'verdict' || answer.verdict === null) return;
     parts.narration.judged(answer.verdict);
     picture = { ...picture, verdict: answer.verdict };
@@ -79,7 +79,7 @@ export function createFrames(parts: Parts): Frames {
 
   function publish(wall: number): void {
     // Nothing has been told yet.
-    if (picture === emptyPicture) return;
+    if (picture === emptyMergedFrame) return;
     publishedAt = wall;
     published = picture;
     const { now: _, nextAt: __, ...seen } = picture;
@@ -87,7 +87,7 @@ export function createFrames(parts: Parts): Frames {
     const size = picture.servers.length - 1;
     const news = {
       ...seen,
-      ...withoutStrangers(state, size),
+      ...deselectMissingServers(state, size),
       jumps,
       size,
       network: picture.network ?? state.network,
@@ -95,10 +95,10 @@ export function createFrames(parts: Parts): Frames {
       canUndo: parts.runs.undoTakesBack(picture.canUndo, picture.run),
       ...clock(wall),
     };
-    setState({ ...news, headline: sameOr(state.headline, headlineOf(clusterOf({ ...state, ...news }))) });
+    setState({ ...news, headline: sameOr(state.headline, headlineOf(toClusterView({ ...state, ...news }))) });
   }
 
-  function clock(wall: number): Pick<TimeState, 'clock' | 'speed'> {
+  function clock(wall: number): Pick<PlaybackState, 'clock' | 'speed'> {
     clockAt = wall;
     // While paused the frame's own time is exact; while playing the playhead may carry a fraction.
     return { clock: live.playing ? Math.floor(live.playhead) : picture.now, speed: live.toldSpeed };
@@ -116,7 +116,7 @@ export function createFrames(parts: Parts): Frames {
 }
 
 /** Before a server was added there is nothing of it to look at. */
-function withoutStrangers({ selection, viewAs }: State, size: number): Partial<State> {
+function deselectMissingServers({ selection, viewAs }: State, size: number): Partial<State> {
   const isStrange =
     (selection.kind === 'link' && Math.max(selection.from, selection.to) > size) ||
     ('server' in selection && selection.server > size);
@@ -124,10 +124,10 @@ function withoutStrangers({ selection, viewAs }: State, size: number): Partial<S
 }
 
 /** Whether more than time has passed. */
-function differs(a: Picture, b: Picture | null): boolean {
+function differs(a: MergedFrame, b: MergedFrame | null): boolean {
   return (
     b === null ||
-    (Object.keys(a) as (keyof Picture)[]).some((key) => key !== 'now' && key !== 'nextAt' && a[key] !== b[key])
+    (Object.keys(a) as (keyof MergedFrame)[]).some((key) => key !== 'now' && key !== 'nextAt' && a[key] !== b[key])
   );
 }
 

@@ -1,25 +1,25 @@
 import { describe, expect, test } from 'vitest';
-import { leaderOf, type Scene, startScene } from '../testing/scene.ts';
-import { FakeStorage, settled } from '../testing/environment.ts';
+import { findLeader, type TestStore, startTestStore } from '../testing/scene.ts';
+import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // A cluster that grows while it runs: before a server was added there is nothing of it, whatever one looked at.
 
 const SECOND = 1_000_000;
 
 /** Five servers; S6 is added after a second, and selected when it has become a member. */
-async function grown(prepare: Parameters<typeof startScene>[0] = () => {}): Promise<Scene> {
-  const scene = await startScene(prepare);
+async function grown(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
+  const scene = await startTestStore(prepare);
   const { actions, environment, until, state } = scene;
   actions.setSpeed(1);
   actions.play();
-  await until((now) => now.clock >= SECOND && leaderOf(now) !== null);
+  await until((now) => now.clock >= SECOND && findLeader(now) !== null);
   expect(await actions.command('addServer', {})).toBe('');
   await until(({ members }) => members.now.voters.includes(6));
   await environment.pass(200);
   actions.pause();
-  await settled();
+  await flushPromises();
   actions.select({ kind: 'server', server: 6 });
-  await settled();
+  await flushPromises();
   expect(state()).toMatchObject({ size: 6, canUndo: 'Undo add a server' });
   return scene;
 }
@@ -29,11 +29,11 @@ describe('a server that was added', () => {
     const { state, actions } = await grown();
     actions.setViewAs(6);
     actions.goToStart();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ size: 5, selection: { kind: 'none' }, viewAs: 0 });
     expect(state().servers).toHaveLength(6);
     actions.goToEnd();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ size: 6, selection: { kind: 'none' } });
     expect(state().servers[6]!.lastIndex).toBeGreaterThan(0);
   });
@@ -45,37 +45,37 @@ describe('a server that was added', () => {
     const { state, actions } = await grown();
     actions.select(selection);
     actions.goToStart();
-    await settled();
+    await flushPromises();
     expect(state().selection).toEqual({ kind: 'none' });
   });
 
   test('goes with undo, and comes back with redo', async () => {
     const { state, actions } = await grown();
     actions.undo();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ size: 5, selection: { kind: 'none' } });
     actions.redo();
-    await settled();
+    await flushPromises();
     expect(state().size).toBe(6);
   });
 
   test('stands in one of two futures that are compared', async () => {
     const { state, actions, environment } = await grown();
     actions.seek(SECOND / 2);
-    await settled();
+    await flushPromises();
     await actions.command('crash', { server: 1 });
     actions.play();
     await environment.pass(3000);
     actions.pause();
-    await settled();
+    await flushPromises();
     actions.compareWith(1);
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ branch: 2, size: 5, comparing: 1 });
     const { differences } = (await actions.fetchComparison(1))!;
     expect(differences).toContainEqual({ what: 'members', servers: [], a: 'S1–5', b: 'S1–6' });
     expect(differences).toContainEqual({ what: 'status', servers: [6], a: 'not there', b: 'up' });
     actions.showBranch(1);
-    await settled();
+    await flushPromises();
     expect(state().branch).toBe(1);
     expect(await actions.fetchComparison(2)).toMatchObject({ a: 1, b: 2 });
   });
@@ -84,7 +84,7 @@ describe('a server that was added', () => {
     const storage = new FakeStorage();
     const first = await grown((environment) => (environment.store = storage));
     first.environment.leave();
-    const { state, actions, until } = await startScene((environment) => (environment.store = storage));
+    const { state, actions, until } = await startTestStore((environment) => (environment.store = storage));
     actions.continueRun();
     await until(({ size }) => size === 6);
     expect(state()).toMatchObject({ size: 6, clock: first.state().clock });

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CommandArgs, COMMANDS, defaultRun } from '../../sim/index.ts';
-import { createHandler, type Handler } from '../../worker/handler.ts';
-import type { Frame, Request, Response } from '../../worker/protocol.ts';
-import { emptyPicture, mergeFrame, type Picture } from './picture.ts';
+import { createSimulationService, type SimulationHandler } from '../../worker/handler.ts';
+import type { Frame, SimulationRequest, SimulationResponse } from '../../worker/protocol.ts';
+import { emptyMergedFrame, mergeFrame, type MergedFrame } from './picture.ts';
 import { cases } from '../../testing/cases.ts';
 
 // Whatever is done in whatever order: the picture put together from what changed is the one that a keyframe tells whole.
@@ -80,7 +80,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   }),
 );
 
-function requestOf(what: Act, { now, end }: Picture): Request {
+function requestOf(what: Act, { now, end }: MergedFrame): SimulationRequest {
   switch (what.do) {
     case 'wait':
       return { type: 'frame', n: 0, to: now + what.for, budgetMs: 1, stopOnKey: false, view: VIEW };
@@ -94,13 +94,13 @@ function requestOf(what: Act, { now, end }: Picture): Request {
 }
 
 /** The frame that a request is answered with, as it arrives; null when the answer is another. */
-function frameOf(handle: Handler, request: Request): Frame | null {
-  const response = structuredClone(handle(request) as Response);
+function frameOf(handle: SimulationHandler, request: SimulationRequest): Frame | null {
+  const response = structuredClone(handle(request) as SimulationResponse);
   return response.type === 'frame' ? response.frame : null;
 }
 
 /** Without what depends on the way here. */
-function told({ servers, network, logs, run, ...rest }: Picture) {
+function told({ servers, network, logs, run, ...rest }: MergedFrame) {
   const { epoch, canRedo, branch, branches, ...state } = rest;
   void [epoch, canRedo, branch, branches];
   return {
@@ -116,27 +116,34 @@ describe('the picture', () => {
   test('of many frames is the picture of one keyframe', () => {
     fc.assert(
       fc.property(fc.array(act, { minLength: 1, maxLength: 25 }), (acts) => {
-        const handle = createHandler(() => 0);
-        let picture = mergeFrame(emptyPicture, frameOf(handle, { type: 'open', n: 0, run: defaultRun(3), at: 0 })!);
+        const handle = createSimulationService(() => 0);
+        let picture = mergeFrame(emptyMergedFrame, frameOf(handle, { type: 'open', n: 0, run: defaultRun(3), at: 0 })!);
         for (const one of [...acts, { do: 'wait' as const, for: 1 }]) {
           const frame = frameOf(handle, requestOf(one, picture));
           if (frame) picture = mergeFrame(picture, frame);
         }
         const { run, now, events, end } = picture;
-        const again = createHandler(() => 0);
+        const again = createSimulationService(() => 0);
         const whole = frameOf(again, { type: 'open', n: 0, run, at: 0, known: end })!;
         const to = { kind: 'moment', moment: { events, now } } as const;
         const there = frameOf(again, { type: 'seek', n: 0, to, view: VIEW })!;
-        expect(told(picture)).toEqual(told(mergeFrame(mergeFrame(emptyPicture, whole), there)));
+        expect(told(picture)).toEqual(told(mergeFrame(mergeFrame(emptyMergedFrame, whole), there)));
       }),
       { numRuns: cases(60) },
     );
   });
 
   test('keeps what is equal as the same object', () => {
-    const handle = createHandler(() => 0);
-    const wait = (to: number): Request => ({ type: 'frame', n: 0, to, budgetMs: 1, stopOnKey: false, view: VIEW });
-    let picture = mergeFrame(emptyPicture, frameOf(handle, { type: 'open', n: 0, run: defaultRun(3), at: 0 })!);
+    const handle = createSimulationService(() => 0);
+    const wait = (to: number): SimulationRequest => ({
+      type: 'frame',
+      n: 0,
+      to,
+      budgetMs: 1,
+      stopOnKey: false,
+      view: VIEW,
+    });
+    let picture = mergeFrame(emptyMergedFrame, frameOf(handle, { type: 'open', n: 0, run: defaultRun(3), at: 0 })!);
     for (let to = 0; to < 1_000_000; to += 1000) picture = mergeFrame(picture, frameOf(handle, wait(to))!);
     const again = mergeFrame(picture, frameOf(handle, wait(picture.now))!);
     for (const key of ['servers', 'messages', 'network', 'logs', 'clients', 'violations', 'run'] as const)

@@ -4,13 +4,13 @@
  */
 import { undoText } from '../../narration/index.ts';
 import type { Moment } from '../../sim/index.ts';
-import { alike } from '../../sim/tail.ts';
+import { deepEqual } from '../../sim/tail.ts';
 import type { Micros, Run } from '../../sim/types.ts';
-import type { Frame, LogWindow, MessageState, NetworkState, ServerState } from '../../worker/protocol.ts';
-import { initialRun, type RunState } from './state.ts';
+import type { Frame, LogWindow, MessageInFlight, NetworkState, ServerState } from '../../worker/protocol.ts';
+import { initialRunState, type RunState } from './state.ts';
 
 /** What frames tell, under the names of the state. */
-export interface Picture extends Omit<
+export interface MergedFrame extends Omit<
   RunState,
   'phase' | 'jumps' | 'visits' | 'size' | 'network' | 'logs' | 'comparing' | 'bookmarks' | 'continuable' | 'feed'
 > {
@@ -20,10 +20,16 @@ export interface Picture extends Omit<
   readonly logs: LogWindow | null;
 }
 
-export const emptyPicture: Picture = { ...initialRun, now: 0, nextAt: Infinity, network: null, logs: null };
+export const emptyMergedFrame: MergedFrame = {
+  ...initialRunState,
+  now: 0,
+  nextAt: Infinity,
+  network: null,
+  logs: null,
+};
 
-export function mergeFrame(before: Picture, frame: Frame): Picture {
-  const base = frame.keyframe ? emptyPicture : before;
+export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
+  const base = frame.keyframe ? emptyMergedFrame : before;
   return {
     epoch: frame.epoch,
     now: frame.now,
@@ -45,7 +51,7 @@ export function mergeFrame(before: Picture, frame: Frame): Picture {
     logs: frame.logs ?? base.logs,
     clients: frame.clients ?? base.clients,
     violations: frame.violations ?? base.violations,
-    verdict: frame.verdict === null || alike(frame.verdict, before.verdict) ? before.verdict : frame.verdict,
+    verdict: frame.verdict === null || deepEqual(frame.verdict, before.verdict) ? before.verdict : frame.verdict,
     unsafe: frame.unsafe ?? before.unsafe,
     canUndo: undoText('Undo', frame.canUndo),
     canRedo: undoText('Redo', frame.canRedo),
@@ -68,7 +74,10 @@ function mergeServers(before: readonly ServerState[], changed: readonly ServerSt
   return servers;
 }
 
-function mergeMessages(before: readonly MessageState[], now: readonly MessageState[]): readonly MessageState[] {
+function mergeMessages(
+  before: readonly MessageInFlight[],
+  now: readonly MessageInFlight[],
+): readonly MessageInFlight[] {
   const known = new Map(before.map((message) => [message.id, message]));
   const messages = now.map((message) => {
     const old = known.get(message.id);
@@ -79,5 +88,5 @@ function mergeMessages(before: readonly MessageState[], now: readonly MessageSta
 }
 
 /** All else about a message is fixed when it is sent. */
-const sameFlight = (a: MessageState, b: MessageState) =>
+const sameFlight = (a: MessageInFlight, b: MessageInFlight) =>
   a.deliverAt === b.deliverAt && a.fate === b.fate && a.forRead === b.forRead;

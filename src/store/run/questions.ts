@@ -1,56 +1,65 @@
 /** Questions about the moment that is shown. An answer about another line of events than the one shown now is none. */
 import type { ServerId } from '../../raft/types.ts';
-import type { Bar, Finding, OrderEnd, SixWays, Stretch } from '../../sim/answers/types.ts';
+import type {
+  OperationBar,
+  LinearizabilityResult,
+  LinearizationTail,
+  ReadModeComparison,
+  CheckedTimeRange,
+} from '../../sim/answers/types.ts';
 import type {
   BranchId,
-  Choice,
-  Comparison,
+  NextEventChoice,
+  BranchComparison,
   Explanation,
-  Knowledge,
-  Question,
+  ServerKnowledge,
+  ExplanationQuery,
   RuleCount,
-  Timeline,
+  TimelineData,
 } from '../../sim/index.ts';
 import type { EventId, EventRow, MessageId, Micros } from '../../sim/types.ts';
-import type { EventDetail, FiringsQuery, MessageField, Response } from '../../worker/protocol.ts';
+import type { EventDetail, FiringsQuery, MessageField, SimulationResponse } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
-import type { Question as Request } from './connection.ts';
+import type { SimulationRequestBody as Request } from './connection.ts';
 
 /** Answers are null when they could not be had, or another run was opened. */
-export interface QuestionActions {
+export interface QueryActions {
   /** The row of one event, ahead of the present too. */
   fetchEvent(event: EventId): Promise<EventRow | null>;
   /** The newest key event up to the present. */
   fetchLatestKeyEvent(): Promise<EventRow | null>;
   /** What a message in flight says, field by field. */
   fetchMessage(message: MessageId): Promise<readonly MessageField[] | null>;
-  fetchExplanation(question: Question): Promise<Explanation | null>;
+  fetchExplanation(question: ExplanationQuery): Promise<Explanation | null>;
   fetchDetail(event: EventId): Promise<EventDetail | null>;
   fetchRules(): Promise<readonly RuleCount[] | null>;
   fetchFirings(query: FiringsQuery): Promise<readonly EventRow[] | null>;
-  fetchChoices(): Promise<readonly Choice[] | null>;
-  fetchKnowledge(server: ServerId): Promise<Knowledge | null>;
-  fetchComparison(branch: BranchId): Promise<Comparison | null>;
+  fetchChoices(): Promise<readonly NextEventChoice[] | null>;
+  fetchKnowledge(server: ServerId): Promise<ServerKnowledge | null>;
+  fetchComparison(branch: BranchId): Promise<BranchComparison | null>;
   /** What these clients asked and were told in a stretch of time; `bars` is null if they are too many to draw. */
-  fetchBars(stretch: Stretch, clients: readonly number[]): Promise<{ readonly bars: readonly Bar[] | null } | null>;
-  fetchOrder(): Promise<OrderEnd | null>;
-  fetchFinding(stretch: Stretch): Promise<Finding | null>;
+  fetchBars(
+    stretch: CheckedTimeRange,
+    clients: readonly number[],
+  ): Promise<{ readonly bars: readonly OperationBar[] | null } | null>;
+  fetchOrder(): Promise<LinearizationTail | null>;
+  fetchFinding(stretch: CheckedTimeRange): Promise<LinearizabilityResult | null>;
   /** The run with each way of reading; `compared` is null if it is too long for that. */
-  fetchSixWays(): Promise<{ readonly compared: SixWays | null } | null>;
+  fetchSixWays(): Promise<{ readonly compared: ReadModeComparison | null } | null>;
   /** The clients' history as `raftarium history` reads it. */
   fetchHistoryFile(): Promise<string | null>;
   /** A stretch of the timeline; an empty one where it could not be had. */
-  fetchTimeline(from: Micros, to: Micros, maxStrokes: number, maxDots?: number): Promise<Timeline>;
+  fetchTimeline(from: Micros, to: Micros, maxStrokes: number, maxDots?: number): Promise<TimelineData>;
 }
 
-type Answer<Type extends Response['type']> = Extract<Response, { type: Type }>;
+type Answer<Type extends SimulationResponse['type']> = Extract<SimulationResponse, { type: Type }>;
 
-export function createQuestions(parts: Parts): QuestionActions {
+export function createQueries(parts: Parts): QueryActions {
   const { getState } = parts.store;
 
   /** Null when the worker is gone, could not say, or another line is shown by now. */
-  async function about<Type extends Response['type']>(
+  async function about<Type extends SimulationResponse['type']>(
     request: Request & { readonly type: Type },
   ): Promise<Answer<Type> | null> {
     const { epoch } = getState();
@@ -60,8 +69,8 @@ export function createQuestions(parts: Parts): QuestionActions {
   }
 
   /** The same moment has the same choices, whoever asks. */
-  let asked: { readonly at: State; readonly choices: Promise<readonly Choice[] | null> } | null = null;
-  function fetchChoices(): Promise<readonly Choice[] | null> {
+  let asked: { readonly at: State; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
+  function fetchChoices(): Promise<readonly NextEventChoice[] | null> {
     const at = getState();
     if (asked !== null && isSameMoment(asked.at, at)) return asked.choices;
     const choices = about({ type: 'choices' }).then((answer) => answer?.choices ?? null);
@@ -92,7 +101,7 @@ export function createQuestions(parts: Parts): QuestionActions {
     fetchFinding: async (stretch) => (await about({ type: 'finding', stretch }))?.finding ?? null,
     fetchSixWays: () => about({ type: 'sixWays' }),
     fetchHistoryFile: async () => (await about({ type: 'historyFile' }))?.text ?? null,
-    fetchTimeline: timelines(parts),
+    fetchTimeline: createTimelineCache(parts),
     fetchComparison: async (branch) => (await about({ type: 'compare', with: branch }))?.comparison ?? null,
   };
 }
@@ -103,7 +112,7 @@ const isSameMoment = (a: State, b: State): boolean =>
 /** Stretches of the timeline that are kept. */
 const MOST_KEPT = 12;
 /** What is told of a stretch that could not be had. */
-const NOTHING: Omit<Timeline, 'from' | 'to'> = {
+const NOTHING: Omit<TimelineData, 'from' | 'to'> = {
   tracks: [],
   marks: [],
   commits: [],
@@ -116,10 +125,10 @@ const NOTHING: Omit<Timeline, 'from' | 'to'> = {
 };
 
 /** One that was asked for already, and cannot have changed, is not asked for again. */
-function timelines(parts: Parts): QuestionActions['fetchTimeline'] {
-  const kept = new Map<string, Promise<Timeline>>();
+function createTimelineCache(parts: Parts): QueryActions['fetchTimeline'] {
+  const kept = new Map<string, Promise<TimelineData>>();
 
-  async function fetch(from: number, to: number, maxStrokes: number, maxDots: number): Promise<Timeline> {
+  async function fetch(from: number, to: number, maxStrokes: number, maxDots: number): Promise<TimelineData> {
     const answer = await parts.session.ask({ type: 'timeline', query: { from, to, maxStrokes, maxDots } });
     if (answer?.type !== 'timeline') return { ...NOTHING, from, to };
     return answer.timeline;

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { leaderOf, type Scene, startScene } from '../testing/scene.ts';
+import { findLeader, type TestStore, startTestStore } from '../testing/scene.ts';
 
 const write = { op: 'set', key: 'x', value: '1' };
-const said = ({ state }: Scene) => state().notices.map(({ text }) => text);
+const said = ({ state }: TestStore) => state().notices.map(({ text }) => text);
 
-async function led(): Promise<{ scene: Scene; leader: number }> {
-  const scene = await startScene();
+async function led(): Promise<{ scene: TestStore; leader: number }> {
+  const scene = await startTestStore();
   scene.actions.setSpeed(1);
   scene.actions.play();
-  await scene.until((state) => leaderOf(state) !== null);
-  return { scene, leader: leaderOf(scene.state())!.id };
+  await scene.until((state) => findLeader(state) !== null);
+  return { scene, leader: findLeader(scene.state())!.id };
 }
 
 test('a write that its server does not take is followed to the leader, and that is told once', async () => {

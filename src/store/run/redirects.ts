@@ -1,10 +1,10 @@
 /** Tells where a write or a read by hand goes when the chosen server does not take it. */
-import type { ClientOperation } from '../../worker/protocol.ts';
+import type { ClientOperationState } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
-import { words } from '../words.ts';
+import { storeText } from '../words.ts';
 
 /** `operations`: as they are right after it was sent, so it is the newest. */
-export function followOperation({ store, notices }: Parts, operations: readonly ClientOperation[]): void {
+export function reportRedirect({ store, notices }: Parts, operations: readonly ClientOperationState[]): void {
   const sent = operations.at(-1);
   if (!sent) return;
   const { request, target: asked } = sent;
@@ -18,6 +18,6 @@ export function followOperation({ store, notices }: Parts, operations: readonly 
     stop();
     // One that is sent again after a silence may well have been taken.
     if (!now || now.target === asked || now.state === 'repeats') return;
-    notices.say('info', words.redirected(asked, now.target, now.way ? 'read' : 'write'));
+    notices.say('info', storeText.redirected(asked, now.target, now.way ? 'read' : 'write'));
   });
 }

@@ -1,15 +1,15 @@
 /** Starts another run, and leads back from one. */
-import { impossibleStart } from '../../narration/logs.ts';
+import { impossibleStartWarning } from '../../narration/logs.ts';
 import { versionNotice } from '../../scenarios/format/version.ts';
-import { runDials } from '../../sim/dials.ts';
+import { toRunSettings } from '../../sim/dials.ts';
 import { type Run, SIMULATOR_VERSION } from '../../sim/types.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
 import type { StoredRun } from '../storage/run.ts';
-import { isStill } from '../time/playing.ts';
-import { words } from '../words.ts';
+import { isManualClockIdle } from '../time/playing.ts';
+import { storeText } from '../words.ts';
 import { FIRST_BRANCH } from './bookmarks.ts';
-import { runWithLogs, type StartingServer } from './withLogs.ts';
+import { createRunWithLogs, type StartingServer } from './withLogs.ts';
 
 export interface RunActions {
   newRun(changes: { readonly seed?: number; readonly servers?: number }): void;
@@ -26,7 +26,7 @@ export interface Runs extends RunActions {
   /** The run that the page begins with. The answer is '' or why it cannot be opened; likewise below. */
   begin(stored: StoredRun, playing: boolean): Promise<string>;
   /** Another run; the present one can be had back. */
-  visit(stored: StoredRun, how: Visit): Promise<string>;
+  visit(stored: StoredRun, how: VisitOptions): Promise<string>;
   /** The same, paused. One undo takes it back, together with the acts that it has from the start. */
   visitWhole(stored: StoredRun): Promise<string>;
   /** Whether nothing was done in it since it was opened. */
@@ -37,7 +37,7 @@ export interface Runs extends RunActions {
   undoTakesBack(last: string, shown: Run | null): string;
 }
 
-export interface Visit {
+export interface VisitOptions {
   readonly playing: boolean;
   /** False where the browser has made the entry for it. */
   readonly entry: boolean;
@@ -75,7 +75,7 @@ export function createRuns(parts: Parts): Runs {
     // Who opens the next run before this one is there wants to see that one, as it opens.
     const { reducedMotion, embedded } = getState();
     // An embed plays when its page asks for it.
-    const waits = reducedMotion || embedded || isStill(getState());
+    const waits = reducedMotion || embedded || isManualClockIdle(getState());
     if (playing && turn === turns && !waits) parts.player.play();
     return '';
   }
@@ -83,11 +83,11 @@ export function createRuns(parts: Parts): Runs {
   /** It is shown all the same: somebody has made it, and may want to see what Raft does with it. */
   function warn(run: Run): void {
     for (const { id, at } of getState().notices) if (at === LOGS) parts.notices.dismiss(id);
-    const problem = impossibleStart(run);
+    const problem = impossibleStartWarning(run);
     if (problem !== '') parts.notices.say('problem', problem, LOGS);
   }
 
-  async function visit(stored: StoredRun, { playing, entry }: Visit): Promise<string> {
+  async function visit(stored: StoredRun, { playing, entry }: VisitOptions): Promise<string> {
     parts.reload.decline();
     const [last, left] = [before, getState()];
     before = parts.runStorage.present();
@@ -103,7 +103,7 @@ export function createRuns(parts: Parts): Runs {
 
   async function leaveFor(another: StoredRun, playing: boolean): Promise<void> {
     const problem = await visit(another, { playing, entry: true });
-    if (problem !== '') parts.notices.say('problem', words.runRefused(problem));
+    if (problem !== '') parts.notices.say('problem', storeText.runRefused(problem));
   }
 
   /** A fresh start of the present run with changes. */
@@ -115,8 +115,8 @@ export function createRuns(parts: Parts): Runs {
     if (problem !== '') return void parts.notices.say('problem', problem, 'newRun');
     if (whole !== null && opened === whole && seed === run.seed && servers === run.options.servers)
       return leaveFor(whole, true);
-    if (servers !== run.options.servers) parts.notices.say('info', words.sizeStartsAnew);
-    await leaveFor(atStart(fresh(run, seed, servers, network)), true);
+    if (servers !== run.options.servers) parts.notices.say('info', storeText.sizeStartsAnew);
+    await leaveFor(toStoredRun(fresh(run, seed, servers, network)), true);
   }
 
   // Back from a lesson is to leave it.
@@ -139,8 +139,8 @@ export function createRuns(parts: Parts): Runs {
     sameSeedAgain: () => void startAnew({}),
     newSeed: () => void startAnew({ seed: environment.freshSeed() }),
     async startWithLogs(servers) {
-      const { run, known } = runWithLogs(environment.freshSeed(), servers);
-      whole = { ...atStart(run), events: known.events, known };
+      const { run, known } = createRunWithLogs(environment.freshSeed(), servers);
+      whole = { ...toStoredRun(run), events: known.events, known };
       await leaveFor(whole, false);
     },
     continueRun() {
@@ -151,10 +151,10 @@ export function createRuns(parts: Parts): Runs {
     declineContinue: () => parts.reload.decline(),
     restartWorker: () => parts.session.restart(),
     undoTakesBack: (last, shown) =>
-      canUndoNewRun(shown) && (last === '' || opened === whole) ? words.undoNewRun : last,
+      canUndoNewRun(shown) && (last === '' || opened === whole) ? storeText.undoNewRun : last,
     undoNewRun() {
       // What can be undone in the run itself comes first.
-      if (before === null || getState().canUndo !== words.undoNewRun) return false;
+      if (before === null || getState().canUndo !== storeText.undoNewRun) return false;
       const stored = before;
       before = null;
       void open(stored, false);
@@ -177,7 +177,7 @@ const NOTHING_LOOKED_AT = {
 
 const START = { events: 0, now: 0 };
 /** A run of which nothing is known yet. */
-export const atStart = (run: Run): StoredRun => ({
+export const toStoredRun = (run: Run): StoredRun => ({
   run,
   at: 0,
   known: START,
@@ -188,8 +188,8 @@ export const atStart = (run: Run): StoredRun => ({
 });
 
 function problemOf(seed: number, servers: number, present: number): string {
-  if (!isWhole(servers, SIZES.min, SIZES.max) && servers !== present) return words.sizeOutOfRange(servers);
-  return isWhole(seed, 0, MOST_SEED) ? '' : words.seedOutOfRange(seed);
+  if (!isWhole(servers, SIZES.min, SIZES.max) && servers !== present) return storeText.sizeOutOfRange(servers);
+  return isWhole(seed, 0, MOST_SEED) ? '' : storeText.seedOutOfRange(seed);
 }
 
 const isWhole = (n: number, low: number, high: number) => Number.isInteger(n) && n >= low && n <= high;
@@ -201,7 +201,7 @@ function fresh(run: Run, seed: number, servers: number, network: State['network'
   const options =
     same && seed === run.seed
       ? run.options
-      : { ...run.options, ...network.options, reads: network.reads, servers, dials: runDials(network.dials) };
+      : { ...run.options, ...network.options, reads: network.reads, servers, dials: toRunSettings(network.dials) };
   // An initial history names servers, so it fits no other size.
   return { ...rest, ...(same && initial ? { initial } : {}), seed, options, commands: [] };
 }

@@ -4,26 +4,26 @@
  */
 import { formatClock } from '../../narration/index.ts';
 import type { Micros } from '../../sim/types.ts';
-import type { Frame, Response } from '../../worker/protocol.ts';
+import type { Frame, SimulationResponse } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
 import type { StoredRun } from '../storage/run.ts';
-import { words } from '../words.ts';
-import { bookmarksIn } from './bookmarks.ts';
-import { connect, type Connection, type Question } from './connection.ts';
+import { storeText } from '../words.ts';
+import { restoreBookmarks } from './bookmarks.ts';
+import { connect, type SimulationConnection, type SimulationRequestBody } from './connection.ts';
 
-export interface Session {
+export interface WorkerSession {
   /** The answer is '' or a sentence that says why it cannot be opened, and then the old run goes on. */
   open(stored: StoredRun): Promise<string>;
   /** A frame that answers has been shown before this resolves. Null when the worker is gone. */
-  ask(question: Question): Promise<Response | null>;
+  ask(question: SimulationRequestBody): Promise<SimulationResponse | null>;
   restart(): void;
   /** For questions that need no run. */
   connect(): void;
 }
 
-export function createSession(parts: Parts): Session {
+export function createWorkerSession(parts: Parts): WorkerSession {
   const { environment, store, live } = parts;
-  let connection: Connection | null = null;
+  let connection: SimulationConnection | null = null;
   let first = true;
   /** The last run that was opened, for a worker that dies before it has said anything. */
   let opened: StoredRun | null = null;
@@ -33,7 +33,7 @@ export function createSession(parts: Parts): Session {
     connection = null;
     if (first) {
       first = false;
-      parts.notices.say('info', words.restarted(formatClock(live.playhead), parts.runStorage.isWhole()));
+      parts.notices.say('info', storeText.restarted(formatClock(live.playhead), parts.runStorage.isWhole()));
       restart();
     } else {
       parts.player.pause();
@@ -50,7 +50,7 @@ export function createSession(parts: Parts): Session {
     void open({ ...stored, at: Math.floor(live.playhead) });
   }
 
-  async function ask(question: Question): Promise<Response | null> {
+  async function ask(question: SimulationRequestBody): Promise<SimulationResponse | null> {
     const line = connection;
     const response = (await line?.ask(question)) ?? null;
     if (response === null || line !== connection) return null;
@@ -68,14 +68,14 @@ export function createSession(parts: Parts): Session {
     const { branches, bookmarks, branch, scenario, ...rest } = stored;
     const response = await ask(branches === null ? { type: 'open', ...rest } : { type: 'restore', branches, ...rest });
     if (response?.type === 'frame') {
-      store.setState({ bookmarks: bookmarksIn(store.getState(), { branch, bookmarks }), scenario });
+      store.setState({ bookmarks: restoreBookmarks(store.getState(), { branch, bookmarks }), scenario });
       tellLosses(response.frame, stored.at);
     }
     return response?.type === 'failed' && response.problem.kind === 'badRun' ? response.problem.message : '';
   }
   function tellLosses({ now, lost }: Frame, at: Micros): void {
-    if (now < at) parts.notices.say('info', words.openedEarlier(formatClock(now), formatClock(at)));
-    if (lost.length > 0) parts.notices.say('problem', words.branchesLost(lost));
+    if (now < at) parts.notices.say('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
+    if (lost.length > 0) parts.notices.say('problem', storeText.branchesLost(lost));
   }
 
   return { open, ask, restart, connect: () => void (store.getState().phase !== 'stopped' && begin()) };

@@ -1,15 +1,15 @@
 /** The run as the page knows it, at human pace: a dozen times a second at most while playing. `live` has the same at once. */
 import type { MutantId } from '../../raft/mutants.ts';
 import type { ServerId } from '../../raft/types.ts';
-import { DEFAULT_WAY } from '../../sim/clients/ways.ts';
+import { DEFAULT_READ_MODE } from '../../sim/clients/ways.ts';
 import type { ClientVerdict } from '../../sim/answers/types.ts';
-import { type BranchId, type BranchInfo, DEFAULT_DIALS, DEFAULT_OPTIONS, type Moment } from '../../sim/index.ts';
+import { type BranchId, type BranchInfo, DEFAULT_SETTINGS, DEFAULT_OPTIONS, type Moment } from '../../sim/index.ts';
 import type { EventRow, Micros, Run, Violation } from '../../sim/types.ts';
 import type {
-  ClientOperation,
+  ClientOperationState,
   LogWindow,
-  MembersState,
-  MessageState,
+  MembershipState,
+  MessageInFlight,
   NetworkState,
   ServerState,
 } from '../../worker/protocol.ts';
@@ -26,12 +26,12 @@ export interface RunState {
   /** By id; slot 0 unused. The same object as long as its revision is the same. */
   readonly servers: readonly ServerState[];
   readonly size: number;
-  readonly messages: readonly MessageState[];
+  readonly messages: readonly MessageInFlight[];
   readonly messagesLeftOut: number;
   readonly network: NetworkState;
-  readonly members: MembersState;
+  readonly members: MembershipState;
   readonly logs: LogWindow;
-  readonly clients: readonly ClientOperation[];
+  readonly clients: readonly ClientOperationState[];
   readonly violations: readonly Violation[];
   /** Whether one order explains what the clients have been told up to the present. */
   readonly verdict: ClientVerdict;
@@ -58,7 +58,7 @@ export interface RunState {
   readonly canRedo: string;
   /** A run found in storage that can be continued; null when none or when declined. */
   readonly continuable: { readonly at: Micros; readonly commands: number; readonly notes?: number } | null;
-  readonly feed: Feed;
+  readonly feed: EventListState;
 }
 
 /** A moment that the reader has marked, with a note. */
@@ -70,7 +70,7 @@ export interface Bookmark {
 }
 
 /** The list of events. */
-export interface Feed {
+export interface EventListState {
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
   readonly server: ServerId;
   /** Newest first. */
@@ -81,7 +81,7 @@ export interface Feed {
   readonly waiting: number;
 }
 
-export const initialRun: RunState = {
+export const initialRunState: RunState = {
   phase: 'loading',
   run: null,
   epoch: 0,
@@ -96,9 +96,9 @@ export const initialRun: RunState = {
     cuts: [],
     sides: [],
     poor: [],
-    dials: DEFAULT_DIALS,
+    dials: DEFAULT_SETTINGS,
     options: DEFAULT_OPTIONS,
-    reads: DEFAULT_WAY,
+    reads: DEFAULT_READ_MODE,
     clients: [{}],
   },
   members: { now: { voters: [], outgoing: [], learners: [] }, goesBy: [], known: [], change: null, step: null },

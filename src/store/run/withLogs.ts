@@ -1,6 +1,6 @@
 /** A run that begins with logs of somebody's choice. */
 import { defaultRun, type Moment } from '../../sim/index.ts';
-import { votedFor } from '../../sim/logs/votes.ts';
+import { inferVotedFor } from '../../sim/logs/votes.ts';
 import type { InitialServer, Run } from '../../sim/types.ts';
 
 export interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log'> {
@@ -8,13 +8,13 @@ export interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log
 }
 
 /** Raft as published, whatever the present run has switched off. `known`: as soon as those that are down have crashed. */
-export function runWithLogs(
+export function createRunWithLogs(
   seed: number,
   servers: readonly StartingServer[],
 ): { readonly run: Run; readonly known: Moment } {
   const size = servers.length;
   const holders = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
-  const initial = holders.map((holder) => ({ ...holder, votedFor: votedFor(holder, holders) }));
+  const initial = holders.map((holder) => ({ ...holder, votedFor: inferVotedFor(holder, holders) }));
   // Every server boots first, which is an event each.
   const commands = servers
     .flatMap(({ down }, i) => (down ? [i + 1] : []))

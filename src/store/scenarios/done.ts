@@ -1,14 +1,14 @@
 /** Which scenarios of the library the reader has seen to their end, on this device. */
-import type { Performance } from '../../scenarios/index.ts';
+import type { ScenarioResult } from '../../scenarios/index.ts';
 import type { Parts } from '../parts.ts';
 
 const KEY = 'done';
 
-export const loadDone = ({ store, storage }: Pick<Parts, 'store' | 'storage'>): void =>
+export const loadCompletedScenarios = ({ store, storage }: Pick<Parts, 'store' | 'storage'>): void =>
   store.setState({ done: storage.load(KEY, readNames) ?? [] });
 
 /** `known`: what a text is when it is played, where it has been played. */
-export function watchEnds(parts: Parts, known: (text: string) => Performance | undefined): void {
+export function trackCompletion(parts: Parts, known: (text: string) => ScenarioResult | undefined): void {
   const { getState, setState, subscribe } = parts.store;
   subscribe(({ scenario, events, branch, branches, run, done }, before) => {
     if (events === before.events || scenario === null || scenario.name === '' || done.includes(scenario.name)) return;

@@ -1,22 +1,26 @@
 /** The scenarios of the library as cards. Their files are ours, and tested: what a card shows stands in them as it is. */
-import { aboutOf, type FileAbout } from '../../scenarios/about.ts';
-import type { Entry } from '../../scenarios/library/index.ts';
-import type { Library, LibraryCard } from './state.ts';
+import { readMetadata, type FileMetadata } from '../../scenarios/about.ts';
+import type { LibraryScenario } from '../../scenarios/library/index.ts';
+import type { ScenarioLibrary, LibraryCard } from './state.ts';
 
 /** Its files come when the first of them is asked for. */
 const load = () => import('../../scenarios/library/index.ts');
 
 /** Null for a name that is none of the library's. */
-export const textOf = async (name: string): Promise<string | null> => (await load()).entryNamed(name)?.text ?? null;
+export const loadScenarioText = async (name: string): Promise<string | null> =>
+  (await load()).findLibraryScenario(name)?.text ?? null;
 
-export async function libraryOf(): Promise<Library> {
-  const [{ PACKS, LIBRARY }, { RULES }] = await Promise.all([load(), import('../../raft/rule-ids.ts')]);
+export async function loadLibrary(): Promise<ScenarioLibrary> {
+  const [{ SCENARIO_GROUPS: PACKS, SCENARIO_LIBRARY: LIBRARY }, { RULES }] = await Promise.all([
+    load(),
+    import('../../raft/rule-ids.ts'),
+  ]);
   const rules = Object.keys(RULES);
   return { packs: PACKS, cards: LIBRARY.map((entry) => cardOf(entry, rules)) };
 }
 
 /** What of a file a card shows. */
-interface Shown extends FileAbout {
+interface Shown extends FileMetadata {
   readonly cluster?: { readonly servers?: number };
 }
 
@@ -24,14 +28,14 @@ interface Shown extends FileAbout {
 const SERVERS = 5;
 
 /** `rules`: the ids of all, in the order of Figure 2. */
-function cardOf({ name, number, pack, text }: Entry, rules: readonly string[]): LibraryCard {
+function cardOf({ name, number, pack, text }: LibraryScenario, rules: readonly string[]): LibraryCard {
   const file = JSON.parse(text) as Shown;
   const spoken = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
   return {
     name,
     number,
     pack,
-    ...aboutOf(file),
+    ...readMetadata(file),
     rules: rules.filter((id) => spoken.has(id)),
     servers: file.cluster?.servers ?? SERVERS,
   };

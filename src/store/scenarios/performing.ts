@@ -1,43 +1,43 @@
 /** Has scenarios read and played by the worker. The library's are played once. */
-import type { About } from '../../scenarios/about.ts';
-import type { Performance, TextProblem } from '../../scenarios/index.ts';
-import type { Preview, Response, ServerState } from '../../worker/protocol.ts';
+import type { ScenarioMetadata } from '../../scenarios/about.ts';
+import type { ScenarioResult, TextProblem } from '../../scenarios/index.ts';
+import type { ScenarioPreview, SimulationResponse, ServerState } from '../../worker/protocol.ts';
 import { FIRST_BRANCH } from '../run/bookmarks.ts';
-import type { Question } from '../run/connection.ts';
+import type { SimulationRequestBody } from '../run/connection.ts';
 import type { StoredRun } from '../storage/run.ts';
 import type { Parts } from '../parts.ts';
 import type { OpenScenario } from './state.ts';
-import { words } from './words.ts';
+import { scenarioText } from './words.ts';
 
 /** What a text describes when it is played, or what is wrong with it. */
-export type Played =
-  | (About & { readonly performance: Performance; readonly unmet: Problems })
+export type ScenarioOutcome =
+  | (ScenarioMetadata & { readonly performance: ScenarioResult; readonly unmet: Problems })
   | { readonly problems: Problems };
 type Problems = readonly TextProblem[];
-export type Whole = Extract<Played, { performance: Performance }>;
+export type ScenarioSuccess = Extract<ScenarioOutcome, { performance: ScenarioResult }>;
 
-export interface Performing {
+export interface ScenarioRunner {
   check(text: string): Promise<Problems>;
-  play(text: string): Promise<Played>;
+  play(text: string): Promise<ScenarioOutcome>;
   /** The same each time; of ours, which are tested. Null without a worker. */
-  playOurs(text: string): Promise<Whole | null>;
+  playOurs(text: string): Promise<ScenarioSuccess | null>;
   /** Of a text that has been played already. */
-  known(text: string): Performance | undefined;
-  surprise(seed: number): Promise<Performance | null>;
+  known(text: string): ScenarioResult | undefined;
+  surprise(seed: number): Promise<ScenarioResult | null>;
   /** Null when it could not be made. */
-  preview(text: string): Promise<Preview | null>;
+  preview(text: string): Promise<ScenarioPreview | null>;
 }
 
-export function createPerforming(parts: Parts): Performing {
+export function createScenarioRunner(parts: Parts): ScenarioRunner {
   /** By their texts. */
-  const played = new Map<string, Whole>();
+  const played = new Map<string, ScenarioSuccess>();
 
   /** No run need be open. */
-  function inquire(question: Question): Promise<Response | null> {
+  function inquire(question: SimulationRequestBody): Promise<SimulationResponse | null> {
     parts.session.connect();
     return parts.session.ask(question);
   }
-  async function play(text: string): Promise<Played> {
+  async function play(text: string): Promise<ScenarioOutcome> {
     const answer = await inquire({ type: 'perform', text });
     if (answer?.type === 'performed') return answer;
     return { problems: problemsOf(answer) };
@@ -67,9 +67,9 @@ export function createPerforming(parts: Parts): Performing {
   };
 }
 
-function problemsOf(answer: Response | null): Problems {
+function problemsOf(answer: SimulationResponse | null): Problems {
   if (answer?.type === 'checked') return answer.problems;
-  return [about(answer?.type === 'failed' ? answer.problem.message : words.noWorker)];
+  return [about(answer?.type === 'failed' ? answer.problem.message : scenarioText.noWorker)];
 }
 const about = (problem: string): TextProblem => ({ line: 0, column: 0, path: '', problem });
 
@@ -81,8 +81,8 @@ function byId(servers: readonly ServerState[]): readonly ServerState[] {
 }
 
 /** A run that was scripted, from its start, with all that is known of it. */
-export function runOfPerformance(
-  { run, end, story }: Performance,
+export function toScenarioRun(
+  { run, end, story }: ScenarioResult,
   scenario: Omit<OpenScenario, 'story' | 'acts'>,
 ): StoredRun {
   const opened = { ...scenario, story, acts: run.commands };

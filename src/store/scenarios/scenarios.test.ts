@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import { type Scene, startScene } from '../testing/scene.ts';
-import { FakeStorage, settled } from '../testing/environment.ts';
+import { type TestStore, startTestStore } from '../testing/scene.ts';
+import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // Scenarios as the page opens them: of the library, from a text, drawn from a seed.
 
@@ -8,7 +8,7 @@ const LONG = { timeout: 20_000 };
 const until = (holds: () => void) => vi.waitFor(holds, LONG);
 
 /** Through what is known, to its end; the answer is how many wall milliseconds that took. */
-async function playOut({ actions, state, until }: Scene): Promise<number> {
+async function playOut({ actions, state, until }: TestStore): Promise<number> {
   let wall = 0;
   while (state().events < state().end.events) {
     // A broken property stops the clock.
@@ -20,7 +20,7 @@ async function playOut({ actions, state, until }: Scene): Promise<number> {
 
 describe('a scenario of the library', () => {
   test('opens at its start in an entry of its own, and the run before it can be had back', async () => {
-    const { actions, state, environment } = await startScene();
+    const { actions, state, environment } = await startTestStore();
     await environment.pass(3000);
     const { run } = state();
     await actions.openScenario('figure-8', { playing: false });
@@ -36,7 +36,7 @@ describe('a scenario of the library', () => {
 
   test('under the manual clock is walked through event by event, to its end, where it is done', async () => {
     const storage = new FakeStorage();
-    const scene = await startScene((s) => (s.store = storage));
+    const scene = await startTestStore((s) => (s.store = storage));
     const { actions, state, environment, store } = scene;
     await actions.openScenario('figure-8', { playing: false });
     await until(() => expect(environment.hash).toBe('figure-8'));
@@ -47,21 +47,21 @@ describe('a scenario of the library', () => {
     expect(seen.slice(0, 4)).toEqual([1, 2, 3, 4].map((n) => events + n));
     expect(wall / (end.events - events)).toBeGreaterThan(200);
     expect(wall / (end.events - events)).toBeLessThan(1000);
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ playing: false, clock: end.now, done: ['figure-8'] });
-    const again = await startScene((s) => (s.store = storage));
+    const again = await startTestStore((s) => (s.store = storage));
     await again.actions.fetchLibrary();
     expect(again.state().done).toEqual(['figure-8']);
   });
 
   test('keeps its name in the address while nothing was done to it, and no longer', async () => {
-    const { actions, state, environment } = await startScene();
+    const { actions, state, environment } = await startTestStore();
     await actions.openScenario('figure-8', { playing: false });
     actions.seek(12_000);
     await until(() => expect(state().clock).toBe(12_000));
     await environment.pass(600);
     await until(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
-    const there = await startScene((s) => (s.hash = environment.hash));
+    const there = await startTestStore((s) => (s.hash = environment.hash));
     const { clock, events, takenNow } = state();
     expect(there.state()).toMatchObject({ clock, events, takenNow, scenario: { name: 'figure-8' }, playing: false });
     expect(await there.actions.fetchDigest()).toBe(await actions.fetchDigest());
@@ -71,7 +71,7 @@ describe('a scenario of the library', () => {
   });
 
   test('has a card with all that is said of it, and a picture of its end', async () => {
-    const { actions, state } = await startScene();
+    const { actions, state } = await startTestStore();
     const before = state().run;
     const { packs, cards } = await actions.fetchLibrary();
     expect(new Set(cards.map(({ pack }) => pack))).toEqual(new Set(packs.map(({ id }) => id)));
@@ -88,7 +88,7 @@ describe('a scenario of the library', () => {
   });
 
   test('that does not exist is said, and nothing changes', async () => {
-    const { actions, state } = await startScene();
+    const { actions, state } = await startTestStore();
     const { run } = state();
     await actions.openScenario('figure-99', { playing: true });
     expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' });
@@ -98,7 +98,7 @@ describe('a scenario of the library', () => {
 
 describe('a text', () => {
   test('with mistakes opens nothing and has each of them told', async () => {
-    const { actions, state } = await startScene();
+    const { actions, state } = await startTestStore();
     const { run } = state();
     const text = '{\n  "raftarium": 1,\n  "title": "T",\n  "steps": [{ "do": "partitoin" }]\n}';
     const problems = await actions.openScenarioText(text);
@@ -109,13 +109,13 @@ describe('a text', () => {
   });
 
   test('that the page has written of a run opens as that run', async () => {
-    const { actions, state, environment } = await startScene((s) => (s.hash = 'cluster?seed=5&servers=3'));
+    const { actions, state, environment } = await startTestStore((s) => (s.hash = 'cluster?seed=5&servers=3'));
     await environment.pass(6000);
     await actions.command('crash', { server: 1 });
     await environment.pass(3000);
     actions.pause();
     actions.goToEnd();
-    await settled();
+    await flushPromises();
     actions.addBookmark('the end');
     const [digest, { end }] = [await actions.fetchDigest(), state()];
     const text = await actions.fetchScenarioText('By hand');
@@ -128,13 +128,13 @@ describe('a text', () => {
   });
 
   test('that is written of a scenario keeps what it says and asks', async () => {
-    const { actions, state } = await startScene();
+    const { actions, state } = await startTestStore();
     await actions.openScenario('split-vote', { playing: false });
     const { text, title, story } = state().scenario!;
     expect(story.some(({ question }) => question !== null)).toBe(true);
     expect(await actions.fetchScenarioText(title)).toBe(text);
     actions.goToEnd();
-    await settled();
+    await flushPromises();
     await actions.command('crash', { server: 1 });
     const record = await actions.fetchScenarioText(title);
     expect(record).not.toBe(text);
@@ -145,7 +145,7 @@ describe('a text', () => {
 });
 
 test('a surprise is the same for the same seed: something goes wrong, and it can be played', async () => {
-  const [one, other] = [await startScene(), await startScene()];
+  const [one, other] = [await startTestStore(), await startTestStore()];
   one.actions.surpriseMe();
   other.actions.surpriseMe();
   for (const { state } of [one, other]) await until(() => expect(state().scenario?.title).toBe('Surprise 4242'));

@@ -1,22 +1,22 @@
 /** Opens scenarios: of the library, from a text, at random. They are read and played by the worker. */
-import type { Performance, Question, TextProblem } from '../../scenarios/index.ts';
-import type { Preview } from '../../worker/protocol.ts';
+import type { ScenarioResult, ScenarioQuestion, TextProblem } from '../../scenarios/index.ts';
+import type { ScenarioPreview } from '../../worker/protocol.ts';
 import { isFault } from '../catalog.ts';
 import type { Parts } from '../parts.ts';
 import type { StoredRun } from '../storage/run.ts';
-import { watchEnds } from './done.ts';
-import { libraryOf, textOf } from './library.ts';
-import { createPerforming, runOfPerformance, type Whole } from './performing.ts';
-import type { Library } from './state.ts';
-import { askable } from './telling.ts';
-import { isUnchanged, storyOf } from './story.ts';
-import { words } from './words.ts';
+import { trackCompletion } from './done.ts';
+import { loadLibrary, loadScenarioText } from './library.ts';
+import { createScenarioRunner, toScenarioRun, type ScenarioSuccess } from './performing.ts';
+import type { ScenarioLibrary } from './state.ts';
+import { toCompleteQuestion } from './telling.ts';
+import { isScenarioUnchanged, getBranchStory } from './story.ts';
+import { scenarioText } from './words.ts';
 
 export interface ScenarioActions {
   /** Loaded when the library is first opened. */
-  fetchLibrary(): Promise<Library>;
+  fetchLibrary(): Promise<ScenarioLibrary>;
   /** How a scenario of the library ends; null when it could not be made. */
-  fetchPreview(name: string): Promise<Preview | null>;
+  fetchPreview(name: string): Promise<ScenarioPreview | null>;
   /** Of the library, from its start. The run before it can be had back by undo. */
   openScenario(name: string, how: { readonly playing: boolean }): Promise<void>;
   /** Any seed will do. */
@@ -35,35 +35,35 @@ export interface Scenarios extends ScenarioActions {
   /** A scenario of the library as a run, from its start; null for a name that is none, or without a worker. */
   runOf(name: string): Promise<StoredRun | null>;
   /** What a scenario of the library is when it is played; null likewise. */
-  performanceOf(name: string): Promise<Performance | null>;
+  performanceOf(name: string): Promise<ScenarioResult | null>;
   /** Of the library, or by its text: how it is called, what it is when it is played; null likewise. */
   played(source: Source): Promise<Sourced | null>;
 }
 
 type Source = { readonly scenario: string } | { readonly text: string };
-interface Sourced extends Whole {
+interface Sourced extends ScenarioSuccess {
   readonly text: string;
 }
 
 export function createScenarios(parts: Parts): Scenarios {
   const { store, environment } = parts;
-  const performing = createPerforming(parts);
-  watchEnds(parts, performing.known);
+  const performing = createScenarioRunner(parts);
+  trackCompletion(parts, performing.known);
 
   async function played(source: Source): Promise<Sourced | null> {
-    const text = 'text' in source ? source.text : await textOf(source.scenario);
+    const text = 'text' in source ? source.text : await loadScenarioText(source.scenario);
     const whole = text === null ? null : await performing.playOurs(text);
     return text !== null && whole !== null ? { ...whole, text } : null;
   }
   async function runNamed(name: string): Promise<StoredRun | null> {
     const whole = await played({ scenario: name });
-    return whole && runOfPerformance(whole.performance, { name, title: whole.title, text: whole.text });
+    return whole && toScenarioRun(whole.performance, { name, title: whole.title, text: whole.text });
   }
 
   async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
     const problem = await parts.runs.visit(stored, { playing, entry: true });
     if (problem === '') store.setState({ page: 'run' });
-    else parts.notices.say('problem', words.refused(problem));
+    else parts.notices.say('problem', scenarioText.refused(problem));
     return problem === '';
   }
 
@@ -71,26 +71,26 @@ export function createScenarios(parts: Parts): Scenarios {
     const seed = environment.freshSeed();
     const performance = await performing.surprise(seed);
     if (performance === null) return;
-    if (!(await visit(runOfPerformance(performance, { name: '', title: words.surprise(seed), text: '' }), true)))
+    if (!(await visit(toScenarioRun(performance, { name: '', title: scenarioText.surprise(seed), text: '' }), true)))
       return;
     const { options, commands } = performance.run;
     const faults = commands.filter(({ name, args }) => isFault(name, args)).length;
-    const another = { label: words.another, run: () => void surpriseMe() };
-    parts.notices.say('info', words.surprised(options.servers, faults), 'surprise', another);
+    const another = { label: scenarioText.another, run: () => void surpriseMe() };
+    parts.notices.say('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
   }
 
   return {
     runOf: runNamed,
     performanceOf: async (name) => (await played({ scenario: name }))?.performance ?? null,
     played,
-    fetchLibrary: libraryOf,
+    fetchLibrary: loadLibrary,
     async fetchPreview(name) {
-      const text = await textOf(name);
+      const text = await loadScenarioText(name);
       return text === null ? null : performing.preview(text);
     },
     async openScenario(name, { playing }) {
       const stored = await runNamed(name);
-      if (stored === null) parts.notices.say('problem', words.notThere(name));
+      if (stored === null) parts.notices.say('problem', scenarioText.notThere(name));
       else await visit(stored, playing);
     },
     surpriseMe,
@@ -98,7 +98,7 @@ export function createScenarios(parts: Parts): Scenarios {
     async openScenarioText(text) {
       const played = await performing.play(text);
       if ('problems' in played) return played.problems;
-      await visit(runOfPerformance(played.performance, { name: '', title: played.title, text }), false);
+      await visit(toScenarioRun(played.performance, { name: '', title: played.title, text }), false);
       return [];
     },
     async fetchScenarioText(title) {
@@ -106,13 +106,13 @@ export function createScenarios(parts: Parts): Scenarios {
       const { bookmarks, branch, scenario, lesson } = state;
       const marked = bookmarks.filter((one) => one.branch === branch && one.note !== '');
       // As it was written it says more than a record of it: what is expected, and for whom it is.
-      if (scenario?.text && scenario.title === title && marked.length === 0 && !lesson && isUnchanged(state))
+      if (scenario?.text && scenario.title === title && marked.length === 0 && !lesson && isScenarioUnchanged(state))
         return scenario.text;
       const notes = [
-        ...storyOf(state).map(({ moment, note, question }) => ({
+        ...getBranchStory(state).map(({ moment, note, question }) => ({
           moment,
           note,
-          question: atEnd(askable(question)),
+          question: atEnd(toCompleteQuestion(question)),
         })),
         ...marked.map(({ moment, note }) => ({ moment, note, question: null })),
       ];
@@ -127,5 +127,5 @@ export function createScenarios(parts: Parts): Scenarios {
 }
 
 /** A record has no labelled steps. */
-const atEnd = (question: Question | null): Question | null =>
+const atEnd = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
   question === null || question.until === '' ? question : { ...question, until: 'end' };

@@ -1,5 +1,5 @@
 /** The scenario that the run began as, and those of the library. */
-import type { About } from '../../scenarios/about.ts';
+import type { ScenarioMetadata } from '../../scenarios/about.ts';
 import type { StoryStep } from '../../scenarios/index.ts';
 import type { BranchId, RunCommand } from '../../sim/index.ts';
 
@@ -24,10 +24,10 @@ export interface OpenScenario {
   readonly branch?: BranchId;
 }
 
-export const initialScenario: ScenarioState = { scenario: null, done: [] };
+export const initialScenarioState: ScenarioState = { scenario: null, done: [] };
 
 /** A scenario of the library as a card shows it. */
-export interface LibraryCard extends About {
+export interface LibraryCard extends ScenarioMetadata {
   readonly name: string;
   /** From 1, as scripts and books of the project count them: 8 is Figure 8. */
   readonly number: number;
@@ -36,7 +36,7 @@ export interface LibraryCard extends About {
   readonly servers: number;
 }
 
-export interface Library {
+export interface ScenarioLibrary {
   readonly packs: readonly { readonly id: string; readonly title: string }[];
   /** In teaching order within their packs. */
   readonly cards: readonly LibraryCard[];

@@ -10,18 +10,18 @@ import type { OpenScenario } from './state.ts';
 export type StoryStep = OpenScenario['story'][number];
 
 /** The first acts that are not the same in the scenario and in the shown line; undefined for one that has no more. */
-interface Parting {
+interface Divergence {
   readonly told: RunCommand | undefined;
   readonly done: RunCommand | undefined;
 }
-const SAME: Parting = { told: undefined, done: undefined };
+const SAME: Divergence = { told: undefined, done: undefined };
 
 const isAct = ({ name }: RunCommand): boolean => name !== 'setRule';
 const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =>
   a !== undefined && b !== undefined && keyOf(a) === keyOf(b);
 
 /** Where the acts part. Another rule changes what comes of an act, but not who does what when. */
-export function partingOf(told: readonly RunCommand[], done: readonly RunCommand[]): Parting {
+export function findDivergence(told: readonly RunCommand[], done: readonly RunCommand[]): Divergence {
   if (told === done) return SAME;
   const [ours, theirs] = [told.filter(isAct), done.filter(isAct)];
   const at = Array.from({ length: Math.max(ours.length, theirs.length) }).findIndex(
@@ -31,7 +31,7 @@ export function partingOf(told: readonly RunCommand[], done: readonly RunCommand
 }
 
 /** Of what was done in a line, that which its scenario did not do. */
-export function ownActs(told: readonly RunCommand[], done: readonly RunCommand[]): number {
+export function countUserCommands(told: readonly RunCommand[], done: readonly RunCommand[]): number {
   const all = new Set(told.map(keyOf));
   return done.filter((command) => !all.has(keyOf(command))).length;
 }
@@ -40,30 +40,30 @@ const keyOf = ({ at, name, args }: RunCommand): string => JSON.stringify([at, na
 let asked: readonly unknown[] = [];
 let known = SAME;
 /** The same question is asked with every picture. */
-function parting({ scenario, run }: Pick<State, 'scenario' | 'run'>): Parting {
+function getDivergence({ scenario, run }: Pick<State, 'scenario' | 'run'>): Divergence {
   if (scenario === null || run === null) return SAME;
   if (asked[0] !== scenario.acts || asked[1] !== run.commands) {
     asked = [scenario.acts, run.commands];
-    known = partingOf(scenario.acts, run.commands);
+    known = findDivergence(scenario.acts, run.commands);
   }
   return known;
 }
 
-const isBefore = ({ moment: { now } }: StoryStep, { told, done }: Parting): boolean =>
+const isBefore = ({ moment: { now } }: StoryStep, { told, done }: Divergence): boolean =>
   now < (told?.at ?? Infinity) && now <= (done?.at ?? Infinity);
 
 /** Whether the shown line comes to this step. */
-export const isTold = (state: Pick<State, 'scenario' | 'run'>, step: StoryStep): boolean =>
-  isBefore(step, parting(state));
+export const isStepOnBranch = (state: Pick<State, 'scenario' | 'run'>, step: StoryStep): boolean =>
+  isBefore(step, getDivergence(state));
 
 /** Whether the shown line is the scenario as it was written, with no act and no rule of the reader's own. */
-export const isUnchanged = (state: Pick<State, 'scenario' | 'run'>): boolean =>
-  state.scenario?.acts.length === state.run?.commands.length && parting(state) === SAME;
+export const isScenarioUnchanged = (state: Pick<State, 'scenario' | 'run'>): boolean =>
+  state.scenario?.acts.length === state.run?.commands.length && getDivergence(state) === SAME;
 
 /** The steps that belong to the shown line too, as far as it is known: numbers of events and all. */
-export function storyOf(state: Line & Pick<State, 'run' | 'end'>): readonly StoryStep[] {
-  const most = Math.min(state.end.events, sameAsToldUntil(state));
-  return (state.scenario?.story ?? []).filter((step) => step.moment.events <= most && isTold(state, step));
+export function getBranchStory(state: Line & Pick<State, 'run' | 'end'>): readonly StoryStep[] {
+  const most = Math.min(state.end.events, countEventsSharedWithScenario(state));
+  return (state.scenario?.story ?? []).filter((step) => step.moment.events <= most && isStepOnBranch(state, step));
 }
 
 /** The shown branch, what it forks from, and so on, up to the one that forks from nobody. */
@@ -73,14 +73,14 @@ function ancestry(branches: readonly BranchInfo[], shown: BranchId): readonly Br
 }
 
 /** The branch that all others come from: it forks from nobody. 0 where there are no branches. */
-export const firstBranch = (branches: readonly BranchInfo[], shown: BranchId): BranchId =>
+export const getRootBranch = (branches: readonly BranchInfo[], shown: BranchId): BranchId =>
   ancestry(branches, shown).at(-1)?.id ?? 0;
 
 /** Up to how many events the shown branch has those of another one, number by number. */
-export function sameUntil(
+export function countSharedEvents(
   branches: readonly BranchInfo[],
   shown: BranchId,
-  other: BranchId = firstBranch(branches, shown),
+  other: BranchId = getRootBranch(branches, shown),
 ): number {
   const [ours, theirs] = [ancestry(branches, shown), ancestry(branches, other)];
   const apart = [...ours.filter((one) => !theirs.includes(one)), ...theirs.filter((one) => !ours.includes(one))];
@@ -90,31 +90,32 @@ export function sameUntil(
 type Line = Pick<State, 'scenario' | 'branches' | 'branch'>;
 
 /** The branch that the scenario tells; where that is gone, the first. */
-export function toldBranch({ scenario, branches, branch }: Line): BranchId {
-  return branches.find(({ id }) => id === scenario?.branch)?.id ?? firstBranch(branches, branch);
+export function getScenarioBranch({ scenario, branches, branch }: Line): BranchId {
+  return branches.find(({ id }) => id === scenario?.branch)?.id ?? getRootBranch(branches, branch);
 }
 
-export const sameAsToldUntil = (state: Line): number => sameUntil(state.branches, state.branch, toldBranch(state));
+export const countEventsSharedWithScenario = (state: Line): number =>
+  countSharedEvents(state.branches, state.branch, getScenarioBranch(state));
 
 type Present = Line & Pick<State, 'run' | 'events' | 'clock'>;
 
 /** The step that is told now; -1 for none. */
-export function presentStep(state: Present): number {
+export function getCurrentStep(state: Present): number {
   const { scenario, events, clock } = state;
   if (scenario === null) return -1;
-  const where = parting(state);
+  const where = getDivergence(state);
   // Elsewhere the same acts have other numbers: the switch of a rule is an event, too.
-  const most = events <= sameAsToldUntil(state) ? events : Infinity;
+  const most = events <= countEventsSharedWithScenario(state) ? events : Infinity;
   return scenario.story.findLastIndex(
     (step) => step.moment.events <= most && step.moment.now <= clock && isBefore(step, where),
   );
 }
 
 /** The reader has left the story: acted before its end, or gone on without an act of it. */
-export function hasLeft(state: Present & Pick<State, 'takenNow'>): boolean {
+export function hasLeftScenario(state: Present & Pick<State, 'takenNow'>): boolean {
   const { scenario, clock, takenNow } = state;
   if (scenario === null) return false;
-  const { told, done } = parting(state);
+  const { told, done } = getDivergence(state);
   const acted = done !== undefined && (done.at < clock || (done.at === clock && done.after < takenNow));
   const missed = told !== undefined && told.at <= clock;
   return (acted || missed) && scenario.story.some((step) => !isBefore(step, { told, done }));

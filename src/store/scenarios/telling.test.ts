@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { readStoredRun } from '../storage/stored-run.ts';
-import { startScene } from '../testing/scene.ts';
-import { presentStep, sameAsToldUntil } from './story.ts';
-import { askable, whyNotAsked } from './telling.ts';
+import { startTestStore } from '../testing/scene.ts';
+import { getCurrentStep, countEventsSharedWithScenario } from './story.ts';
+import { toCompleteQuestion, whyQuestionIncomplete } from './telling.ts';
 
 test('notes and questions stand in the order of the run, and what is removed can be had back', async () => {
-  const { actions, state, until } = await startScene();
+  const { actions, state, until } = await startTestStore();
   const told = () => state().scenario!.story.map(({ note, question }) => [note, question !== null]);
   const first = { events: state().events, now: state().clock };
   actions.step();
@@ -38,7 +38,7 @@ test('notes and questions stand in the order of the run, and what is removed can
 
 /** A question that was written, and another future in which a server crashes before it. */
 async function beforeItsQuestion() {
-  const scene = await startScene();
+  const scene = await startTestStore();
   const { actions, state, until } = scene;
   const { events } = state();
   actions.step();
@@ -67,13 +67,13 @@ test('a note is written in any future, stays in it, and travels with it', async 
   for (const note of ['S', 'S1', 'S1 is down']) actions.changeStep(0, { note });
   const { branch, events } = state();
   expect(state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down', moment: { events } }] });
-  expect([presentStep(state()), sameAsToldUntil(state())]).toEqual([0, Infinity]);
+  expect([getCurrentStep(state()), countEventsSharedWithScenario(state())]).toEqual([0, Infinity]);
   expect(readStoredRun(JSON.parse(JSON.stringify(runStorage.present())))!.scenario).toEqual(state().scenario);
 
   const { hash } = (await actions.fetchLink('moment'))!;
-  const other = await startScene((environment) => (environment.hash = hash.replace(/^#/, '')));
+  const other = await startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
   expect(other.state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down' }] });
-  expect([presentStep(other.state()), sameAsToldUntil(other.state())]).toEqual([0, Infinity]);
+  expect([getCurrentStep(other.state()), countEventsSharedWithScenario(other.state())]).toEqual([0, Infinity]);
 });
 
 const answers = (...rights: readonly boolean[]) => rights.map((right) => ({ text: 'S1', right, because: '' }));
@@ -89,6 +89,6 @@ test.each([
   ],
   ['the right one', { answers: answers(false, false) }, 'Mark the right answer.'],
 ])('says what is missing before it can be asked: %s', (_, changes, sentence) => {
-  expect(whyNotAsked({ ...question, ...changes })).toBe(sentence);
-  expect(askable({ ...question, ...changes }) === null).toBe(sentence !== '');
+  expect(whyQuestionIncomplete({ ...question, ...changes })).toBe(sentence);
+  expect(toCompleteQuestion({ ...question, ...changes }) === null).toBe(sentence !== '');
 });

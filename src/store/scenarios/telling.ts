@@ -1,10 +1,10 @@
 /** Notes and questions that the reader puts into the run that is shown: it becomes a scenario of his own by that. */
 import type { Parts } from '../parts.ts';
 import type { OpenScenario } from './state.ts';
-import { storyOf, type StoryStep } from './story.ts';
-import { words } from './words.ts';
+import { getBranchStory, type StoryStep } from './story.ts';
+import { scenarioText } from './words.ts';
 
-export interface TellingActions {
+export interface StoryEditorActions {
   /** A note at the present moment, or a question; what is told there already goes on. */
   tellHere(kind: 'note' | 'question'): Promise<void>;
   /** By its position in the story. */
@@ -18,20 +18,20 @@ type Question = NonNullable<StoryStep['question']>;
 const ANSWER = { text: '', right: false, because: '' } as const;
 const EMPTY: Question = { text: '', answers: [ANSWER, ANSWER], until: '' };
 
-export function createTelling(parts: Parts): TellingActions {
+export function createStoryEditor(parts: Parts): StoryEditorActions {
   const { getState, setState, subscribe } = parts.store;
 
   /** Of a scenario that was somebody else's what belongs to the shown line is taken over. */
   function tell(change: (story: readonly StoryStep[]) => readonly StoryStep[], title?: string): void {
     const state = getState();
     if (state.run === null) return;
-    const told = storyOf(state);
+    const told = getBranchStory(state);
     const story = change(told)
       .toSorted((a, b) => a.moment.events - b.moment.events)
       .map((step, index) => ({ ...step, index }));
     const scenario: OpenScenario = {
       name: '',
-      title: title ?? state.scenario?.title ?? words.mine,
+      title: title ?? state.scenario?.title ?? scenarioText.mine,
       story,
       acts: state.run.commands,
       text: '',
@@ -39,12 +39,12 @@ export function createTelling(parts: Parts): TellingActions {
     };
     setState({ scenario });
     const left = state.scenario;
-    if (left?.name === '' && left.story.length > told.length) offer(words.elsewhere, left);
+    if (left?.name === '' && left.story.length > told.length) offer(scenarioText.elsewhere, left);
   }
 
   /** Nothing that somebody has written is gone for good. */
   function offer(text: string, scenario: OpenScenario | null): void {
-    parts.notices.say('info', text, 'story', { label: words.restore, run: () => setState({ scenario }) });
+    parts.notices.say('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
   }
 
   /** Until the last picture has come the clock runs on a little. */
@@ -77,22 +77,22 @@ export function createTelling(parts: Parts): TellingActions {
       const { scenario } = getState();
       const kind = scenario?.story[at]?.question ? 'question' : 'note';
       tell((story) => story.filter((_, i) => i !== at));
-      offer(words.removed[kind], scenario);
+      offer(scenarioText.removed[kind], scenario);
     },
     nameScenario: (title) => tell((story) => story, title),
   };
 }
 
 /** What is missing before anybody can be asked; '' for nothing. */
-export function whyNotAsked({ text, answers }: Question): string {
+export function whyQuestionIncomplete({ text, answers }: Question): string {
   const given = answers.filter((answer) => answer.text.trim() !== '');
-  if (text.trim() === '') return words.noQuestion;
-  if (given.length < 2) return words.fewAnswers;
-  return given.some(({ right }) => right) ? '' : words.noneRight;
+  if (text.trim() === '') return scenarioText.noQuestion;
+  if (given.length < 2) return scenarioText.fewAnswers;
+  return given.some(({ right }) => right) ? '' : scenarioText.noneRight;
 }
 
 /** As it can be asked, without the answers that are empty; null while something is missing. */
-export function askable(question: StoryStep['question']): StoryStep['question'] {
-  if (question === null || whyNotAsked(question) !== '') return null;
+export function toCompleteQuestion(question: StoryStep['question']): StoryStep['question'] {
+  if (question === null || whyQuestionIncomplete(question) !== '') return null;
   return { ...question, answers: question.answers.filter(({ text }) => text.trim() !== '') };
 }

@@ -1,13 +1,13 @@
 /** Gives the run to others: as a link, as a trace, as a table. */
 import type { Parts } from '../parts.ts';
-import { hashOf } from '../address/writing.ts';
-import { words } from '../words.ts';
+import { writeRunHash } from '../address/writing.ts';
+import { storeText } from '../words.ts';
 
 /**
  * Where whoever opens a link begins; `step`: at that of the open lesson, with its text and its question; `question`: at
  * the one that the scenario asks here, without its answer and without anything that comes later.
  */
-export type OpensAt = 'step' | 'question' | 'moment' | 'start' | 'blank';
+export type LinkStart = 'step' | 'question' | 'moment' | 'start' | 'blank';
 
 export interface ShareLink {
   /** The whole address. */
@@ -27,7 +27,7 @@ export interface ShareLink {
 
 export interface SharingActions {
   /** Null when there is no run yet. */
-  fetchLink(opensAt: OpensAt): Promise<ShareLink | null>;
+  fetchLink(opensAt: LinkStart): Promise<ShareLink | null>;
   /** Where others find this page: '' for where it is. Remembered on this device. The answer is '' or what is wrong. */
   setAddressForOthers(address: string): string;
   /** As it is set; the default of the build, or where the page is. */
@@ -72,7 +72,7 @@ export function createSharing(parts: Parts): SharingActions {
       const state = getState();
       const { run, branches } = state;
       if (run === null) return null;
-      const hash = `#${await hashOf({ state, branches: await parts.runStorage.branches(), opensAt }, parts)}`;
+      const hash = `#${await writeRunHash({ state, branches: await parts.runStorage.branches(), opensAt }, parts)}`;
       const link = addressForOthers() + hash;
       const isBare = opensAt === 'blank' || opensAt === 'step';
       return {
@@ -82,14 +82,14 @@ export function createSharing(parts: Parts): SharingActions {
         servers: run.options.servers,
         branches: isBare ? 0 : branches.length - 1,
         tooLong: link.length > LONGEST,
-        local: isLocal(link),
+        local: isLocalUrl(link),
       };
     },
     async fetchTrace(from) {
       const answer = await parts.session.ask({ type: 'trace', from, limit: TRACE_PART });
       return answer?.type === 'trace' ? { lines: answer.lines, next: answer.next } : null;
     },
-    fetchTable: () => import('./table.ts').then(({ tableOf }) => tableOf(parts)),
+    fetchTable: () => import('./table.ts').then(({ fetchEventTable: tableOf }) => tableOf(parts)),
     async fetchDigest() {
       const answer = await parts.session.ask({ type: 'digest' });
       return answer?.type === 'digest' ? (answer.digest >>> 0).toString(16).padStart(8, '0') : null;
@@ -100,14 +100,14 @@ export function createSharing(parts: Parts): SharingActions {
 /** It is written into every link, before `?embed` and `#`. */
 function problemOf(address: string): string {
   if (address === '') return '';
-  if (!/^https?:\/\/[^/]/i.test(address) || !URL.canParse(address)) return words.noAddress;
+  if (!/^https?:\/\/[^/]/i.test(address) || !URL.canParse(address)) return storeText.noAddress;
   const { username, password } = new URL(address);
-  if (username + password !== '') return words.secretAddress;
-  return /[?#]/.test(address) ? words.longAddress : '';
+  if (username + password !== '') return storeText.secretAddress;
+  return /[?#]/.test(address) ? storeText.longAddress : '';
 }
 
 /** Whether an address leads nobody else anywhere: to this very machine, or to a file on it. */
-export function isLocal(address: string): boolean {
+export function isLocalUrl(address: string): boolean {
   if (!URL.canParse(address)) return true;
   const { protocol, hostname } = new URL(address);
   return !/^https?:$/.test(protocol) || /^(localhost|.*\.localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);

@@ -1,17 +1,17 @@
 import { describe, expect, test, vi } from 'vitest';
-import { readAddress, type SharedRun } from '../../address/index.ts';
+import { readLink, type SharedRun } from '../../address/index.ts';
 import type { State } from '../state.ts';
-import { settled } from '../testing/environment.ts';
-import { type Scene, startScene } from '../testing/scene.ts';
+import { flushPromises } from '../testing/environment.ts';
+import { type TestStore, startTestStore } from '../testing/scene.ts';
 
 // What somebody tells and asks with a run, and what others get of it by its link alone.
 
 const until = (holds: () => void) => vi.waitFor(holds, { timeout: 20_000 });
-const open = (hash: string) => startScene((environment) => (environment.hash = hash.replace(/^#/, '')));
+const open = (hash: string) => startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
 const storyIn = (state: State) => state.scenario!.story;
 
 /** At the first question of a scenario, where its answer has not happened yet. */
-async function atQuestion(name: string): Promise<Scene> {
+async function atQuestion(name: string): Promise<TestStore> {
   const scene = await open(name);
   const asked = storyIn(scene.state()).find(({ question }) => question !== null)!;
   scene.actions.seekMoment(asked.moment);
@@ -19,9 +19,9 @@ async function atQuestion(name: string): Promise<Scene> {
   return scene;
 }
 
-async function sharedBy({ actions }: Scene, opensAt: 'question' | 'moment'): Promise<[string, SharedRun]> {
+async function sharedBy({ actions }: TestStore, opensAt: 'question' | 'moment'): Promise<[string, SharedRun]> {
   const { hash } = (await actions.fetchLink(opensAt))!;
-  const address = await readAddress(hash);
+  const address = await readLink(hash);
   if (address.kind !== 'run') throw new Error(`The link is no run: ${hash}`);
   return [hash, address.shared];
 }
@@ -76,7 +76,7 @@ describe('notes and questions', () => {
     const author = await atQuestion('minority-partition');
     const text = await author.actions.fetchScenarioText('Mine');
     expect(await author.actions.openScenarioText(text.replace(/"title": .*/, '"title": "Mine",'))).toEqual([]);
-    await settled();
+    await flushPromises();
     const [hash, shared] = await sharedBy(author, 'moment');
     expect(shared.story).toHaveLength(storyIn(author.state()).length);
     const { actions, state } = await open(hash);

@@ -2,14 +2,14 @@
 import type { SharedRun, SharedStep } from '../../address/types.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 import type { State } from '../state.ts';
-import { askable } from '../scenarios/telling.ts';
-import { hasLeft, presentStep, storyOf, type StoryStep } from '../scenarios/story.ts';
+import { toCompleteQuestion } from '../scenarios/telling.ts';
+import { hasLeftScenario, getCurrentStep, getBranchStory, type StoryStep } from '../scenarios/story.ts';
 
 /** A scenario of the library goes by its name; of all others what belongs to the shown line travels. */
-export function toldIn(state: State): Pick<SharedRun, 'story'> {
+export function getSharedStory(state: State): Pick<SharedRun, 'story'> {
   const { scenario } = state;
   if (scenario !== null && scenario.name !== '') return { story: scenario.name };
-  const steps = storyOf(state)
+  const steps = getBranchStory(state)
     .map(shared)
     .filter(({ note, question }) => note !== '' || question !== null);
   return steps.length === 0 ? {} : { story: steps };
@@ -17,20 +17,20 @@ export function toldIn(state: State): Pick<SharedRun, 'story'> {
 
 /** Labels of steps do not travel: what one of them decides, the end does. */
 function shared({ moment, note, question }: StoryStep): SharedStep {
-  const asked = askable(question);
+  const asked = toCompleteQuestion(question);
   return { moment, note, question: asked && { ...asked, until: asked.until === '' ? '' : 'end' } };
 }
 
 /** Whether a question of the scenario stands now that others can be asked. */
-export const asksHere = (state: State): boolean => askedIn(state) !== null;
+export const hasShareableQuestion = (state: State): boolean => getStoryUpToQuestion(state) !== null;
 
 /** What is told up to the question that stands now, and of that only what there is to choose from; null for none. */
-export function askedIn(state: State): readonly SharedStep[] | null {
+export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null {
   if (state.lesson !== null) return askedInLesson(state, state.lesson);
-  const at = presentStep(state);
+  const at = getCurrentStep(state);
   const steps = state.scenario?.story.slice(0, at + 1) ?? [];
-  const question = askable(steps.at(-1)?.question ?? null);
-  if (question === null || hasLeft(state)) return null;
+  const question = toCompleteQuestion(steps.at(-1)?.question ?? null);
+  if (question === null || hasLeftScenario(state)) return null;
   const { moment, note } = steps.at(-1)!;
   const before = steps.slice(0, -1).filter((step) => step.note !== '');
   return [

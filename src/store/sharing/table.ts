@@ -1,13 +1,13 @@
 /** All events as a table for spreadsheets (RFC 4180). */
-import { plain, sentencesOf, spoken } from '../../narration/index.ts';
+import { plainText, sentencesOf, spokenSentence } from '../../narration/index.ts';
 import { CLIENT, type EventRow } from '../../sim/index.ts';
 import type { Parts } from '../parts.ts';
-import { cell, LINE_END } from './csv.ts';
+import { formatCsvCell, CSV_LINE_END } from './csv.ts';
 
 const COLUMNS = ['time', 'n', 'kind', 'server', 'message', 'rules', 'sentence'] as const;
 
 /** Null when the worker is gone. Times are seconds; `n` counts from 1. */
-export async function tableOf({ session }: Parts): Promise<string | null> {
+export async function fetchEventTable({ session }: Parts): Promise<string | null> {
   const lines = [COLUMNS.join(',')];
   for (let from: number | null = 0; from !== null;) {
     const answer = await session.ask({ type: 'rows', from });
@@ -15,7 +15,7 @@ export async function tableOf({ session }: Parts): Promise<string | null> {
     for (const row of answer.rows) lines.push(lineOf(row));
     from = answer.next;
   }
-  return lines.join(LINE_END) + LINE_END;
+  return lines.join(CSV_LINE_END) + CSV_LINE_END;
 }
 
 function lineOf(row: EventRow): string {
@@ -23,10 +23,12 @@ function lineOf(row: EventRow): string {
   const rules = [...new Set(fired.map(({ rule }) => rule))].join(' ');
   const time = `${Math.floor(at / 1_000_000)}.${String(at % 1_000_000).padStart(6, '0')}`;
   const who = server === CLIENT ? 'client' : `S${server}`;
-  return [time, id + 1, kind, who, message === 0 ? '' : `m${message}`, rules, plainly(row)].map(cell).join(',');
+  return [time, id + 1, kind, who, message === 0 ? '' : `m${message}`, rules, plainly(row)]
+    .map(formatCsvCell)
+    .join(',');
 }
 
 const plainly = (row: EventRow): string =>
   sentencesOf(row)
-    .map((sentence) => plain(spoken(sentence)))
+    .map((sentence) => plainText(spokenSentence(sentence)))
     .join(' ');

@@ -1,36 +1,36 @@
 import { describe, expect, test, vi } from 'vitest';
 import { defaultRun, type Violation } from '../../sim/index.ts';
-import { atStart } from '../run/runs.ts';
-import { startScene } from '../testing/scene.ts';
-import { FakeStorage, settled } from '../testing/environment.ts';
+import { toStoredRun } from '../run/runs.ts';
+import { startTestStore } from '../testing/scene.ts';
+import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // What goes beyond one moment of one run: storage, the worker's death, the list of events, what is said.
 
 describe('what is kept', () => {
   test('a run of another version of the simulator opens, and says so', async () => {
-    const { runs, state } = await startScene();
+    const { runs, state } = await startTestStore();
     const run = { ...defaultRun(7), simulatorVersion: 99 };
-    expect(await runs.visit(atStart(run), { playing: false, entry: true })).toBe('');
+    expect(await runs.visit(toStoredRun(run), { playing: false, entry: true })).toBe('');
     expect(state().run!.seed).toBe(7);
     expect(state().notices.at(-1)!.text).toContain('simulator version 99');
   });
 
   test('a run is offered after a reload and continues where it was', async () => {
     const storage = new FakeStorage();
-    const first = await startScene((s) => (s.store = storage));
+    const first = await startTestStore((s) => (s.store = storage));
     await first.environment.pass(4000);
     await first.actions.command('crash', { server: 2 });
     await first.environment.pass(1000);
     first.environment.leave();
     const { clock } = first.state();
 
-    const { state, actions, environment } = await startScene((s) => (s.store = storage));
+    const { state, actions, environment } = await startTestStore((s) => (s.store = storage));
     expect(state().continuable).toEqual({ at: clock, commands: 1 });
     // Watching the default run for a while does not push out the one that is still offered.
     await environment.pass(5000);
     environment.leave();
     actions.continueRun();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ playing: false, clock, continuable: null });
     expect(state().run!.commands).toHaveLength(1);
     expect(state().servers[2]).toMatchObject({ status: 'down' });
@@ -46,9 +46,9 @@ describe('what is kept', () => {
     ];
     const run = { ...defaultRun(1, 3), clock: 'manual', initial };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 0 }));
-    const { state, actions } = await startScene((s) => (s.store = storage));
+    const { state, actions } = await startTestStore((s) => (s.store = storage));
     actions.continueRun();
-    await settled();
+    await flushPromises();
     expect(
       state()
         .servers.slice(1)
@@ -56,7 +56,7 @@ describe('what is kept', () => {
     ).toEqual([10, 9, 4]);
     actions.play();
     actions.step();
-    await settled();
+    await flushPromises();
     expect(state().playing).toBe(false);
     expect(state().notices).toMatchObject([{ tone: 'info', at: 'transport' }]);
     expect(state().notices[0]!.text).toContain('manual');
@@ -69,9 +69,9 @@ describe('what is kept', () => {
       [2000, 'deliver'],
     ]);
     actions.undo();
-    await settled();
+    await flushPromises();
     actions.redo();
-    await settled();
+    await flushPromises();
     expect(state().run!.commands.at(-1)).toMatchObject({ at: 2000, name: 'deliver' });
   });
 
@@ -81,22 +81,22 @@ describe('what is kept', () => {
     const told = { step: 2, moment: { events: 3, now: 0 }, note: 'All have started.', question: null };
     const scenario = { name: '', title: 'Mine', text: '{}', beats: [told], acts: [] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 5, known: { events: 4, now: 5 }, scenario }));
-    const { state, actions } = await startScene((s) => (s.store = storage));
+    const { state, actions } = await startTestStore((s) => (s.store = storage));
     actions.continueRun();
-    await settled();
+    await flushPromises();
     const { step: index, ...rest } = told;
     expect(state().scenario).toMatchObject({ title: 'Mine', story: [{ index, ...rest }] });
   });
 
   test('what was declined is not offered again', async () => {
     const storage = new FakeStorage();
-    const first = await startScene((s) => (s.store = storage));
+    const first = await startTestStore((s) => (s.store = storage));
     await first.actions.command('crash', { server: 2 });
     await first.environment.pass(3000);
-    const second = await startScene((s) => (s.store = storage));
+    const second = await startTestStore((s) => (s.store = storage));
     second.actions.declineContinue();
     await second.environment.pass(3000);
-    const third = await startScene((s) => (s.store = storage));
+    const third = await startTestStore((s) => (s.store = storage));
     expect(third.state().continuable).toBe(null);
   });
 
@@ -105,7 +105,7 @@ describe('what is kept', () => {
     async (text) => {
       const storage = new FakeStorage();
       storage.setItem('raftarium.run', text);
-      const { state } = await startScene((s) => (s.store = storage));
+      const { state } = await startTestStore((s) => (s.store = storage));
       expect(state()).toMatchObject({ phase: 'ready', continuable: null, playing: true });
       expect(state().notices[0]!.text).toContain('raftarium.run.unreadable');
       expect([...storage.kept.values()]).toContain(text);
@@ -113,7 +113,7 @@ describe('what is kept', () => {
   );
 
   test('without storage everything works and it is said once', async () => {
-    const { state, environment, actions } = await startScene((s) => (s.store = null));
+    const { state, environment, actions } = await startTestStore((s) => (s.store = null));
     actions.setTheme('dark');
     await actions.command('crash', { server: 1 });
     await environment.pass(5000);
@@ -123,25 +123,25 @@ describe('what is kept', () => {
 
   test('preferences outlive the page', async () => {
     const storage = new FakeStorage();
-    const { actions } = await startScene((s) => (s.store = storage));
+    const { actions } = await startTestStore((s) => (s.store = storage));
     actions.setTheme('dark');
     actions.setVerbosity('off');
     actions.setSingleKeys(false);
     actions.setReducedMotion(true);
-    const { state } = await startScene((s) => (s.store = storage));
+    const { state } = await startTestStore((s) => (s.store = storage));
     expect(state()).toMatchObject({ theme: 'dark', verbosity: 'off', singleKeys: false, reducedMotion: true });
   });
 });
 
 describe('a worker that dies', () => {
   test('is replaced once with the run at the same time, then waits for the reader', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     await environment.pass(4000);
     await actions.command('crash', { server: 3 });
     await environment.pass(500);
     const { clock } = state();
     environment.worker.die('out of memory');
-    await settled();
+    await flushPromises();
     expect(environment.workers).toHaveLength(2);
     expect(state().phase).toBe('ready');
     expect(state().notices.at(-1)!.text).toContain('started again');
@@ -149,7 +149,7 @@ describe('a worker that dies', () => {
     expect(state().servers[3]).toMatchObject({ status: 'down' });
 
     environment.worker.die('again');
-    await settled();
+    await flushPromises();
     await environment.pass(500);
     expect(state()).toMatchObject({ phase: 'stopped', playing: false, tooSlow: false });
     expect(await actions.command('crash', { server: 1 })).toMatch(/\.$/);
@@ -157,9 +157,9 @@ describe('a worker that dies', () => {
     expect(state().playing).toBe(false);
 
     actions.setLogEnd(3);
-    await settled();
+    await flushPromises();
     actions.restartWorker();
-    await settled();
+    await flushPromises();
     expect(state().phase).toBe('ready');
     expect(state().run!.commands).toHaveLength(1);
     actions.play();
@@ -168,7 +168,7 @@ describe('a worker that dies', () => {
   });
 
   test('an exception inside it counts as its death', async () => {
-    const { state, environment } = await startScene();
+    const { state, environment } = await startTestStore();
     await environment.pass(1000);
     environment.worker.serve = ({ n }) => ({ type: 'failed', n, problem: { kind: 'crashed', message: 'invariant' } });
     await environment.pass(100);
@@ -179,10 +179,10 @@ describe('a worker that dies', () => {
 
 describe('the list of events', () => {
   test('grows by at most four rows a second while playing, and tells how many wait', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     actions.setPanelTab('events');
     actions.setFeedFilter('all', 0);
-    await settled();
+    await flushPromises();
     actions.setSpeed(1);
     const before = state().feed.rows.length;
     await environment.pass(3000);
@@ -198,7 +198,7 @@ describe('the list of events', () => {
   });
 
   test('stands still under a pointer, and goes on when asked', async () => {
-    const { state, actions, environment, until } = await startScene();
+    const { state, actions, environment, until } = await startTestStore();
     actions.setPanelTab('events');
     await until(({ feed }) => feed.rows.length > 2);
     actions.holdFeed(true);
@@ -209,21 +209,21 @@ describe('the list of events', () => {
     await environment.picture();
     expect(state().feed.rows).toBe(rows);
     actions.showWaitingEvents();
-    await settled();
+    await flushPromises();
     expect(state().feed.waiting).toBe(0);
     expect(state().feed.rows.length).toBeGreaterThan(rows.length);
   });
 
   test('older rows follow the oldest without a gap', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     actions.setSpeed(10);
     await environment.pass(3000);
     actions.setFeedFilter('all', 0);
     actions.pause();
-    await settled();
+    await flushPromises();
     const before = state().feed.rows.length;
     actions.showOlderEvents();
-    await settled();
+    await flushPromises();
     const ids = state().feed.rows.map(({ id }) => id);
     expect(ids.length).toBeGreaterThan(before);
     expect(ids).toEqual(ids.map((_, i) => ids[0]! - i));
@@ -232,7 +232,7 @@ describe('the list of events', () => {
 
 describe('what is said', () => {
   test('while playing at most one polite sentence in two and a half seconds', async () => {
-    const { store, actions, environment } = await startScene();
+    const { store, actions, environment } = await startTestStore();
     actions.setSpeed(1);
     let said = 0;
     store.subscribe((now, before) => (said += Number(now.narration.polite !== before.narration.polite)));
@@ -242,7 +242,7 @@ describe('what is said', () => {
   });
 
   test('nothing when it is switched off, and the state when it is asked for, twice if need be', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     actions.setVerbosity('off');
     await environment.pass(5000);
     expect(state().narration.polite).toBe('');
@@ -256,7 +256,7 @@ describe('what is said', () => {
   });
 
   test('a broken property stops the clock, is told at once and stands in the headline; playing on is allowed', async () => {
-    const { state, actions, environment } = await startScene();
+    const { state, actions, environment } = await startTestStore();
     await environment.pass(1000);
     const answer = environment.worker.serve!;
     const violation: Violation = {

@@ -1,7 +1,7 @@
 /** What a reader set for this device; it outlives the run. */
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
-import { INTERESTS } from '../time/state.ts';
+import { KEY_EVENT_KINDS } from '../time/state.ts';
 
 type Preferences = Pick<State, 'theme' | 'reducedMotion' | 'singleKeys' | 'verbosity' | 'interests' | 'dock'>;
 const KEY = 'preferences';
@@ -10,7 +10,7 @@ const KEY = 'preferences';
  * Puts the stored preferences into the state and stores every later change. Motion is stored only where it differs from
  * what the system asks for, so that a later change there is followed.
  */
-export function keepPreferences({ store, storage }: Pick<Parts, 'store' | 'storage'>): void {
+export function persistPreferences({ store, storage }: Pick<Parts, 'store' | 'storage'>): void {
   const { reducedMotion: asTheSystem } = store.getState();
   store.setState(storage.load(KEY, read) ?? {});
   let stored = pick(store.getState());
@@ -28,7 +28,8 @@ const valid: { readonly [K in keyof Preferences]: (value: unknown) => boolean } 
   reducedMotion: (value) => typeof value === 'boolean',
   singleKeys: (value) => typeof value === 'boolean',
   verbosity: (value) => value === 'all' || value === 'key' || value === 'off',
-  interests: (value) => Array.isArray(value) && value.every((one) => (INTERESTS as readonly unknown[]).includes(one)),
+  interests: (value) =>
+    Array.isArray(value) && value.every((one) => (KEY_EVENT_KINDS as readonly unknown[]).includes(one)),
   dock: (value) => value === 'timeline' || value === 'spaceTime',
 };
 const keys = Object.keys(valid) as (keyof Preferences)[];

@@ -1,11 +1,11 @@
 /** Keeps the run through a reload, and offers the one that was left. */
-import { isBare } from '../../address/bare.ts';
+import { isEmptyHash } from '../../address/bare.ts';
 import type { Parts } from '../parts.ts';
-import { ownActs } from '../scenarios/story.ts';
+import { countUserCommands } from '../scenarios/story.ts';
 import type { StoredRun } from './run.ts';
 import { readStoredRun } from './stored-run.ts';
 
-export interface Reload {
+export interface Autosave {
   /** Once, at load. */
   recall(): void;
   /** The run that was found at load and has not been declined. */
@@ -20,7 +20,7 @@ const KEY = 'run';
 const AFTER_COMMAND = 400;
 const WHILE_PLAYING = 2000;
 
-export function createReload(parts: Parts): Reload {
+export function createAutosave(parts: Parts): Autosave {
   const { environment } = parts;
   const { getState, setState, subscribe } = parts.store;
   let found: StoredRun | null = null;
@@ -44,11 +44,11 @@ export function createReload(parts: Parts): Reload {
   function recall(): void {
     found = parts.storage.load(KEY, readStoredRun);
     // Who has come by a link wants what it leads to.
-    if (found === null || !isBare(environment.addressHash())) return;
+    if (found === null || !isEmptyHash(environment.addressHash())) return;
     const { scenario, run, at } = found;
     // What the reader tells himself is his, and so are the acts that it tells of.
     const notes = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
-    const commands = ownActs(notes > 0 ? [] : (scenario?.acts ?? []), run.commands);
+    const commands = countUserCommands(notes > 0 ? [] : (scenario?.acts ?? []), run.commands);
     if (commands + notes > 0) setState({ continuable: { at, commands, ...(notes > 0 && { notes }) } });
   }
   function decline(): void {

@@ -2,7 +2,7 @@
  * What has to be kept of a run so that another worker can show it as it is: after a reload, after a death, after the look
  * at another run. Of the branches that are not shown the worker tells, whenever they have changed.
  */
-import type { BranchId, KeptBranches, Moment } from '../../sim/index.ts';
+import type { BranchId, StoredBranches, Moment } from '../../sim/index.ts';
 import type { Micros, Run } from '../../sim/types.ts';
 import type { Parts } from '../parts.ts';
 import type { Bookmark } from '../run/state.ts';
@@ -26,18 +26,18 @@ export interface StoredRun {
   readonly scenario: OpenScenario | null;
 }
 
-export interface RunStorage {
+export interface RunCapture {
   /** Null when there is no run yet. */
   present(): StoredRun | null;
   /** Whether `present` has all branches. */
   isWhole(): boolean;
   /** All of them, asked for where `present` does not have them; null where there is one alone. */
-  branches(): Promise<KeptBranches | null>;
+  branches(): Promise<StoredBranches | null>;
 }
 
-export function createRunStorage(parts: Parts): RunStorage {
+export function createRunCapture(parts: Parts): RunCapture {
   const { getState, subscribe } = parts.store;
-  let told: KeptBranches | null = null;
+  let told: StoredBranches | null = null;
 
   async function refresh(): Promise<void> {
     const { branches } = getState();
@@ -64,7 +64,7 @@ export function createRunStorage(parts: Parts): RunStorage {
   };
 }
 
-function storedRun(state: State, told: KeptBranches | null): StoredRun | null {
+function storedRun(state: State, told: StoredBranches | null): StoredRun | null {
   const { run, clock, events, playing, end, branch, bookmarks, lesson } = state;
   const scenario = lesson?.told ?? state.scenario;
   if (run === null) return null;
@@ -73,7 +73,7 @@ function storedRun(state: State, told: KeptBranches | null): StoredRun | null {
 }
 
 /** The branch that is shown has changed since: of it the page knows more than it was told. */
-function withShown({ run, end, branch, branches }: State, told: KeptBranches | null): KeptBranches | null {
+function withShown({ run, end, branch, branches }: State, told: StoredBranches | null): StoredBranches | null {
   if (run === null || branches.length < 2 || !told?.list.some(({ id }) => id === branch)) return null;
   const list = told.list.map((one) =>
     one.id === branch ? { ...one, end, commands: run.commands.slice(one.shared) } : one,

@@ -1,6 +1,6 @@
 /** Scenarios that the reader saves on this device. Storage may be forbidden, full or broken: each answer says what came of it. */
 import type { StorageLike } from '../environment.ts';
-import { ASIDE } from './storage.ts';
+import { UNREADABLE_SUFFIX } from './storage.ts';
 
 /** A scenario as text; every name is there once. */
 export interface SavedScenario {
@@ -45,7 +45,7 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
       const text = storage().getItem(SAVED);
       const list = read(text);
       // What cannot be read is put aside: the next one that is saved would take its place.
-      if (list === null) storage().setItem(`${SAVED}${ASIDE}`, text!);
+      if (list === null) storage().setItem(`${SAVED}${UNREADABLE_SUFFIX}`, text!);
       return list ?? [];
     }, []);
   /** As this tab has last seen or written them. */

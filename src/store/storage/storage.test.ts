@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ASIDE, createStorage } from './storage.ts';
+import { UNREADABLE_SUFFIX, createDeviceStorage } from './storage.ts';
 import { type FakeStorage, FakeEnvironment } from '../testing/environment.ts';
 
 const isText = (value: unknown) => (typeof value === 'string' ? value : null);
@@ -7,7 +7,10 @@ const isText = (value: unknown) => (typeof value === 'string' ? value : null);
 function scene() {
   const environment = new FakeEnvironment();
   const said: string[] = [];
-  const device = createStorage({ environment, notices: { say: (_, text) => said.push(text), dismiss: () => {} } });
+  const device = createDeviceStorage({
+    environment,
+    notices: { say: (_, text) => said.push(text), dismiss: () => {} },
+  });
   return { environment, storage: environment.store as FakeStorage, said, device };
 }
 
@@ -27,9 +30,9 @@ describe('the storage of this device', () => {
     storage.setItem('raftarium.a', text);
     expect(device.load('a', isText)).toBeNull();
     expect(storage.getItem('raftarium.a')).toBeNull();
-    expect(storage.getItem(`raftarium.a${ASIDE}`)).toBe(text);
+    expect(storage.getItem(`raftarium.a${UNREADABLE_SUFFIX}`)).toBe(text);
     expect(said).toHaveLength(1);
-    expect(said[0]).toContain(`raftarium.a${ASIDE}`);
+    expect(said[0]).toContain(`raftarium.a${UNREADABLE_SUFFIX}`);
   });
 
   test('a list keeps what another tab has added', () => {

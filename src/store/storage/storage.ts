@@ -1,7 +1,7 @@
 /** The browser's storage on this device. It may be forbidden, full or broken: that is said once and nothing stops. */
 import type { StorageLike } from '../environment.ts';
 import type { Parts } from '../parts.ts';
-import { words } from '../words.ts';
+import { storeText } from '../words.ts';
 
 export interface DeviceStorage {
   has(key: string): boolean;
@@ -13,9 +13,9 @@ export interface DeviceStorage {
 }
 
 const PREFIX = 'raftarium.';
-export const ASIDE = '.unreadable';
+export const UNREADABLE_SUFFIX = '.unreadable';
 
-export function createStorage(parts: Pick<Parts, 'environment' | 'notices'>): DeviceStorage {
+export function createDeviceStorage(parts: Pick<Parts, 'environment' | 'notices'>): DeviceStorage {
   const { environment } = parts;
   const say = (text: string) => parts.notices.say('problem', text);
   let complained = false;
@@ -25,7 +25,7 @@ export function createStorage(parts: Pick<Parts, 'environment' | 'notices'>): De
       if (environment.embedded()) return otherwise;
       return act(environment.storage());
     } catch {
-      if (!complained) say(words.storageFails);
+      if (!complained) say(storeText.storageFails);
       complained = true;
       return otherwise;
     }
@@ -37,17 +37,17 @@ export function createStorage(parts: Pick<Parts, 'environment' | 'notices'>): De
       guarded((storage) => {
         const text = storage.getItem(PREFIX + key);
         if (text === null) return null;
-        const value = read(parse(text));
+        const value = read(tryParseJson(text));
         if (value === null) {
-          storage.setItem(PREFIX + key + ASIDE, text);
+          storage.setItem(PREFIX + key + UNREADABLE_SUFFIX, text);
           storage.removeItem(PREFIX + key);
-          say(words.storedStateBroken(PREFIX + key + ASIDE));
+          say(storeText.storedStateBroken(PREFIX + key + UNREADABLE_SUFFIX));
         }
         return value;
       }, null),
     save: (key, value) =>
       guarded((storage) => {
-        const stored = Array.isArray(value) ? parse(storage.getItem(PREFIX + key) ?? '') : null;
+        const stored = Array.isArray(value) ? tryParseJson(storage.getItem(PREFIX + key) ?? '') : null;
         const whole = Array.isArray(stored) ? [...new Set([...stored, ...(value as unknown[])])] : value;
         storage.setItem(PREFIX + key, JSON.stringify(whole));
         return true;
@@ -57,7 +57,7 @@ export function createStorage(parts: Pick<Parts, 'environment' | 'notices'>): De
 }
 
 /** Undefined where it is no JSON. */
-export function parse(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

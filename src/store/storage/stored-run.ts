@@ -2,7 +2,7 @@
 import { parseRun } from '../../sim/parse-run.ts';
 import type { StoryStep } from '../../scenarios/index.ts';
 import type { Moment, Run } from '../../sim/index.ts';
-import { FIRST_BRANCH, isTime, readBookmarks } from '../run/bookmarks.ts';
+import { FIRST_BRANCH, isNonNegativeInteger, readBookmarks } from '../run/bookmarks.ts';
 import type { StoredRun } from './run.ts';
 import type { OpenScenario } from '../scenarios/state.ts';
 
@@ -11,10 +11,10 @@ export function readStoredRun(value: unknown): StoredRun | null {
   if (typeof value !== 'object' || value === null || !('run' in value) || !('at' in value)) return null;
   const { at, events, known = at, branch, branches = null, bookmarks, scenario } = value as Record<string, unknown>;
   const parsed = parseRun(value.run);
-  const end = isTime(known) ? { events: Number.MAX_SAFE_INTEGER, now: known } : readMoment(known);
-  if (!parsed.ok || !isTime(at) || end === null) return null;
-  const place = isTime(events) ? { at, events } : { at };
-  const shown = isTime(branch) && branches !== null ? branch : FIRST_BRANCH;
+  const end = isNonNegativeInteger(known) ? { events: Number.MAX_SAFE_INTEGER, now: known } : readMoment(known);
+  if (!parsed.ok || !isNonNegativeInteger(at) || end === null) return null;
+  const place = isNonNegativeInteger(events) ? { at, events } : { at };
+  const shown = isNonNegativeInteger(branch) && branches !== null ? branch : FIRST_BRANCH;
   const marks = readBookmarks(bookmarks, branches === null);
   const began = readScenario(scenario, parsed.run);
   return { run: parsed.run, ...place, known: end, branch: shown, branches, bookmarks: marks, scenario: began };
@@ -28,14 +28,14 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
   const steps = Array.isArray(story) ? story.map(readStoryStep) : [null];
   const isReadable = steps.every((step) => step !== null);
   const told = { name, title, text, story: isReadable ? steps : [], acts: played.ok ? played.run.commands : [] };
-  return isTime(branch) ? { ...told, branch } : told;
+  return isNonNegativeInteger(branch) ? { ...told, branch } : told;
 }
 
 /** The first release wrote `beats`, and called their `index` `step`. */
 function readStoryStep(value: unknown): StoryStep | null {
   const { step, index = step, moment, note, question } = (value ?? {}) as Record<string, unknown>;
   const at = readMoment(moment);
-  if (!isTime(index) || at === null || typeof note !== 'string' || !isQuestion(question)) return null;
+  if (!isNonNegativeInteger(index) || at === null || typeof note !== 'string' || !isQuestion(question)) return null;
   return { index, moment: at, note, question };
 }
 
@@ -47,5 +47,5 @@ function isQuestion(value: unknown): value is StoryStep['question'] {
 
 function readMoment(value: unknown): Moment | null {
   const { events, now } = (value ?? {}) as Record<string, unknown>;
-  return isTime(events) && isTime(now) ? { events, now } : null;
+  return isNonNegativeInteger(events) && isNonNegativeInteger(now) ? { events, now } : null;
 }

@@ -1,20 +1,20 @@
 /** Environment made of a hand-driven clock, a storage in memory and a worker at the test's end of the line. */
-import type { Request, Response } from '../../worker/protocol.ts';
+import type { SimulationRequest, SimulationResponse } from '../../worker/protocol.ts';
 import type { WorkerLike } from '../run/connection.ts';
-import type { StorageLike, Environment } from '../environment.ts';
+import type { StorageLike, StoreEnvironment } from '../environment.ts';
 
 export class FakeWorker implements WorkerLike {
-  readonly requests: Request[] = [];
+  readonly requests: SimulationRequest[] = [];
   terminated = false;
   /** Answers by itself when set. */
-  serve: ((request: Request) => Response | Promise<Response> | null) | null = null;
+  serve: ((request: SimulationRequest) => SimulationResponse | Promise<SimulationResponse> | null) | null = null;
   private readonly listeners = new Map<string, ((event: never) => void)[]>();
 
   addEventListener(type: string, listener: (event: never) => void): void {
     this.listeners.set(type, [...(this.listeners.get(type) ?? []), listener]);
   }
   postMessage(message: unknown): void {
-    const request = message as Request;
+    const request = message as SimulationRequest;
     this.requests.push(request);
     const response = this.serve?.(request);
     if (response instanceof Promise) void response.then((later) => this.answer(later));
@@ -23,7 +23,7 @@ export class FakeWorker implements WorkerLike {
   terminate(): void {
     this.terminated = true;
   }
-  answer(response: Response): void {
+  answer(response: SimulationResponse): void {
     this.emit('message', { data: structuredClone(response) });
   }
   die(message: string): void {
@@ -47,7 +47,7 @@ export class FakeStorage implements StorageLike {
   }
 }
 
-export class FakeEnvironment implements Environment {
+export class FakeEnvironment implements StoreEnvironment {
   now = 0;
   isHidden = false;
   reducedMotion = false;
@@ -104,7 +104,7 @@ export class FakeEnvironment implements Environment {
     const pictures = this.pictures;
     this.pictures = [];
     for (const callback of pictures) callback(this.now);
-    await settled();
+    await flushPromises();
   }
   /** Pictures until so many wall milliseconds have passed. */
   async pass(milliseconds: number): Promise<void> {
@@ -149,6 +149,6 @@ export class FakeEnvironment implements Environment {
 }
 
 /** After every promise that is already kept. */
-export async function settled(): Promise<void> {
+export async function flushPromises(): Promise<void> {
   for (let i = 0; i < 12; i++) await Promise.resolve();
 }

@@ -1,5 +1,5 @@
 /** Frames and what is in them, with the given differences. */
-import type { Frame, MessageState } from '../../worker/protocol.ts';
+import type { Frame, MessageInFlight } from '../../worker/protocol.ts';
 
 export function frame(changes: Partial<Frame> = {}): Frame {
   return {
@@ -41,7 +41,7 @@ export function frame(changes: Partial<Frame> = {}): Frame {
   };
 }
 
-export function message(changes: Partial<MessageState> = {}): MessageState {
+export function message(changes: Partial<MessageInFlight> = {}): MessageInFlight {
   return {
     id: 1,
     from: 1,

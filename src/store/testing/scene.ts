@@ -1,14 +1,14 @@
 /** A whole store on a hand-driven clock, its worker played by the real handler in the same thread. */
 import { vi } from 'vitest';
-import { createHandler } from '../../worker/handler.ts';
-import { type Assembled, assemble } from '../assemble.ts';
+import { createSimulationService } from '../../worker/handler.ts';
+import { type AppStore, createAppStore } from '../assemble.ts';
 import type { State } from '../state.ts';
-import { FakeEnvironment, settled } from './environment.ts';
+import { FakeEnvironment, flushPromises } from './environment.ts';
 
 /** Wall milliseconds: real ones. */
 const PATIENCE = 20_000;
 
-export interface Scene extends Assembled {
+export interface TestStore extends AppStore {
   readonly environment: FakeEnvironment;
   readonly state: () => State;
   /** Wall milliseconds until `done`, at most a minute. */
@@ -16,22 +16,22 @@ export interface Scene extends Assembled {
 }
 
 /** `prepare` changes the environment before the store sees them. */
-export async function startScene(prepare: (environment: FakeEnvironment) => void = () => {}): Promise<Scene> {
+export async function startTestStore(prepare: (environment: FakeEnvironment) => void = () => {}): Promise<TestStore> {
   const environment = new FakeEnvironment();
   // Each worker has a handler of its own, as each has a memory of its own.
-  environment.serveWith = () => createHandler(() => environment.now);
+  environment.serveWith = () => createSimulationService(() => environment.now);
   prepare(environment);
-  const parts = assemble(environment);
+  const parts = createAppStore(environment);
   parts.start();
   // The branches of a run are read by code that the worker loads for them.
   await import('../../worker/restoring.ts');
-  await settled();
+  await flushPromises();
   const state = parts.store.getState;
   // An address is read by code that is loaded for it.
   await vi.waitFor(() => {
     if (state().phase === 'loading') throw new Error('nothing is shown');
   }, PATIENCE);
-  await settled();
+  await flushPromises();
   return {
     ...parts,
     environment,
@@ -44,5 +44,5 @@ export async function startScene(prepare: (environment: FakeEnvironment) => void
   };
 }
 
-export const leaderOf = ({ servers }: State) =>
+export const findLeader = ({ servers }: State) =>
   servers.find((server) => server?.role === 'leader' && server.status === 'up') ?? null;

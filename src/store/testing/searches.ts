@@ -1,14 +1,14 @@
 /** Workers that search, played by the real handler in the same thread. */
-import { createHandler } from '../../questions/worker/handler.ts';
+import { createModelCheckerHandler } from '../../questions/worker/handler.ts';
 import { FakeWorker } from './environment.ts';
 
-export function searchWorkers() {
+export function createFakeModelCheckerWorkers() {
   const workers: FakeWorker[] = [];
   function start(): FakeWorker {
     const worker = new FakeWorker();
     // Every look at the clock takes a quarter of a slice, so slices are the same on any machine.
     let now = 0;
-    const handle = createHandler(() => (now += 125));
+    const handle = createModelCheckerHandler(() => (now += 125));
     worker.serve = (request) =>
       new Promise((resolve) => setImmediate(() => resolve(handle(structuredClone(request) as never) as never)));
     workers.push(worker);

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { createClock } from './clock.ts';
-import { createLive } from './state.ts';
+import { createPlaybackClock } from './clock.ts';
+import { createLiveState } from './state.ts';
 import { FakeEnvironment } from '../testing/environment.ts';
 import { frame } from '../testing/frames.ts';
 
 // A worker at the other end of the line, played by hand: `owed` are the times that were asked for and not answered.
 function scene({ speed = 1, interval = 0, rests = (): boolean => false } = {}) {
   const environment = new FakeEnvironment();
-  const live = createLive();
+  const live = createLiveState();
   const asked: number[] = [];
   const owed: number[] = [];
   const ask = (to: number) => {
     asked.push(to);
     owed.push(to);
   };
-  const clock = createClock({
+  const clock = createPlaybackClock({
     environment,
     live,
     ask,

@@ -3,12 +3,12 @@
  * the playhead runs on alone, but not past the next event, because what happens there is not known yet.
  */
 import type { Frame } from '../../worker/protocol.ts';
-import type { WritableLive } from './state.ts';
-import type { Environment } from '../environment.ts';
+import type { WritableLiveState } from './state.ts';
+import type { StoreEnvironment } from '../environment.ts';
 
-interface ClockParts {
-  readonly environment: Environment;
-  readonly live: WritableLive;
+interface ClockDependencies {
+  readonly environment: StoreEnvironment;
+  readonly live: WritableLiveState;
   /** Credit for one frame up to `to`; `arrived` gives it back. */
   ask(to: number): void;
   /** Simulated per wall time for the next frame, `elapsed` wall milliseconds long. */
@@ -21,7 +21,7 @@ interface ClockParts {
   ticked(wall: number): void;
 }
 
-export interface Clock {
+export interface PlaybackClock {
   start(): void;
   stop(): void;
   /** The page can be seen again. */
@@ -42,7 +42,7 @@ export interface Clock {
 /** After a gap longer than this, in wall milliseconds, time is not made up for. */
 const LONGEST_FRAME = 100;
 
-export function createClock(parts: ClockParts): Clock {
+export function createPlaybackClock(parts: ClockDependencies): PlaybackClock {
   const { environment, live } = parts;
   let looping = false;
   let askedTo: number | null = null;

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { Mark } from '../../sim/types.ts';
-import { createLooking, LOOK } from './looking.ts';
+import { EventMark } from '../../sim/types.ts';
+import { createDwell, DWELL_MS } from './looking.ts';
 
 const SERVERS = 5;
 
 function scene() {
   let wall = 0;
-  const looking = createLooking(
+  const looking = createDwell(
     () => wall,
-    () => LOOK,
+    () => DWELL_MS,
   );
   looking.begin(wall);
   /** Wall milliseconds for which it is looked at. */
@@ -22,16 +22,17 @@ function scene() {
 
 test('what matters is looked at for a second, and what is routine is not', () => {
   const { saw } = scene();
-  for (const marks of [Mark.role, Mark.fault, Mark.append, Mark.commit | Mark.act]) expect(saw(marks)).toBe(1000);
-  for (const marks of [0, Mark.act, Mark.apply, Mark.waits]) expect(saw(marks)).toBe(0);
+  for (const marks of [EventMark.role, EventMark.fault, EventMark.append, EventMark.commit | EventMark.act])
+    expect(saw(marks)).toBe(1000);
+  for (const marks of [0, EventMark.act, EventMark.apply, EventMark.waits]) expect(saw(marks)).toBe(0);
 });
 
 test('what comes again is looked at once for each other server, and on the next way anew', () => {
   const { saw, begin } = scene();
-  expect(Array.from({ length: 6 }, () => saw(Mark.vote))).toEqual([1000, 1000, 1000, 1000, 0, 0]);
-  expect(saw(Mark.refusal), 'another kind').toBe(1000);
+  expect(Array.from({ length: 6 }, () => saw(EventMark.vote))).toEqual([1000, 1000, 1000, 1000, 0, 0]);
+  expect(saw(EventMark.refusal), 'another kind').toBe(1000);
   begin();
-  expect(saw(Mark.vote)).toBe(1000);
+  expect(saw(EventMark.vote)).toBe(1000);
 });
 
 test('what decides is looked at however dull it is', () => {

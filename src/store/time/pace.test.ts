@@ -1,18 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Mark } from '../../sim/types.ts';
-import { followSpeed, type HandStep, handStep, KEY_FLIGHT, type Moment } from './pace.ts';
+import { EventMark } from '../../sim/types.ts';
+import { getAutoSpeed, type ManualStep, getManualStepDuration, KEY_FLIGHT_MS, type AutoSpeedInput } from './pace.ts';
 import { message } from '../testing/frames.ts';
 
 const FRAME = 1000 / 60;
-const still: Moment = { messages: [], gap: 175_000, toNext: 175_000, quiet: 0, elapsed: FRAME, speed: 0 };
+const still: AutoSpeedInput = { messages: [], gap: 175_000, toNext: 175_000, quiet: 0, elapsed: FRAME, speed: 0 };
 
 /** Wall milliseconds until `done`, in frames of 60 a second. */
-function wallUntil(done: (at: number) => boolean, momentAt: (at: number, wall: number) => Partial<Moment>, speed = 0) {
+function wallUntil(
+  done: (at: number) => boolean,
+  momentAt: (at: number, wall: number) => Partial<AutoSpeedInput>,
+  speed = 0,
+) {
   let at = 0;
   let wall = 0;
   while (!done(at) && wall < 60_000) {
-    speed = followSpeed({ ...still, speed, ...momentAt(at, wall) });
+    speed = getAutoSpeed({ ...still, speed, ...momentAt(at, wall) });
     at += speed * FRAME * 1000;
     wall += FRAME;
   }
@@ -55,7 +59,7 @@ describe('Follow', () => {
               () => ({ messages }),
               speed,
             );
-            expect(wall).toBeGreaterThanOrEqual(KEY_FLIGHT - 1);
+            expect(wall).toBeGreaterThanOrEqual(KEY_FLIGHT_MS - 1);
           },
         ),
       );
@@ -78,61 +82,63 @@ describe('Follow', () => {
   test('the speed changes smoothly where nothing must be seen', () => {
     fc.assert(
       fc.property(fc.double({ min: 0.001, max: 10, noNaN: true }), fc.nat({ max: 60_000 }), (speed, quiet) => {
-        const next = followSpeed({ ...still, messages: [message()], speed, quiet });
+        const next = getAutoSpeed({ ...still, messages: [message()], speed, quiet });
         expect(Math.abs(Math.log(next / speed))).toBeLessThan(Math.abs(Math.log(0.1 / 10)) * 0.6);
       }),
     );
   });
 
   test('messages without latency, held ones and an endless wait do not stop the clock', () => {
-    const moments: Partial<Moment>[] = [
+    const moments: Partial<AutoSpeedInput>[] = [
       { messages: [message({ kind: 'append', deliverAt: 0 })] },
       { messages: [message({ deliverAt: 0 })] },
       { messages: [message({ deliverAt: Infinity, fate: 'held' })] },
       { gap: Infinity, toNext: Infinity },
       { gap: 0, toNext: 0 },
     ];
-    for (const moment of moments) expect(followSpeed({ ...still, ...moment })).toBeGreaterThan(0);
-    for (const moment of moments) expect(followSpeed({ ...still, ...moment })).toBeLessThanOrEqual(100);
+    for (const moment of moments) expect(getAutoSpeed({ ...still, ...moment })).toBeGreaterThan(0);
+    for (const moment of moments) expect(getAutoSpeed({ ...still, ...moment })).toBeLessThanOrEqual(100);
   });
 });
 
 describe('what was chosen by hand', () => {
-  const step: HandStep = { note: '', marks: 0, lead: 0, pace: 1 };
+  const step: ManualStep = { note: '', marks: 0, lead: 0, pace: 1 };
   const words = (n: number) => Array.from({ length: n }, () => 'word').join(' ');
 
   test('a note stands until it can have been read, however short or long it is', () => {
-    expect(handStep({ ...step, note: words(3) })).toBe(2500);
+    expect(getManualStepDuration({ ...step, note: words(3) })).toBe(2500);
     // Two hundred words a minute.
-    expect(handStep({ ...step, note: words(200) })).toBe(60_000);
-    expect(handStep({ ...step, note: words(30), marks: Mark.act })).toBe(9000);
+    expect(getManualStepDuration({ ...step, note: words(200) })).toBe(60_000);
+    expect(getManualStepDuration({ ...step, note: words(30), marks: EventMark.act })).toBe(9000);
   });
 
   test('deliveries and votes pass quickly, what changes the cluster less so', () => {
-    for (const marks of [0, Mark.act, Mark.act | Mark.vote, Mark.append])
-      expect(handStep({ ...step, marks })).toBe(120);
-    for (const marks of [Mark.role, Mark.commit, Mark.fault | Mark.act, Mark.violation])
-      expect(handStep({ ...step, marks })).toBe(700);
+    for (const marks of [0, EventMark.act, EventMark.act | EventMark.vote, EventMark.append])
+      expect(getManualStepDuration({ ...step, marks })).toBe(120);
+    for (const marks of [EventMark.role, EventMark.commit, EventMark.fault | EventMark.act, EventMark.violation])
+      expect(getManualStepDuration({ ...step, marks })).toBe(700);
   });
 
   test('the first note comes within four seconds, however much precedes it', () => {
     for (const lead of [1, 10, 60, 150]) {
-      const wall = lead * handStep({ ...step, lead, marks: Mark.role });
+      const wall = lead * getManualStepDuration({ ...step, lead, marks: EventMark.role });
       expect(wall).toBeLessThanOrEqual(2500 + 1e-6);
     }
   });
 
   test('the pace scales all of it', () => {
-    for (const changes of [{ note: words(20) }, { lead: 40 }, { marks: Mark.role }, {}])
+    for (const changes of [{ note: words(20) }, { lead: 40 }, { marks: EventMark.role }, {}])
       for (const pace of [0.25, 0.5, 2, 4])
-        expect(handStep({ ...step, ...changes, pace })).toBeCloseTo(handStep({ ...step, ...changes }) / pace);
+        expect(getManualStepDuration({ ...step, ...changes, pace })).toBeCloseTo(
+          getManualStepDuration({ ...step, ...changes }) / pace,
+        );
   });
 });
 
 test('a heartbeat for which a read waits is followed like the append of a write', () => {
   const flight = { sentAt: 0, deliverAt: 8000 };
   const calm = { gap: 8000, toNext: 8000, quiet: 9000, elapsed: 16, speed: 0 };
-  const read = followSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat', forRead: true }] });
-  expect(read).toBe(followSpeed({ ...calm, messages: [{ ...flight, kind: 'append' }] }));
-  expect(read).toBeLessThan(followSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat' }] }));
+  const read = getAutoSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat', forRead: true }] });
+  expect(read).toBe(getAutoSpeed({ ...calm, messages: [{ ...flight, kind: 'append' }] }));
+  expect(read).toBeLessThan(getAutoSpeed({ ...calm, messages: [{ ...flight, kind: 'heartbeat' }] }));
 });

@@ -3,11 +3,11 @@
  * heartbeat rounds flow faster the longer nothing else happens. What was chosen by hand has no speed: it is walked
  * through event by event, with time to read. Speeds are simulated per wall time: 1 is real time.
  */
-import { Mark, type MessageKind, type Micros } from '../../sim/types.ts';
-import type { MessageState } from '../../worker/protocol.ts';
+import { EventMark, type MessageKind, type Micros } from '../../sim/types.ts';
+import type { MessageInFlight } from '../../worker/protocol.ts';
 
-export interface Moment {
-  readonly messages: readonly Pick<MessageState, 'kind' | 'forRead' | 'sentAt' | 'deliverAt'>[];
+export interface AutoSpeedInput {
+  readonly messages: readonly Pick<MessageInFlight, 'kind' | 'forRead' | 'sentAt' | 'deliverAt'>[];
   /** From the last event to the next one; Infinity when nothing is scheduled. */
   readonly gap: Micros;
   /** Of that, what still lies ahead. */
@@ -21,7 +21,7 @@ export interface Moment {
 }
 
 /** A key message flies at least so many wall milliseconds. */
-export const KEY_FLIGHT = 800;
+export const KEY_FLIGHT_MS = 800;
 /** Any other message, while nothing is quiet yet. */
 const ROUTINE_FLIGHT = 420;
 /** A wait is skimmed in at most so many wall milliseconds. */
@@ -41,11 +41,11 @@ const FASTEST = 100;
 const ROUTINE: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'stored']);
 
 /** Key messages are votes, entries, refusals and what clients say; heartbeats are routine unless a read waits for them. */
-export function isKeyMessage(message: Pick<MessageState, 'kind' | 'forRead'>): boolean {
+export function isKeyMessage(message: Pick<MessageInFlight, 'kind' | 'forRead'>): boolean {
   return !ROUTINE.has(message.kind) || message.forRead === true;
 }
 
-export interface HandStep {
+export interface ManualStep {
   /** What is said of the moment that has come; '' for nothing new. */
   readonly note: string;
   /** Marks of what has happened; 0 for nothing. */
@@ -64,10 +64,11 @@ const TELLING_STEP = 700;
 const ROUTINE_STEP = 120;
 /** What precedes the first note is skimmed in about so many. */
 const LEAD = 2500;
-const TELLING = Mark.role | Mark.commit | Mark.truncate | Mark.fault | Mark.client | Mark.violation;
+const TELLING =
+  EventMark.role | EventMark.commit | EventMark.truncate | EventMark.fault | EventMark.client | EventMark.violation;
 
 /** Wall milliseconds for which what was chosen by hand is looked at, event by event, before the next one. */
-export function handStep({ note, marks, lead, pace }: HandStep): number {
+export function getManualStepDuration({ note, marks, lead, pace }: ManualStep): number {
   return lookingTime(note, marks, lead) / pace;
 }
 
@@ -78,8 +79,8 @@ function lookingTime(note: string, marks: number, lead: number): number {
 }
 
 /** The speed for the next frame under Follow. */
-export function followSpeed(moment: Moment): number {
-  const key = shortestFlight(moment, true) / ms(KEY_FLIGHT);
+export function getAutoSpeed(moment: AutoSpeedInput): number {
+  const key = shortestFlight(moment, true) / ms(KEY_FLIGHT_MS);
   const routine = shortestFlight(moment, false) / ms(ROUTINE_FLIGHT);
   const calm = Math.min(1 + moment.quiet / CALM, MOST_CALM);
   const nothingFlies = routine === Infinity && key === Infinity;
@@ -90,12 +91,12 @@ export function followSpeed(moment: Moment): number {
 }
 
 /** Skims the wait, and eases off before its end unless all is calm, so that what happens there is not a jolt. */
-function waitingSpeed({ gap, toNext }: Moment, calm: number): number {
+function waitingSpeed({ gap, toNext }: AutoSpeedInput, calm: number): number {
   const skim = Math.max(SKIM, gap === Infinity ? 0 : gap / ms(LONGEST_WAIT)) * calm;
   return Math.min(skim, Math.max(toNext / ms(SLOWS), SKIM / 4) * calm);
 }
 
-function shortestFlight({ messages }: Moment, key: boolean): Micros {
+function shortestFlight({ messages }: AutoSpeedInput, key: boolean): Micros {
   let shortest = Infinity;
   for (const message of messages)
     if (isKeyMessage(message) === key) shortest = Math.min(shortest, message.deliverAt - message.sentAt);

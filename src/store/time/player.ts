@@ -1,28 +1,28 @@
 /** Plays the run: joins the clock, the pace and the worker's frames, and tells the truth about the speed. */
 import type { Moment } from '../../sim/index.ts';
-import { KEY_MARKS, type Micros } from '../../sim/types.ts';
-import type { Frame, Response, ViewPort } from '../../worker/protocol.ts';
-import { presentStep } from '../scenarios/story.ts';
-import { createClock } from './clock.ts';
-import type { Question } from '../run/connection.ts';
-import { createLooking, LOOK, MATTERS } from './looking.ts';
-import { followSpeed, handStep, isKeyMessage } from './pace.ts';
-import { isAt } from './playing.ts';
+import { KEY_EVENT_MARKS, type Micros } from '../../sim/types.ts';
+import type { Frame, SimulationResponse, FrameViewport } from '../../worker/protocol.ts';
+import { getCurrentStep } from '../scenarios/story.ts';
+import { createPlaybackClock } from './clock.ts';
+import type { SimulationRequestBody } from '../run/connection.ts';
+import { createDwell, DWELL_MS, DWELL_MARKS } from './looking.ts';
+import { getAutoSpeed, getManualStepDuration, isKeyMessage } from './pace.ts';
+import { hasReached } from './playing.ts';
 import type { Parts } from '../parts.ts';
-import type { Pace } from './state.ts';
+import type { SpeedMode } from './state.ts';
 
 export interface Player {
   /** `guided`: up to a moment, where it pauses; else as far as the reader lets it. */
-  play(guided?: Guided): void;
+  play(guided?: GuidedPlayback): void;
   pause(): void;
-  setPace(pace: Pace): void;
+  setPace(pace: SpeedMode): void;
   wake(): void;
   /** Fetches what the page looks at anew. */
   look(): void;
   /** Pauses, and asks for something that moves the present. */
-  move(question: Move): Promise<Response | null>;
+  move(question: MoveRequest): Promise<SimulationResponse | null>;
   /** It is not led this way any more. */
-  release(way: Guided): void;
+  release(way: GuidedPlayback): void;
   isGuided(): boolean;
   /** Pauses, and goes on to this time. */
   reach(to: Micros): void;
@@ -30,12 +30,16 @@ export interface Player {
   arrived(frame: Frame, asked: boolean): void;
 }
 
-type Viewing = Extract<Question, { view: ViewPort }>;
+type RequestWithViewport = Extract<SimulationRequestBody, { view: FrameViewport }>;
 /** A request that moves the present; what the page looks at is added to it. */
-export type Move = Viewing extends infer V ? (V extends Viewing ? Omit<V, 'view'> : never) : never;
+export type MoveRequest = RequestWithViewport extends infer V
+  ? V extends RequestWithViewport
+    ? Omit<V, 'view'>
+    : never
+  : never;
 
 /** How a lesson leads: not beyond this moment, also when the reader pauses and plays on, until `release`. */
-export interface Guided {
+export interface GuidedPlayback {
   readonly stop: Moment;
   readonly slow: boolean;
   /** What comes at the stop decides something that was asked. */
@@ -61,13 +65,13 @@ export function createPlayer(parts: Parts): Player {
   let byHand = 0;
   let stepBefore = -1;
   let eventsBefore = 0;
-  let guided: Guided | null = null;
+  let guided: GuidedPlayback | null = null;
   /** Under Follow, as it would be if nothing were looked at. */
   let followed = 0;
-  const looking = createLooking(environment.wall, () => LOOK / handPart());
+  const looking = createDwell(environment.wall, () => DWELL_MS / handPart());
   const toLook = (wall: number): number => (guided === null ? 0 : looking.left(wall));
 
-  const clock = createClock({
+  const clock = createPlaybackClock({
     environment,
     live,
     ask: (to) => {
@@ -75,7 +79,7 @@ export function createPlayer(parts: Parts): Player {
       const stopOnKey = reducedMotion || pace.kind === 'follow';
       const one = live.playing && byHand > 0;
       const request = { type: 'frame', to, budgetMs: BUDGET, stopOnKey, one, view: parts.viewing.port() } as const;
-      const led = guided && { stop: guided.stop, stopOnMarks: MATTERS };
+      const led = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
       void parts.session.ask({ ...request, ...led }).then((answer) => {
         if (answer?.type !== 'frame') clock.lost();
         else if (live.playing && isOver(answer.frame) && toLook(environment.wall()) === 0) pause();
@@ -91,7 +95,7 @@ export function createPlayer(parts: Parts): Player {
       if (pace.kind === 'fixed') return Math.min(part * pace.speed, most);
       if (live.messages.some(isKeyMessage)) keyAt = wall;
       const { messages } = live;
-      followed = followSpeed({
+      followed = getAutoSpeed({
         messages,
         gap: nextAt - gapFrom,
         toNext,
@@ -111,7 +115,7 @@ export function createPlayer(parts: Parts): Player {
 
   /** Where a lesson leads, or nobody may look further. */
   function isOver({ events, now, hold }: Frame): boolean {
-    return [hold, guided?.stop].some((end) => isAt(end, events, now));
+    return [hold, guided?.stop].some((end) => hasReached(end, events, now));
   }
   const handPart = (): number => (guided?.slow === true ? SLOW_BY_HAND : 1);
 
@@ -127,10 +131,10 @@ export function createPlayer(parts: Parts): Player {
   function lookingTime({ events, now, news }: Frame): number {
     const state = store.getState();
     const story = state.scenario?.story ?? [];
-    const at = presentStep({ ...state, events, clock: now });
+    const at = getCurrentStep({ ...state, events, clock: now });
     const { note = '', question = null } = (at === stepBefore ? undefined : story[at]) ?? {};
     stepBefore = at;
-    return handStep({
+    return getManualStepDuration({
       note: [note, question?.text ?? ''].join(' ').trim(),
       marks: news.reduce((all, row) => all | row.marks, 0),
       lead: at < 0 ? (story[0]?.moment.events ?? 0) : 0,
@@ -169,7 +173,7 @@ export function createPlayer(parts: Parts): Player {
     async move(question) {
       if (live.playing) pause();
       clock.hold();
-      const answer = await parts.session.ask({ ...question, view: parts.viewing.port() } as Viewing);
+      const answer = await parts.session.ask({ ...question, view: parts.viewing.port() } as RequestWithViewport);
       clock.release();
       return answer;
     },
@@ -189,7 +193,7 @@ export function createPlayer(parts: Parts): Player {
         if (decides || frame.stoppedOn !== 0) looking.saw(frame.stoppedOn, decides, store.getState().size);
       }
       eventsBefore = frame.events;
-      if (frame.news.some((row) => (row.marks & KEY_MARKS) !== 0)) keyAt = environment.wall();
+      if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) keyAt = environment.wall();
     },
   };
 }

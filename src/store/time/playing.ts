@@ -2,10 +2,10 @@
 import type { Micros, Moment } from '../../sim/index.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
-import { words } from '../words.ts';
-import { HAND_PACES, SPEEDS } from './state.ts';
+import { storeText } from '../words.ts';
+import { MANUAL_SPEEDS, SPEEDS } from './state.ts';
 
-export interface PlayingActions {
+export interface PlaybackActions {
   play(): void;
   pause(): void;
   togglePlay(): void;
@@ -17,12 +17,12 @@ export interface PlayingActions {
   slower(): void;
 }
 
-export function createPlaying(parts: Parts): PlayingActions {
+export function createPlayback(parts: Parts): PlaybackActions {
   const { getState, setState } = parts.store;
 
   function play(): void {
     parts.actions.cancelSearch();
-    const still = whyStill(getState());
+    const still = whyCannotAdvance(getState());
     if (still !== '') parts.notices.say('info', still, 'transport');
     else parts.player.play();
   }
@@ -38,7 +38,7 @@ export function createPlaying(parts: Parts): PlayingActions {
    */
   function shift(by: 1 | -1): void {
     const { pace, speed: followed, manual, handPace } = getState();
-    if (manual) return setHandPace(HAND_PACES[HAND_PACES.findIndex((one) => one === handPace) + by] ?? handPace);
+    if (manual) return setHandPace(MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((one) => one === handPace) + by] ?? handPace);
     const speed = pace.kind === 'fixed' ? pace.speed : followed;
     const next =
       by === 1 ? SPEEDS.find((step) => step > speed * 1.001) : SPEEDS.findLast((step) => step < speed * 0.999);
@@ -58,21 +58,21 @@ export function createPlaying(parts: Parts): PlayingActions {
 }
 
 /** Why no time passes where one stands; '' where it does. */
-export function whyStill(state: State): string {
-  if (isHeld(state)) return isAsked(state) ? words.waitsForAnswer : words.waitsForLesson;
-  return isStill(state) ? words.nothingByItself : '';
+export function whyCannotAdvance(state: State): string {
+  if (isHeld(state)) return isAsked(state) ? storeText.waitsForAnswer : storeText.waitsForLesson;
+  return isManualClockIdle(state) ? storeText.nothingByItself : '';
 }
 
 /** Nobody may look further. */
-export const isHeld = ({ hold, events, clock }: State): boolean => isAt(hold, events, clock);
+export const isHeld = ({ hold, events, clock }: State): boolean => hasReached(hold, events, clock);
 
 /** At this moment, or beyond it. */
-export const isAt = (moment: Moment | null | undefined, events: number, now: Micros): boolean =>
+export const hasReached = (moment: Moment | null | undefined, events: number, now: Micros): boolean =>
   moment != null && events >= moment.events && now >= moment.now;
 
 const isAsked = ({ lesson }: State): boolean => /asking|observing/.test(lesson?.standing.phase ?? '');
 
 /** Nothing happens by itself any more: the clock is manual, and what is known of the run has been seen. */
-export function isStill({ manual, events, end, run, clock }: State): boolean {
+export function isManualClockIdle({ manual, events, end, run, clock }: State): boolean {
   return manual && events >= end.events && (run?.commands.at(-1)?.at ?? 0) <= clock;
 }

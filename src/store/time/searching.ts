@@ -3,13 +3,13 @@
  * in slices, so the page sees the search go by and can give it up where it is.
  */
 import { formatClock } from '../../narration/numbers.ts';
-import { type CommandArgs, Mark, type Micros, type Run } from '../../sim/types.ts';
-import type { Goal } from '../../worker/protocol.ts';
+import { type CommandArgs, EventMark, type Micros, type Run } from '../../sim/types.ts';
+import type { EventSearchGoal } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
-import { words } from '../words.ts';
-import type { Move } from './player.ts';
-import { isHeld, whyStill } from './playing.ts';
-import type { Interest, Search } from './state.ts';
+import { storeText } from '../words.ts';
+import type { MoveRequest } from './player.ts';
+import { isHeld, whyCannotAdvance } from './playing.ts';
+import type { KeyEventKind, TimeSearch } from './state.ts';
 
 export interface SearchActions {
   /** To the next, or the last, event of the kinds in `interests`; the message step to the next that arrives. */
@@ -22,10 +22,10 @@ export interface SearchActions {
   /** Goes on to a time beyond what is known; progress in `search`. */
   runTo(at: Micros): void;
   cancelSearch(): void;
-  setInterests(interests: readonly Interest[]): void;
+  setInterests(interests: readonly KeyEventKind[]): void;
 }
 
-type Searched = Extract<Move, { until: Micros }>;
+type Searched = Extract<MoveRequest, { until: Micros }>;
 /** What is searched for, and how. */
 type Aim = Searched extends infer S ? (S extends Searched ? Omit<S, 'until' | 'budgetMs' | 'begins'> : never) : never;
 
@@ -35,14 +35,14 @@ const FURTHEST = 3_600_000_000;
 /** Wall milliseconds of one slice. */
 const SLICE = 30;
 
-export function createSearching(parts: Parts): SearchActions {
+export function createSearch(parts: Parts): SearchActions {
   const { getState, setState } = parts.store;
-  let search: Search | null = null;
+  let search: TimeSearch | null = null;
 
   /** True when the goal was met, false when it was not, null when somebody gave it up. */
   async function find(label: string, aim: Aim, furthest: Micros): Promise<boolean | null> {
     const { clock, end } = getState();
-    const mine: Search = { label, from: clock };
+    const mine: TimeSearch = { label, from: clock };
     search = mine;
     setState({ search });
     const until = Math.max(clock, end.now) + furthest;
@@ -76,26 +76,30 @@ export function createSearching(parts: Parts): SearchActions {
     }
   }
 
-  async function go(goal: Goal, direction: 1 | -1, label: string, nothing: string): Promise<void> {
+  async function go(goal: EventSearchGoal, direction: 1 | -1, label: string, nothing: string): Promise<void> {
     const met = await find(label, { type: 'find', goal, direction }, SOON);
     if (met === true) selectFound(false);
     if (met === false) parts.notices.say('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
   }
   /** Where time does not pass by itself, or nobody may look further, nothing was looked for in vain but in what is known. */
   function ahead(nothing: string): string {
-    if (isHeld(getState())) return whyStill(getState());
-    return endsByHand(getState().run) ? words.nothingByItself : nothing;
+    if (isHeld(getState())) return whyCannotAdvance(getState());
+    return endsOnManualClock(getState().run) ? storeText.nothingByItself : nothing;
   }
-  const marks = (): Goal => ({ kind: 'marks', marks: marksOf(getState().interests) });
+  const marks = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().interests) });
 
   return {
-    nextKey: () => void go(marks(), 1, words.lookingForKey, words.noKeyAhead),
-    previousKey: () => void go(marks(), -1, words.lookingForKey, words.noKeyBefore),
-    nextMessage: () => void go({ kind: 'message' }, 1, words.lookingForMessage, words.noMessageAhead),
-    previousMessage: () => void go({ kind: 'message' }, -1, words.lookingForMessage, words.noMessageBefore),
+    nextKey: () => void go(marks(), 1, storeText.lookingForKey, storeText.noKeyAhead),
+    previousKey: () => void go(marks(), -1, storeText.lookingForKey, storeText.noKeyBefore),
+    nextMessage: () => void go({ kind: 'message' }, 1, storeText.lookingForMessage, storeText.noMessageAhead),
+    previousMessage: () => void go({ kind: 'message' }, -1, storeText.lookingForMessage, storeText.noMessageBefore),
     async runUntil(condition, given) {
       // The dialog that offers the conditions has loaded them.
-      const { notFoundText, parseCondition, runUntilText } = await import('../../narration/searching.ts');
+      const {
+        conditionNotReachedText: notFoundText,
+        parseCondition,
+        runUntilText,
+      } = await import('../../narration/searching.ts');
       const parsed = parseCondition({ name: condition, args: given });
       if (!parsed.ok) return parts.notices.say('problem', parsed.problem, 'transport');
       const { name, args } = parsed.condition;
@@ -105,10 +109,10 @@ export function createSearching(parts: Parts): SearchActions {
     },
     runTo(at) {
       const { clock, end, manual } = getState();
-      if (manual) parts.notices.say('info', words.nothingByItself, 'transport');
+      if (manual) parts.notices.say('info', storeText.nothingByItself, 'transport');
       else
         void find(
-          words.runningOn(formatClock(at)),
+          storeText.runningOn(formatClock(at)),
           { type: 'find', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, end.now),
         ).then((met) => met === false && parts.notices.say('info', ahead(''), 'transport'));
@@ -119,24 +123,24 @@ export function createSearching(parts: Parts): SearchActions {
 }
 
 /** Whether the clock is manual at the end of what is known. */
-function endsByHand(run: Run | null): boolean {
+function endsOnManualClock(run: Run | null): boolean {
   const last = run?.commands.findLast(({ name }) => name === 'setClock');
   return (last?.args['clock'] ?? run?.clock) === 'manual';
 }
 
 /** Interests in the simulator's marks. */
-const MARKS: Record<Interest, number> = {
-  role: Mark.role,
-  vote: Mark.vote,
-  refusal: Mark.refusal,
+const MARKS: Record<KeyEventKind, number> = {
+  role: EventMark.role,
+  vote: EventMark.vote,
+  refusal: EventMark.refusal,
   // What becomes of entries: they are committed, or removed.
-  commit: Mark.commit | Mark.truncate,
-  apply: Mark.apply,
-  client: Mark.client,
+  commit: EventMark.commit | EventMark.truncate,
+  apply: EventMark.apply,
+  client: EventMark.client,
   // Whatever the reader did: what mends a fault is worth a stop as well.
-  fault: Mark.act,
-  violation: Mark.violation,
+  fault: EventMark.act,
+  violation: EventMark.violation,
 };
 
-const marksOf = (interests: readonly Interest[]): number =>
+const marksOf = (interests: readonly KeyEventKind[]): number =>
   interests.reduce((marks, interest) => marks | MARKS[interest], 0);

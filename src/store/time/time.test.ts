@@ -1,21 +1,21 @@
 import { describe, expect, test, vi } from 'vitest';
-import { type Scene, startScene } from '../testing/scene.ts';
-import { FakeStorage, settled } from '../testing/environment.ts';
+import { type TestStore, startTestStore } from '../testing/scene.ts';
+import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // The page's moves through time, with the real handler behind it: what is asked, and where it leaves the reader.
 
 const SECOND = 1_000_000;
 
 /** A few seconds are known, and the clock stands at their end. */
-async function paused(prepare: Parameters<typeof startScene>[0] = () => {}): Promise<Scene> {
-  const scene = await startScene(prepare);
+async function paused(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
+  const scene = await startTestStore(prepare);
   scene.actions.setSpeed(1);
   await scene.environment.pass(3000);
   scene.actions.pause();
   await scene.environment.picture();
   return scene;
 }
-const asked = ({ environment }: Scene, type: string) =>
+const asked = ({ environment }: TestStore, type: string) =>
   environment.worker.requests.filter((request) => request.type === type);
 
 describe('seeking', () => {
@@ -23,7 +23,7 @@ describe('seeking', () => {
     const scene = await paused();
     const { state, actions, live } = scene;
     for (const at of [2, 1.5, 1, 0.5]) actions.seek(at * SECOND);
-    await settled();
+    await flushPromises();
     expect(asked(scene, 'seek')).toMatchObject([{ to: { at: 2 * SECOND } }, { to: { at: SECOND / 2 } }]);
     expect(state()).toMatchObject({ clock: SECOND / 2, playing: false });
     expect(live.playhead).toBe(SECOND / 2);
@@ -35,7 +35,7 @@ describe('seeking', () => {
     const { end, events } = state();
     actions.play();
     actions.seek(SECOND);
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ playing: false, clock: SECOND, end });
     expect(state().events).toBeLessThan(events);
     actions.play();
@@ -59,30 +59,30 @@ describe('seeking', () => {
     const { state, actions } = await paused();
     const { end } = state();
     actions.goToStart();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ clock: 0, events: 0 });
     actions.nudge(-5000);
-    await settled();
+    await flushPromises();
     expect(state().clock).toBe(0);
     actions.nudge(7000);
     actions.nudge(7000);
-    await settled();
+    await flushPromises();
     expect(state().clock).toBe(14_000);
     actions.goToEnd();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ clock: end.now, events: end.events });
     actions.nudge(100_000);
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ clock: end.now + 100_000, playing: false });
   });
 
   test('an event is gone to and selected, and so is the moment before it', async () => {
     const { state, actions } = await paused();
     actions.seekEvent(60);
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ events: 61, selection: { kind: 'event', event: 60 } });
     actions.seekEvent(60, 'before');
-    await settled();
+    await flushPromises();
     expect(state().events).toBe(60);
     expect((await actions.fetchEvent(60))?.id).toBe(60);
     expect((await actions.fetchEvent(1e9))?.id).toBeUndefined();
@@ -92,21 +92,21 @@ describe('seeking', () => {
     const { state, actions } = await paused();
     actions.setPanelTab('events');
     actions.setFeedFilter('all', 0);
-    await settled();
+    await flushPromises();
     actions.showOlderEvents();
-    await settled();
+    await flushPromises();
     const { rows } = state().feed;
     actions.holdFeed(true);
     actions.seekEvent(rows[30]!.id);
-    await settled();
+    await flushPromises();
     expect(state().feed.rows).toEqual(rows.slice(30));
     expect(state().feed).toMatchObject({ total: state().events, waiting: 0 });
     actions.seek(SECOND);
-    await settled();
+    await flushPromises();
     expect(state().feed.rows[0]!.id).toBe(state().events - 1);
     actions.holdFeed(false);
     actions.goToEnd();
-    await settled();
+    await flushPromises();
     expect(state().feed.rows[0]!.id).toBe(rows[0]!.id);
   });
 });
@@ -115,16 +115,16 @@ describe('single steps', () => {
   test('back and forward cancel each other, and an event that is selected moves along', async () => {
     const { state, actions } = await paused();
     actions.seekEvent(60);
-    await settled();
+    await flushPromises();
     const { servers, messages, clock } = state();
     actions.stepBack();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ events: 60, selection: { kind: 'event', event: 59 } });
     // The texts for the live region are loaded on first use.
     await vi.dynamicImportSettled();
     expect(state().narration.polite).toMatch(/^Back to /);
     actions.step();
-    await settled();
+    await flushPromises();
     expect(state()).toMatchObject({ events: 61, clock, selection: { kind: 'event', event: 60 }, messages });
     const told = (all: typeof servers) => all.slice(1).map((server) => ({ ...server, revision: 0 }));
     expect(told(state().servers)).toEqual(told(servers));
@@ -134,9 +134,9 @@ describe('single steps', () => {
     const { state, actions } = await paused();
     actions.goToStart();
     actions.stepBack();
-    await settled();
+    await flushPromises();
     actions.stepBack();
-    await settled();
+    await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/start of the run/);
   });
 });
@@ -146,21 +146,21 @@ describe('searching', () => {
     const { state, actions, store } = await paused();
     actions.setInterests(['role']);
     actions.goToStart();
-    await settled();
+    await flushPromises();
     const stops: number[] = [];
     store.subscribe((now, before) => {
       if (now.search === null && before.search !== null) stops.push(now.events);
     });
     for (const go of [actions.nextKey, actions.nextKey, actions.previousKey]) {
       go();
-      await settled();
+      await flushPromises();
     }
     expect(stops[1]).toBeGreaterThan(stops[0]!);
     expect(stops[2]).toBe(stops[0]);
     expect(state().selection).toEqual({ kind: 'event', event: stops[0]! - 1 });
     expect((await actions.fetchEvent(stops[0]! - 1))!.marks & 1).toBe(1);
     actions.previousKey();
-    await settled();
+    await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/happened before/);
     expect(state().events).toBe(stops[0]);
   });
@@ -169,7 +169,7 @@ describe('searching', () => {
     const { state, actions } = await paused();
     actions.select({ kind: 'server', server: 3 });
     actions.previousMessage();
-    await settled();
+    await flushPromises();
     expect((await actions.fetchEvent(state().events - 1))!.kind).toBe('deliver');
     expect(state().selection).toEqual({ kind: 'server', server: 3 });
   });
@@ -180,7 +180,7 @@ describe('searching', () => {
     const labels: string[] = [];
     store.subscribe(({ search }) => search && labels.push(search.label));
     actions.goToStart();
-    await settled();
+    await flushPromises();
     actions.runUntil('leaderElected', {});
     await vi.waitFor(() => expect(state().selection.kind).toBe('event'), { timeout: 10_000 });
     expect(labels[0]).toMatch(/^Run until .* is elected leader/);
@@ -223,8 +223,8 @@ describe('searching', () => {
     const { clock } = state();
     actions.setInterests(['violation']);
     actions.nextKey();
-    await settled();
-    await settled();
+    await flushPromises();
+    await flushPromises();
     expect(slices).toBe(3);
     expect(state()).toMatchObject({ search: null, playing: false });
     expect(state().clock).toBeGreaterThan(clock);
@@ -236,7 +236,7 @@ describe('searching', () => {
     const { clock, events, end } = state();
     actions.setInterests(['violation']);
     actions.nextKey();
-    await settled();
+    await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/^Within 60 s of simulated time nothing/);
     expect(state()).toMatchObject({ search: null, clock, events, end, selection: { kind: 'none' } });
     expect(await actions.command('crash', { server: 1 })).toBe('');
@@ -251,7 +251,7 @@ describe('searching', () => {
     const { state, actions } = await paused();
     const to = state().end.now + 2 * SECOND;
     actions.goToStart();
-    await settled();
+    await flushPromises();
     actions.runTo(to);
     await vi.waitFor(() => expect(state()).toMatchObject({ clock: to, search: null, playing: false }));
     expect(state().end).toMatchObject({ now: to, events: state().events });
@@ -271,7 +271,7 @@ describe('the manual clock', () => {
   test('stands still at the end of what is known, and plays what is known before it', async () => {
     const { state, actions, environment } = await paused();
     expect(await actions.command('setClock', { clock: 'manual' })).toBe('');
-    await settled();
+    await flushPromises();
     expect(state().manual).toBe(true);
     actions.play();
     expect(state().playing).toBe(false);
@@ -279,7 +279,7 @@ describe('the manual clock', () => {
     actions.randomChoice();
     await vi.waitFor(() => expect(state().run!.commands).toHaveLength(2));
     actions.seek(SECOND);
-    await settled();
+    await flushPromises();
     expect(state().manual).toBe(false);
     actions.play();
     await environment.pass(200);
@@ -314,7 +314,7 @@ describe('the manual clock', () => {
     await actions.command(one![0]!.acts[0]!.name, one![0]!.acts[0]!.args);
     expect(await actions.fetchChoices()).not.toEqual(one);
     actions.stepBack();
-    await settled();
+    await flushPromises();
     expect(await actions.fetchChoices()).toEqual(one);
   });
 
@@ -347,15 +347,15 @@ describe('the manual clock', () => {
 
 test('interests and the view of the dock outlive the page', async () => {
   const storage = new FakeStorage();
-  const { actions } = await startScene((s) => (s.store = storage));
+  const { actions } = await startTestStore((s) => (s.store = storage));
   actions.setInterests(['commit', 'apply']);
   actions.setDock('spaceTime');
-  const { state } = await startScene((s) => (s.store = storage));
+  const { state } = await startTestStore((s) => (s.store = storage));
   expect(state()).toMatchObject({ interests: ['commit', 'apply'], dock: 'spaceTime' });
 });
 
 test('the run waits below a page, and goes on when the reader comes back to it', async () => {
-  const { actions, state } = await startScene();
+  const { actions, state } = await startTestStore();
   actions.play();
   actions.setPage('library');
   expect(state().playing).toBe(false);

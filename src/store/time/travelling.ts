@@ -4,13 +4,13 @@
  */
 import type { StoreApi } from 'zustand';
 import type { EventId, Micros, Moment } from '../../sim/index.ts';
-import type { Target } from '../../worker/protocol.ts';
+import type { SeekTarget } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
-import { words } from '../words.ts';
-import { isHeld, whyStill } from './playing.ts';
+import { storeText } from '../words.ts';
+import { isHeld, whyCannotAdvance } from './playing.ts';
 
-export interface TravelActions {
+export interface SeekActions {
   /** One event forward, one back. */
   step(): void;
   stepBack(): void;
@@ -25,15 +25,15 @@ export interface TravelActions {
   seekMoment(moment: Moment): void;
 }
 
-export function createTravelling(parts: Parts): TravelActions {
+export function createSeek(parts: Parts): SeekActions {
   const { store } = parts;
   const { getState, setState } = store;
   /** Where the seek under way leads. */
-  let seeking: Target | null = null;
+  let seeking: SeekTarget | null = null;
   /** Where to go when it has been answered. */
-  let next: Target | null = null;
+  let next: SeekTarget | null = null;
 
-  async function seek(to: Target): Promise<void> {
+  async function seek(to: SeekTarget): Promise<void> {
     parts.actions.cancelSearch();
     next = to;
     if (seeking !== null) return;
@@ -49,9 +49,9 @@ export function createTravelling(parts: Parts): TravelActions {
     parts.actions.cancelSearch();
     const answer = await parts.player.move({ type });
     if (answer?.type !== 'failed') return followSelection(store);
-    if (answer.problem.kind === 'nothingBefore') parts.notices.say('info', words.nothingBefore, 'transport');
+    if (answer.problem.kind === 'nothingBefore') parts.notices.say('info', storeText.nothingBefore, 'transport');
     if (answer.problem.kind !== 'nothingHappensNext') return;
-    parts.notices.say('info', whyStill(getState()) || words.nothingHappensNext, 'transport');
+    parts.notices.say('info', whyCannotAdvance(getState()) || storeText.nothingHappensNext, 'transport');
   }
 
   /** The time that is shown, or will be when all that was asked for has been answered. */
@@ -68,14 +68,14 @@ export function createTravelling(parts: Parts): TravelActions {
       const to = Math.max(0, Math.round(time() + by));
       if (to <= end.now) return void seek({ kind: 'time', at: to });
       parts.actions.cancelSearch();
-      const still = whyStill(getState());
+      const still = whyCannotAdvance(getState());
       if (still !== '') parts.notices.say('info', still, 'transport');
       else if (hold === null) parts.player.reach(to);
       else void seek({ kind: 'end' });
     },
     goToStart: () => void seek({ kind: 'start' }),
     goToEnd() {
-      if (isHeld(getState())) parts.notices.say('info', whyStill(getState()), 'transport');
+      if (isHeld(getState())) parts.notices.say('info', whyCannotAdvance(getState()), 'transport');
       else void seek({ kind: 'end' });
     },
     seek: (at) => void (Number.isFinite(at) && seek({ kind: 'time', at: Math.max(0, Math.round(at)) })),

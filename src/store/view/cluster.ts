@@ -3,7 +3,7 @@ import { branchName, type ClusterView } from '../../narration/index.ts';
 import type { ServerState } from '../../worker/protocol.ts';
 import type { State } from '../state.ts';
 
-export function clusterOf(state: State): ClusterView {
+export function toClusterView(state: State): ClusterView {
   const { branch, branches, end, clock, ...rest } = state;
   const place = branches.findIndex(({ id }) => id === branch);
   const shown = branches[place];

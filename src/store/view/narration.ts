@@ -1,6 +1,6 @@
 /** What the live regions say (design §5.4): politely and not too often while playing, each event whole when stepping. */
 import { conflictAlert } from '../../narration/conflictWords.ts';
-import { alertOf } from '../../narration/index.ts';
+import { violationAlert } from '../../narration/index.ts';
 import { mainViolation } from '../../sim/index.ts';
 import type { EventRow } from '../../sim/types.ts';
 import type { Frame } from '../../worker/protocol.ts';
@@ -8,7 +8,7 @@ import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
 import type * as Sayings from './sayings.ts';
 
-export interface Narration {
+export interface Announcer {
   /** A frame has come; the state has not yet seen it. */
   heard(frame: Frame, wall: number): void;
   /** Likewise a verdict on the clients' answers. */
@@ -21,7 +21,7 @@ const PAUSE_FOR_BREATH = 2500;
 /** News that waits for its turn, newest first; the oldest of more is only counted. */
 const MOST_NEWS = 32;
 
-export function createNarration({ store: { getState, setState } }: Parts): Narration {
+export function createAnnouncer({ store: { getState, setState } }: Parts): Announcer {
   let waiting: EventRow[] = [];
   let skipped = 0;
   /** Events taken when the last words were said. */
@@ -57,7 +57,7 @@ export function createNarration({ store: { getState, setState } }: Parts): Narra
       judged(frame.verdict);
       const first = mainViolation(frame.violations ?? []);
       if (first && first.check !== mainViolation(violations)?.check) {
-        setState({ narration: { ...getState().narration, alert: alertOf(first) } });
+        setState({ narration: { ...getState().narration, alert: violationAlert(first) } });
       }
       if (frame.keyframe) {
         if (verbosity !== 'off' && frame.news.length > 0)
@@ -70,7 +70,7 @@ export function createNarration({ store: { getState, setState } }: Parts): Narra
       if (playing && wall - spokeAt < PAUSE_FOR_BREATH) return;
       const others = verbosity === 'all' ? frame.events - spokenTo - waiting.length : skipped;
       const rows = waiting;
-      void polite((words) => words.politeOf(rows, Math.max(0, others)));
+      void polite((words) => words.announcementOf(rows, Math.max(0, others)));
       spokeAt = wall;
       forget(frame);
     },

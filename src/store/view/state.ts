@@ -1,15 +1,15 @@
 /** How the page looks at the run, and what it says of it. */
-import type { Query, Start } from '../../questions/worker/protocol.ts';
+import type { ModelCheckRequest, ModelCheckStart } from '../../questions/worker/protocol.ts';
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { ServerId, Term } from '../../raft/types.ts';
-import type { Question } from '../../sim/index.ts';
+import type { ExplanationQuery } from '../../sim/index.ts';
 import type { EventId, MessageId } from '../../sim/types.ts';
 
 export interface ViewState {
   /** What lies over the run, which is kept below it as it is. */
   readonly page: 'run' | 'library' | 'editor' | 'lessons' | 'quiz' | 'experiment' | 'setLogs' | 'asking' | 'game';
   /** What "Can this happen?" opens with. */
-  readonly ask: Ask;
+  readonly ask: ModelCheckPreset;
   /** A compact picture within somebody else's page; see the README of `app`. */
   readonly embedded: boolean;
   /** For how many servers "Set the logs" has room: the number chosen last, there or for a new run. */
@@ -17,7 +17,7 @@ export interface ViewState {
   readonly headline: HeadlineText;
   readonly narration: { readonly polite: string; readonly alert: string };
   readonly selection: Selection;
-  readonly tool: Tool;
+  readonly tool: StageTool;
   /** The server through whose eyes we look; 0 = nobody's. */
   readonly viewAs: ServerId;
   /** The timeline, or the same rows large, as the space-time diagram. */
@@ -27,7 +27,7 @@ export interface ViewState {
   /** The rule that the Rules panel has open; '' = none. */
   readonly rule: RuleId | '';
   /** Asked in so many words, "why is there no leader?"; null: Why? follows the selection. */
-  readonly question: Question | null;
+  readonly question: ExplanationQuery | null;
   /** Phones show one view at a time. */
   readonly phoneView: 'stage' | 'logs' | 'events' | 'more';
   readonly theme: 'system' | 'light' | 'dark';
@@ -57,9 +57,9 @@ export interface ViewState {
 }
 
 /** A question about all runs. Without a start it is about the present moment; `next`: what could come next? */
-export interface Ask {
-  readonly start?: Start;
-  readonly question?: Query['question'] | 'next';
+export interface ModelCheckPreset {
+  readonly start?: ModelCheckStart;
+  readonly question?: ModelCheckRequest['question'] | 'next';
 }
 
 export type Selection =
@@ -71,7 +71,7 @@ export type Selection =
   | { readonly kind: 'entry'; readonly server: ServerId; readonly index: number; readonly term: Term }
   | { readonly kind: 'event'; readonly event: EventId };
 
-export type Tool = 'select' | 'partition' | 'cut' | 'members';
+export type StageTool = 'select' | 'partition' | 'cut' | 'members';
 export type PanelTab = 'why' | 'events' | 'rules' | 'inspect' | 'safety' | 'network' | 'notes';
 
 /** The one sentence that is always true (design §1) and its supporting line. */
@@ -93,7 +93,7 @@ export interface Notice {
   readonly act?: { readonly label: string; run(): void };
 }
 
-export const initialView: ViewState = {
+export const initialViewState: ViewState = {
   page: 'run',
   ask: {},
   embedded: false,

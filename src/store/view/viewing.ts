@@ -1,18 +1,18 @@
 /** Changes how the page looks at the run, never the run itself. */
 import type { RuleId } from '../../raft/rule-ids.ts';
 import type { ServerId } from '../../raft/types.ts';
-import type { Question } from '../../sim/index.ts';
-import type { ViewPort } from '../../worker/protocol.ts';
+import type { ExplanationQuery } from '../../sim/index.ts';
+import type { FrameViewport } from '../../worker/protocol.ts';
 import type { Parts } from '../parts.ts';
-import type { Ask, Notice, PanelTab, Selection, Tool, ViewState } from './state.ts';
+import type { ModelCheckPreset, Notice, PanelTab, Selection, StageTool, ViewState } from './state.ts';
 
 export interface ViewActions {
   setPage(page: ViewState['page']): void;
   /** Opens "Can this happen?". */
-  askAllRuns(ask?: Ask): void;
+  askAllRuns(ask?: ModelCheckPreset): void;
   setLogsToSet(servers: number): void;
   select(selection: Selection): void;
-  setTool(tool: Tool): void;
+  setTool(tool: StageTool): void;
   setPanelTab(tab: PanelTab): void;
   /** The same from anywhere: phones show the side panel as a view of its own. */
   openPanel(tab: PanelTab): void;
@@ -22,7 +22,7 @@ export interface ViewActions {
   /** Opens the Rules panel at this rule; '' closes the rule. */
   openRule(rule: RuleId | ''): void;
   /** Opens Why? with this question; null returns to the selection. */
-  askWhy(question: Question | null): void;
+  askWhy(question: ExplanationQuery | null): void;
   setPhoneView(view: ViewState['phoneView']): void;
   setTheme(theme: ViewState['theme']): void;
   setReducedMotion(on: boolean): void;
@@ -39,9 +39,9 @@ export interface ViewActions {
   sayState(): void;
 }
 
-export interface Viewing extends ViewActions {
+export interface ViewSlice extends ViewActions {
   /** What the page looks at, as the worker needs to know it to keep its frames small. */
-  port(): ViewPort;
+  port(): FrameViewport;
 }
 
 const LOG_COLUMNS = 40;
@@ -49,7 +49,7 @@ const MOST_MESSAGES = 100;
 /** From so many servers on, lines are drawn for the selection only (design §2). */
 const BIG = 26;
 
-export function createViewing(parts: Parts): Viewing {
+export function createView(parts: Parts): ViewSlice {
   const { getState, setState } = parts.store;
   let logEnd = 0;
   /** Where the run was that played when a page came to lie over it. */

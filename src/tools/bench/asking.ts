@@ -1,25 +1,25 @@
 /** How the benchmarks speak with the worker, be it the handler itself or a Worker at the end of a channel. */
-import type { Frame, Request, Response, ViewPort } from '../../worker/protocol.ts';
+import type { Frame, SimulationRequest, SimulationResponse, FrameViewport } from '../../worker/protocol.ts';
 
-export type Ask = (request: Request) => Response | Promise<Response>;
+export type SendRequest = (request: SimulationRequest) => SimulationResponse | Promise<SimulationResponse>;
 
 /** What the page at 1440x900 looks at. */
-export const VIEW: ViewPort = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
+export const BENCH_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
 
 /** Bounds a request's work, where wall time shall not: it is far more than any takes. */
-export const UNHURRIED = 1e9;
+export const UNLIMITED_BUDGET_MS = 1e9;
 
 /** The frame of an answer; anything else is a fault of the benchmark. */
-export function frameOf(response: Response): Frame {
+export function frameOf(response: SimulationResponse): Frame {
   if (response.type !== 'frame') throw new Error(JSON.stringify(response));
   return response.frame;
 }
 
 /** The real Worker, answering one question at a time. */
-export function askWorker(worker: Worker): Ask {
+export function askWorker(worker: Worker): SendRequest {
   return (request) =>
     new Promise((resolve, reject) => {
-      worker.onmessage = (event: MessageEvent<Response>) => resolve(event.data);
+      worker.onmessage = (event: MessageEvent<SimulationResponse>) => resolve(event.data);
       worker.onerror = (event) => reject(new Error(event.message));
       worker.postMessage(request);
     });

@@ -1,8 +1,8 @@
 /** Starts the benchmarks' workers when asked and hands their answers to whoever drives the page. */
 import { askWorker } from './asking.ts';
-import { type Journey, journey } from './history.ts';
-import { channelJourneys, HOURS } from './plan.ts';
-import { liveFor, type Worker as Lived } from './weight.ts';
+import { type NavigationTimes, measureNavigation } from './history.ts';
+import { CHANNEL_WORKLOADS, MEMORY_RUN_HOURS } from './plan.ts';
+import { simulateHours, type LongSession as Lived } from './weight.ts';
 
 declare global {
   interface Window {
@@ -10,7 +10,7 @@ declare global {
     runLinearizabilityBenchmark(): Promise<unknown>;
     runHistoryBenchmark(): Promise<unknown>;
     /** The same, asked from the page: with the channel and its structured cloning. */
-    runChannelBenchmark(): Promise<readonly Journey[]>;
+    runChannelBenchmark(): Promise<readonly NavigationTimes[]>;
     /** Lives here, where the heap can be weighed. */
     liveForHours(): void;
     lived?: Lived;
@@ -32,14 +32,14 @@ window.runLinearizabilityBenchmark = () =>
 window.runHistoryBenchmark = () =>
   answerOf(new Worker(new URL('./history.worker.ts', import.meta.url), { type: 'module' }));
 window.runChannelBenchmark = async () => {
-  const done: Journey[] = [];
-  for (const { servers, events, times } of channelJourneys) {
+  const done: NavigationTimes[] = [];
+  for (const { servers, events, times } of CHANNEL_WORKLOADS) {
     const worker = new Worker(new URL('../../worker/entry.ts', import.meta.url), { type: 'module' });
-    done.push(await journey(askWorker(worker), servers, events, times));
+    done.push(await measureNavigation(askWorker(worker), servers, events, times));
     worker.terminate();
   }
   return done;
 };
 window.liveForHours = () => {
-  window.lived = liveFor(5, HOURS);
+  window.lived = simulateHours(5, MEMORY_RUN_HOURS);
 };

@@ -13,7 +13,7 @@ export const SHORT_WAIT_MS = 60_000;
  * @param {Promise<T>} promise
  * @returns {Promise<T>}
  */
-export function within(milliseconds, what, promise) {
+export function withTimeout(milliseconds, what, promise) {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(timeoutError(milliseconds, what)), milliseconds);
     void promise.then(resolve, reject).finally(() => clearTimeout(timer));

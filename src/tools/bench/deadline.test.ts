@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { within } from './deadline.mjs';
+import { withTimeout } from './deadline.mjs';
 
 test('a wait that never ends is rejected with what it waited for', async () => {
-  await expect(within(1, 'the next frame', new Promise(() => {}))).rejects.toThrow(
+  await expect(withTimeout(1, 'the next frame', new Promise(() => {}))).rejects.toThrow(
     'Timed out after 0.001 s waiting for the next frame.',
   );
 });
 
 test('a result or an error that arrives in time is passed on', async () => {
-  await expect(within(60_000, 'a row', Promise.resolve(7))).resolves.toBe(7);
-  await expect(within(60_000, 'a row', Promise.reject(new Error('No page.')))).rejects.toThrow('No page.');
+  await expect(withTimeout(60_000, 'a row', Promise.resolve(7))).resolves.toBe(7);
+  await expect(withTimeout(60_000, 'a row', Promise.reject(new Error('No page.')))).rejects.toThrow('No page.');
 });

@@ -1,6 +1,8 @@
 /** The engine benchmark in Node: prints its result as one line of JSON. */
-import { compare, endurance } from './engine.ts';
-import { plan } from './plan.ts';
+import { compareEngines, measureEndurance } from './engine.ts';
+import { ENGINE_WORKLOADS } from './plan.ts';
 
-const comparisons = plan.map(({ servers, simulatedSeconds, rounds }) => compare(servers, simulatedSeconds, rounds));
-console.log(JSON.stringify({ comparisons, endurance: endurance(5) }));
+const comparisons = ENGINE_WORKLOADS.map(({ servers, simulatedSeconds, rounds }) =>
+  compareEngines(servers, simulatedSeconds, rounds),
+);
+console.log(JSON.stringify({ comparisons, endurance: measureEndurance(5) }));

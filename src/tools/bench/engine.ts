@@ -10,10 +10,10 @@ import { MinimalLoop } from './minimal-loop.ts';
 const COMMAND_EVERY = 100_000;
 const SECOND = 1_000_000;
 
-export type Variant = 'reference' | 'bare' | 'full';
+export type EngineVariant = 'reference' | 'bare' | 'full';
 
 /** One timed stretch: simulated seconds covered, messages delivered between servers, wall milliseconds it took. */
-export interface Stretch {
+export interface EngineTiming {
   readonly simulatedSeconds: number;
   readonly deliveries: number;
   readonly milliseconds: number;
@@ -43,7 +43,7 @@ function workload(servers: number, simulatedSeconds: number): Run {
   return { ...run, options: { ...run.options, dials }, commands };
 }
 
-function createEngine(variant: Variant, servers: number, simulatedSeconds: number): Engine {
+function createEngine(variant: EngineVariant, servers: number, simulatedSeconds: number): Engine {
   if (variant === 'reference') return referenceEngine(servers);
   const run = workload(servers, simulatedSeconds);
   if (variant === 'bare') {
@@ -70,7 +70,7 @@ function referenceEngine(servers: number): Engine {
 }
 
 /** Drives `engine` on from `from` to `to` (simulated seconds) and times it. */
-export function time(engine: Engine, to: number, from: number): Stretch {
+export function timeEngine(engine: Engine, to: number, from: number): EngineTiming {
   const before = engine.deliveries();
   const start = performance.now();
   engine.run(to * SECOND);
@@ -78,7 +78,7 @@ export function time(engine: Engine, to: number, from: number): Stretch {
   return { simulatedSeconds: to - from, deliveries: engine.deliveries() - before, milliseconds };
 }
 
-export interface Comparison {
+export interface EngineComparison {
   readonly servers: number;
   /** Median over the rounds, each in deliveries per second. */
   readonly reference: number;
@@ -92,19 +92,19 @@ export interface Comparison {
 }
 
 /** Times the three in turn, `rounds` times, after a warm-up of each. */
-export function compare(servers: number, simulatedSeconds: number, rounds: number): Comparison {
+export function compareEngines(servers: number, simulatedSeconds: number, rounds: number): EngineComparison {
   const variants = ['reference', 'bare', 'full'] as const;
-  const rates: Record<Variant, number[]> = { reference: [], bare: [], full: [] };
+  const rates: Record<EngineVariant, number[]> = { reference: [], bare: [], full: [] };
   const paces: number[] = [];
   for (let round = -1; round < rounds; round++) {
     for (const variant of variants) {
-      const stretch = time(createEngine(variant, servers, simulatedSeconds), simulatedSeconds, 0);
+      const stretch = timeEngine(createEngine(variant, servers, simulatedSeconds), simulatedSeconds, 0);
       if (round < 0) continue;
       rates[variant].push(rateOf(stretch));
       if (variant === 'full') paces.push((stretch.simulatedSeconds / stretch.milliseconds) * 1000);
     }
   }
-  const ratio = (variant: Variant) => median(rates[variant].map((rate, round) => rate / rates.reference[round]!));
+  const ratio = (variant: EngineVariant) => median(rates[variant].map((rate, round) => rate / rates.reference[round]!));
   return {
     servers,
     reference: median(rates.reference),
@@ -120,20 +120,20 @@ export function compare(servers: number, simulatedSeconds: number, rounds: numbe
  * Deliveries per second in minute 5 and in minute 60 of the same run, with history and checks: medians over several
  * lives of that run, because a minute is over in some ten milliseconds and one collection of garbage would decide.
  */
-export function endurance(servers: number, lives = 9): { readonly minute5: number; readonly minute60: number } {
+export function measureEndurance(servers: number, lives = 9): { readonly minute5: number; readonly minute60: number } {
   const early: number[] = [];
   const late: number[] = [];
   for (let life = 0; life < lives; life++) {
     const engine = createEngine('full', servers, 3600);
     engine.run(240 * SECOND);
-    early.push(rateOf(time(engine, 300, 240)));
+    early.push(rateOf(timeEngine(engine, 300, 240)));
     engine.run(3540 * SECOND);
-    late.push(rateOf(time(engine, 3600, 3540)));
+    late.push(rateOf(timeEngine(engine, 3600, 3540)));
   }
   return { minute5: median(early), minute60: median(late) };
 }
 
-const rateOf = ({ deliveries, milliseconds }: Stretch): number => (deliveries / milliseconds) * 1000;
+const rateOf = ({ deliveries, milliseconds }: EngineTiming): number => (deliveries / milliseconds) * 1000;
 
 function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);

@@ -1,8 +1,10 @@
 /** The engine benchmark inside a module worker: the place where the simulator runs in the product. */
-import { compare, endurance } from './engine.ts';
-import { plan } from './plan.ts';
+import { compareEngines, measureEndurance } from './engine.ts';
+import { ENGINE_WORKLOADS } from './plan.ts';
 
 self.onmessage = () => {
-  const comparisons = plan.map(({ servers, simulatedSeconds, rounds }) => compare(servers, simulatedSeconds, rounds));
-  self.postMessage({ comparisons, endurance: endurance(5) });
+  const comparisons = ENGINE_WORKLOADS.map(({ servers, simulatedSeconds, rounds }) =>
+    compareEngines(servers, simulatedSeconds, rounds),
+  );
+  self.postMessage({ comparisons, endurance: measureEndurance(5) });
 };

@@ -1,5 +1,5 @@
 // The page while it plays: from frame to frame, and what the main thread works meanwhile.
-import { SHORT_WAIT_MS, within } from './deadline.mjs';
+import { SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
 
 export const WARM_UP_MS = 3000;
 const MEASURE_MS = 5000;
@@ -10,7 +10,7 @@ const MEASURE_MS = 5000;
  * @param {number} servers
  * @param {number | string} speed
  */
-export async function begin(page, address, servers, speed) {
+export async function startPlaying(page, address, servers, speed) {
   await page.goto(`${address}#cluster?seed=1&servers=${servers}`);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page
@@ -21,22 +21,22 @@ export async function begin(page, address, servers, speed) {
 }
 
 /** Frames for a while, and the seconds that the main thread worked meanwhile. @param {import('playwright').Page} page */
-export async function watch(page) {
+export async function recordFrameTimes(page) {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
   const before = await metrics(devtools);
-  const frames = await within(SHORT_WAIT_MS, 'animation frames', page.evaluate(recordFrames, MEASURE_MS));
+  const frames = await withTimeout(SHORT_WAIT_MS, 'animation frames', page.evaluate(recordFrames, MEASURE_MS));
   return { frames, seconds: (await metrics(devtools)) - before };
 }
 
 /** The frame in twenty that comes latest, in milliseconds. @param {readonly number[]} frames */
-export function lateOf(frames) {
+export function p95FrameTime(frames) {
   const sorted = [...frames].sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length * 0.95)] ?? Infinity;
 }
 
 /** Frames that never came: one that took the time of two or more left the others out. @param {readonly number[]} frames */
-export function droppedOf(frames) {
+export function countDroppedFrames(frames) {
   return frames.reduce((sum, frame) => sum + Math.max(0, Math.round(frame / (1000 / 60)) - 1), 0);
 }
 

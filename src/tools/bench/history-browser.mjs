@@ -1,5 +1,5 @@
 // Moving through a long run in a module worker of a real Chromium, and what remembering it takes there.
-import { heapRow, journeyRows } from './history-rows.mjs';
+import { heapRow, navigationRows } from './history-rows.mjs';
 import { measureInWorkers } from './session.mjs';
 
 export const title = 'History, worker in Chromium';
@@ -14,8 +14,8 @@ export async function measure() {
     await session.send('HeapProfiler.collectGarbage');
     const usage = /** @type {any} */ (await session.send('Runtime.getHeapUsage'));
     return [
-      ...journeyRows(inWorker, 'in the worker'),
-      ...journeyRows(fromPage, 'asked from the page'),
+      ...navigationRows(inWorker, 'in the worker'),
+      ...navigationRows(fromPage, 'asked from the page'),
       heapRow(8, usage.usedSize + (usage.backingStorageSize ?? 0)),
     ];
   });

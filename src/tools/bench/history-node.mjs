@@ -1,5 +1,5 @@
 // Moving through a long run in Node, what remembering it takes, and whether it is remembered as it was.
-import { heapRow, journeyRows, proofRows, reachRows, weightRows } from './history-rows.mjs';
+import { heapRow, navigationRows, consistencyRows, reachRows, memoryRows } from './history-rows.mjs';
 import { runInNode } from './run-node.mjs';
 
 export const title = 'History, Node';
@@ -9,10 +9,10 @@ export async function measure() {
   const weight = await runInNode('weight');
   const proof = await runInNode('proof');
   return [
-    ...journeyRows(journeys, 'in the handler'),
+    ...navigationRows(journeys, 'in the handler'),
     heapRow(weight.hours, weight.heap),
-    ...weightRows(weight),
+    ...memoryRows(weight),
     ...reachRows(weight),
-    ...proofRows(proof),
+    ...consistencyRows(proof),
   ];
 }

@@ -1,19 +1,19 @@
 // The history's figures as lines of the table; the same for Node and the browser.
 
-/** @param {import('./history.ts').Times} times */
+/** @param {import('./history.ts').LatencyPercentiles} times */
 const spread = ({ p50, p95, max }) => `p50 ${p50.toFixed(2)}, p95 ${p95.toFixed(2)}, max ${max.toFixed(1)} ms`;
 /** @param {number} bytes */
 const megabytes = (bytes) => `${(bytes / 1e6).toFixed(0)} MB`;
 
 /**
- * @param {readonly import('./history.ts').Journey[]} journeys
+ * @param {readonly import('./history.ts').NavigationTimes[]} journeys
  * @param {string} where
- * @returns {import('./row.d.ts').Row[]}
+ * @returns {import('./row.d.ts').BenchRow[]}
  */
-export function journeyRows(journeys, where) {
+export function navigationRows(journeys, where) {
   return journeys.flatMap(({ servers, events, seek, drag, stepBack, find, timeline }) => {
     const [p50, p95] = servers === 5 ? [1, 5] : [10, 10];
-    /** @param {import('./history.ts').Times} times */
+    /** @param {import('./history.ts').LatencyPercentiles} times */
     const bounded = (times) => ({
       value: spread(times),
       bound: servers === 5 ? 'p50 <= 1, p95 <= 5' : 'p95 <= 10',
@@ -38,7 +38,7 @@ export function journeyRows(journeys, where) {
 /**
  * @param {number} hours
  * @param {number} bytes
- * @returns {import('./row.d.ts').Row}
+ * @returns {import('./row.d.ts').BenchRow}
  */
 export function heapRow(hours, bytes) {
   const figure = `5 servers, heap of the worker after ${hours} simulated hours, 10 writes a second and faults`;
@@ -47,9 +47,9 @@ export function heapRow(hours, bytes) {
 
 /**
  * @param {{ recent: number, old: number }} weight bytes an event
- * @returns {import('./row.d.ts').Row[]}
+ * @returns {import('./row.d.ts').BenchRow[]}
  */
-export function weightRows({ recent, old }) {
+export function memoryRows({ recent, old }) {
   return [
     { figure: 'a recent event, kept whole', value: `${recent.toFixed(0)} B`, bound: '<= 700 B', met: recent <= 700 },
     { figure: 'any other event, all in all', value: `${old.toFixed(1)} B`, bound: '<= 48 B', met: old <= 48 },
@@ -57,8 +57,8 @@ export function weightRows({ recent, old }) {
 }
 
 /**
- * @param {{ hours: number, events: number, reached: import('./weight.ts').Reached }} weight
- * @returns {import('./row.d.ts').Row[]}
+ * @param {{ hours: number, events: number, reached: import('./weight.ts').ReachabilityResult }} weight
+ * @returns {import('./row.d.ts').BenchRow[]}
  */
 export function reachRows({ hours, events, reached }) {
   const of = `the ${(events / 1e6).toFixed(1)} M events of these ${hours} hours`;
@@ -80,10 +80,10 @@ export function reachRows({ hours, events, reached }) {
 }
 
 /**
- * @param {import('./proof.ts').Proof} proof
- * @returns {import('./row.d.ts').Row[]}
+ * @param {import('./proof.ts').ConsistencyResult} proof
+ * @returns {import('./row.d.ts').BenchRow[]}
  */
-export function proofRows({ events, moves, compared, mismatches, branches }) {
+export function consistencyRows({ events, moves, compared, mismatches, branches }) {
   const figure = `${(events / 1e6).toFixed(1)} M events, ${moves} moves, up to ${branches} branches, undo and redo`;
   return [
     {

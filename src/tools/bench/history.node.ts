@@ -1,13 +1,13 @@
 /** Moving through a long run in Node, through the worker's handler: prints its result as one line of JSON. */
-import { createHandler } from '../../worker/handler.ts';
-import { type Journey, journey } from './history.ts';
-import { journeys } from './plan.ts';
+import { createSimulationService } from '../../worker/handler.ts';
+import { type NavigationTimes, measureNavigation } from './history.ts';
+import { NAVIGATION_WORKLOADS } from './plan.ts';
 
-const done: Journey[] = [];
-for (const { servers, events, times } of journeys)
+const done: NavigationTimes[] = [];
+for (const { servers, events, times } of NAVIGATION_WORKLOADS)
   done.push(
-    await journey(
-      createHandler(() => performance.now()),
+    await measureNavigation(
+      createSimulationService(() => performance.now()),
       servers,
       events,
       times,

@@ -1,14 +1,14 @@
 /** The history's benchmark inside a module worker: the place where the simulator runs in the product. */
-import { createHandler } from '../../worker/handler.ts';
-import { type Journey, journey } from './history.ts';
-import { journeys } from './plan.ts';
+import { createSimulationService } from '../../worker/handler.ts';
+import { type NavigationTimes, measureNavigation } from './history.ts';
+import { NAVIGATION_WORKLOADS } from './plan.ts';
 
 self.onmessage = async () => {
-  const done: Journey[] = [];
-  for (const { servers, events, times } of journeys)
+  const done: NavigationTimes[] = [];
+  for (const { servers, events, times } of NAVIGATION_WORKLOADS)
     done.push(
-      await journey(
-        createHandler(() => performance.now()),
+      await measureNavigation(
+        createSimulationService(() => performance.now()),
         servers,
         events,
         times,

@@ -6,7 +6,7 @@ export const SECOND = 1_000_000;
 const ROUND = 20 * SECOND;
 
 /** A client writes every 100 ms; every so many rounds one of faults. */
-export function life(servers: number, simulated: Micros, faultsEvery = 1): Run {
+export function createFaultyRun(servers: number, simulated: Micros, faultsEvery = 1): Run {
   const commands: RunCommand[] = [];
   const doAt = (at: Micros, name: string, args: RunCommand['args']) => commands.push({ at, after: 0, name, args });
   for (let at = SECOND; at < simulated; at += SECOND / 10) {
@@ -38,9 +38,9 @@ function sideFrom(first: number, servers: number): number[] {
 }
 
 /** Uniform whole numbers from 0 to `max`, the same ones each time. */
-export type Die = (max: number) => number;
+export type BenchRandom = (max: number) => number;
 
-export function createDie(seed = 12345): Die {
+export function createBenchRandom(seed = 12345): BenchRandom {
   let state = seed;
   return (max) => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;

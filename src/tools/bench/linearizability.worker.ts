@@ -1,9 +1,15 @@
 /** The linearizability checker in a module worker. Each history is checked once, as in the page: no warming up. */
-import { checkHistory, type Operation } from '../../linearizability/index.ts';
-import { MIXES, record, seededDie, withOldRead } from '../../linearizability/workloads.ts';
-import type { Row } from './row.d.ts';
+import { checkHistory, type HistoryOperation } from '../../linearizability/index.ts';
+import { OPERATION_MIXES, generateHistory, seededRandomInt, withStaleRead } from '../../linearizability/workloads.ts';
+import type { BenchRow } from './row.d.ts';
 
-type Plan = readonly [mix: keyof typeof MIXES, operations: number, clients: number, keys: number, boundMs?: number];
+type Plan = readonly [
+  mix: keyof typeof OPERATION_MIXES,
+  operations: number,
+  clients: number,
+  keys: number,
+  boundMs?: number,
+];
 
 const PLANS: readonly Plan[] = [
   ...(['register', 'appends', 'puts', 'counter', 'store'] as const).flatMap((mix): Plan[] => [
@@ -14,11 +20,11 @@ const PLANS: readonly Plan[] = [
   ['puts', 100_000, 20, 3],
 ];
 
-function rowsOf([mix, operations, clients, keys, boundMs]: Plan): Row[] {
-  const good = record({ mix: MIXES[mix], operations, clients, keys, lost: 2 }, seededDie(1));
+function rowsOf([mix, operations, clients, keys, boundMs]: Plan): BenchRow[] {
+  const good = generateHistory({ mix: OPERATION_MIXES[mix], operations, clients, keys, lost: 2 }, seededRandomInt(1));
   // Among five values an old one is seldom wrong, so the register forgets its value instead.
-  const bad = withOldRead(good, operations / 2, mix === 'register' ? operations : 10 * clients);
-  const row = (history: readonly Operation[], expected: string): Row => {
+  const bad = withStaleRead(good, operations / 2, mix === 'register' ? operations : 10 * clients);
+  const row = (history: readonly HistoryOperation[], expected: string): BenchRow => {
     const start = performance.now();
     const { kind } = checkHistory(history);
     const ms = performance.now() - start;

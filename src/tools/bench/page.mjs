@@ -1,6 +1,6 @@
 // The page in headless Chromium without a GPU at 1440x900, worker running: frames, main-thread work, message sizes.
-import { SHORT_WAIT_MS, within } from './deadline.mjs';
-import { begin, droppedOf, lateOf, WARM_UP_MS, watch } from './frames.mjs';
+import { SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
+import { startPlaying, countDroppedFrames, p95FrameTime, WARM_UP_MS, recordFrameTimes } from './frames.mjs';
 import { measureApp } from './session.mjs';
 
 export const title = 'Page, 1440x900, software rendering';
@@ -14,7 +14,7 @@ const SEEKS = 40;
 const VIEWPORT = { width: 1440, height: 900 };
 
 export async function measure() {
-  /** @type {import('./row.d.ts').Row[]} */
+  /** @type {import('./row.d.ts').BenchRow[]} */
   const rows = [];
   for (const { servers, work, bytes } of cases) {
     for (const speed of [1, 100]) {
@@ -52,7 +52,7 @@ export async function measure() {
 async function seekRow(servers) {
   const waits = await measureApp(`${servers} servers, slider`, VIEWPORT, async (page, address) => {
     await page.addInitScript(countToNextClock);
-    await begin(page, address, servers, 100);
+    await startPlaying(page, address, servers, 100);
     await page.waitForTimeout(WARM_UP_MS);
     await page.getByRole('button', { name: 'Pause' }).click();
     const box = await page.getByRole('region', { name: 'Whole run' }).getByRole('slider').boundingBox();
@@ -64,7 +64,7 @@ async function seekRow(servers) {
       // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
       await page.evaluate('countFromNextPress()');
       await page.mouse.click(box.x + place * box.width, box.y + box.height / 2);
-      const next = within(SHORT_WAIT_MS, 'the press on the slider', page.evaluate('framesToNextClock'));
+      const next = withTimeout(SHORT_WAIT_MS, 'the press on the slider', page.evaluate('framesToNextClock'));
       frames.push(/** @type {number} */ (await next));
     }
     return frames.sort((a, b) => a - b);
@@ -80,20 +80,20 @@ async function seekRow(servers) {
 
 /** The space-time diagram while it plays. @param {number} servers @param {number} work */
 async function spaceTimeRows(servers, work) {
-  /** @type {import('./row.d.ts').Row[]} */
+  /** @type {import('./row.d.ts').BenchRow[]} */
   const rows = [];
   for (const speed of [1, 100]) {
     const name = `${servers} servers, ${speed}x, space-time`;
     const { p95, perFrame } = await measureApp(name, VIEWPORT, async (page, address) => {
-      await begin(page, address, servers, speed);
+      await startPlaying(page, address, servers, speed);
       await page.keyboard.press('e');
       await page
         .getByRole('button', { name: /^Back to stage/ })
         .first()
         .waitFor();
       await page.waitForTimeout(WARM_UP_MS);
-      const { frames, seconds } = await watch(page);
-      return { p95: lateOf(frames), perFrame: (seconds * 1000) / frames.length };
+      const { frames, seconds } = await recordFrameTimes(page);
+      return { p95: p95FrameTime(frames), perFrame: (seconds * 1000) / frames.length };
     });
     rows.push({
       figure: `${name}: frame p95, main-thread work a frame`,
@@ -113,16 +113,16 @@ async function spaceTimeRows(servers, work) {
  */
 async function drive(page, address, servers, speed) {
   await page.addInitScript(countMessages);
-  await begin(page, address, servers, speed);
+  await startPlaying(page, address, servers, speed);
   await page.waitForTimeout(WARM_UP_MS);
-  const { frames, seconds } = await watch(page);
+  const { frames, seconds } = await recordFrameTimes(page);
   const counted = /** @type {{ messages: number, pictures: number, largest: number }} */ (
-    await within(SHORT_WAIT_MS, 'the messages of the worker', page.evaluate('measureMessages(1500)'))
+    await withTimeout(SHORT_WAIT_MS, 'the messages of the worker', page.evaluate('measureMessages(1500)'))
   );
   return {
     frames: frames.length,
-    p95: lateOf(frames),
-    dropped: droppedOf(frames),
+    p95: p95FrameTime(frames),
+    dropped: countDroppedFrames(frames),
     work: (seconds * 1000) / frames.length,
     messages: counted.messages,
     pictures: counted.pictures,

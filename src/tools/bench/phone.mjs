@@ -1,5 +1,5 @@
 // The page on a phone four times slower than this machine: 390x844, no GPU.
-import { begin, droppedOf, lateOf, WARM_UP_MS, watch } from './frames.mjs';
+import { startPlaying, countDroppedFrames, p95FrameTime, WARM_UP_MS, recordFrameTimes } from './frames.mjs';
 import { measureApp } from './session.mjs';
 
 export const title = 'Phone, 390x844, processor slowed four times, software rendering';
@@ -9,24 +9,24 @@ const SPEEDS = ['follow', 1, 100];
 const BOUND = 5;
 
 export async function measure() {
-  /** @type {import('./row.d.ts').Row[]} */
+  /** @type {import('./row.d.ts').BenchRow[]} */
   const rows = [];
   for (const speed of SPEEDS) {
     const { frames, seconds } = await measureApp(
       `5 servers, speed ${speed}`,
       { width: 390, height: 844 },
       async (page, address) => {
-        await begin(page, address, 5, speed);
+        await startPlaying(page, address, 5, speed);
         const devtools = await page.context().newCDPSession(page);
         await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
         await page.waitForTimeout(WARM_UP_MS);
-        return watch(page);
+        return recordFrameTimes(page);
       },
     );
-    const dropped = (100 * droppedOf(frames)) / (frames.length + droppedOf(frames));
+    const dropped = (100 * countDroppedFrames(frames)) / (frames.length + countDroppedFrames(frames));
     rows.push({
       figure: `5 servers, ${speed === 'follow' ? 'Follow' : `${speed}x`}, dropped; frame p95, main-thread work a frame`,
-      value: `${dropped.toFixed(1)} %; ${lateOf(frames).toFixed(1)} ms, ${((seconds * 1000) / frames.length).toFixed(2)} ms`,
+      value: `${dropped.toFixed(1)} %; ${p95FrameTime(frames).toFixed(1)} ms, ${((seconds * 1000) / frames.length).toFixed(2)} ms`,
       bound: `<= ${BOUND} %`,
       met: dropped <= BOUND,
     });

@@ -6,7 +6,7 @@ import type { Frame } from '../../worker/protocol.ts';
  * All that is drawn. Left out are revisions, which count frames, and what lies ahead: how far the branch is known, its
  * commands still to come, what could be undone.
  */
-export function pictureOf(frame: Frame): number {
+export function hashKeyframe(frame: Frame): number {
   if (!frame.keyframe || frame.logs === null || frame.network === null) throw new Error('Only a keyframe shows all.');
   const { now, events, takenNow, manual, servers, timers, messages, messagesLeftOut, logs, network } = frame;
   return hash(
@@ -33,7 +33,7 @@ function plain(key: string, value: unknown): unknown {
 }
 
 /** The commands of the line that is shown, as its frames tell of them. */
-export class Line {
+export class CommandTracker {
   private commands: readonly RunCommand[] = [];
   /** Of the first so many commands. */
   private hashes: number[] = [0];

@@ -1,5 +1,9 @@
 /** Whether everything is as it was first seen, wherever one goes: prints its result as one line of JSON. */
-import { PROOF } from './plan.ts';
-import { prove } from './proof.ts';
+import { CONSISTENCY_WORKLOAD } from './plan.ts';
+import { checkConsistency } from './proof.ts';
 
-console.log(JSON.stringify(prove(PROOF.servers, PROOF.events, PROOF.comparisons)));
+console.log(
+  JSON.stringify(
+    checkConsistency(CONSISTENCY_WORKLOAD.servers, CONSISTENCY_WORKLOAD.events, CONSISTENCY_WORKLOAD.comparisons),
+  ),
+);

@@ -4,13 +4,13 @@
  * back, does again, changes branches, and each keyframe is compared with the one that was first seen at its place.
  */
 import type { BranchId, Moment } from '../../sim/index.ts';
-import { createHandler } from '../../worker/handler.ts';
-import type { Frame, Request } from '../../worker/protocol.ts';
-import { frameOf, UNHURRIED, VIEW } from './asking.ts';
-import { createDie, life, SECOND } from './life.ts';
-import { Line, pictureOf } from './picture.ts';
+import { createSimulationService } from '../../worker/handler.ts';
+import type { Frame, SimulationRequest } from '../../worker/protocol.ts';
+import { frameOf, UNLIMITED_BUDGET_MS, BENCH_VIEWPORT } from './asking.ts';
+import { createBenchRandom, createFaultyRun, SECOND } from './life.ts';
+import { CommandTracker, hashKeyframe } from './picture.ts';
 
-export interface Proof {
+export interface ConsistencyResult {
   readonly events: number;
   readonly moves: number;
   /** Keyframes at places that had been seen before. */
@@ -24,14 +24,18 @@ const STRETCHES = 400;
 const LENGTH = 25;
 const LONG = 9500 * SECOND;
 
-type Asked = Request extends infer R ? (R extends { readonly view: unknown } ? Omit<R, 'n' | 'view'> : never) : never;
+type Asked = SimulationRequest extends infer R
+  ? R extends { readonly view: unknown }
+    ? Omit<R, 'n' | 'view'>
+    : never
+  : never;
 
 /** Moves until it has come back so many times to a place that had been seen. */
-export function prove(servers: number, events: number, comparisons: number): Proof {
+export function checkConsistency(servers: number, events: number, comparisons: number): ConsistencyResult {
   // Wall time stands still, so every answer is the same each time.
-  const handle = createHandler(() => 0);
-  const die = createDie();
-  const line = new Line();
+  const handle = createSimulationService(() => 0);
+  const die = createBenchRandom();
+  const line = new CommandTracker();
   const seen = new Map<string, number>();
   const places: Moment[] = [];
   let [n, compared, mismatches] = [1, 0, 0];
@@ -44,7 +48,10 @@ export function prove(servers: number, events: number, comparisons: number): Pro
   };
   /** Null where it could not be done: nothing to undo, nothing before. */
   const ask = (asked: Asked): Frame | null => {
-    const answer = handle({ ...asked, n: n++, view: VIEW } as Exclude<Request, { type: 'restore' }>);
+    const answer = handle({ ...asked, n: n++, view: BENCH_VIEWPORT } as Exclude<
+      SimulationRequest,
+      { type: 'restore' }
+    >);
     if (answer instanceof Promise) throw new Error('Nothing is asked that is answered later.');
     return answer.type === 'frame' ? hear(answer.frame) : null;
   };
@@ -58,7 +65,7 @@ export function prove(servers: number, events: number, comparisons: number): Pro
   const see = (frame: Frame): void => {
     const keyframe = whole(frame);
     const place = line.placeOf(keyframe);
-    const picture = pictureOf(keyframe);
+    const picture = hashKeyframe(keyframe);
     const before = seen.get(place);
     if (before === undefined) seen.set(place, picture);
     else {
@@ -67,12 +74,12 @@ export function prove(servers: number, events: number, comparisons: number): Pro
     }
   };
 
-  hear(frameOf(handle({ type: 'open', n: n++, run: life(servers, LONG), at: 0 })));
+  hear(frameOf(handle({ type: 'open', n: n++, run: createFaultyRun(servers, LONG), at: 0 })));
   const perSecond = eventsPerSecond(ask);
   let frame = ask({ type: 'seek', to: { kind: 'end' } })!;
   for (let stretch = 1; frame.events < events; stretch++) {
     const to = Math.round(((stretch * events) / STRETCHES / perSecond) * SECOND);
-    frame = ask({ type: 'frame', to: Math.max(to, frame.now), budgetMs: UNHURRIED, stopOnKey: false })!;
+    frame = ask({ type: 'frame', to: Math.max(to, frame.now), budgetMs: UNLIMITED_BUDGET_MS, stopOnKey: false })!;
     for (let i = 0; i < LENGTH; i++) {
       frame = ask({ type: 'step' })!;
       places.push({ events: frame.events, now: frame.now });
@@ -130,6 +137,6 @@ export function prove(servers: number, events: number, comparisons: number): Pro
 
 /** How much happens in this life, to spread what is looked at over all of it. */
 function eventsPerSecond(ask: (asked: Asked) => Frame | null): number {
-  const frame = ask({ type: 'frame', to: 100 * SECOND, budgetMs: UNHURRIED, stopOnKey: false })!;
+  const frame = ask({ type: 'frame', to: 100 * SECOND, budgetMs: UNLIMITED_BUDGET_MS, stopOnKey: false })!;
   return frame.events / 100;
 }

@@ -4,12 +4,12 @@
 const millions = (perSecond) => `${(perSecond / 1e6).toFixed(2)} M/s`;
 
 /**
- * @param {{ comparisons: import('./engine.ts').Comparison[], endurance: ReturnType<typeof import('./engine.ts').endurance> }} result
+ * @param {{ comparisons: import('./engine.ts').EngineComparison[], endurance: ReturnType<typeof import('./engine.ts').measureEndurance> }} result
  * @param {boolean} bounded whether the floors apply here (they are set for the browser's worker)
- * @returns {import('./row.d.ts').Row[]}
+ * @returns {import('./row.d.ts').BenchRow[]}
  */
 export function engineRows({ comparisons, endurance }, bounded) {
-  /** @type {import('./row.d.ts').Row[]} */
+  /** @type {import('./row.d.ts').BenchRow[]} */
   const rows = [];
   for (const { servers, reference, bare, full, bareRatio, fullRatio, fullPace } of comparisons) {
     const floors = bounded && servers === 5;

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { root } from '../install.mjs';
-import { LONG_WAIT_MS, timeoutError, within } from './deadline.mjs';
+import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
 
 /**
  * What `./<name>.node.ts` printed, a line of JSON.
@@ -18,7 +18,7 @@ export async function runInNode(name) {
     build: { ssr: fileURLToPath(new URL(`./${name}.node.ts`, import.meta.url)), outDir, emptyOutDir: true },
     ssr: { noExternal: true },
   });
-  await within(LONG_WAIT_MS, `the build of the benchmark ${name}`, built);
+  await withTimeout(LONG_WAIT_MS, `the build of the benchmark ${name}`, built);
   const file = `${outDir}/${name}.node.js`;
   const { stdout, stderr, status, error } = spawnSync(process.execPath, ['--expose-gc', file], {
     encoding: 'utf8',

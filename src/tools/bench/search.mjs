@@ -3,13 +3,13 @@ import { runInNode } from './run-node.mjs';
 
 export const title = 'All runs, Node';
 
-/** @param {import('./search.node.ts').Timed} timed */
+/** @param {import('./search.node.ts').ModelCheckerTiming} timed */
 const text = ({ states, seconds }) =>
   `${states} states, ${seconds.toFixed(1)} s = ${Math.round(states / seconds / 1000)} k/s`;
 
 /**
  * @param {string} figure
- * @param {import('./search.node.ts').Timed} timed
+ * @param {import('./search.node.ts').ModelCheckerTiming} timed
  */
 const rate = (figure, timed) => ({
   figure,

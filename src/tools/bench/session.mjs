@@ -3,7 +3,7 @@ import { buildApp } from '../build-app.mjs';
 import { root } from '../install.mjs';
 import { withPage } from '../with-page.mjs';
 import { buildBench } from './build-bench.mjs';
-import { LONG_WAIT_MS, SHORT_WAIT_MS, within } from './deadline.mjs';
+import { LONG_WAIT_MS, SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
 
 /** @typedef {import('playwright').Page} Page */
 
@@ -16,11 +16,11 @@ import { LONG_WAIT_MS, SHORT_WAIT_MS, within } from './deadline.mjs';
  * @returns {Promise<T>}
  */
 export async function measureApp(name, viewport, use) {
-  await within(LONG_WAIT_MS, 'the build of the page', buildApp());
+  await withTimeout(LONG_WAIT_MS, 'the build of the page', buildApp());
   console.error(`  Measuring: ${name}`);
   return withPage(`${root}/dist`, viewport, (page, address) => {
     page.setDefaultTimeout(SHORT_WAIT_MS);
-    return within(3 * SHORT_WAIT_MS, `the measurement “${name}”`, use(page, address));
+    return withTimeout(3 * SHORT_WAIT_MS, `the measurement “${name}”`, use(page, address));
   });
 }
 
@@ -32,9 +32,9 @@ export async function measureApp(name, viewport, use) {
  * @returns {Promise<T>}
  */
 export async function measureInWorkers(name, use) {
-  const folder = await within(LONG_WAIT_MS, 'the build of the benchmarks', buildBench());
+  const folder = await withTimeout(LONG_WAIT_MS, 'the build of the benchmarks', buildBench());
   return withPage(folder, { width: 800, height: 600 }, async (page, address) => {
     await page.goto(address, { timeout: SHORT_WAIT_MS });
-    return within(LONG_WAIT_MS, `the measurement “${name}”`, use(page));
+    return withTimeout(LONG_WAIT_MS, `the measurement “${name}”`, use(page));
   });
 }

@@ -1,7 +1,7 @@
 /** What hours of a run weigh, in a process with nothing else in it, started with --expose-gc; prints a line of JSON. */
-import { present } from '../../sim/index.ts';
-import { HOURS, REACHED } from './plan.ts';
-import { liveFor, lookAround, reach } from './weight.ts';
+import { shownHistory } from '../../sim/index.ts';
+import { MEMORY_RUN_HOURS, MEMORY_SEEK_COUNT } from './plan.ts';
+import { simulateHours, loadRecentEvents, checkReachability } from './weight.ts';
 
 const bytes = (): number => {
   globalThis.gc!();
@@ -10,10 +10,10 @@ const bytes = (): number => {
 };
 
 const empty = bytes();
-const worker = liveFor(5, HOURS);
-const { events } = present(worker.showing.branches).end;
+const worker = simulateHours(5, MEMORY_RUN_HOURS);
+const { events } = shownHistory(worker.showing.branches).end;
 const heap = bytes();
-const whole = lookAround(worker);
+const whole = loadRecentEvents(worker);
 const recent = (bytes() - heap) / whole;
-const reached = reach(worker, REACHED);
-console.log(JSON.stringify({ hours: HOURS, events, heap, recent, old: (heap - empty) / events, reached }));
+const reached = checkReachability(worker, MEMORY_SEEK_COUNT);
+console.log(JSON.stringify({ hours: MEMORY_RUN_HOURS, events, heap, recent, old: (heap - empty) / events, reached }));

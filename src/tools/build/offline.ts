@@ -3,12 +3,12 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin } from 'vite';
-import type { Build } from '../../sw/precache.ts';
+import type { PrecacheManifest } from '../../sw/precache.ts';
 
 /** Of the files in `public/`: what no page asks for. */
 const NOT_OF_THE_PAGE = ['screenshot.png'];
 
-export function offline(): Plugin {
+export function serviceWorker(): Plugin {
   let root = '';
   let publicFolder = '';
   return {
@@ -45,7 +45,7 @@ const publicFiles = (folder: string) =>
 const integrityOf = (content: string | Uint8Array) => `sha256-${createHash('sha256').update(content).digest('base64')}`;
 
 /** One script without imports: what every browser that knows service workers can start. */
-async function bundled(root: string, known: Build): Promise<string> {
+async function bundled(root: string, known: PrecacheManifest): Promise<string> {
   const made = await build({
     root,
     configFile: false,

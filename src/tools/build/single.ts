@@ -25,7 +25,7 @@ const policy = (script: string, style: string) =>
 
 const hash = (text: string) => `sha256-${createHash('sha256').update(text).digest('base64')}`;
 
-export function single(): Plugin[] {
+export function singleFile(): Plugin[] {
   return [inlineWorker, inlineIcon, inlineAll];
 }
 

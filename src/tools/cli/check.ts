@@ -1,15 +1,15 @@
 /** `check`: reads scenarios and runs, plays them, and holds them to what is expected. */
-import { located } from '../../scenarios/format/located.ts';
+import { locateFailure } from '../../scenarios/format/located.ts';
 import type { History } from '../../sim/index.ts';
-import { checkClients, VERDICT_WORDS } from './clients.ts';
-import { type Work, worksIn } from './homework.ts';
-import { BadInput, readOptions } from './options.ts';
-import { play } from './play.ts';
-import { readSource, type Source } from './source.ts';
-import { hashOf } from './summary.ts';
+import { checkClients, VERDICT_LABELS } from './clients.ts';
+import { type Submission, findSubmissions } from './homework.ts';
+import { UsageError, readOptions } from './options.ts';
+import { playInput } from './play.ts';
+import { readSource, type CliInput } from './source.ts';
+import { stateHashText } from './summary.ts';
 import { forbiddenChanges } from './task-changes.ts';
 import { startDifferences } from './task-start.ts';
-import { readTask, type Task, type TaskFailure, unmetExpectations } from './task.ts';
+import { readTask, type HomeworkTask, type TaskFailure, unmetExpectations } from './task.ts';
 import type { Terminal } from './terminal.ts';
 
 export const checkHelp = `raftarium check <scenario files, links or library names ...>
@@ -32,12 +32,14 @@ persistent state lost. A task without a cluster and steps accepts any cluster an
 Exit code: 0 if all is well; 1 if an expectation failed, a submission did not follow its task,
 or a safety property broke that was not expected to; 2 if one could not be read.`;
 
-export async function check(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function checkCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values } = readOptions(args, ['expect'], terminal);
-  if (names.length === 0) throw new BadInput('check wants one or more files.');
+  if (names.length === 0) throw new UsageError('check wants one or more files.');
   const task = values['expect'] === undefined ? undefined : await readTask(values['expect']);
   const works =
-    task === undefined ? names.map((name): Work => ({ name, read: () => readSource(name) })) : names.flatMap(worksIn);
+    task === undefined
+      ? names.map((name): Submission => ({ name, read: () => readSource(name) }))
+      : names.flatMap(findSubmissions);
   let worst = 0;
   for (const [i, work] of works.entries()) {
     terminal.progress(`Checking ${i + 1} of ${works.length}: ${work.name}`);
@@ -47,17 +49,21 @@ export async function check(args: readonly string[], terminal: Terminal): Promis
   return worst;
 }
 
-async function checkOne({ name, read }: Work, task: Task | undefined, terminal: Terminal): Promise<0 | 1 | 2> {
-  let source: Source;
+async function checkOne(
+  { name, read }: Submission,
+  task: HomeworkTask | undefined,
+  terminal: Terminal,
+): Promise<0 | 1 | 2> {
+  let source: CliInput;
   try {
     source = await read();
   } catch (error) {
-    if (!(error instanceof BadInput)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     terminal.err(`UNREADABLE ${name}`);
     for (const line of error.lines) terminal.err(`  ${line}`);
     return 2;
   }
-  const { history, failures, notice } = play(source, { task: task?.scenario });
+  const { history, failures, notice } = playInput(source, { task: task?.scenario });
   const told = [
     ...failures.map((failure) => lineOf(source, name, failure)),
     ...(task === undefined ? [] : grade(history, task).map((failure) => lineOf(task, task.name, failure))),
@@ -69,24 +75,24 @@ async function checkOne({ name, read }: Work, task: Task | undefined, terminal: 
   }
   const verdict = task !== undefined || expectsSomething(source) ? 'ok' : 'nothing was expected of';
   const clients = checkClients(history.end);
-  const seen = clients === null ? '' : `, ${VERDICT_WORDS[clients.verdict.kind]}`;
-  const result = `${verdict} ${name} (${history.end.events} events, state hash ${hashOf(history)}${seen})`;
+  const seen = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
+  const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${seen})`;
   for (const line of [result, ...lines]) terminal.out(line);
   return 0;
 }
 
-function grade(history: History, task: Task): TaskFailure[] {
+function grade(history: History, task: HomeworkTask): TaskFailure[] {
   const differences = startDifferences(history.end, task);
   const deviations = differences.length > 0 ? differences : forbiddenChanges(history, task);
   return [...deviations, ...unmetExpectations(history, task)];
 }
 
-const expectsSomething = (source: Source): boolean =>
+const expectsSomething = (source: CliInput): boolean =>
   source.kind === 'scenario' && [source.scenario, ...source.scenario.steps].some(({ expect }) => expect.length > 0);
 
 /** With its place in the file, as compilers write it; without one where it is about no part of it. */
-function lineOf(source: Source, name: string, failure: TaskFailure): string {
-  const [place] = source.kind === 'scenario' ? located(source.text, [failure]) : [];
+function lineOf(source: CliInput, name: string, failure: TaskFailure): string {
+  const [place] = source.kind === 'scenario' ? locateFailure(source.text, [failure]) : [];
   if (place === undefined || place.line === 0) return `${name}: ${failure.problem}`;
   return `${name}:${place.line}:${place.column}: ${place.path}: ${failure.problem}`;
 }

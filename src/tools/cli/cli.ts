@@ -1,18 +1,18 @@
 /** The command line: which command, and what its answer means to whoever called it. */
-import { check, checkHelp } from './check.ts';
-import { history, historyHelp } from './history.ts';
-import { BadInput } from './options.ts';
-import { run, runHelp } from './run.ts';
-import { search, searchHelp } from './search.ts';
-import { swarm, swarmHelp } from './swarm.ts';
+import { checkCommand, checkHelp } from './check.ts';
+import { historyCommand, historyHelp } from './history.ts';
+import { UsageError } from './options.ts';
+import { runCommand, runHelp } from './run.ts';
+import { searchCommand, searchHelp } from './search.ts';
+import { swarmCommand, swarmHelp } from './swarm.ts';
 import { escapingTerminal, type Terminal } from './terminal.ts';
 
 const COMMANDS = {
-  run: { work: run, help: runHelp },
-  check: { work: check, help: checkHelp },
-  swarm: { work: swarm, help: swarmHelp },
-  history: { work: history, help: historyHelp },
-  search: { work: search, help: searchHelp },
+  run: { work: runCommand, help: runHelp },
+  check: { work: checkCommand, help: checkHelp },
+  swarm: { work: swarmCommand, help: swarmHelp },
+  history: { work: historyCommand, help: historyHelp },
+  search: { work: searchCommand, help: searchHelp },
 } as const;
 
 const HELP = `Raftarium without a browser: the same Raft, the same simulated world.
@@ -32,7 +32,7 @@ Each takes --help. Exit code: 0; 1 if an expectation or a property failed; 2 for
 const HELP_WORDS: readonly string[] = ['--help', '-h'];
 
 /** The exit code. */
-export async function cli(args: readonly string[], output: Terminal): Promise<number> {
+export async function runCli(args: readonly string[], output: Terminal): Promise<number> {
   const terminal = escapingTerminal(output);
   const asks = args.find((arg) => HELP_WORDS.includes(arg)) !== undefined || args[0] === 'help';
   const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;
@@ -50,7 +50,7 @@ export async function cli(args: readonly string[], output: Terminal): Promise<nu
   try {
     return await command.work(rest, terminal);
   } catch (error) {
-    if (!(error instanceof BadInput)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     terminal.progress('');
     for (const line of error.lines) terminal.err(line);
     return 2;

@@ -1,9 +1,9 @@
 /** What `run` and `check` say of clients. */
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { call, folder, scenario } from './testing/session.ts';
+import { callCli, createTempFolder, scenario } from './testing/session.ts';
 
-const files = folder();
+const files = createTempFolder();
 afterAll(() => {
   files.remove();
 });
@@ -16,7 +16,7 @@ const STALE = [
 ];
 
 test('run names the operations that no order explains', async () => {
-  const { code, out } = await call('run', 'stale-read');
+  const { code, out } = await callCli('run', 'stale-read');
   expect(code).toBe(0);
   expect(out).toContain('Violations: none');
   expect(out).toContain('Clients: not linearizable (3 writes, 3 reads, 1 without a result)');
@@ -25,18 +25,26 @@ test('run names the operations that no order explains', async () => {
 });
 
 test('run gives a verdict on retries, and none where clients just write', async () => {
-  expect((await call('run', 'retry-twice')).out).toContain('C1 sends x+1 and repeats it once; S2 answers “2”');
-  expect((await call('run', 'retry-with-session')).out).toMatch(/from the start: Sessions\n.*Clients: linearizable/s);
-  expect((await call('run', 'log-replication')).out).not.toMatch(/clients/i);
+  expect((await callCli('run', 'retry-twice')).out).toContain('C1 sends x+1 and repeats it once; S2 answers “2”');
+  expect((await callCli('run', 'retry-with-session')).out).toMatch(
+    /from the start: Sessions\n.*Clients: linearizable/s,
+  );
+  expect((await callCli('run', 'log-replication')).out).not.toMatch(/clients/i);
 });
 
 test('a stale read is told, and fails where linearizability was expected', async () => {
   const silent = files.file('silent.json', scenario({ leader: 'S1' }, STALE));
-  expect(await call('check', silent)).toMatchObject({ code: 0, out: expect.stringContaining(', not linearizable)') });
-  expect((await call('run', silent)).code).toBe(0);
+  expect(await callCli('check', silent)).toMatchObject({
+    code: 0,
+    out: expect.stringContaining(', not linearizable)'),
+  });
+  expect((await callCli('run', silent)).code).toBe(0);
   const strict = files.file('strict.json', scenario({ linearizable: true }, STALE));
-  expect(await call('check', strict)).toMatchObject({ code: 1, err: expect.stringContaining('expect.linearizable') });
-  expect((await call('check', silent, '--expect', strict)).code).toBe(1);
+  expect(await callCli('check', strict)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('expect.linearizable'),
+  });
+  expect((await callCli('check', silent, '--expect', strict)).code).toBe(1);
 });
 
 test.each([
@@ -44,12 +52,12 @@ test.each([
   ['read-index', 4, 0],
 ])('--history writes what the clients of %s saw, for the command history', async (name, lines, code) => {
   const path = files.path(`${name}.jsonl`);
-  expect((await call('run', name, '--history', path)).out).toContain(`History: ${path}, ${lines} operations`);
+  expect((await callCli('run', name, '--history', path)).out).toContain(`History: ${path}, ${lines} operations`);
   expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(lines);
-  expect((await call('history', path)).code).toBe(code);
+  expect((await callCli('history', path)).code).toBe(code);
 });
 
 test('a history that cannot be written is bad input', async () => {
-  const answer = await call('run', 'stale-read', '--history', files.path('nowhere/out.jsonl'));
+  const answer = await callCli('run', 'stale-read', '--history', files.path('nowhere/out.jsonl'));
   expect(answer).toMatchObject({ code: 2, err: expect.stringContaining('out.jsonl cannot be written') });
 });

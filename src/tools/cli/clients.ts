@@ -1,24 +1,24 @@
 /** What the clients of a run saw, in lines. */
-import { checkHistory, type Verdict } from '../../linearizability/index.ts';
+import { checkHistory, type LinearizabilityVerdict } from '../../linearizability/index.ts';
 import { clientHistory } from '../../sim/clients/history.ts';
-import type { Operation } from '../../sim/clients/operation.ts';
-import { wayOf } from '../../sim/clients/ways.ts';
-import { counted } from '../../sim/english.ts';
+import type { SimOperation } from '../../sim/clients/operation.ts';
+import { readModeOf } from '../../sim/clients/ways.ts';
+import { pluralize } from '../../sim/english.ts';
 import type { World } from '../../sim/index.ts';
-import { commandText } from '../../sim/machine.ts';
+import { clientCommandText } from '../../sim/machine.ts';
 import { timeText } from './summary.ts';
 
 const MOST_SHOWN = 10;
 
-export const VERDICT_WORDS: Readonly<Record<Verdict['kind'], string>> = {
+export const VERDICT_LABELS: Readonly<Record<LinearizabilityVerdict['kind'], string>> = {
   linearizable: 'linearizable',
   notLinearizable: 'not linearizable',
   undecided: 'linearizability undecided',
 };
 
 interface Checked {
-  readonly operations: readonly Operation[];
-  readonly verdict: Verdict;
+  readonly operations: readonly SimOperation[];
+  readonly verdict: LinearizabilityVerdict;
 }
 
 /** Null where nobody has read or retried: then the five safety properties say it all. */
@@ -34,8 +34,8 @@ export function clientLines(world: World): string[] {
   const { operations, verdict } = checked;
   const reads = operations.filter(({ way }) => way !== null).length;
   const unanswered = operations.filter(({ outcome }) => outcome !== 'done').length;
-  const size = `${counted(operations.length - reads, 'write', 'writes')}, ${counted(reads, 'read', 'reads')}, ${unanswered} without a result`;
-  const head = `Clients: ${VERDICT_WORDS[verdict.kind]} (${size})`;
+  const size = `${pluralize(operations.length - reads, 'write', 'writes')}, ${pluralize(reads, 'read', 'reads')}, ${unanswered} without a result`;
+  const head = `Clients: ${VERDICT_LABELS[verdict.kind]} (${size})`;
   if (verdict.kind !== 'notLinearizable') return [head];
   const conflict = verdict.conflict.operations.flatMap((i) => operations[i] ?? []);
   const which = conflict.length > MOST_SHOWN ? `${conflict.length} operations, which end with` : 'this';
@@ -46,9 +46,9 @@ export function clientLines(world: World): string[] {
   ];
 }
 
-function operationText(operation: Operation): string {
+function operationText(operation: SimOperation): string {
   const { client, command, way, invokedAt, returnedAt, asked, retries, result, remark } = operation;
-  const call = way === null ? `sends ${commandText(command)}` : `reads ${command['key']} ${wayOf(way).how}`;
+  const call = way === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(way).how}`;
   const again = retries === 0 ? '' : ` and repeats it ${retries === 1 ? 'once' : `${retries} times`}`;
   const value = remark === 'noValue' ? 'that there is no value' : `“${result}”`;
   const answer = command['op'] === 'set' ? 'that it is done' : value;

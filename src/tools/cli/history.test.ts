@@ -1,11 +1,11 @@
 import { Readable } from 'node:stream';
 import { afterAll, expect, test, vi } from 'vitest';
-import { writeHistory } from '../../linearizability/index.ts';
-import { MIXES, record, seededDie } from '../../linearizability/workloads.ts';
+import { serializeHistory } from '../../linearizability/index.ts';
+import { OPERATION_MIXES, generateHistory, seededRandomInt } from '../../linearizability/workloads.ts';
 import { historyHelp } from './history.ts';
-import { call, folder } from './testing/session.ts';
+import { callCli, createTempFolder } from './testing/session.ts';
 
-const files = folder();
+const files = createTempFolder();
 afterAll(() => files.remove());
 
 const EXAMPLE = historyHelp.match(/\{.*\}/g)!;
@@ -14,7 +14,7 @@ test.each([
   ['as it stands', EXAMPLE.join('\n')],
   ['backwards, in UTF-16, with empty lines', Buffer.from(`\uFEFF${EXAMPLE.toReversed().join('\r\n\r\n')}`, 'utf16le')],
 ])('the example of the help is linearizable %s', async (_, content) =>
-  expect(await call('history', files.file('good', content))).toEqual({
+  expect(await callCli('history', files.file('good', content))).toEqual({
     code: 0,
     out: 'Linearizable: 4 operations on 1 key.',
     err: '',
@@ -22,7 +22,7 @@ test.each([
 );
 
 test('an empty history is linearizable, and is said to be empty', async () =>
-  expect(await call('history', files.file('empty', ''))).toMatchObject({
+  expect(await callCli('history', files.file('empty', ''))).toMatchObject({
     code: 0,
     out: 'Linearizable: 0 operations on 0 keys.',
   }));
@@ -31,7 +31,7 @@ test('a stale read on standard input is told with its lines', async () => {
   const stale = '{"client":2,"op":"get","key":"x","result":"12","call":23,"return":24}';
   const input = Readable.from([[...EXAMPLE, '', stale].join('\n')]);
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as typeof process.stdin);
-  const { code, out } = await call('history', '-');
+  const { code, out } = await callCli('history', '-');
   expect(code).toBe(1);
   expect(out).toContain(`No order explains these 2 operations:\n  -:4: ${EXAMPLE[3]}\n  -:6: ${stale}\n`);
   expect(out).toContain('A stale read: the write on line 4 completed before the read on line 6 started');
@@ -39,8 +39,8 @@ test('a stale read on standard input is told with its lines', async () => {
 
 test('--initial may be empty, and is suggested where it is missing', async () => {
   const file = files.file('initial', '{"client":0,"op":"get","key":"x","result":"","call":1,"return":2}');
-  expect(await call('history', file)).toMatchObject({ code: 1, out: expect.stringContaining('--initial ""') });
-  expect(await call('history', file, '--initial', '')).toMatchObject({ code: 0 });
+  expect(await callCli('history', file)).toMatchObject({ code: 1, out: expect.stringContaining('--initial ""') });
+  expect(await callCli('history', file, '--initial', '')).toMatchObject({ code: 0 });
 });
 
 const PUT_1 = '{"client":0,"op":"put","key":"x","value":"1","call":1,"return":2}';
@@ -49,7 +49,7 @@ const GET_1 = '{"client":1,"op":"get","key":"x","result":"1","call":5,"return":6
 
 test('a put that timed out does not fail a correct store', async () => {
   const text = [PUT_1, PUT_2.replace('}', ',"result":"timeout"}'), GET_1].join('\n');
-  expect(await call('history', files.file('timed-out', text), '--order')).toEqual({
+  expect(await callCli('history', files.file('timed-out', text), '--order')).toEqual({
     code: 0,
     out: expect.stringContaining('The order leaves out 1 operation with an unknown outcome.'),
     err: expect.stringContaining('timed-out:2: A “result” of "timeout" means that the outcome is unknown'),
@@ -58,7 +58,7 @@ test('a put that timed out does not fail a correct store', async () => {
 
 test('a read in the wrong field is bad input, and the error quotes its line', async () => {
   const get = GET_1.replace('result', 'value');
-  const { code, out, err } = await call('history', files.file('misnamed', [PUT_1, PUT_2, get].join('\n')));
+  const { code, out, err } = await callCli('history', files.file('misnamed', [PUT_1, PUT_2, get].join('\n')));
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toContain('misnamed:3: This operation has “value” but no “result”.');
   expect(err).toContain(`\n  ${get}`);
@@ -89,7 +89,7 @@ test.each([
     'the write on line 4 completed before the read on line 6 started',
   ],
 ])('finds a stale read in %s', async (_, text, sentence) =>
-  expect(await call('history', files.file('stale', text))).toEqual({
+  expect(await callCli('history', files.file('stale', text))).toEqual({
     code: 1,
     out: expect.stringContaining(`A stale read: ${sentence}`),
     err: '',
@@ -104,21 +104,24 @@ test('--order prints the linearization order', async () => {
      {"client":3,"op":"get","key":"k","result":"b","call":3,"return":5}
      {"client":3,"op":"get","key":"k","result":"a","call":6,"return":8}`,
   );
-  const { code, out } = await call('history', '--order', file);
+  const { code, out } = await callCli('history', '--order', file);
   expect(code).toBe(0);
   expect([...out.matchAll(/order:(\d): /g)].map(([, line]) => Number(line))).toEqual([2, 3, 1, 4]);
 });
 
 test('explains the two places where a Jepsen test may assume something else', async () => {
   const read = (value: string): string => `1 :invoke :read nil\n1 :ok :read ${value}`;
-  expect((await call('history', files.file('zero', read('0')))).out).toContain('add --initial "0"');
+  expect((await callCli('history', files.file('zero', read('0')))).out).toContain('add --initial "0"');
   const lost = files.file('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
-  expect(await call('history', lost)).toMatchObject({ code: 1, out: expect.stringContaining('Knossos differs') });
+  expect(await callCli('history', lost)).toMatchObject({ code: 1, out: expect.stringContaining('Knossos differs') });
 });
 
 test('a history beyond the budget is undecided', async () => {
-  const hard = record({ mix: MIXES.store, operations: 2000, clients: 500, keys: 1, lost: 5 }, seededDie(1));
-  const answer = await call('history', files.file('hard', writeHistory(hard)), '--budget', '1');
+  const hard = generateHistory(
+    { mix: OPERATION_MIXES.store, operations: 2000, clients: 500, keys: 1, lost: 5 },
+    seededRandomInt(1),
+  );
+  const answer = await callCli('history', files.file('hard', serializeHistory(hard)), '--budget', '1');
   expect(answer).toMatchObject({ code: 3, out: expect.stringContaining('The budget ended on key "k0"') });
 });
 
@@ -130,5 +133,5 @@ test.each([
   ['--order takes no value', ['-', '--order=yes']],
   ['more than 500000 lines', [files.file('long', '{}\n'.repeat(500_001))]],
 ])('bad input: %s', async (message, args) =>
-  expect(await call('history', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) }),
+  expect(await callCli('history', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) }),
 );

@@ -1,11 +1,11 @@
 /** `history`: checks what the clients of any key-value store saw for linearizability. */
 import { readHistory } from '../../histories/read.ts';
 import { describeSize, explainConflict, positionOf, quoteSource, suggestInitial } from '../../histories/report.ts';
-import { defaultBudget, MOST_STEPS } from '../../linearizability/budget.ts';
+import { defaultBudget, MAX_STEPS } from '../../linearizability/budget.ts';
 import { checkHistory } from '../../linearizability/index.ts';
-import { counted } from '../../sim/english.ts';
-import { BadInput, readNumber, readOptions } from './options.ts';
-import { readInput } from './source.ts';
+import { pluralize } from '../../sim/english.ts';
+import { UsageError, readNumber, readOptions } from './options.ts';
+import { readTextFile } from './source.ts';
 import type { Terminal } from './terminal.ts';
 
 export const historyHelp = `raftarium history FILE [--order] [--initial TEXT] [--budget N]
@@ -31,19 +31,19 @@ FILE can also be a JSON array, a Jepsen or Knossos history in EDN, or a Jepsen t
 Exit code: 0 linearizable; 1 not linearizable; 2 bad input; 3 undecided.`;
 
 const MILLION = 1_000_000;
-const MOST_BUDGET = MOST_STEPS / MILLION;
+const MOST_BUDGET = MAX_STEPS / MILLION;
 const MOST_SHOWN = 20;
 
-export async function history(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function historyCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values, flags } = readOptions(args, ['initial', 'budget'], terminal, ['order']);
   const [name] = names;
-  if (name === undefined || names.length > 1) throw new BadInput('history wants one file, or - for standard input.');
+  if (name === undefined || names.length > 1) throw new UsageError('history wants one file, or - for standard input.');
   const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MOST_BUDGET);
   const initial = values['initial'] ?? null;
-  const file = readHistory(await readInput(name), initial);
+  const file = readHistory(await readTextFile(name), initial);
   if (!file.ok) {
     const problem = `${name}${file.line > 0 ? `:${file.line}` : ''}: ${file.problem}`;
-    throw new BadInput(file.source === '' ? problem : [problem, `  ${file.source}`]);
+    throw new UsageError(file.source === '' ? problem : [problem, `  ${file.source}`]);
   }
   const { operations } = file;
   for (const [warning, line] of file.warnings) terminal.err(`${name}:${line}: ${warning}`);
@@ -68,7 +68,7 @@ export async function history(args: readonly string[], terminal: Terminal): Prom
       for (const [i, index] of order.entries()) terminal.out(`  ${i + 1}. ${cite(index)}`);
       const omitted = operations.length - order.length;
       if (omitted > 0) {
-        terminal.out(`The order leaves out ${counted(omitted, 'operation', 'operations')} with an unknown outcome.`);
+        terminal.out(`The order leaves out ${pluralize(omitted, 'operation', 'operations')} with an unknown outcome.`);
       }
       return 0;
     }
@@ -90,10 +90,10 @@ export async function history(args: readonly string[], terminal: Terminal): Prom
     case 'undecided':
       terminal.out(`Undecided: ${size}.`);
       quote(
-        `The budget ended on key ${JSON.stringify(verdict.key)}, with ${counted(verdict.open, 'operation', 'operations')} open here:`,
+        `The budget ended on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.open, 'operation', 'operations')} open here:`,
         [verdict.at],
       );
-      if (budget < MOST_STEPS) terminal.out(`--budget ${MOST_BUDGET} searches longer.`);
+      if (budget < MAX_STEPS) terminal.out(`--budget ${MOST_BUDGET} searches longer.`);
       return 3;
   }
 }

@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { writeRun } from '../../address/index.ts';
-import { advance, createHistory, defaultRun, endOf, issue, momentOf } from '../../sim/index.ts';
+import { writeRunLink } from '../../address/index.ts';
+import { advance, createHistory, defaultRun, endMoment, issueCommand, currentMoment } from '../../sim/index.ts';
 import { traceLines } from '../../trace/index.ts';
-import { call, folder, scenario } from './testing/session.ts';
+import { callCli, createTempFolder, scenario } from './testing/session.ts';
 
-const files = folder();
+const files = createTempFolder();
 afterAll(() => {
   files.remove();
 });
@@ -14,15 +14,15 @@ afterAll(() => {
 async function handedIn(seed: number) {
   const history = createHistory(defaultRun(seed));
   advance(history, 1_000_000);
-  const before = momentOf(history);
+  const before = currentMoment(history);
   const leader = history.world.nodes.find(({ server }) => server.volatile.role.name === 'leader')!.id;
-  issue(history, 'crash', { server: leader });
-  const shared = { run: history.end.run, branches: null, end: endOf(history), look: {}, title: '' };
+  issueCommand(history, 'crash', { server: leader });
+  const shared = { run: history.end.run, branches: null, end: endMoment(history), look: {}, title: '' };
   return {
     history,
     leader,
-    link: `https://example.org/raft/${await writeRun({ ...shared, moment: endOf(history) })}`,
-    early: await writeRun({ ...shared, moment: before }),
+    link: `https://example.org/raft/${await writeRunLink({ ...shared, moment: endMoment(history) })}`,
+    early: await writeRunLink({ ...shared, moment: before }),
   };
 }
 
@@ -38,8 +38,8 @@ beforeAll(async () => {
 
 describe('--expect', () => {
   test('a link is held to what the teacher expects, as it opens', async () => {
-    expect(await call('check', work.link, '--expect', task)).toMatchObject({ code: 0, err: '' });
-    const { code, out, err } = await call('check', work.early, '--expect', task);
+    expect(await callCli('check', work.link, '--expect', task)).toMatchObject({ code: 0, err: '' });
+    const { code, out, err } = await callCli('check', work.early, '--expect', task);
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^FAILED #1/);
     expect(err).toMatch(
@@ -55,7 +55,7 @@ describe('--expect', () => {
     writeFileSync(files.path('in/note.txt'), Buffer.from(`\ufeffMine: ${link}.`, 'utf16le'));
     files.file('in/trace.ndjson', [...traceLines(history)].join('\n'));
     files.file('in/.hidden', 'no link');
-    const { code, out, err } = await call('check', files.path('in'), '--expect', task);
+    const { code, out, err } = await callCli('check', files.path('in'), '--expect', task);
     expect(code).toBe(1);
     expect(out.match(/(?<=^ok .*in.)\w.*(?= \()/gm)).toEqual([
       'anna/page.html:2',
@@ -68,7 +68,7 @@ describe('--expect', () => {
 
   test('what holds no run is told, and the others are still checked', async () => {
     const empty = files.file('empty.txt', 'I am number #1.');
-    const { code, out, err } = await call('check', empty, work.link.slice(0, -5), work.link, '--expect', task);
+    const { code, out, err } = await callCli('check', empty, work.link.slice(0, -5), work.link, '--expect', task);
     expect([code, out.split('\n').length]).toEqual([2, 1]);
     expect(err).toContain('There is no link to a run in it.');
     expect(err).toContain('cut short');
@@ -77,8 +77,8 @@ describe('--expect', () => {
   test('what the teacher expects to break may break', async () => {
     const bare = files.file('bare.json', openTask({ leader: 'S5' }));
     const breaks = files.file('breaks.json', openTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }));
-    expect((await call('check', 'figure-8', '--expect', bare)).err).toContain('which was not expected');
-    expect(await call('check', 'figure-8', '--expect', breaks)).toMatchObject({ code: 0, err: '' });
+    expect((await callCli('check', 'figure-8', '--expect', bare)).err).toContain('which was not expected');
+    expect(await callCli('check', 'figure-8', '--expect', breaks)).toMatchObject({ code: 0, err: '' });
   });
 
   test.each([
@@ -86,7 +86,7 @@ describe('--expect', () => {
     ['a run', JSON.stringify(defaultRun(1)), 'wants a scenario file'],
     ['what is no scenario', '{', 'task-2.json:1'],
   ])('of %s is refused', async (_, text, part) => {
-    const { code, err } = await call('check', work.link, '--expect', files.file('task-2.json', text));
+    const { code, err } = await callCli('check', work.link, '--expect', files.file('task-2.json', text));
     expect(code).toBe(2);
     expect(err).toContain(part);
   });
@@ -94,7 +94,7 @@ describe('--expect', () => {
 
 test('a run of which nothing was expected is not called ok', async () => {
   const silent = files.file('silent.json', scenario({}));
-  const { code, out } = await call('check', work.link, silent, 'figure-8');
+  const { code, out } = await callCli('check', work.link, silent, 'figure-8');
   expect(code).toBe(0);
   expect(out.split('\n').map((line) => line.split(' ', 1)[0])).toEqual(['nothing', 'nothing', 'ok']);
 });

@@ -1,5 +1,5 @@
 /** What `raftarium.mjs` bundles and runs. */
-import { cli } from './cli.ts';
+import { runCli } from './cli.ts';
 import { processTerminal } from './terminal.ts';
 
 for (const stream of [process.stdout, process.stderr]) {
@@ -11,4 +11,4 @@ for (const stream of [process.stdout, process.stderr]) {
   });
 }
 
-process.exitCode = await cli(process.argv.slice(2), processTerminal());
+process.exitCode = await runCli(process.argv.slice(2), processTerminal());

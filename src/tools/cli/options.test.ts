@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readOptions } from './options.ts';
-import { call } from './testing/session.ts';
+import { callCli } from './testing/session.ts';
 
 function readRepeated(name: string, ...values: readonly string[]) {
   const warnings: string[] = [];
@@ -34,7 +34,7 @@ test.each([
   ['search', '--rule'],
   ['check', '--expect'],
 ])('%s rejects two values for %s', async (command, option) => {
-  expect(await call(command, 'figure-8', option, 'a', `${option}=b`)).toEqual({
+  expect(await callCli(command, 'figure-8', option, 'a', `${option}=b`)).toEqual({
     code: 2,
     out: '',
     err: `${option} takes one value, but was given “a” and “b”. Run the command once for each value.`,

@@ -1,14 +1,14 @@
 /** What stands behind a command, read and checked; whatever is wrong with it is said in a sentence. */
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { isMutantId, MUTANT_IDS, type MutantId } from '../../raft/mutants.ts';
-import { listed } from '../../sim/english.ts';
-import { LATEST, type Micros, type OptionId, OPTIONS, PRESETS, switchesOf } from '../../sim/index.ts';
+import { formatList } from '../../sim/english.ts';
+import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, PRESETS, optionValuesOf } from '../../sim/index.ts';
 import { isOptionId } from '../../sim/options.ts';
-import { unknownWord } from '../../scenarios/format/nearest.ts';
+import { unknownNameMessage } from '../../scenarios/format/nearest.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Something in what was typed or read is wrong: the program says the message and ends with 2. */
-export class BadInput extends Error {
+export class UsageError extends Error {
   /** The message, line by line. A newline inside a line came from the input and is printed as `\n`. */
   readonly lines: readonly string[];
 
@@ -20,9 +20,9 @@ export class BadInput extends Error {
 }
 
 /** What links begin with unless `--page` says otherwise. */
-export const LOCAL_PAGE = 'http://localhost:5173/';
+export const DEFAULT_PAGE_URL = 'http://localhost:5173/';
 
-export interface Given {
+export interface ParsedArguments {
   readonly names: readonly string[];
   /** By option; undefined where it was not given. */
   readonly values: Readonly<Partial<Record<string, string>>>;
@@ -36,7 +36,7 @@ export function readOptions(
   known: readonly string[],
   terminal: Terminal,
   knownFlags: readonly string[] = [],
-): Given {
+): ParsedArguments {
   const options: ParseArgsConfig['options'] = Object.fromEntries(
     known.map((name) => [name, { type: 'string', multiple: true }]),
   );
@@ -69,8 +69,8 @@ function mergeValues(name: string, values: readonly string[], terminal: Terminal
   const last = values.at(-1)!;
   if (distinct.length === 1) return last;
   const quoted = distinct.map((value) => `“${value}”`);
-  const repeated = `--${name} takes one value, but was given ${listed(quoted, 'and')}.`;
-  if (CHECK_OPTIONS.includes(name)) throw new BadInput(`${repeated} Run the command once for each value.`);
+  const repeated = `--${name} takes one value, but was given ${formatList(quoted, 'and')}.`;
+  if (CHECK_OPTIONS.includes(name)) throw new UsageError(`${repeated} Run the command once for each value.`);
   terminal.err(`Warning: ${repeated} Only the last value, “${last}”, is used.`);
   return last;
 }
@@ -84,17 +84,17 @@ interface Option {
 
 function demandKnown({ name, rawName, value }: Option, known: readonly string[], flags: readonly string[]): void {
   const names = [...known, ...flags].map((word) => `--${word}`);
-  if (!names.includes(rawName)) throw new BadInput(unknownWord('There is no option', rawName, names));
+  if (!names.includes(rawName)) throw new UsageError(unknownNameMessage('There is no option', rawName, names));
   if (flags.includes(name)) {
-    if (value !== undefined) throw new BadInput(`${rawName} takes no value.`);
-  } else if (value === undefined) throw new BadInput(`${rawName} wants a value behind it.`);
+    if (value !== undefined) throw new UsageError(`${rawName} takes no value.`);
+  } else if (value === undefined) throw new UsageError(`${rawName} wants a value behind it.`);
 }
 
 /** A whole number from `min` to `max`. */
 export function readNumber(option: string, text: string, min: number, max: number): number {
   const number = /^\d{1,15}$/.test(text) ? Number(text) : NaN;
   if (number >= min && number <= max) return number;
-  throw new BadInput(`${option} wants a whole number from ${min} to ${max}, not “${text}”.`);
+  throw new UsageError(`${option} wants a whole number from ${min} to ${max}, not “${text}”.`);
 }
 
 const UNITS: Readonly<Record<string, Micros>> = { ms: 1000, s: 1_000_000, min: 60_000_000, h: 3_600_000_000 };
@@ -103,8 +103,8 @@ const UNITS: Readonly<Record<string, Micros>> = { ms: 1000, s: 1_000_000, min: 6
 export function readDuration(option: string, text: string): Micros {
   const [, number, unit] = /^(\d{1,9}(?:\.\d{1,6})?)(ms|s|min|h)$/.exec(text) ?? [];
   const duration = Math.round(Number(number) * (UNITS[unit ?? ''] ?? NaN));
-  if (duration <= LATEST) return duration;
-  throw new BadInput(`${option} wants a time, such as 60s, 1500ms, 2min or 1h, and at most a year, not “${text}”.`);
+  if (duration <= MAX_RUN_TIME) return duration;
+  throw new UsageError(`${option} wants a time, such as 60s, 1500ms, 2min or 1h, and at most a year, not “${text}”.`);
 }
 
 /** `1-1000`, or one number. */
@@ -113,7 +113,7 @@ export function readRange(option: string, text: string, max: number): readonly [
   const from = readNumber(option, first, 0, max);
   const to = readNumber(option, last, 0, max);
   if (more.length === 0 && from <= to) return [from, to];
-  throw new BadInput(`${option} wants a range from a lower to a higher number, such as 1-1000, not “${text}”.`);
+  throw new UsageError(`${option} wants a range from a lower to a higher number, such as 1-1000, not “${text}”.`);
 }
 
 /** What is on of the options, separated by commas; the name of a preset stands for all that it switches on. */
@@ -121,9 +121,11 @@ export function readSwitches(option: string, text: string): readonly OptionId[] 
   const ids = OPTIONS.map(({ id }) => id);
   return text.split(',').flatMap((name): readonly OptionId[] => {
     const preset = PRESETS.find(({ id }) => id === name);
-    if (preset !== undefined) return ids.filter((id) => switchesOf({ options: preset.switches })[id]);
+    if (preset !== undefined) return ids.filter((id) => optionValuesOf({ options: preset.switches })[id]);
     if (isOptionId(name)) return [name];
-    throw new BadInput(unknownWord(`${option}: there is no option`, name, [...ids, ...PRESETS.map(({ id }) => id)]));
+    throw new UsageError(
+      unknownNameMessage(`${option}: there is no option`, name, [...ids, ...PRESETS.map(({ id }) => id)]),
+    );
   });
 }
 
@@ -131,6 +133,6 @@ export function readSwitches(option: string, text: string): readonly OptionId[] 
 export function readRules(option: string, text: string): readonly MutantId[] {
   return text.split(',').map((name) => {
     if (isMutantId(name)) return name;
-    throw new BadInput(unknownWord(`${option}: there is no rule`, name, MUTANT_IDS));
+    throw new UsageError(unknownNameMessage(`${option}: there is no rule`, name, MUTANT_IDS));
   });
 }

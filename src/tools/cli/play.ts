@@ -1,8 +1,8 @@
 /** Plays what was read, to its end or on to a time. */
-import { impossibleStart } from '../../narration/logs.ts';
+import { impossibleStartWarning } from '../../narration/logs.ts';
 import { isCoveredBy } from '../../scenarios/check-names.ts';
 import { versionNotice } from '../../scenarios/format/version.ts';
-import { rehearse, type Failure, type Scenario } from '../../scenarios/index.ts';
+import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../../scenarios/index.ts';
 import {
   catchUp,
   checkOf,
@@ -17,18 +17,18 @@ import {
   toArray,
   violationSentence,
 } from '../../sim/index.ts';
-import type { Source } from './source.ts';
+import type { CliInput } from './source.ts';
 import { asWarning } from './starting-logs.ts';
 
-export interface Played {
+export interface PlayedInput {
   readonly history: History;
   /** Steps and expectations that failed, and properties that broke though nobody expected it. */
-  readonly failures: readonly Failure[];
+  readonly failures: readonly ScenarioFailure[];
   /** What the reader should know of it; '' for nothing. */
   readonly notice: string;
 }
 
-export interface PlayChanges {
+export interface PlayOverrides {
   readonly seed?: number | undefined;
   /** In place of the options that it begins with: these on, the others off. */
   readonly on?: readonly OptionId[] | undefined;
@@ -43,7 +43,7 @@ export interface PlayChanges {
 /** Simulated time that a run goes on after its last command, where nothing says how far it goes. */
 const AFTERMATH: Micros = 5_000_000;
 
-export function play(source: Source, { seed, on, until, task, tell }: PlayChanges = {}): Played {
+export function playInput(source: CliInput, { seed, on, until, task, tell }: PlayOverrides = {}): PlayedInput {
   const start = source.kind === 'scenario' ? source.scenario.start : source.run;
   // It is this simulator that plays it.
   const switches = on && Object.fromEntries(OPTIONS.map(({ id }) => [id, on.includes(id)]));
@@ -58,21 +58,21 @@ export function play(source: Source, { seed, on, until, task, tell }: PlayChange
   return {
     history,
     failures: [...failures, ...unexpected(history, expected)],
-    notice: [versionNotice(start.simulatorVersion), asWarning(impossibleStart(run))].filter(Boolean).join(' '),
+    notice: [versionNotice(start.simulatorVersion), asWarning(impossibleStartWarning(run))].filter(Boolean).join(' '),
   };
 }
 
-function playScenario(scenario: Scenario): Omit<Played, 'notice'> {
-  const { performance, history } = rehearse(scenario);
+function playScenario(scenario: Scenario): Omit<PlayedInput, 'notice'> {
+  const { performance, history } = runScenarioWithHistory(scenario);
   return { history, failures: performance.failures };
 }
 
 function playRun(
-  source: Source & { kind: 'run' },
+  source: CliInput & { kind: 'run' },
   run: Run,
   until: Micros | undefined,
-  tell: PlayChanges['tell'],
-): Omit<Played, 'notice'> {
+  tell: PlayOverrides['tell'],
+): Omit<PlayedInput, 'notice'> {
   const history = createHistory(run);
   const now = until ?? (run.commands.at(-1)?.at ?? 0) + AFTERMATH;
   goOn(history, source.end ?? { events: Infinity, now }, tell);
@@ -80,7 +80,7 @@ function playRun(
 }
 
 /** Nothing where it has come further already. */
-function goOn(history: History, end: Moment, tell: PlayChanges['tell']): void {
+function goOn(history: History, end: Moment, tell: PlayOverrides['tell']): void {
   if (end.now < history.end.now) return;
   catchUp(history, end, () => {
     tell?.(history.end);
@@ -96,7 +96,7 @@ function expectedBreaks({ expect, steps }: Scenario): readonly unknown[] {
 }
 
 /** Of each property the first time. */
-function unexpected({ end }: History, expected: readonly unknown[]): Failure[] {
+function unexpected({ end }: History, expected: readonly unknown[]): ScenarioFailure[] {
   const violations = toArray(end.violations);
   return violations
     .filter(

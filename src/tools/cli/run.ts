@@ -1,16 +1,16 @@
 /** `run`: plays one thing and says what became of it. */
 import { createWriteStream, writeFileSync } from 'node:fs';
 import { finished } from 'node:stream/promises';
-import { writeHistory } from '../../linearizability/index.ts';
+import { serializeHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../../sim/clients/history.ts';
-import { counted } from '../../sim/english.ts';
+import { pluralize } from '../../sim/english.ts';
 import type { History, Moment } from '../../sim/index.ts';
 import { traceLines } from '../../trace/index.ts';
 import { clientLines } from './clients.ts';
-import { BadInput, readDuration, readNumber, readOptions, readSwitches } from './options.ts';
-import { play } from './play.ts';
-import { pathOf, readSource } from './source.ts';
-import { hashOf, summary, timeText } from './summary.ts';
+import { UsageError, readDuration, readNumber, readOptions, readSwitches } from './options.ts';
+import { playInput } from './play.ts';
+import { resolveUserPath, readSource } from './source.ts';
+import { stateHashText, summaryLines, timeText } from './summary.ts';
 import type { Terminal } from './terminal.ts';
 
 export const runHelp = `raftarium run <scenario file, link or library name> [options]
@@ -31,11 +31,11 @@ Files may be scenarios, traces, or runs as the tests print them.
 Exit code: 0; 1 if an expectation failed or a safety property broke; 2 for bad input.
 A history that is not linearizable fails only a scenario that expects "linearizable": true.`;
 
-export async function run(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function runCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values } = readOptions(args, ['seed', 'options', 'until', 'trace', 'history'], terminal);
   const [name] = names;
   if (name === undefined || names.length > 1)
-    throw new BadInput('run wants one file, link or name. Links want quotes.');
+    throw new UsageError('run wants one file, link or name. Links want quotes.');
   const seed = values['seed'] === undefined ? undefined : readNumber('--seed', values['seed'], 0, 0xffff_ffff);
   const on = values['options'] === undefined ? undefined : readSwitches('--options', values['options']);
   const until = values['until'] === undefined ? undefined : readDuration('--until', values['until']);
@@ -44,12 +44,12 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   const tell = ({ events, now }: Moment) => {
     terminal.progress(`Playing: ${events} events, ${timeText(now)}`);
   };
-  const { history, failures, notice } = play(source, { seed, on, until, tell });
+  const { history, failures, notice } = playInput(source, { seed, on, until, tell });
   terminal.progress('');
   const title = source.kind === 'scenario' ? source.scenario.title : source.title;
   for (const line of [title, notice]) if (line !== '') terminal.out(line);
-  for (const line of [...summary(history), ...clientLines(history.end)]) terminal.out(line);
-  terminal.out(`State hash: ${hashOf(history)}`);
+  for (const line of [...summaryLines(history), ...clientLines(history.end)]) terminal.out(line);
+  terminal.out(`State hash: ${stateHashText(history)}`);
   if (values['trace'] !== undefined) await writeTrace(history, values['trace'], terminal);
   if (values['history'] !== undefined) saveHistory(history, values['history'], terminal);
   if (source.kind === 'scenario' && failures.length === 0) terminal.out('All expectations hold.');
@@ -57,24 +57,24 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   return failures.length === 0 ? 0 : 1;
 }
 
-const unwritable = (name: string, error: unknown): BadInput =>
-  new BadInput(`${name} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
+const unwritable = (name: string, error: unknown): UsageError =>
+  new UsageError(`${name} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
 
 function saveHistory({ end }: History, name: string, terminal: Terminal): void {
   const { recorded } = clientHistory(end);
   try {
-    writeFileSync(pathOf(name), writeHistory(recorded));
+    writeFileSync(resolveUserPath(name), serializeHistory(recorded));
   } catch (error) {
     throw unwritable(name, error);
   }
-  terminal.out(`History: ${name}, ${counted(recorded.length, 'operation', 'operations')}`);
+  terminal.out(`History: ${name}, ${pluralize(recorded.length, 'operation', 'operations')}`);
 }
 
 /** Events between two words about how far it is. */
 const PER_WORD = 1000;
 
 async function writeTrace(history: History, name: string, terminal: Terminal): Promise<void> {
-  const file = createWriteStream(pathOf(name));
+  const file = createWriteStream(resolveUserPath(name));
   const ended = finished(file);
   try {
     let written = 0;

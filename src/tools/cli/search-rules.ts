@@ -1,11 +1,11 @@
 /** `search --rule all`: what each rule is needed for, as the tables of `questions/RULES.md`. */
 import { boundsText } from '../../questions/bounds.ts';
-import { type Need, needOf, worldAfter } from '../../questions/index.ts';
+import { type RuleNecessity, getRuleNecessity, worldAfter } from '../../questions/index.ts';
 import { MUTANT_IDS, MUTANT_RULES } from '../../raft/mutants.ts';
 import { searchToEnd } from './search-to-end.ts';
 import type { Terminal } from './terminal.ts';
 
-export const shownBy = ({ scenario, file }: Exclude<Need, { kind: 'search' }>): string =>
+export const describeEvidence = ({ scenario, file }: Exclude<RuleNecessity, { kind: 'search' }>): string =>
   scenario === null ? `\`src/${file}\`` : `the scenario \`${scenario}\``;
 
 const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
@@ -21,8 +21,8 @@ const TITLES = {
   progress: 'Safe without the rule, but worse',
 } as const;
 
-export function* ruleTables(terminal: Terminal): Generator<string> {
-  const needs = MUTANT_IDS.map((id) => ({ rule: `${MUTANT_RULES[id]} \`${id}\``, need: needOf(id) }));
+export function* printRuleTables(terminal: Terminal): Generator<string> {
+  const needs = MUTANT_IDS.map((id) => ({ rule: `${MUTANT_RULES[id]} \`${id}\``, need: getRuleNecessity(id) }));
   yield* head('Shown by the search', 'rule off', 'breaks', 'steps', 'states', 'seconds', 'start', 'bounds');
   for (const { rule, need } of needs) {
     if (need.kind !== 'search') continue;
@@ -44,6 +44,6 @@ export function* ruleTables(terminal: Terminal): Generator<string> {
   }
   for (const kind of ['beyond', 'progress'] as const) {
     yield* ['', ...head(TITLES[kind], 'rule off', 'what happens', 'shown by')];
-    for (const { rule, need } of needs) if (need.kind === kind) yield row(rule, need.why, shownBy(need));
+    for (const { rule, need } of needs) if (need.kind === kind) yield row(rule, need.why, describeEvidence(need));
   }
 }

@@ -1,38 +1,40 @@
 /** Where a search of the command line begins: a moment of a run, or given logs. */
 import {
   impossibleLogsWarning,
-  impossibleStart,
-  impossibleText,
-  problemsIn,
+  impossibleStartWarning,
+  impossibleLogsText,
+  findLogProblems,
   withCurrentTerms,
 } from '../../narration/logs.ts';
 import { worldAfter } from '../../questions/index.ts';
-import { MOST_SERVERS } from '../../questions/limits.ts';
+import { MAX_SEARCH_SERVERS } from '../../questions/limits.ts';
 import { runFrom } from '../../questions/starts.ts';
 import type { Term } from '../../raft/index.ts';
-import { act, forkWorld, parseRun, refusalSentence, seekTime, type World } from '../../sim/index.ts';
+import { executeCommand, forkWorld, parseRun, commandRejectionText, seekTime, type World } from '../../sim/index.ts';
 import { readAsOpened } from './homework.ts';
-import { BadInput, type Given, readDuration, readNumber, readRules } from './options.ts';
-import { play } from './play.ts';
+import { UsageError, type ParsedArguments, readDuration, readNumber, readRules } from './options.ts';
+import { playInput } from './play.ts';
 import { asWarning, logsError, readLogs } from './starting-logs.ts';
 import type { Terminal } from './terminal.ts';
 
-export async function startOf(
-  { names, values: { at, logs, servers, unsafe } }: Given,
+export async function readSearchStart(
+  { names, values: { at, logs, servers, unsafe } }: ParsedArguments,
   terminal: Terminal,
 ): Promise<World> {
   if ([...names, logs, servers].filter((start) => start !== undefined).length !== 1) {
-    throw new BadInput(
+    throw new UsageError(
       'search wants one start: a file, a link, a name, --logs or --servers. Links and questions want quotes.',
     );
   }
   const [name] = names;
   if (name === undefined && at !== undefined)
-    throw new BadInput('--at names a moment of a file, a link or a scenario.');
+    throw new UsageError('--at names a moment of a file, a link or a scenario.');
   const world = name === undefined ? given(logs, servers, terminal) : await momentIn(name, at, terminal);
   for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
-    const refusal = world.unsafe.includes(rule) ? null : act(world, 'setRule', { rule, state: 'off' }).refusal;
-    if (refusal !== null) throw new BadInput(`--unsafe: ${refusalSentence(refusal)}`);
+    const refusal = world.unsafe.includes(rule)
+      ? null
+      : executeCommand(world, 'setRule', { rule, state: 'off' }).refusal;
+    if (refusal !== null) throw new UsageError(`--unsafe: ${commandRejectionText(refusal)}`);
   }
   return world;
 }
@@ -41,21 +43,21 @@ async function momentIn(name: string, at: string | undefined, terminal: Terminal
   const until = at === undefined ? undefined : readDuration('--at', at);
   const source = await readAsOpened(name);
   if (source.kind === 'run' && source.end === null && until === undefined) {
-    warn(impossibleStart(source.run), terminal);
+    warn(impossibleStartWarning(source.run), terminal);
     return worldAfter(source.run);
   }
-  const { history, failures, notice } = play(source, { until });
+  const { history, failures, notice } = playInput(source, { until });
   if (notice !== '') terminal.out(notice);
   // From another state than its author meant, any answer would mislead.
   const failed = failures.find(({ path }) => path[0] === 'steps');
-  if (failed !== undefined) throw new BadInput(`${name} does not play as it is written: ${failed.problem}`);
+  if (failed !== undefined) throw new UsageError(`${name} does not play as it is written: ${failed.problem}`);
   if (until !== undefined) seekTime(history, until);
   return forkWorld(history.world);
 }
 
 function given(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
   if (text === undefined)
-    return worldAfter(runFrom({ servers: readNumber('--servers', servers ?? '', 1, MOST_SERVERS) }));
+    return worldAfter(runFrom({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
   const logs = readLogs(text, terminal);
   const parsed = parseRun(runFrom({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
   // The simulator can't start from decreasing terms or from a Log Matching violation. Other problems are a warning.
@@ -70,4 +72,4 @@ function warn(text: string, terminal: Terminal): void {
 
 /** Why no run leads to these logs, whatever the current terms are. Empty if no reason is known. */
 export const impossibleReasons = (logs: readonly (readonly Term[])[]): readonly string[] =>
-  problemsIn(withCurrentTerms(logs)).map(impossibleText);
+  findLogProblems(withCurrentTerms(logs)).map(impossibleLogsText);

@@ -1,12 +1,18 @@
 /** One search of the command line, with its counts on the terminal while it runs. */
-import { type Bounds, openSearch, type Progress, type Question, type Search } from '../../questions/index.ts';
+import {
+  type ModelCheckBounds,
+  startModelCheck,
+  type ModelCheckProgress,
+  type ModelCheckQuery,
+  type ModelCheck,
+} from '../../questions/index.ts';
 import { statesText } from '../../questions/words.ts';
 import type { World } from '../../sim/index.ts';
-import { BadInput } from './options.ts';
+import { UsageError } from './options.ts';
 import type { Terminal } from './terminal.ts';
 
-export interface Searched extends Omit<Search, 'advance'> {
-  readonly progress: Progress;
+export interface CompletedSearch extends Omit<ModelCheck, 'advance'> {
+  readonly progress: ModelCheckProgress;
   /** Of the processor. */
   readonly seconds: number;
 }
@@ -15,14 +21,14 @@ const SLICE = 10_000;
 
 export function searchToEnd(
   world: World,
-  question: Question,
-  bounds: Bounds,
+  question: ModelCheckQuery,
+  bounds: ModelCheckBounds,
   terminal: Terminal,
   mostStates = Infinity,
-): Searched {
+): CompletedSearch {
   const began = process.cpuUsage();
-  const opened = openSearch(world, question, bounds, { mostStates });
-  if (!opened.ok) throw new BadInput(opened.problem);
+  const opened = startModelCheck(world, question, bounds, { mostStates });
+  if (!opened.ok) throw new UsageError(opened.problem);
   const { advance, ...about } = opened.search;
   let progress = advance(SLICE);
   for (; progress.ending === null; progress = advance(SLICE)) {

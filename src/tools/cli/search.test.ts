@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { call } from './testing/session.ts';
+import { callCli } from './testing/session.ts';
 
 const FIGURE_8 = ['search', '--logs', '1 2, 1 2, 1 3'];
 
 test('a run that is found is printed step by step, and its link opens where it is so', async () => {
-  const { code, out } = await call(...FIGURE_8, '--can', '{"leader": "S3"}');
+  const { code, out } = await callCli(...FIGURE_8, '--can', '{"leader": "S3"}');
   expect([code, out]).toEqual([0, expect.stringContaining('  2  S1 votes for S3, so S3 leads term 4.')]);
-  const again = await call('search', /http\S+/.exec(out)![0], '--can', '{"leader": "S3"}');
+  const again = await callCli('search', /http\S+/.exec(out)![0], '--can', '{"leader": "S3"}');
   expect(again.out).toContain('It is so already');
 });
 
@@ -23,7 +23,7 @@ test.each([
   [['search', '--rule', 'forgetsVote'], 0, 'crashes and restarts'],
   [['search', '--rule', 'addsBehind'], 0, 'added-behind'],
 ])('%j ends with %i', async (args, code, text) => {
-  expect(await call(...args)).toEqual({ code, out: expect.stringContaining(text), err: '' });
+  expect(await callCli(...args)).toEqual({ code, out: expect.stringContaining(text), err: '' });
 });
 
 test.each([
@@ -36,7 +36,7 @@ test.each([
   [['figure-8', '--rule', 'votesTwice'], 'brings its own start'],
   [['--logs', '1, 1 x'], 'Entry 2 of S2, “x”, is not a term'],
 ])('%j is refused', async (args, text) => {
-  expect(await call('search', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) });
+  expect(await callCli('search', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) });
 });
 
 test.each([
@@ -51,6 +51,6 @@ test.each([
   ['S3 win if S1 is down', 'Can S3 still win an election while S1 is down?'],
   ['a stale read', 'Can a client read an old value by ReadIndex?', 1],
 ])('restates and answers “%s”', async (text, restated, code = 0) => {
-  const result = await call(...FIGURE_8, '--can', text, '--steps', '6');
+  const result = await callCli(...FIGURE_8, '--can', text, '--steps', '6');
   expect(result).toEqual({ code, out: expect.stringContaining(restated), err: '' });
 });

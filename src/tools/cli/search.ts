@@ -1,23 +1,23 @@
 /** `search`: asks what can happen from a moment of a run on, and prints the shortest run that shows it. */
-import { writeRun } from '../../address/index.ts';
+import { writeRunLink } from '../../address/index.ts';
 import { BOUNDS } from '../../questions/bounds.ts';
 import {
-  type Bounds,
-  boundsFor,
-  logsInquiry,
-  needOf,
-  type Played,
-  type Question,
+  type ModelCheckBounds,
+  defaultBoundsFor,
+  problemForLogs,
+  getRuleNecessity,
+  type WitnessRun,
+  type ModelCheckQuery,
   worldAfter,
 } from '../../questions/index.ts';
-import { readQuestion } from '../../questions/parser/read-question.ts';
-import { definitionFor, endingText, questionText, statesText } from '../../questions/words.ts';
+import { parseQuery } from '../../questions/parser/read-question.ts';
+import { definitionFor, resultText, queryText, statesText } from '../../questions/words.ts';
 import { MUTANTS } from '../../raft/mutants.ts';
 import { toArray, namedViolationSentence, type World } from '../../sim/index.ts';
 import { plural } from '../../sim/english.ts';
-import { BadInput, type Given, LOCAL_PAGE, readNumber, readOptions, readRules } from './options.ts';
-import { ruleTables, shownBy } from './search-rules.ts';
-import { impossibleReasons, startOf } from './search-start.ts';
+import { UsageError, type ParsedArguments, DEFAULT_PAGE_URL, readNumber, readOptions, readRules } from './options.ts';
+import { printRuleTables, describeEvidence } from './search-rules.ts';
+import { impossibleReasons, readSearchStart } from './search-start.ts';
 import { searchToEnd } from './search-to-end.ts';
 import { printStartingLogs, printTargetLogs, readLogs } from './starting-logs.ts';
 import type { Terminal } from './terminal.ts';
@@ -66,7 +66,7 @@ Bounds, chosen to suit the question unless said:
   --snapshots N, --changes N (of the members), --transfers N, --reads N
   --states N         give up after so many; it does so anyway before it takes 1 GB
 
-  --page ADDRESS     what links begin with (default ${LOCAL_PAGE})
+  --page ADDRESS     what links begin with (default ${DEFAULT_PAGE_URL})
 
 Exit code: 0 if it is as you expect; 1 if not; 2 for bad input; 3 if it is not finished.`;
 
@@ -83,45 +83,45 @@ const OPTIONS = [
   'page',
 ];
 
-export async function search(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function searchCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const given = readOptions(args, OPTIONS, terminal);
   const { can, cannot, rule, logs } = given.values;
-  if (can !== undefined && cannot !== undefined) throw new BadInput('search wants --can or --cannot, not both.');
+  if (can !== undefined && cannot !== undefined) throw new UsageError('search wants --can or --cannot, not both.');
   if (rule !== undefined) return isNeeded(rule, given, terminal);
   const text = can ?? cannot;
   if (text === undefined && logs !== undefined) return comeAbout(logs, given, terminal);
   if (text === undefined)
-    throw new BadInput('search wants a question, such as --can "entry 2 be lost". --help lists more.');
-  const world = await startOf(given, terminal);
+    throw new UsageError('search wants a question, such as --can "entry 2 be lost". --help lists more.');
+  const world = await readSearchStart(given, terminal);
   const question = questionIn(text);
-  return ask(world, question, boundsFor(world, question), given, terminal);
+  return ask(world, question, defaultBoundsFor(world, question), given, terminal);
 }
 
-function questionIn(text: string): Question {
-  const read = readQuestion(text);
+function questionIn(text: string): ModelCheckQuery {
+  const read = parseQuery(text);
   if (read.ok) return read.question;
   const { problem, suggestions = [] } = read;
-  if (suggestions.length === 0) throw new BadInput(problem);
+  if (suggestions.length === 0) throw new UsageError(problem);
   const heading = `The closest supported ${plural(suggestions.length, 'question', 'questions')} (--help lists more):`;
-  throw new BadInput([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
+  throw new UsageError([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
 }
 
-function isNeeded(name: string, given: Given, terminal: Terminal): number | Promise<number> {
+function isNeeded(name: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
   demandAlone(
     '--rule',
     given,
     name === 'all' ? OPTIONS.filter((option) => option !== 'rule') : ['can', 'cannot', 'logs'],
   );
   if (name === 'all') {
-    for (const line of ruleTables(terminal)) terminal.out(line);
+    for (const line of printRuleTables(terminal)) terminal.out(line);
     return 0;
   }
   const [rule, ...more] = readRules('--rule', name);
-  if (rule === undefined || more.length > 0) throw new BadInput('--rule wants one rule, or all.');
-  const need = needOf(rule);
+  if (rule === undefined || more.length > 0) throw new UsageError('--rule wants one rule, or all.');
+  const need = getRuleNecessity(rule);
   terminal.out(`${MUTANTS[rule].rule} is off: ${MUTANTS[rule].label}.`);
   if (need.kind !== 'search') {
-    terminal.out(`No search shows why it is needed. ${need.why} See ${shownBy(need)}.`);
+    terminal.out(`No search shows why it is needed. ${need.why} See ${describeEvidence(need)}.`);
     return 0;
   }
   terminal.out(`The start: ${need.from}.`);
@@ -129,7 +129,7 @@ function isNeeded(name: string, given: Given, terminal: Terminal): number | Prom
   return ask(worldAfter(run), question, bounds, given, terminal);
 }
 
-function comeAbout(text: string, given: Given, terminal: Terminal): number | Promise<number> {
+function comeAbout(text: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
   demandAlone('--logs without a question', given, []);
   const logs = readLogs(text, terminal);
   printTargetLogs(logs, terminal);
@@ -138,21 +138,21 @@ function comeAbout(text: string, given: Given, terminal: Terminal): number | Pro
     for (const line of ['No run of Raft leads to these logs.', ...reasons]) terminal.out(line);
     return 1;
   }
-  const { run, question, bounds } = logsInquiry(logs);
+  const { run, question, bounds } = problemForLogs(logs);
   return ask(worldAfter(run), question, bounds, given, terminal);
 }
 
-function demandAlone(what: string, { names, values }: Given, others: readonly string[]): void {
+function demandAlone(what: string, { names, values }: ParsedArguments, others: readonly string[]): void {
   const options = ['at', 'servers', 'unsafe', ...others].filter((option) => option in values);
   const [extra] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
-  if (extra !== undefined) throw new BadInput(`${what} brings its own start and question, and takes no ${extra}.`);
+  if (extra !== undefined) throw new UsageError(`${what} brings its own start and question, and takes no ${extra}.`);
 }
 
 async function ask(
   world: World,
-  asked: Question,
-  usual: Bounds,
-  { values }: Given,
+  asked: ModelCheckQuery,
+  usual: ModelCheckBounds,
+  { values }: ParsedArguments,
   terminal: Terminal,
 ): Promise<number> {
   const bounds = { ...usual, ...boundsIn(values) };
@@ -160,10 +160,10 @@ async function ask(
   const { question, notes, progress, assumes, seconds } = searchToEnd(world, asked, bounds, terminal, mostStates);
   const { ending, states } = progress;
   printStartingLogs(world, terminal);
-  terminal.out(questionText(question));
+  terminal.out(queryText(question));
   for (const note of [definitionFor(question), ...notes]) if (note !== '') terminal.out(`  ${note}`);
-  terminal.out(endingText(progress, bounds));
-  if (ending?.kind === 'found') await tell(ending.found, question, values['page'] ?? LOCAL_PAGE, terminal);
+  terminal.out(resultText(progress, bounds));
+  if (ending?.kind === 'found') await tell(ending.found, question, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
     for (const sentence of assumes) terminal.out(sentence);
     if (bounds.flights === 0) terminal.out('Some runs need messages that overlap: --flights 1 tries those, too.');
@@ -173,7 +173,7 @@ async function ask(
   return (ending?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
 }
 
-function boundsIn(values: Given['values']): Partial<Bounds> {
+function boundsIn(values: ParsedArguments['values']): Partial<ModelCheckBounds> {
   const said = BOUNDS.flatMap(({ id, min, max, endless }) => {
     const text = values[id]?.trim().toLowerCase();
     return text === undefined
@@ -185,8 +185,8 @@ function boundsIn(values: Given['values']): Partial<Bounds> {
 
 /** The link opens at the end of the run, so that `check` and another search go on from there. */
 async function tell(
-  { run, start, steps }: Played,
-  question: Question,
+  { run, start, steps }: WitnessRun,
+  question: ModelCheckQuery,
   page: string,
   terminal: Terminal,
 ): Promise<void> {
@@ -194,6 +194,6 @@ async function tell(
   const broken = toArray(worldAfter(run).violations).filter(({ event }) => event >= start.events);
   for (const sentence of new Set(broken.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
-  const title = question.kind === 'expect' ? '' : questionText(question);
-  terminal.out(`${page}${await writeRun({ run, branches: null, moment: end, end, look: {}, title })}`);
+  const title = question.kind === 'expect' ? '' : queryText(question);
+  terminal.out(`${page}${await writeRunLink({ run, branches: null, moment: end, end, look: {}, title })}`);
 }

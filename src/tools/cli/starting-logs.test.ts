@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { call, folder } from './testing/session.ts';
+import { callCli, createTempFolder } from './testing/session.ts';
 
 const TITLE = 'Starting logs (the term of each entry):';
 const listing = (...logs: readonly string[]) => logs.map((log, i) => `  S${i + 1}: ${log}\n`).join('');
 const canWin = (server: string, ...logs: readonly string[]) =>
-  call('search', ...logs.flatMap((log) => ['--logs', log]), '--can', `${server} win`, '--steps', '3');
+  callCli('search', ...logs.flatMap((log) => ['--logs', log]), '--can', `${server} win`, '--steps', '3');
 
 describe('search --logs', () => {
   test.each([
@@ -48,7 +48,7 @@ describe('search --logs', () => {
   test('names every impossible log', async () => {
     const table = '1 1 4 4 4 6\n1 1 2 2 4\n1 1 2 2 5 6\n1 1 7 7 7\n1 1 4 4 2\n1 1 1 1';
     const reasons = /S1 and S2 share entry 5.*S1 and S3 share entry 6.*entry 5 of S5/s;
-    expect(await call('search', '--logs', table)).toMatchObject({ code: 1, out: expect.stringMatching(reasons) });
+    expect(await callCli('search', '--logs', table)).toMatchObject({ code: 1, out: expect.stringMatching(reasons) });
     expect(await canWin('S1', table)).toMatchObject({ code: 2, err: expect.stringMatching(reasons) });
   });
 
@@ -69,11 +69,11 @@ test.each([
   [['figure-8', '--can', 'S1 win', '--steps', '1'], `${TITLE}\n  S1: 1`],
   [['install-snapshot', '--can', 'S1 win', '--steps', '1'], 'S1: (snapshot through index'],
 ])('search %j prints the logs', async (args, text) => {
-  expect((await call('search', ...args)).out).toContain(text);
+  expect((await callCli('search', ...args)).out).toContain(text);
 });
 
 describe('impossible starting logs', () => {
-  const files = folder();
+  const files = createTempFolder();
   afterAll(() => files.remove());
   const WARNING = 'Warning: No run of Raft leads to these starting logs and terms. Term 2 would need two leaders';
   const fileWith = (name: string, second: string) => {
@@ -85,9 +85,9 @@ describe('impossible starting logs', () => {
   test.each([['run'], ['check'], ['search', '--can', 'S1 win']])(
     '%s warns, with the same exit code',
     async (command, ...args) => {
-      const impossible = await call(command, fileWith('impossible.json', '2'), ...args);
+      const impossible = await callCli(command, fileWith('impossible.json', '2'), ...args);
       expect(impossible).toMatchObject({ code: 0, out: expect.stringContaining(WARNING) });
-      const possible = await call(command, fileWith('possible.json', '1'), ...args);
+      const possible = await callCli(command, fileWith('possible.json', '1'), ...args);
       expect(possible).toMatchObject({ code: 0, out: expect.not.stringContaining('Warning') });
     },
   );

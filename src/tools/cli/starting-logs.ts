@@ -1,10 +1,10 @@
 /** Reads `--logs`, and prints the logs that a search starts from. */
-import { MOST_SERVERS } from '../../questions/limits.ts';
+import { MAX_SEARCH_SERVERS } from '../../questions/limits.ts';
 import type { Term } from '../../raft/index.ts';
 import type { Log } from '../../raft/log.ts';
 import type { World } from '../../sim/index.ts';
 import { formatLog, missingRowText, omittedEntriesText, parseLogs, parseLogTable } from '../../sim/logs/text/index.ts';
-import { BadInput } from './options.ts';
+import { UsageError } from './options.ts';
 import type { Terminal } from './terminal.ts';
 
 const MAX_ENTRIES = 50;
@@ -14,8 +14,8 @@ const AMBIGUITY_NOTES = {
   singleLog: 'Each item is read as the log of one server. Separate the entries of one log with spaces.',
 } as const;
 
-export const logsError = (problems: readonly string[]): BadInput =>
-  new BadInput(problems.map((problem) => `--logs: ${problem}`));
+export const logsError = (problems: readonly string[]): UsageError =>
+  new UsageError(problems.map((problem) => `--logs: ${problem}`));
 
 /** Prints a note for everything that could have been read in another way. Throws `BadInput`. */
 export function readLogs(text: string, terminal: Terminal): readonly (readonly Term[])[] {
@@ -23,7 +23,8 @@ export function readLogs(text: string, terminal: Terminal): readonly (readonly T
   if (!parsed.ok) throw logsError([parsed.problem]);
   const { rows, firstServer, ambiguity } = parsed.table;
   if (firstServer > 1) throw logsError([missingRowText(1)]);
-  if (rows.length > MOST_SERVERS) throw logsError([`The text has ${rows.length} logs. The limit is ${MOST_SERVERS}.`]);
+  if (rows.length > MAX_SEARCH_SERVERS)
+    throw logsError([`The text has ${rows.length} logs. The limit is ${MAX_SEARCH_SERVERS}.`]);
   const firstIndex = parsed.table.firstIndex ?? 1;
   const logs = parseLogs(rows, { maxEntries: MAX_ENTRIES, firstIndex });
   const problems = logs.map(({ problem }) => problem).filter((problem) => problem !== '');

@@ -1,18 +1,18 @@
 /** What became of a run, in lines. */
-import { counted } from '../../sim/english.ts';
+import { pluralize } from '../../sim/english.ts';
 import {
   checkOf,
-  configurationNow,
+  currentConfiguration,
   configurationText,
-  digest,
+  stateHash,
   eventsFrom,
   type History,
-  Mark,
+  EventMark,
   type Micros,
   OPTIONS,
   presetOf,
   type Run,
-  switchesOf,
+  optionValuesOf,
   toArray,
   type Violation,
   violationSentence,
@@ -22,11 +22,11 @@ import {
 const MOST_LEADERS = 12;
 const MOST_VIOLATIONS = 5;
 
-export function summary(history: History): string[] {
+export function summaryLines(history: History): string[] {
   const { run, events, now } = history.end;
   const { servers, unsafe = [] } = run.options;
   return [
-    `${counted(servers, 'server', 'servers')}, seed ${run.seed}, ${counted(run.commands.length, 'command', 'commands')}, ${counted(events, 'event', 'events')} in ${timeText(now)}`,
+    `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
     ...optionsOf(run),
     ...(unsafe.length === 0 ? [] : [`Rules off from the start: ${unsafe.join(', ')}`]),
     `Leaders: ${leadersOf(history)}`,
@@ -39,7 +39,7 @@ export function summary(history: History): string[] {
 
 /** Nothing of those that the paper has. */
 function optionsOf(run: Run): string[] {
-  const switches = switchesOf(run);
+  const switches = optionValuesOf(run);
   const preset = presetOf(switches);
   // A preset says nothing of the options for clients.
   const others = OPTIONS.filter((option) => switches[option.id] && (preset === undefined || 'of' in option));
@@ -52,10 +52,10 @@ function optionsOf(run: Run): string[] {
 
 /** Nothing where nobody has come or gone. */
 function membersOf({ end }: History): string[] {
-  const { voters, learners, outgoing } = configurationNow(end);
+  const { voters, learners, outgoing } = currentConfiguration(end);
   const isAsBegun = voters.length === end.nodes.length && learners.length + outgoing.length === 0;
   const hasGrown = end.nodes.length > end.run.options.servers;
-  return isAsBegun && !hasGrown ? [] : [`Members: ${configurationText(configurationNow(end))}`];
+  return isAsBegun && !hasGrown ? [] : [`Members: ${configurationText(currentConfiguration(end))}`];
 }
 
 function snapshotsOf({ end }: History): string[] {
@@ -65,7 +65,7 @@ function snapshotsOf({ end }: History): string[] {
 }
 
 /** Equal states have equal hashes, on every machine. */
-export const hashOf = ({ end }: History): string => digest(end).toString(16).padStart(8, '0');
+export const stateHashText = ({ end }: History): string => stateHash(end).toString(16).padStart(8, '0');
 
 /** Simulated seconds. */
 export const timeText = (time: Micros): string => `${(time / 1_000_000).toFixed(3)} s`;
@@ -79,7 +79,7 @@ export function violationText(history: History, { event, check, ...rest }: Viola
 function leadersOf(history: History): string {
   const leaders: string[] = [];
   for (const { marks, before, after, at } of eventsFrom(history, 0)) {
-    if ((marks & Mark.role) === 0 || after?.volatile.role.name !== 'leader') continue;
+    if ((marks & EventMark.role) === 0 || after?.volatile.role.name !== 'leader') continue;
     if (before?.volatile.role.name === 'leader') continue;
     leaders.push(`S${after.id} in term ${after.persistent.currentTerm} (${timeText(at)})`);
   }

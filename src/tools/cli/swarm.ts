@@ -1,19 +1,19 @@
 /** `swarm`: random faults in random clusters, watched by all checks; what breaks can be opened in the page. */
-import { writeRun } from '../../address/index.ts';
-import { CLIENTS } from '../../raft/mutants/clients.ts';
-import { unknownWord } from '../../scenarios/format/nearest.ts';
+import { writeRunLink } from '../../address/index.ts';
+import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
+import { unknownNameMessage } from '../../scenarios/format/nearest.ts';
 import {
-  type ClientsSwarmed,
-  clientSwarm,
-  type ClientSwarmOptions,
-  RETRYING,
-  SAFE_WAYS,
+  type ClientRunResult,
+  simulateClientRun,
+  type ClientRunOptions,
+  RETRY_POLICIES,
+  SAFE_READ_MODES,
 } from '../../sim/client-swarm.ts';
-import { WAY_IDS } from '../../sim/clients/ways.ts';
-import { type CombinedResult, combinedSwarm } from '../../sim/combined-swarm.ts';
-import { counted } from '../../sim/english.ts';
+import { READ_MODE_IDS } from '../../sim/clients/ways.ts';
+import { type CombinedRunResult, simulateCombinedRun } from '../../sim/combined-swarm.ts';
+import { pluralize } from '../../sim/english.ts';
 import {
-  commandText,
+  clientCommandText,
   createWorld,
   defaultRun,
   type EventId,
@@ -22,8 +22,16 @@ import {
   takeEvent,
   namedViolationSentence,
 } from '../../sim/index.ts';
-import { swarm as live, type Swarmed, type SwarmOptions } from '../../sim/swarm.ts';
-import { BadInput, LOCAL_PAGE, readNumber, readOptions, readRange, readRules, readSwitches } from './options.ts';
+import { simulateFaultRun as live, type RandomRunResult, type RandomRunOptions } from '../../sim/swarm.ts';
+import {
+  UsageError,
+  DEFAULT_PAGE_URL,
+  readNumber,
+  readOptions,
+  readRange,
+  readRules,
+  readSwitches,
+} from './options.ts';
 import type { Terminal } from './terminal.ts';
 
 export const swarmHelp = `raftarium swarm [options]
@@ -49,7 +57,7 @@ once and busy clients, whose history must be linearizable. With --reads, --retri
                      or safe for the last four
   --retries WORD     none, sessions, or blind: sent again without a session
   --clocks WORD      good, or bad: they drift, stop and jump under leases too
-  --page ADDRESS     what links begin with (default ${LOCAL_PAGE})
+  --page ADDRESS     what links begin with (default ${DEFAULT_PAGE_URL})
 
 Exit code: 0; 1 if something failed, five times at most; 2 for bad input.`;
 
@@ -60,34 +68,35 @@ const KINDS = ['basic', 'combined'] as const;
 /** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
 const SEEDS_PER_COMBINED_RUN = 10;
 
-export async function swarm(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function swarmCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values } = readOptions(
     args,
     ['seeds', 'minutes', 'only', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'page'],
     terminal,
   );
-  if (names.length > 0) throw new BadInput(`swarm takes no “${names[0]}”. Its options are in raftarium swarm --help.`);
+  if (names.length > 0)
+    throw new UsageError(`swarm takes no “${names[0]}”. Its options are in raftarium swarm --help.`);
   const minutes = values['minutes'] === undefined ? Infinity : readNumber('--minutes', values['minutes'], 1, 100_000);
   const [from, to] =
     values['seeds'] === undefined
       ? [1, minutes === Infinity ? 1000 : LAST_SEED]
       : readRange('--seeds', values['seeds'], LAST_SEED);
-  const options: SwarmOptions = {
+  const options: RandomRunOptions = {
     ...(values['servers'] === undefined ? {} : { servers: readNumber('--servers', values['servers'], 1, 51) }),
     ...(values['options'] === undefined ? {} : { on: readSwitches('--options', values['options']) }),
     ...(values['unsafe'] === undefined ? {} : { unsafe: unsafeOf(values['unsafe']) }),
   };
   const clients = clientOptions(values);
-  const hasClients = Object.keys(clients).length > 0 || options.unsafe?.some((id) => id in CLIENTS) === true;
+  const hasClients = Object.keys(clients).length > 0 || options.unsafe?.some((id) => id in CLIENT_MUTANTS) === true;
   const only = values['only'] === undefined ? undefined : oneOf('--only', values['only'], KINDS);
-  const page = values['page'] ?? LOCAL_PAGE;
+  const page = values['page'] ?? DEFAULT_PAGE_URL;
   const start = performance.now();
   let [runs, events, failures] = [0, 0, 0];
   for (let seed = from; seed <= to && failures < MOST_FAILURES; seed++) {
     if (performance.now() - start > minutes * MINUTE) break;
     const kinds = only === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [only ?? 'basic'];
     for (const kind of kinds) {
-      const simulate = kind === 'combined' ? combinedSwarm : hasClients ? clientSwarm : live;
+      const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : live;
       const life: Life = simulate(seed, { ...options, ...clients });
       runs++;
       events += life.events;
@@ -100,27 +109,27 @@ export async function swarm(args: readonly string[], terminal: Terminal): Promis
   }
   terminal.progress('');
   terminal.out(
-    `${counted(runs, 'random run', 'random runs')} with ${events} events: ${failures === 0 ? 'nothing failed' : `${failures} failed`}.`,
+    `${pluralize(runs, 'random run', 'random runs')} with ${events} events: ${failures === 0 ? 'nothing failed' : `${failures} failed`}.`,
   );
   return failures === 0 ? 0 : 1;
 }
 
-type Life = Swarmed | ClientsSwarmed | CombinedResult;
+type Life = RandomRunResult | ClientRunResult | CombinedRunResult;
 
 const isBad = (life: Life): boolean => life.missing !== '' || findingIn(life) !== null;
 
-function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientSwarmOptions {
-  const ways = reads?.split(',').map((way) => oneOf('--reads', way, [...WAY_IDS, 'safe'] as const));
+function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
+  const ways = reads?.split(',').map((way) => oneOf('--reads', way, [...READ_MODE_IDS, 'safe'] as const));
   return {
-    ...(ways === undefined ? {} : { reads: ways.flatMap((way) => (way === 'safe' ? SAFE_WAYS : way)) }),
-    ...(retries === undefined ? {} : { retrying: oneOf('--retries', retries, RETRYING) }),
+    ...(ways === undefined ? {} : { reads: ways.flatMap((way) => (way === 'safe' ? SAFE_READ_MODES : way)) }),
+    ...(retries === undefined ? {} : { retrying: oneOf('--retries', retries, RETRY_POLICIES) }),
     ...(clocks === undefined ? {} : { badClocks: oneOf('--clocks', clocks, ['good', 'bad']) === 'bad' }),
   };
 }
 
 function oneOf<Word extends string>(option: string, text: string, words: readonly Word[]): Word {
   const word = words.find((one) => one.toLowerCase() === text.trim().toLowerCase());
-  if (word === undefined) throw new BadInput(unknownWord(`${option}: there is no`, text, words));
+  if (word === undefined) throw new UsageError(unknownNameMessage(`${option}: there is no`, text, words));
   return word;
 }
 
@@ -150,7 +159,7 @@ function badAnswer(life: Life): Finding | null {
   const { client, command, returnedBy } = operations[verdict.conflict.operations.at(-1)!]!;
   return {
     event: returnedBy,
-    sentence: `Not linearizable: no order explains the answer to C${client}’s ${commandText(command)}.`,
+    sentence: `Not linearizable: no order explains the answer to C${client}’s ${clientCommandText(command)}.`,
   };
 }
 
@@ -159,7 +168,7 @@ function progressText(seeds: number, of: number, minutes: number, start: number)
   return minutes === Infinity ? `${seeds} of ${of} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
 }
 
-const MISSING: Readonly<Record<Swarmed['missing'], string>> = {
+const MISSING: Readonly<Record<RandomRunResult['missing'], string>> = {
   '': 'all was well',
   leader: 'nobody was elected',
   commit: 'no write was committed',
@@ -182,10 +191,10 @@ async function told(seed: number, life: Life, page: string): Promise<string[]> {
 }
 
 /** Opens at the event that broke it, or else at its end, with all that came after it known. */
-function linkTo({ run, events, now }: Swarmed, found: Finding | null): Promise<string> {
+function linkTo({ run, events, now }: RandomRunResult, found: Finding | null): Promise<string> {
   const end = { events, now };
   const moment = found === null ? end : momentAfter(run, found.event + 1);
-  return writeRun({ run, branches: null, moment, end, look: {}, title: `Swarm, seed ${run.seed}` });
+  return writeRunLink({ run, branches: null, moment, end, look: {}, title: `Swarm, seed ${run.seed}` });
 }
 
 function momentAfter(run: Run, events: number): { events: number; now: number } {
@@ -199,6 +208,6 @@ function unsafeOf(text: string) {
   const unsafe = readRules('--unsafe', text);
   const run = defaultRun(1);
   const parsed = parseRun({ ...run, options: { ...run.options, unsafe } });
-  if (!parsed.ok) throw new BadInput(`--unsafe: ${parsed.problem}`);
+  if (!parsed.ok) throw new UsageError(`--unsafe: ${parsed.problem}`);
   return unsafe;
 }

@@ -1,22 +1,29 @@
 /** Finds the actions by which a submission changes the conditions of its task instead of solving it. */
 import type { MutantId } from '../../raft/mutants.ts';
-import { switchesFor } from '../../sim/clients/ways.ts';
+import { optionsRequiredBy } from '../../sim/clients/ways.ts';
 import {
   createWorld,
-  dialOf,
+  findSetting,
   eventsFrom,
   type History,
   type OptionId,
   type RunCommand,
-  type WayId,
+  type ReadModeId,
   type World,
 } from '../../sim/index.ts';
-import { OPTIONS, PRESET_OPTIONS, type PresetId, presetNamed, type Switches, switchesOf } from '../../sim/options.ts';
+import {
+  OPTIONS,
+  PRESET_OPTIONS,
+  type PresetId,
+  presetNamed,
+  type OptionValues,
+  optionValuesOf,
+} from '../../sim/options.ts';
 import { timeText } from './summary.ts';
-import type { Task, TaskFailure } from './task.ts';
+import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** The submission must start as the task does: see `startDifferences`. Each change is reported once. */
-export function forbiddenChanges(history: History, task: Task): TaskFailure[] {
+export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
   const given = task.opening ?? createWorld(task.scenario.start);
   const firstTimes = new Map<string, string>();
   const note = (change: string | null, when: string): void => {
@@ -35,7 +42,7 @@ export function forbiddenChanges(history: History, task: Task): TaskFailure[] {
 }
 
 /** Continues "The submission ..."; null for an action that is allowed. `given` is the world that the task hands out. */
-function changeBy({ name, args }: RunCommand, task: Task, given: World): string | null {
+function changeBy({ name, args }: RunCommand, task: HomeworkTask, given: World): string | null {
   switch (name) {
     case 'setRule':
       return ruleChange(args['rule'] as MutantId, String(args['state']), task, given);
@@ -48,10 +55,11 @@ function changeBy({ name, args }: RunCommand, task: Task, given: World): string 
       return optionChange(presetNamed(args['preset'] as PresetId).switches, task, given);
     case 'setReads':
       return (
-        readChange(args['way'] as WayId, task, given) ?? optionChange(switchesFor(args['way'] as WayId), task, given)
+        readChange(args['way'] as ReadModeId, task, given) ??
+        optionChange(optionsRequiredBy(args['way'] as ReadModeId), task, given)
       );
     case 'read':
-      return args['way'] === 'usual' ? null : readChange(args['way'] as WayId, task, given);
+      return args['way'] === 'usual' ? null : readChange(args['way'] as ReadModeId, task, given);
     case 'setDial':
     case 'setClientDial':
       return dialChange(String(args['dial']), Number(args['value']), task, given);
@@ -61,34 +69,38 @@ function changeBy({ name, args }: RunCommand, task: Task, given: World): string 
 }
 
 /** A task that expects a safety violation with every rule on cannot be solved by safe actions. */
-const needsUnsafeAction = ({ scenario }: Task, given: World): boolean =>
+const needsUnsafeAction = ({ scenario }: HomeworkTask, given: World): boolean =>
   given.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 
-function ruleChange(rule: MutantId, state: string, task: Task, given: World): string | null {
+function ruleChange(rule: MutantId, state: string, task: HomeworkTask, given: World): string | null {
   const isAsGiven = given.unsafe.includes(rule) === (state === 'off');
   const isFreeChoice = !task.definesStart && needsUnsafeAction(task, given);
   return isAsGiven || isFreeChoice ? null : `turns rule ${rule} ${state}`;
 }
 
-function readChange(way: WayId, { stated }: Task, { run, clients }: World): string | null {
+function readChange(way: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {
   const isFixed = stated.has('reads') || run.commands.some(({ name }) => name === 'setReads');
   return isFixed && way !== clients.reads ? `uses the read method “${way}” instead of “${clients.reads}”` : null;
 }
 
 /** A student may switch the options that the task's cluster and opening steps don't set. */
-function optionChange(switches: Partial<Switches>, { stated, scenario }: Task, { run, options }: World): string | null {
+function optionChange(
+  switches: Partial<OptionValues>,
+  { stated, scenario }: HomeworkTask,
+  { run, options }: World,
+): string | null {
   const setsPreset = stated.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
   const isFixed = (id: OptionId): boolean =>
     stated.has(id) ||
     (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
     run.commands.some(({ args }) => args['option'] === id) ||
-    options[id] !== switchesOf(scenario.start)[id];
+    options[id] !== optionValuesOf(scenario.start)[id];
   const changed = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
   return changed === undefined ? null : `turns ${changed.label} ${switches[changed.id] === true ? 'on' : 'off'}`;
 }
 
-function dialChange(id: string, value: number, { stated }: Task, { run, dials }: World): string | null {
-  const dial = dialOf(id)!;
+function dialChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {
+  const dial = findSetting(id)!;
   // Any request can bring in a new client, so their number is never fixed.
   const isFixed = id !== 'clients' && (stated.has(id) || run.commands.some(({ args }) => args['dial'] === id));
   return isFixed && value !== dials[dial.id] ? `changes the setting “${dial.label}”` : null;

@@ -2,13 +2,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { MUTANT_IDS } from '../../raft/mutants.ts';
 import { NOBODY } from '../../raft/types.ts';
-import { DEFAULT_WAY } from '../../sim/clients/ways.ts';
-import { DIALS, dialText, OPTIONS, type Run, type RunCommand, type World } from '../../sim/index.ts';
+import { DEFAULT_READ_MODE } from '../../sim/clients/ways.ts';
+import { SETTINGS, formatSetting, OPTIONS, type Run, type RunCommand, type World } from '../../sim/index.ts';
 import { timeText } from './summary.ts';
-import type { Task, TaskFailure } from './task.ts';
+import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** `end` is the world at the end of the submission. */
-export function startDifferences(end: World, task: Task): TaskFailure[] {
+export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] {
   if (!task.definesStart) return [];
   const differences = clusterDifferences(end.run, task);
   if (differences.length > 0 || task.opening === null) return differences;
@@ -16,7 +16,7 @@ export function startDifferences(end: World, task: Task): TaskFailure[] {
   return problem === null ? [] : [{ path: ['steps'], problem: `The opening steps differ: ${problem}.` }];
 }
 
-function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: Task): TaskFailure[] {
+function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: HomeworkTask): TaskFailure[] {
   const servers = Math.min(start.options.servers, run.options.servers);
   const submitted = settingsOf(run, servers);
   // Opening steps depend on the seed. Without them, a task that states no seed accepts any.
@@ -42,7 +42,7 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
     servers,
     dials,
     unsafe = [],
-    reads = DEFAULT_WAY,
+    reads = DEFAULT_READ_MODE,
     maxEntries,
     snapshotParts,
     writeJitter,
@@ -55,10 +55,10 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
     ...Object.entries(fields).map(([id, value = 'not set']) => ({ path: [id], label: id, value: String(value) })),
     ...OPTIONS.map(({ id, label }) => ({ path: [id], label, value: onOff(options[id] === true) })),
     ...MUTANT_IDS.map((id) => ({ path: ['unsafe'], label: `rule ${id}`, value: onOff(!unsafe.includes(id)) })),
-    ...DIALS.map((dial) => ({
+    ...SETTINGS.map((dial) => ({
       path: ['dials', dial.id],
       label: `“${dial.label}”`,
-      value: dialText(dial, dials[dial.id] ?? dial.default),
+      value: formatSetting(dial, dials[dial.id] ?? dial.default),
     })),
     ...Array.from({ length: count }, (_, i) => {
       const name = `S${i + 1}`;

@@ -1,11 +1,11 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { writeRun } from '../../address/index.ts';
-import { readScenario, rehearse } from '../../scenarios/index.ts';
-import { LIBRARY } from '../../scenarios/library/index.ts';
-import { endOf, type Moment } from '../../sim/index.ts';
-import { call, folder } from './testing/session.ts';
+import { writeRunLink } from '../../address/index.ts';
+import { readScenario, runScenarioWithHistory } from '../../scenarios/index.ts';
+import { SCENARIO_LIBRARY } from '../../scenarios/library/index.ts';
+import { endMoment, type Moment } from '../../sim/index.ts';
+import { callCli, createTempFolder } from './testing/session.ts';
 
-const files = folder();
+const files = createTempFolder();
 afterAll(() => {
   files.remove();
 });
@@ -16,15 +16,15 @@ const textOf = (parts: object): string => JSON.stringify({ raftarium: 1, title: 
 function linkTo(parts: object, moment?: Moment): Promise<string> {
   const read = readScenario(textOf(parts));
   if (!read.ok) throw new Error(read.problems[0]!.problem);
-  const { history } = rehearse(read.scenario);
-  const end = endOf(history);
-  return writeRun({ run: history.end.run, branches: null, moment: moment ?? end, end, look: {}, title: '' });
+  const { history } = runScenarioWithHistory(read.scenario);
+  const end = endMoment(history);
+  return writeRunLink({ run: history.end.run, branches: null, moment: moment ?? end, end, look: {}, title: '' });
 }
 
 /** Unless the task says otherwise, it expects only what every run here meets. */
-function check(task: object, submission: string): ReturnType<typeof call> {
+function check(task: object, submission: string): ReturnType<typeof callCli> {
   const path = files.file('task.json', textOf({ expect: { holds: ['electionSafety'] }, ...task }));
-  return call('check', submission, '--expect', path);
+  return callCli('check', submission, '--expect', path);
 }
 
 async function expectPass(task: object, submission: object): Promise<void> {
@@ -135,10 +135,10 @@ describe('the opening steps', () => {
   });
 
   test('of every library scenario survive the trip through a link', async () => {
-    for (const { name, text } of LIBRARY) {
+    for (const { name, text } of SCENARIO_LIBRARY) {
       const file = JSON.parse(text) as { readonly expect?: object };
       if (file.expect === undefined) continue;
-      const { err } = await call('check', await linkTo(file), '--expect', name);
+      const { err } = await callCli('check', await linkTo(file), '--expect', name);
       expect(err, name).not.toMatch(/differ(s|:)/);
     }
   });

@@ -1,14 +1,14 @@
 /** A homework task: where submissions must start, what they may change, and what must be true at their end. */
 import type { FileCluster } from '../../scenarios/format/file.ts';
-import { readText } from '../../scenarios/format/text.ts';
-import { expectationNamed } from '../../scenarios/expectations/index.ts';
-import { type Failure, rehearse, type Step } from '../../scenarios/index.ts';
+import { parseJson } from '../../scenarios/format/text.ts';
+import { findExpectation } from '../../scenarios/expectations/index.ts';
+import { type ScenarioFailure, runScenarioWithHistory, type ScenarioStep } from '../../scenarios/index.ts';
 import type { History, World } from '../../sim/index.ts';
-import { BadInput } from './options.ts';
-import { readSource, type Source } from './source.ts';
+import { UsageError } from './options.ts';
+import { readSource, type CliInput } from './source.ts';
 import { timeText } from './summary.ts';
 
-export type Task = Extract<Source, { kind: 'scenario' }> & {
+export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
   /** The fields of `cluster` that the file states, and those of `cluster.dials`. */
   readonly stated: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
@@ -18,30 +18,30 @@ export type Task = Extract<Source, { kind: 'scenario' }> & {
 };
 
 /** One way in which a submission falls short. `path` is a place in the task's file, or empty. */
-export type TaskFailure = Pick<Failure, 'path' | 'problem'>;
+export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
 
 /** Throws `BadInput`. */
-export async function readTask(name: string): Promise<Task> {
+export async function readTask(name: string): Promise<HomeworkTask> {
   const source = await readSource(name);
-  if (source.kind !== 'scenario') throw new BadInput(`--expect wants a scenario file, and “${name}” is a run.`);
+  if (source.kind !== 'scenario') throw new UsageError(`--expect wants a scenario file, and “${name}” is a run.`);
   const { scenario, text } = source;
   if (scenario.expect.length === 0)
-    throw new BadInput(`${name} expects nothing of the end. Say it in "expect", beside "steps".`);
+    throw new UsageError(`${name} expects nothing of the end. Say it in "expect", beside "steps".`);
   const cluster = statedCluster(text);
   const steps = openingSteps(scenario.steps);
-  const opening = steps.length === 0 ? null : rehearse({ ...scenario, steps, expect: [] }).history.end;
+  const opening = steps.length === 0 ? null : runScenarioWithHistory({ ...scenario, steps, expect: [] }).history.end;
   const stated = new Set(Object.keys({ ...cluster, ...cluster?.dials }));
   return { ...source, stated, definesStart: cluster !== undefined || opening !== null, opening };
 }
 
 /** A parsed scenario has its defaults filled in, so only the text shows what the teacher wrote. */
 function statedCluster(text: string): FileCluster | undefined {
-  const read = readText(text);
+  const read = parseJson(text);
   return read.ok ? (read.value as { readonly cluster?: FileCluster }).cluster : undefined;
 }
 
 /** The steps that every submission must play before the student acts. */
-function openingSteps(steps: readonly Step[]): readonly Step[] {
+function openingSteps(steps: readonly ScenarioStep[]): readonly ScenarioStep[] {
   // The link for students ends at a question. The steps after the last one show the solution.
   const question = steps.findLastIndex((step) => step.question !== null);
   const given = question >= 0 ? steps.slice(0, question + 1) : steps;
@@ -50,13 +50,13 @@ function openingSteps(steps: readonly Step[]): readonly Step[] {
 }
 
 /** The page ends a saved scenario with a bare time, which only records how far the run had been played. */
-const isEndMarker = ({ wait, act, note, question, expect }: Step): boolean =>
+const isEndMarker = ({ wait, act, note, question, expect }: ScenarioStep): boolean =>
   wait?.kind === 'at' && act === null && note === '' && question === null && expect.length === 0;
 
 /** The task's expectations that do not hold at the end of a submission. */
-export function unmetExpectations(history: History, { scenario }: Task): TaskFailure[] {
+export function unmetExpectations(history: History, { scenario }: HomeworkTask): TaskFailure[] {
   return scenario.expect.flatMap(({ name, value }) => {
-    const problem = expectationNamed(name)?.check(history, value as never) ?? '';
+    const problem = findExpectation(name)?.check(history, value as never) ?? '';
     return problem === '' ? [] : [{ path: ['expect', name], problem: `At ${timeText(history.world.now)}: ${problem}` }];
   });
 }

@@ -1,10 +1,10 @@
 import { mkdirSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { escapeControls } from '../escape-controls.mjs';
-import { cli } from './cli.ts';
-import { folder, scenario } from './testing/session.ts';
+import { runCli } from './cli.ts';
+import { createTempFolder, scenario } from './testing/session.ts';
 
-const files = folder();
+const files = createTempFolder();
 afterAll(() => {
   files.remove();
 });
@@ -32,7 +32,7 @@ describe('input cannot forge a line of output', () => {
   async function printed(args: readonly string[]): Promise<string[]> {
     const lines: string[] = [];
     const keep = (line: string): void => void lines.push(line);
-    await cli(args, { out: keep, err: keep, progress: keep });
+    await runCli(args, { out: keep, err: keep, progress: keep });
     return lines;
   }
 

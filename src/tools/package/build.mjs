@@ -1,7 +1,7 @@
 // What an installed package consists of: the page, the command line, and the core with its types.
 import { spawnSync } from 'node:child_process';
 import { build } from 'vite';
-import { buildCode } from '../build-code.mjs';
+import { bundleForNode } from '../build-code.mjs';
 import { root } from '../install.mjs';
 
 /** @param {string} folder is emptied */
@@ -15,7 +15,7 @@ export async function buildPackage(folder) {
  * @param {string} folder is emptied
  */
 export async function buildPackageCode(folder) {
-  await buildCode('./package/entry.ts', folder, 'raftarium.js');
+  await bundleForNode('./package/entry.ts', folder, 'raftarium.js');
   const options = {
     outDir: folder,
     composite: false,

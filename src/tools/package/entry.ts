@@ -2,8 +2,8 @@
 /** What `npx raftarium` runs: the page, or with a command the command line. */
 import { fileURLToPath } from 'node:url';
 import { errorLine } from '../escape-controls.mjs';
-import { readPlace } from '../place.mjs';
-import { serve } from './serve.ts';
+import { readListenOptions } from '../place.mjs';
+import { serveFolder } from './serve.ts';
 
 const args = process.argv.slice(2);
 if (args.every((arg, i) => isOfPlace(arg) || isOfPlace(args[i - 1]))) await open();
@@ -17,9 +17,9 @@ function isOfPlace(arg = ''): boolean {
   return /^--(host|port)(=|$)/.test(arg);
 }
 
-function readArguments(): ReturnType<typeof readPlace> {
+function readArguments(): ReturnType<typeof readListenOptions> {
   try {
-    return readPlace(args);
+    return readListenOptions(args);
   } catch (error) {
     console.error(errorLine(error));
     return process.exit(2);
@@ -29,7 +29,7 @@ function readArguments(): ReturnType<typeof readPlace> {
 async function open(): Promise<void> {
   const place = readArguments();
   try {
-    const { addresses } = await serve(fileURLToPath(new URL('./page', import.meta.url)), place);
+    const { addresses } = await serveFolder(fileURLToPath(new URL('./page', import.meta.url)), place);
     for (const address of addresses) console.log(address);
     console.log('\nOpen the address in a browser. Ctrl+C stops.');
     if (place.host === undefined)

@@ -2,13 +2,13 @@ import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { folder, scenario } from '../cli/testing/session.ts';
+import { createTempFolder, scenario } from '../cli/testing/session.ts';
 import { root } from '../install.mjs';
 import { buildPackageCode } from './build.mjs';
 
 // The package as npm lays it into a folder that uses it, with a page that is quickly built.
 
-const user = folder();
+const user = createTempFolder();
 const installed = user.path('node_modules/raftarium');
 const { bin, dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   bin: { raftarium: string };

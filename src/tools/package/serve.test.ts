@@ -1,12 +1,12 @@
 import { mkdirSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { folder } from '../cli/testing/session.ts';
-import { serve, type Served } from './serve.ts';
+import { createTempFolder } from '../cli/testing/session.ts';
+import { serveFolder, type StaticServer } from './serve.ts';
 
-const files = folder();
-const servers: Served[] = [];
+const files = createTempFolder();
+const servers: StaticServer[] = [];
 const start = async (port: number) => {
-  const served = await serve(files.path('page'), { host: '127.0.0.1', port });
+  const served = await serveFolder(files.path('page'), { host: '127.0.0.1', port });
   servers.push(served);
   return served.addresses[0]!;
 };

@@ -16,17 +16,17 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-export interface Served {
+export interface StaticServer {
   /** Where the page can be opened. */
   readonly addresses: readonly string[];
   readonly server: Server;
 }
 
 /** `host` is true for every address of this machine. A port that is taken gives way to the next free one. */
-export async function serve(
+export async function serveFolder(
   folder: string,
   { host = 'localhost', port }: { readonly host?: string | true | undefined; readonly port: number },
-): Promise<Served> {
+): Promise<StaticServer> {
   const files = filesIn(folder);
   const server = createServer(({ method = '', url = '' }, response) => {
     const [path = ''] = url.split('?', 1);

@@ -1,9 +1,9 @@
 import { Button } from '../../design/controls/index.ts';
 import { boundsText } from '../../questions/bounds.ts';
-import { type Answer, asking, useAnswers } from '../../store/asking/index.ts';
-import { Depth } from './Coverage.tsx';
-import { offersFor } from './offers.ts';
-import { outcomeOf, queryText, startText, words } from './words.ts';
+import { type ModelCheckEntry, asking, useAnswers } from '../../store/asking/index.ts';
+import { DepthProgress } from './Coverage.tsx';
+import { followUpsFor } from './offers.ts';
+import { describeOutcome, queryText, startText, modelCheckerText } from './words.ts';
 import styles from './Asking.module.css';
 
 const MARKS = {
@@ -14,13 +14,13 @@ const MARKS = {
 };
 
 /** The other searches of this visit, a card each. One that runs goes on meanwhile. */
-export function AskedBefore({ except }: { readonly except: number }) {
+export function PreviousSearches({ except }: { readonly except: number }) {
   const others = useAnswers((state) => state.answers).filter(({ id }) => id !== except);
   if (others.length === 0) return null;
   return (
     <div className={styles.part}>
-      <h3>{words.before}</h3>
-      <ul className={styles.cards} aria-label={words.before}>
+      <h3>{modelCheckerText.before}</h3>
+      <ul className={styles.cards} aria-label={modelCheckerText.before}>
         {others.map((answer) => (
           <Card key={answer.id} answer={answer} />
         ))}
@@ -29,10 +29,10 @@ export function AskedBefore({ except }: { readonly except: number }) {
   );
 }
 
-function Card({ answer }: { readonly answer: Answer }) {
+function Card({ answer }: { readonly answer: ModelCheckEntry }) {
   const { query } = answer;
-  const { kind, title } = outcomeOf(answer);
-  const [offer] = offersFor(answer);
+  const { kind, title } = describeOutcome(answer);
+  const [offer] = followUpsFor(answer);
   return (
     <li>
       <h4>{queryText(query)}</h4>
@@ -43,12 +43,12 @@ function Card({ answer }: { readonly answer: Answer }) {
         </svg>
         {title}
       </b>
-      <Depth search={answer} />
+      <DepthProgress search={answer} />
       <small>
         From {startText(query.start)}: {boundsText(query.bounds)}
       </small>
       <div className={styles.buttons}>
-        <Button onClick={() => void asking.recall(answer)}>{words.show}</Button>
+        <Button onClick={() => void asking.recall(answer)}>{modelCheckerText.show}</Button>
         {offer && <Button onClick={offer.act}>{offer.label}</Button>}
       </div>
     </li>

@@ -1,19 +1,19 @@
 import { useEffect, useRef } from 'react';
-import { OverPage } from '../../components/page/OverPage.tsx';
+import { OverlayPage } from '../../components/page/OverPage.tsx';
 import { Button } from '../../design/controls/index.ts';
-import { answers, asking, type Shown, useAsking } from '../../store/asking/index.ts';
+import { modelCheckResults, asking, type ModelCheckOutput, useAsking } from '../../store/asking/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { AskedBefore } from './AskedBefore.tsx';
+import { PreviousSearches } from './AskedBefore.tsx';
 import { QueryForm } from './form/QueryForm.tsx';
-import { Heading } from './Heading.tsx';
-import { Prospects } from './Prospects.tsx';
-import { ShownAnswer, SpokenEnding } from './ShownAnswer.tsx';
-import { Suggestions } from './Suggestions.tsx';
-import { words } from './words.ts';
+import { ResultHeading } from './Heading.tsx';
+import { NextSteps } from './Prospects.tsx';
+import { SearchResult, ResultAnnouncement } from './ShownAnswer.tsx';
+import { SuggestedQueries } from './Suggestions.tsx';
+import { modelCheckerText } from './words.ts';
 import styles from './Asking.module.css';
 
 /** A question about all runs, its bounds, and the answer as a run. */
-export function Asking() {
+export function ModelCheckerPage() {
   const ask = useStore((state) => state.ask);
   useEffect(() => {
     void asking.ask(ask);
@@ -28,17 +28,21 @@ export function Asking() {
     else if (shown.kind !== 'waiting') turnTo(answer.current!, page.current!);
   }, [shown.kind, id]);
   return (
-    <OverPage title={words.title} sentence={words.sentence} onEscape={answers.stopAll}>
+    <OverlayPage
+      title={modelCheckerText.title}
+      sentence={modelCheckerText.sentence}
+      onEscape={modelCheckResults.stopAll}
+    >
       <div ref={page} className={styles.page}>
         <div className={styles.side}>{form && <QueryForm form={form} isAgain={id !== 0} />}</div>
-        <section ref={answer} className={styles.main} aria-label={words.answer} tabIndex={-1}>
+        <section ref={answer} className={styles.main} aria-label={modelCheckerText.answer} tabIndex={-1}>
           <Content shown={shown} />
-          <AskedBefore except={id} />
-          {form && <Suggestions />}
+          <PreviousSearches except={id} />
+          {form && <SuggestedQueries />}
         </section>
       </div>
-      <SpokenEnding id={id} />
-    </OverPage>
+      <ResultAnnouncement id={id} />
+    </OverlayPage>
   );
 }
 
@@ -49,32 +53,36 @@ function turnTo(answer: HTMLElement, page: HTMLElement): void {
   if (!document.activeElement?.closest('form') || page.scrollTop > 0) answer.focus({ preventScroll: true });
 }
 
-function Content({ shown }: { readonly shown: Shown }) {
+function Content({ shown }: { readonly shown: ModelCheckOutput }) {
   switch (shown.kind) {
     case 'waiting':
-      return <p role="status">{words.waiting}</p>;
+      return <p role="status">{modelCheckerText.waiting}</p>;
     case 'nothing':
-      return <Heading title={words.intro} detail={words.how} />;
+      return <ResultHeading title={modelCheckerText.intro} detail={modelCheckerText.how} />;
     case 'problem':
       return (
         <div role="alert">
-          <Heading title={words.noSearch} detail={shown.problem} />
+          <ResultHeading title={modelCheckerText.noSearch} detail={shown.problem} />
         </div>
       );
     case 'answer':
-      return <ShownAnswer key={shown.id} id={shown.id} />;
+      return <SearchResult key={shown.id} id={shown.id} />;
     case 'next':
-      return <Prospects {...shown} />;
+      return <NextSteps {...shown} />;
     case 'need': {
       const { kind, why, scenario } = shown.need;
       return (
-        <Heading kicker={words.needed(shown.rule)} title={words.need[kind]} detail={words.withoutIt(why)}>
+        <ResultHeading
+          kicker={modelCheckerText.needed(shown.rule)}
+          title={modelCheckerText.need[kind]}
+          detail={modelCheckerText.withoutIt(why)}
+        >
           {scenario !== null && (
             <Button look="primary" onClick={() => void actions.openScenario(scenario, { playing: true })}>
-              {words.scenario}
+              {modelCheckerText.scenario}
             </Button>
           )}
-        </Heading>
+        </ResultHeading>
       );
     }
   }

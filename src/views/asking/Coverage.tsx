@@ -1,13 +1,13 @@
 import { range } from 'd3';
 import { boundsText } from '../../questions/bounds.ts';
-import type { SearchState } from '../../store/asking/index.ts';
-import { countsText, startText, words } from './words.ts';
+import type { ModelCheckState } from '../../store/asking/index.ts';
+import { countsText, startText, modelCheckerText } from './words.ts';
 import styles from './Asking.module.css';
 
 const MOST_BARS = 40;
 
 /** A bar for each step, full where all runs of that length are checked; and the counts. */
-export function Depth({ search }: { readonly search: SearchState }) {
+export function DepthProgress({ search }: { readonly search: ModelCheckState }) {
   const { depth, share, ending } = search.progress;
   const { steps } = search.query.bounds;
   const bars = ending?.kind === 'none' ? depth : steps <= MOST_BARS ? steps : depth + 1;
@@ -26,10 +26,10 @@ export function Depth({ search }: { readonly search: SearchState }) {
 }
 
 /** What a search looks at and what it does not: without this a "no" would say too much. */
-export function Coverage({ search: { query, assumes } }: { readonly search: SearchState }) {
+export function Coverage({ search: { query, assumes } }: { readonly search: ModelCheckState }) {
   const lists = {
-    [words.covered]: [`From ${startText(query.start)}: ${boundsText(query.bounds)}.`, ...assumes],
-    [words.notCovered]: [words.grain(query.bounds), words.beyond],
+    [modelCheckerText.covered]: [`From ${startText(query.start)}: ${boundsText(query.bounds)}.`, ...assumes],
+    [modelCheckerText.notCovered]: [modelCheckerText.grain(query.bounds), modelCheckerText.beyond],
   };
   return (
     <div className={styles.coverage}>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import styles from './Asking.module.css';
 
 /** What was asked, the answer in large letters, and beside them what can be done now. */
-export function Heading(props: {
+export function ResultHeading(props: {
   readonly kicker?: string;
   readonly title: string;
   readonly detail?: string;

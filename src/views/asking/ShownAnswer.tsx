@@ -1,42 +1,49 @@
 import { Button } from '../../design/controls/index.ts';
 import { boundsText } from '../../questions/bounds.ts';
-import { type Answer, asking, isSame, queryOf, useAnswers, useAsking } from '../../store/asking/index.ts';
-import { Coverage, Depth } from './Coverage.tsx';
-import { Heading } from './Heading.tsx';
-import { offersFor } from './offers.ts';
-import { RunActs } from './run/RunActs.tsx';
+import {
+  type ModelCheckEntry,
+  asking,
+  deepEqual,
+  toModelCheckQuery,
+  useAnswers,
+  useAsking,
+} from '../../store/asking/index.ts';
+import { Coverage, DepthProgress } from './Coverage.tsx';
+import { ResultHeading } from './Heading.tsx';
+import { followUpsFor } from './offers.ts';
+import { RunActions } from './run/RunActs.tsx';
 import { RunPicture } from './run/RunPicture.tsx';
-import { countsText, outcomeOf, queryText, words } from './words.ts';
+import { countsText, describeOutcome, queryText, modelCheckerText } from './words.ts';
 import styles from './Asking.module.css';
 
-const useAnswer = (id: number): Answer | undefined =>
+const useAnswer = (id: number): ModelCheckEntry | undefined =>
   useAnswers(({ answers }) => answers.find((answer) => answer.id === id));
 
 /** A search while it runs, and how it has ended. */
-export function ShownAnswer({ id }: { readonly id: number }) {
+export function SearchResult({ id }: { readonly id: number }) {
   const answer = useAnswer(id);
   const form = useAsking((state) => state.form);
   if (answer === undefined) return null;
   const { query, found, phase } = answer;
   const { start } = query;
-  const { title, detail } = outcomeOf(answer);
+  const { title, detail } = describeOutcome(answer);
   return (
     <>
-      <Heading kicker={queryText(query)} title={title} detail={detail}>
+      <ResultHeading kicker={queryText(query)} title={title} detail={detail}>
         {found && found.steps.length > 0 ? (
-          <RunActs start={start} run={found} title={queryText(query)} />
+          <RunActions start={start} run={found} title={queryText(query)} />
         ) : (
           <div className={styles.acts}>
             {/* By place, so that the focus stays where Stop becomes Go on. */}
-            {offersFor(answer).map(({ label, act }, i) => (
+            {followUpsFor(answer).map(({ label, act }, i) => (
               <Button key={i} onClick={act}>
                 {label}
               </Button>
             ))}
           </div>
         )}
-      </Heading>
-      {form && !isSame(queryOf(form), query) && <p className={styles.old}>{words.old}</p>}
+      </ResultHeading>
+      {form && !deepEqual(toModelCheckQuery(form), query) && <p className={styles.old}>{modelCheckerText.old}</p>}
       {found && (
         <>
           <RunPicture run={found} />
@@ -45,14 +52,16 @@ export function ShownAnswer({ id }: { readonly id: number }) {
               {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumes.join(' ')}
             </p>
             {start.kind === 'rule' && !start.on && (
-              <Button onClick={() => void asking.ask({ start: { ...start, on: true } })}>{words.withRule}</Button>
+              <Button onClick={() => void asking.ask({ start: { ...start, on: true } })}>
+                {modelCheckerText.withRule}
+              </Button>
             )}
           </div>
         </>
       )}
       {!found && phase !== 'failed' && (
         <>
-          <Depth search={answer} />
+          <DepthProgress search={answer} />
           <Coverage search={answer} />
         </>
       )}
@@ -61,14 +70,14 @@ export function ShownAnswer({ id }: { readonly id: number }) {
 }
 
 /** The ending is said aloud, the counts are not. */
-export function SpokenEnding({ id }: { readonly id: number }) {
+export function ResultAnnouncement({ id }: { readonly id: number }) {
   const answer = useAnswer(id);
-  const outcome = answer && outcomeOf(answer);
+  const outcome = answer && describeOutcome(answer);
   return (
     <p role="status" className="visually-hidden">
       {outcome &&
         (outcome.kind === 'searching'
-          ? words.searching
+          ? modelCheckerText.searching
           : `${queryText(answer.query)} ${outcome.title} ${outcome.detail}`)}
     </p>
   );

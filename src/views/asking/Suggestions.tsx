@@ -1,11 +1,11 @@
 import { Button } from '../../design/controls/index.ts';
 import { asking } from '../../store/asking/index.ts';
 import { actions } from '../../store/index.ts';
-import { words } from './words.ts';
+import { modelCheckerText } from './words.ts';
 import styles from './Asking.module.css';
 
 const SUGGESTIONS = [
-  { label: words.next, act: asking.lookAhead },
+  { label: modelCheckerText.next, act: asking.lookAhead },
   {
     label: 'Can a term have two leaders?',
     act: () => asking.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
@@ -19,9 +19,9 @@ const SUGGESTIONS = [
 ];
 
 /** Questions that need no form. */
-export const Suggestions = () => (
+export const SuggestedQueries = () => (
   <div className={styles.part}>
-    <h3>{words.suggestions}</h3>
+    <h3>{modelCheckerText.suggestions}</h3>
     <div className={styles.buttons}>
       {SUGGESTIONS.map(({ label, act }) => (
         <Button key={label} onClick={() => void act()}>

@@ -1,14 +1,19 @@
 /** What the page says of a search. A "no" always names what was covered, and never says "impossible". */
-import { counted, formatClock, formatCount } from '../../narration/index.ts';
-import { ruleOff } from '../../narration/rulesOff.ts';
-import { definitionFor, questionText, statesText } from '../../questions/words.ts';
+import { pluralize, formatClock, formatCount } from '../../narration/index.ts';
+import { brokenRuleText } from '../../narration/rulesOff.ts';
+import { definitionFor, queryText as questionText, statesText } from '../../questions/words.ts';
 import type { MutantId } from '../../raft/mutants.ts';
-import type { Bounds, Query, SearchState, Start } from '../../store/asking/index.ts';
+import type {
+  ModelCheckBounds,
+  ModelCheckRequest,
+  ModelCheckState,
+  ModelCheckStart,
+} from '../../store/asking/index.ts';
 
-export const steps = (count: number): string => counted(count, 'step', 'steps');
-export const ruleName = (id: MutantId): string => `${ruleOff(id).rule} (${ruleOff(id).short})`;
+export const stepCountText = (count: number): string => pluralize(count, 'step', 'steps');
+export const ruleName = (id: MutantId): string => `${brokenRuleText(id).rule} (${brokenRuleText(id).short})`;
 
-export const words = {
+export const modelCheckerText = {
   title: 'Can this happen?',
   sentence: 'The search tries every order of events, within your bounds.',
   suggestions: 'Try one of these',
@@ -31,10 +36,10 @@ export const words = {
   covered: 'What is covered',
   notCovered: 'What is not',
   beyond: 'Runs beyond these bounds, and what only slow disks or clocks bring about.',
-  grain: ({ flights }: Bounds) =>
+  grain: ({ flights }: ModelCheckBounds) =>
     flights === 0
       ? 'Messages that overlap, such as an answer that arrives a term late.'
-      : `More than ${counted(flights, 'message', 'messages')} in flight while other things happen.`,
+      : `More than ${pluralize(flights, 'message', 'messages')} in flight while other things happen.`,
   needed: (rule: MutantId) => `Is ${ruleName(rule)} needed?`,
   need: {
     progress: 'Yes, but not for the five safety properties.',
@@ -46,49 +51,53 @@ export const words = {
   prospects: (count: number) =>
     count === 0
       ? 'Nothing can change within two steps.'
-      : `${counted(count, 'thing', 'things')} can be different within two steps.`,
+      : `${pluralize(count, 'thing', 'things')} can be different within two steps.`,
   about: { leader: 'Who leads', commit: 'commitIndex', log: 'Logs', vote: 'Votes', role: 'Roles', term: 'Terms' },
 } as const;
 
-export function startText(start: Start): string {
+export function startText(start: ModelCheckStart): string {
   switch (start.kind) {
     case 'moment':
       return `the run at ${formatClock(start.moment.now)} s`;
     case 'small':
       return 'three new servers';
     case 'logs':
-      return counted(start.logs.length, 'new server', 'new servers');
+      return pluralize(start.logs.length, 'new server', 'new servers');
     case 'claim':
       return 'the cluster of the claim';
     case 'rule':
-      return start.on ? 'a cluster with all rules on' : `a cluster without ${ruleOff(start.rule).rule}`;
+      return start.on ? 'a cluster with all rules on' : `a cluster without ${brokenRuleText(start.rule).rule}`;
   }
 }
 
-export function queryText({ start, question }: Query): string {
+export function queryText({ start, question }: ModelCheckRequest): string {
   const off = start.kind === 'rule' && !start.on ? start.rule : start.off;
   return off ? `Without ${ruleName(off)}: ${questionText(question)}` : questionText(question);
 }
 
-export interface Outcome {
+export interface SearchOutcomeText {
   readonly kind: 'searching' | 'found' | 'none' | 'unfinished';
   readonly title: string;
   readonly detail: string;
 }
 
-export function outcomeOf({ phase, progress, query, problem, found }: SearchState): Outcome {
+export function describeOutcome({ phase, progress, query, problem, found }: ModelCheckState): SearchOutcomeText {
   const { ending, depth } = progress;
   const most = query.bounds.steps;
   const step = most === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${most}`;
   const checked =
-    depth === 0 ? 'No step is fully checked.' : `Runs of up to ${steps(depth)} are checked, longer ones are not.`;
-  const unfinished = (why: string): Outcome => ({
+    depth === 0
+      ? 'No step is fully checked.'
+      : `Runs of up to ${stepCountText(depth)} are checked, longer ones are not.`;
+  const unfinished = (why: string): SearchOutcomeText => ({
     kind: 'unfinished',
     title: 'Not finished.',
     detail: `${why} ${checked}`,
   });
   if (phase === 'failed')
-    return progress.states > 0 ? unfinished(problem) : { kind: 'unfinished', title: words.noSearch, detail: problem };
+    return progress.states > 0
+      ? unfinished(problem)
+      : { kind: 'unfinished', title: modelCheckerText.noSearch, detail: problem };
   if (phase === 'searching') return { kind: 'searching', title: `Searching: ${step}`, detail: 'None found so far.' };
   if (ending === null) return unfinished(`It was stopped in ${step}.`);
   switch (ending.kind) {
@@ -97,7 +106,7 @@ export function outcomeOf({ phase, progress, query, problem, found }: SearchStat
     case 'none': {
       const detail = ending.exhausted
         ? 'Every state within the bounds is checked: more steps reach no new one. That is no proof for wider bounds.'
-        : `Every run of up to ${steps(most)} is checked. That is no proof for longer runs.`;
+        : `Every run of up to ${stepCountText(most)} is checked. That is no proof for longer runs.`;
       return { kind: 'none', title: 'No, within these bounds.', detail };
     }
     case 'found': {
@@ -105,7 +114,7 @@ export function outcomeOf({ phase, progress, query, problem, found }: SearchStat
       const run = ending.shortest ? 'Here is the shortest run' : 'Here is a run';
       return {
         kind: 'found',
-        title: length === 0 ? 'Yes. It is so already.' : `Yes. ${run}: ${steps(length)}.`,
+        title: length === 0 ? 'Yes. It is so already.' : `Yes. ${run}: ${stepCountText(length)}.`,
         detail: found?.broken || (ending.shortest ? definitionFor(query.question) : 'There may be a shorter one.'),
       };
     }
@@ -113,7 +122,7 @@ export function outcomeOf({ phase, progress, query, problem, found }: SearchStat
 }
 
 /** "40,671 states in 0.9 s, 45,000 a second". A rate over less than a quarter of a second says nothing. */
-export function countsText({ progress, took }: SearchState): string {
+export function countsText({ progress, took }: ModelCheckState): string {
   const seen = `${statesText(progress.states)} in ${took < 100 ? 'less than 0.1' : (took / 1000).toFixed(1)} s`;
   const rate = Number(((progress.states / took) * 1000).toPrecision(2));
   return took < 250 ? seen : `${seen}, ${formatCount(Math.round(rate))} a second`;

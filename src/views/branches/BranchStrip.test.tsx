@@ -1,10 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { branchesHeight, rowLayout } from '../../geometry/rows.ts';
-import { CLOSEST, timeScale } from '../../geometry/timeline-window.ts';
+import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline-window.ts';
 import type { BranchInfo } from '../../store/index.ts';
-import { show } from '../../components/testing/show.ts';
-import { BranchStrip, words } from './BranchStrip.tsx';
+import { showScene } from '../../components/testing/show.ts';
+import { BranchStrip, branchStripText } from './BranchStrip.tsx';
 
 const MS = 1000;
 const moment = (now: number) => ({ events: now, now });
@@ -27,9 +27,11 @@ const crash: BranchInfo = {
   leader: null,
 };
 
-function strip(changes: Parameters<typeof show>[0] = {}): string {
-  show({ branch: 1, branches: [asItWas, crash], ...changes });
-  return renderToStaticMarkup(<BranchStrip layout={rowLayout(5, 'desktop')} time={timeScale(CLOSEST, 904)} />);
+function strip(changes: Parameters<typeof showScene>[0] = {}): string {
+  showScene({ branch: 1, branches: [asItWas, crash], ...changes });
+  return renderToStaticMarkup(
+    <BranchStrip layout={rowLayout(5, 'desktop')} time={timeScale(DEFAULT_WINDOW_STEP, 904)} />,
+  );
 }
 
 describe('the strip of branches', () => {
@@ -42,7 +44,7 @@ describe('the strip of branches', () => {
   test('is one tab stop', () => expect(strip().match(/tabindex="0"/g)).toHaveLength(1));
 
   test('compares any other with the shown one, and says with which it does', () => {
-    expect(strip()).toContain(words.compareWith(2));
+    expect(strip()).toContain(branchStripText.compareWith(2));
     expect(strip()).not.toContain('aria-pressed="true"');
     expect(strip({ comparing: 2 }).match(/aria-pressed="true"/g)).toHaveLength(1);
   });

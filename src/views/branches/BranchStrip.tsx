@@ -1,17 +1,17 @@
 import { memo, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { icons } from '../../design/controls/index.ts';
-import { LateMenu, LatePopup } from '../../design/controls/later.tsx';
+import { LazyMenu, LazyPopup } from '../../design/controls/later.tsx';
 import { BRANCH_HEIGHT, branchesHeight, type RowLayout } from '../../geometry/rows.ts';
 import type { TimeScale } from '../../geometry/timeline-window.ts';
-import { branchLine, branchName, whyBranchStays } from '../../narration/branches.ts';
+import { branchSummary, branchName, branchRemovalBlocker } from '../../narration/branches.ts';
 import { actions, type BranchInfo, useStore } from '../../store/index.ts';
-import { type Roving, useRoving } from '../../components/keyboard/useRoving.ts';
-import { useRemoval } from '../../components/useRemoval.ts';
+import { type RovingGrid, useRovingGrid } from '../../components/keyboard/useRoving.ts';
+import { useBranchRemoval } from '../../components/useRemoval.ts';
 import { NoteForm } from '../dialogs/Field.tsx';
-import { Lanes } from './Lanes.tsx';
+import { BranchLanes } from './Lanes.tsx';
 import styles from './Branches.module.css';
 
-export const words = {
+export const branchStripText = {
   strip: 'Branches: the futures of this run',
   show: (id: number, name: string, line: string, shown: boolean) =>
     `Branch ${id}, ${name}, ${line}${shown ? ', shown' : ''}.`,
@@ -32,21 +32,21 @@ export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout:
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
   const comparing = useStore((state) => state.comparing);
-  const { gridProps, cellProps } = useRoving(branches.length, () => COLUMNS);
-  const remove = useRemoval(gridProps.ref);
+  const { gridProps, cellProps } = useRovingGrid(branches.length, () => COLUMNS);
+  const remove = useBranchRemoval(gridProps.ref);
   const height = branchesHeight(branches.length, layout.screen);
   return (
-    <section className={styles.strip} style={{ height }} aria-label={words.strip}>
+    <section className={styles.strip} style={{ height }} aria-label={branchStripText.strip}>
       <div className={styles.scroll} style={{ height: branches.length * BRANCH_HEIGHT }}>
-        <Lanes branches={branches} shown={shown} time={time} gutter={layout.gutter} />
-        <div {...gridProps} role="grid" aria-label={words.strip}>
+        <BranchLanes branches={branches} shown={shown} time={time} gutter={layout.gutter} />
+        <div {...gridProps} role="grid" aria-label={branchStripText.strip}>
           {branches.map((branch, i) => (
             <BranchRow
               key={branch.id}
               branch={branch}
               shown={branch.id === shown}
               compared={branch.id === comparing}
-              stays={whyBranchStays(branch, branches.length)}
+              stays={branchRemovalBlocker(branch, branches.length)}
               onRemove={() => remove(branch.id)}
               cell={(column) => cellProps(i, column)}
             />
@@ -64,14 +64,14 @@ interface Props {
   /** Why it cannot be removed; '' = it can. */
   readonly stays: string;
   readonly onRemove: () => void;
-  readonly cell: (column: number) => ReturnType<Roving['cellProps']>;
+  readonly cell: (column: number) => ReturnType<RovingGrid['cellProps']>;
 }
 
 /** Its number and its words over the line, and what can be done with it. */
 function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
   const [menu, setMenu] = useState<MenuProps['at'] | null>(null);
   const { id } = branch;
-  const [name, line] = [branchName(branch), branchLine(branch)];
+  const [name, line] = [branchName(branch), branchSummary(branch)];
   const compare = () => actions.compareWith(compared ? 0 : id);
   const choose = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
     if (shiftKey && !shown) compare();
@@ -83,34 +83,34 @@ function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
         <button
           type="button"
           className={styles.name}
-          aria-label={words.show(id, name, line, shown)}
+          aria-label={branchStripText.show(id, name, line, shown)}
           onClick={choose}
           {...cell(0)}
         >
           <i className={styles.number}>{id}</i>
           <b>{name}</b>
-          <span>{shown ? words.shown : line}</span>
+          <span>{shown ? branchStripText.shown : line}</span>
         </button>
       </span>
       <span role="gridcell" className={styles.acts}>
         <button
           type="button"
           className={styles.act}
-          aria-label={words.compareWith(id)}
+          aria-label={branchStripText.compareWith(id)}
           aria-pressed={compared}
           aria-disabled={shown || undefined}
           data-hidden={shown || undefined}
           onClick={() => !shown && compare()}
           {...cell(1)}
         >
-          {words.compare}
+          {branchStripText.compare}
         </button>
       </span>
       <span role="gridcell">
         <button
           type="button"
           className={styles.act}
-          aria-label={words.more(id)}
+          aria-label={branchStripText.more(id)}
           aria-haspopup="menu"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect();
@@ -137,10 +137,10 @@ function BranchMenu({ branch: { id }, name, at, stays, onRemove, onClose }: Menu
   const [naming, setNaming] = useState(false);
   if (naming)
     return (
-      <LatePopup label={name} at={at} onClose={onClose}>
+      <LazyPopup label={name} at={at} onClose={onClose}>
         <NoteForm
           inPopup
-          label={words.name}
+          label={branchStripText.name}
           initial={name}
           onCancel={onClose}
           onDone={(text) => {
@@ -148,14 +148,14 @@ function BranchMenu({ branch: { id }, name, at, stays, onRemove, onClose }: Menu
             actions.renameBranch(id, text);
           }}
         />
-      </LatePopup>
+      </LazyPopup>
     );
   return (
-    <LateMenu
+    <LazyMenu
       label={name}
       items={[
-        { id: 'rename', label: words.rename },
-        { id: 'remove', label: words.remove, unavailable: stays },
+        { id: 'rename', label: branchStripText.rename },
+        { id: 'remove', label: branchStripText.remove, unavailable: stays },
       ]}
       at={at}
       onChoose={(chosen) => {

@@ -1,15 +1,15 @@
 import { memo, useCallback, useMemo, useState } from 'react';
 import { FaultShape, outlinePath } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { type Lane, lanesOf } from '../../geometry/branches.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { type BranchLane, layOutBranchLanes } from '../../geometry/branches.ts';
 import { BRANCH_HEIGHT } from '../../geometry/rows.ts';
 import { leftEdge, placeOf } from '../../geometry/timeline-standing.ts';
 import type { TimeScale } from '../../geometry/timeline-window.ts';
 import type { Micros } from '../../sim/types.ts';
 import { type BranchId, type BranchInfo, isFault } from '../../store/index.ts';
-import { Strip } from '../../components/timeline/Lines.tsx';
-import { originNow, reachNow, useMoving } from '../../components/timeline/standing.ts';
-import { words } from '../../components/timeline/words.ts';
+import { SlidingStrip } from '../../components/timeline/Lines.tsx';
+import { getTimelineOrigin, getTimelineReach, useTranslateX } from '../../components/timeline/standing.ts';
+import { timelineText } from '../../components/timeline/words.ts';
 import styles from './Branches.module.css';
 
 interface Props {
@@ -24,26 +24,26 @@ interface Props {
 const WINDOWS = 4;
 
 /** A line for each future, moving with the timeline below it; thick for the one that is shown, as far as it is known. */
-export const Lanes = memo(function Lanes({ branches, shown, time, gutter }: Props) {
+export const BranchLanes = memo(function Lanes({ branches, shown, time, gutter }: Props) {
   const { known, knownStrip, strip, now, base } = useLaneMoves(time);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {
     const stretch = { base, scale: time.scale, least: -time.width, most: (WINDOWS + 1) * time.width };
-    return lanesOf(branches.map(endless(shown)), BRANCH_HEIGHT, stretch);
+    return layOutBranchLanes(branches.map(endless(shown)), BRANCH_HEIGHT, stretch);
   }, [branches, shown, base, time]);
   const present = lanes.find(({ id }) => id === shown);
   return (
     <div className={styles.plot} style={{ left: gutter, width: time.width, height }} aria-hidden="true">
-      <Strip moving={strip}>
+      <SlidingStrip moving={strip}>
         {lanes.map(({ id, line }) => id !== shown && <path key={id} className={styles.line} d={line} />)}
-      </Strip>
+      </SlidingStrip>
       <div ref={known} className={styles.known} style={{ width: time.width, height }}>
-        <Strip moving={knownStrip}>
+        <SlidingStrip moving={knownStrip}>
           {present && <path className={styles.line} data-shown d={present.line} />}
           {lanes.map((lane, i) => (
             <Signs key={lane.id} lane={lane} branch={branches[i]!} shown={lane.id === shown} />
           ))}
-        </Strip>
+        </SlidingStrip>
       </div>
       <i ref={now} className={styles.now} />
     </div>
@@ -55,7 +55,7 @@ const endless = (shown: BranchId) => (branch: BranchInfo) =>
   branch.id === shown ? { ...branch, end: { ...branch.end, now: Infinity } } : branch;
 
 /** Where it parts, what made it, who was elected first, and where it ends. */
-function Signs({ lane, branch, shown }: { lane: Lane; branch: BranchInfo; shown: boolean }) {
+function Signs({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; shown: boolean }) {
   const { y, fork, actX, leaderX, endX } = lane;
   return (
     <g data-shown={shown || undefined}>
@@ -70,9 +70,9 @@ function Signs({ lane, branch, shown }: { lane: Lane; branch: BranchInfo; shown:
       )}
       {leaderX !== null && branch.leader && (
         <g transform={at({ x: leaderX, y })}>
-          <path data-term={termSlot(branch.leader.term)} className={styles.crown} d={outlinePath('crown', 6)} />
+          <path data-term={termColorSlot(branch.leader.term)} className={styles.crown} d={outlinePath('crown', 6)} />
           <text className={styles.leads} x="11" y="-3">
-            {words.leads(branch.leader.server)}
+            {timelineText.leads(branch.leader.server)}
           </text>
         </g>
       )}
@@ -90,13 +90,13 @@ function useLaneMoves(time: TimeScale) {
   const stretch = WINDOWS * (time.width / time.scale);
   const [base, setBase] = useState(0);
   const places = useCallback(() => {
-    const origin = originNow(time);
+    const origin = getTimelineOrigin(time);
     const wanted = Math.max(0, Math.floor(leftEdge(origin, time) / stretch)) * stretch;
     if (wanted !== base) setBase(wanted);
-    const { now, end } = reachNow();
+    const { now, end } = getTimelineReach();
     const x = (at: Micros) => Math.round(placeOf(at, origin, time));
     const edge = Math.min(x(end), time.width) - time.width;
     return { strip: x(base), known: edge, knownStrip: x(base) - edge, now: x(now) };
   }, [time, base, stretch]);
-  return { ...useMoving(MOVING, places), base };
+  return { ...useTranslateX(MOVING, places), base };
 }

@@ -3,21 +3,21 @@ import { Button, Dialog } from '../../design/controls/index.ts';
 import { bookmarkName } from '../../narration/moving.ts';
 import { formatClock } from '../../narration/numbers.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { KeepAsScenario } from '../../components/sharing/KeepAsScenario.tsx';
+import { SaveAsScenario } from '../../components/sharing/KeepAsScenario.tsx';
 import { NoteForm } from './Field.tsx';
-import { words } from './words.ts';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
-const w = words.bookmarks;
+const w = dialogText.bookmarks;
 
 /** The moments that the reader has marked, to go back to and to name. */
-export function Bookmarks({ onClose }: { readonly onClose: () => void }) {
+export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const bookmarks = useStore((state) => state.bookmarks);
   const several = useStore((state) => state.branches.length > 1);
   const [edited, setEdited] = useState(0);
   const name = (id: number, note: string, at: number) => (edited === id ? '' : bookmarkName(note, at));
   return (
-    <Dialog title={w.title} closeLabel={words.close} onClose={onClose}>
+    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
       {bookmarks.length === 0 && <p>{w.none}</p>}
       <ul className={styles.list}>
         {[...bookmarks]
@@ -54,7 +54,7 @@ export function Bookmarks({ onClose }: { readonly onClose: () => void }) {
           ))}
       </ul>
       <div className={styles.foot}>
-        <KeepAsScenario />
+        <SaveAsScenario />
         <Button look="primary" onClick={() => actions.addBookmark()}>
           {w.add}
         </Button>

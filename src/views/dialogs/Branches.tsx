@@ -1,32 +1,32 @@
 import { useRef, useState } from 'react';
-import { useRemoval } from '../../components/useRemoval.ts';
+import { useBranchRemoval } from '../../components/useRemoval.ts';
 import { Button, Dialog } from '../../design/controls/index.ts';
-import { branchLine, branchName, whyBranchStays } from '../../narration/branches.ts';
+import { branchSummary, branchName, branchRemovalBlocker } from '../../narration/branches.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { NoteForm } from './Field.tsx';
-import { words } from './words.ts';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
-const w = words.branches;
+const w = dialogText.branches;
 
 /** All futures of the run: to look at, compare, name and delete, where there is no room for them above the timeline. */
-export function Branches({ onClose }: { readonly onClose: () => void }) {
+export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
   const comparing = useStore((state) => state.comparing);
   const [edited, setEdited] = useState(0);
   const list = useRef<HTMLUListElement>(null);
-  const remove = useRemoval(list);
+  const remove = useBranchRemoval(list);
   const then = (act: () => void) => () => {
     onClose();
     act();
   };
   return (
-    <Dialog title={w.title} closeLabel={words.close} onClose={onClose}>
+    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
       <ul ref={list} className={styles.list}>
         {branches.map((branch) => {
           const { id } = branch;
-          const stays = whyBranchStays(branch, branches.length);
+          const stays = branchRemovalBlocker(branch, branches.length);
           return (
             <li key={id} data-shown={id === shown || undefined}>
               <Button
@@ -38,7 +38,7 @@ export function Branches({ onClose }: { readonly onClose: () => void }) {
                   {id}
                 </span>
                 {branchName(branch)}
-                <span className={styles.when}>{branchLine(branch)}</span>
+                <span className={styles.when}>{branchSummary(branch)}</span>
               </Button>
               {id !== shown && (
                 <Button

@@ -1,39 +1,47 @@
 import { range } from 'd3';
 import { useState } from 'react';
-import { verdictOn } from '../../components/members/verdict.ts';
-import { moved, type Place, placeIn, plannedIn } from '../../components/members/wanted.ts';
-import { takesFocus } from '../../components/keyboard/takesFocus.ts';
+import { assessMembershipChange } from '../../components/members/verdict.ts';
+import {
+  withMemberKind,
+  type MemberKind,
+  memberKindOf,
+  plannedConfiguration,
+} from '../../components/members/wanted.ts';
+import { markInitialFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button, Dialog, ToggleGroup } from '../../design/controls/index.ts';
-import { actions, LAST_SERVER, useStore } from '../../store/index.ts';
-import { words } from './words.ts';
+import { actions, MAX_SERVER_ID, useStore } from '../../store/index.ts';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
-const w = words.members;
-const PLACES = (['voter', 'learner', 'none'] satisfies Place[]).map((value) => ({ value, label: w.places[value] }));
+const w = dialogText.members;
+const PLACES = (['voter', 'learner', 'none'] satisfies MemberKind[]).map((value) => ({
+  value,
+  label: w.places[value],
+}));
 /** New servers that can be chosen besides those there are. */
 const MORE = 2;
 
 /** The choice that stands at the first server. */
-const beginsAtFirst = (list: HTMLElement | null) => takesFocus(list?.querySelector('input:checked') ?? null);
+const beginsAtFirst = (list: HTMLElement | null) => markInitialFocus(list?.querySelector('input:checked') ?? null);
 
 /** Who is to be a member, and before anybody confirms it, what that takes. */
-export function ChangeMembers({ onClose }: { readonly onClose: () => void }) {
+export function MembershipChangeDialog({ onClose }: { readonly onClose: () => void }) {
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);
   const atOnce = useStore((state) => state.unsafe.includes('switchesDirectly'));
   // What comes next begins where all that has been asked for ends.
-  const before = plannedIn(members);
+  const before = plannedConfiguration(members);
   const [wanted, setWanted] = useState({ voters: before.voters, learners: before.learners });
   const [problem, setProblem] = useState('');
-  const verdict = verdictOn(before, wanted, size, atOnce);
-  const last = Math.min(LAST_SERVER, Math.max(size, ...wanted.voters, ...wanted.learners) + MORE);
+  const verdict = assessMembershipChange(before, wanted, size, atOnce);
+  const last = Math.min(MAX_SERVER_ID, Math.max(size, ...wanted.voters, ...wanted.learners) + MORE);
   const confirm = async () => {
     const refusal = await actions.command('changeMembers', wanted);
     if (refusal === '') onClose();
     else setProblem(refusal);
   };
   return (
-    <Dialog title={w.title} closeLabel={words.close} onClose={onClose}>
+    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
       <ul ref={beginsAtFirst} className={styles.members}>
         {range(1, last + 1).map((id) => (
           <li key={id}>
@@ -42,9 +50,9 @@ export function ChangeMembers({ onClose }: { readonly onClose: () => void }) {
             <ToggleGroup
               label={w.server(id, id > size)}
               choices={PLACES}
-              value={placeIn(wanted, id)}
+              value={memberKindOf(wanted, id)}
               onChange={(place) => {
-                setWanted(moved(wanted, id, place));
+                setWanted(withMemberKind(wanted, id, place));
                 setProblem('');
               }}
             />

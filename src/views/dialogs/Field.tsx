@@ -1,7 +1,7 @@
 import { useId, type ComponentProps, useEffect, useRef, useState } from 'react';
-import { takesFocus } from '../../components/keyboard/takesFocus.ts';
+import { markInitialFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button } from '../../design/controls/index.ts';
-import { words } from './words.ts';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
 interface FieldProps extends Omit<ComponentProps<'input'>, 'id' | 'onChange' | 'autoFocus'> {
@@ -15,14 +15,14 @@ interface FieldProps extends Omit<ComponentProps<'input'>, 'id' | 'onChange' | '
 }
 
 /** A line of text with its label; what is wrong with it stands below it. */
-export function Field({ label, note = '', problem = '', first = false, onChange, ...input }: FieldProps) {
+export function DialogField({ label, note = '', problem = '', first = false, onChange, ...input }: FieldProps) {
   const id = useId();
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{label}</label>
       <input
         {...input}
-        ref={first ? takesFocus : undefined}
+        ref={first ? markInitialFocus : undefined}
         id={id}
         autoComplete="off"
         spellCheck={false}
@@ -70,7 +70,7 @@ export function NoteForm(props: {
         props.onCancel();
       }}
     >
-      <Field
+      <DialogField
         label={props.label}
         value={text}
         maxLength={LONGEST}
@@ -78,7 +78,7 @@ export function NoteForm(props: {
         onChange={setText}
       />
       <Button look="primary" type="submit">
-        {words.keep}
+        {dialogText.keep}
       </Button>
     </form>
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readTime } from './GoTo.tsx';
+import { parseTypedTime } from './GoTo.tsx';
 
 test.each([
   ['1.288', 1_288_000],
@@ -8,6 +8,8 @@ test.each([
   ['.5', 500_000],
   ['0', 0],
   ['12', 12_000_000],
-])('%s is a time', (text, micros) => expect(readTime(text)).toBe(micros));
+])('%s is a time', (text, micros) => expect(parseTypedTime(text)).toBe(micros));
 
-test.each(['', 's', '1.2.3', '-1', 'noon', '1 h', '1e3'])('“%s” is none', (text) => expect(readTime(text)).toBeNaN());
+test.each(['', 's', '1.2.3', '-1', 'noon', '1 h', '1e3'])('“%s” is none', (text) =>
+  expect(parseTypedTime(text)).toBeNaN(),
+);

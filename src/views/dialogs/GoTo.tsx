@@ -3,14 +3,14 @@ import { Button, Dialog } from '../../design/controls/index.ts';
 import { formatClock } from '../../narration/numbers.ts';
 import type { Micros } from '../../sim/types.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { Field } from './Field.tsx';
-import { words } from './words.ts';
+import { DialogField } from './Field.tsx';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
-const w = words.goTo;
+const w = dialogText.goTo;
 
 /** To a time of what is known, or on to a later one. */
-export function GoTo({ onClose }: { readonly onClose: () => void }) {
+export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const end = useStore((state) => state.end.now);
   const clock = useStore((state) => state.clock);
   const [text, setText] = useState(() => formatClock(clock));
@@ -20,7 +20,7 @@ export function GoTo({ onClose }: { readonly onClose: () => void }) {
   // By hand no time passes by itself.
   const offered = useStore((state) => state.manual) ? -1 : beyond;
   const go = () => {
-    const at = readTime(text);
+    const at = parseTypedTime(text);
     if (Number.isNaN(at)) return setProblem(w.noTime);
     // Three decimals are all that is shown of the end: what is typed may round it up.
     if (at > end + 1000) {
@@ -31,14 +31,14 @@ export function GoTo({ onClose }: { readonly onClose: () => void }) {
     actions.seek(Math.min(at, end));
   };
   return (
-    <Dialog title={w.title} closeLabel={words.close} onClose={onClose}>
+    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
           go();
         }}
       >
-        <Field
+        <DialogField
           label={w.time}
           note={w.note(formatClock(end))}
           first
@@ -72,7 +72,7 @@ export function GoTo({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Reads a time as people type it, in seconds unless it says ms: '1.288', '1,288 s', '1288 ms'; NaN for anything else. */
-export function readTime(text: string): Micros {
+export function parseTypedTime(text: string): Micros {
   const [, figure, unit] = /^(\d+(?:[.,]\d+)?|[.,]\d+)\s*(s|ms)?$/i.exec(text.trim()) ?? [];
   if (figure === undefined) return Number.NaN;
   return Math.round(Number(figure.replace(',', '.')) * (unit?.toLowerCase() === 'ms' ? 1000 : 1_000_000));

@@ -2,12 +2,12 @@ import { useState } from 'react';
 import { startTour } from '../../components/tour/newcomer.ts';
 import { Button, Dialog } from '../../design/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { Field } from './Field.tsx';
-import { words } from './words.ts';
+import { DialogField } from './Field.tsx';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
 /** One line of the list. */
-export interface KeyRow {
+export interface ShortcutRow {
   readonly group: string;
   /** The keys as they stand on a keyboard: `Shift + K`. */
   readonly keys: readonly string[];
@@ -17,7 +17,13 @@ export interface KeyRow {
 }
 
 /** All keys that do something, by group, searchable. */
-export function Keys({ rows, onClose }: { readonly rows: readonly KeyRow[]; readonly onClose: () => void }) {
+export function ShortcutsDialog({
+  rows,
+  onClose,
+}: {
+  readonly rows: readonly ShortcutRow[];
+  readonly onClose: () => void;
+}) {
   const [search, setSearch] = useState('');
   const singleKeys = useStore((state) => state.singleKeys);
   const presenting = useStore((state) => state.presenting);
@@ -25,17 +31,17 @@ export function Keys({ rows, onClose }: { readonly rows: readonly KeyRow[]; read
   const found = rows.filter((row) => `${row.keys.join(' ')} ${row.does} ${row.when}`.toLowerCase().includes(wanted));
   const groups = [...new Set(found.map((row) => row.group))];
   return (
-    <Dialog title={words.keys.title} closeLabel={words.close} onClose={onClose}>
+    <Dialog title={dialogText.keys.title} closeLabel={dialogText.close} onClose={onClose}>
       {!singleKeys && (
         <p className={styles.off}>
-          {words.keys.off} <Button onClick={() => actions.setSingleKeys(true)}>{words.keys.switchOn}</Button>
+          {dialogText.keys.off} <Button onClick={() => actions.setSingleKeys(true)}>{dialogText.keys.switchOn}</Button>
         </p>
       )}
-      <Field label={words.keys.search} role="searchbox" first value={search} onChange={setSearch} />
+      <DialogField label={dialogText.keys.search} role="searchbox" first value={search} onChange={setSearch} />
       {/* In front of a class nothing takes the place of what is presented. */}
       {!presenting && (
         <p className={styles.tour}>
-          {words.keys.tour} <Button onClick={startTour}>{words.keys.startTour}</Button>
+          {dialogText.keys.tour} <Button onClick={startTour}>{dialogText.keys.startTour}</Button>
         </p>
       )}
       {groups.map((group) => (
@@ -53,14 +59,14 @@ export function Keys({ rows, onClose }: { readonly rows: readonly KeyRow[]; read
                   </dt>
                   <dd>
                     {row.does}
-                    {row.when && <span className={styles.when}>{words.keys.when(row.when)}</span>}
+                    {row.when && <span className={styles.when}>{dialogText.keys.when(row.when)}</span>}
                   </dd>
                 </div>
               ))}
           </dl>
         </section>
       ))}
-      {found.length === 0 && <p role="status">{words.keys.none(search.trim())}</p>}
+      {found.length === 0 && <p role="status">{dialogText.keys.none(search.trim())}</p>}
     </Dialog>
   );
 }

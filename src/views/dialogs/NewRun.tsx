@@ -1,16 +1,16 @@
 import { useState } from 'react';
-import { takesFocus } from '../../components/keyboard/takesFocus.ts';
+import { markInitialFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button, Dialog, ToggleGroup } from '../../design/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { Field } from './Field.tsx';
-import { words } from './words.ts';
+import { DialogField } from './Field.tsx';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
 const MAX_SEED = 0xffff_ffff;
 const SIZES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({ value: size, label: size }));
 
 /** Another cluster from nothing: its size and the seed of its chances. */
-export function NewRun({ onClose }: { readonly onClose: () => void }) {
+export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
   const run = useStore((state) => state.run);
   const [servers, setServers] = useState(String(run?.options.servers ?? 5));
   const [seed, setSeed] = useState(String(run?.seed ?? 0));
@@ -27,11 +27,11 @@ export function NewRun({ onClose }: { readonly onClose: () => void }) {
       act();
     });
   const start = () => {
-    if (!/^\d{1,10}$/.test(seed.trim()) || Number(seed) > MAX_SEED) return setProblem(words.newRun.badSeed);
+    if (!/^\d{1,10}$/.test(seed.trim()) || Number(seed) > MAX_SEED) return setProblem(dialogText.newRun.badSeed);
     thenWithSize(() => actions.newRun({ servers: Number(servers), seed: Number(seed) }))();
   };
   return (
-    <Dialog title={words.newRun.title} closeLabel={words.close} onClose={onClose}>
+    <Dialog title={dialogText.newRun.title} closeLabel={dialogText.close} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -39,13 +39,13 @@ export function NewRun({ onClose }: { readonly onClose: () => void }) {
         }}
       >
         <div className={styles.field}>
-          <span className={styles.label}>{words.newRun.servers}</span>
-          <ToggleGroup label={words.newRun.servers} choices={SIZES} value={servers} onChange={setServers} />
-          <p className={styles.note}>{words.newRun.serversNote}</p>
+          <span className={styles.label}>{dialogText.newRun.servers}</span>
+          <ToggleGroup label={dialogText.newRun.servers} choices={SIZES} value={servers} onChange={setServers} />
+          <p className={styles.note}>{dialogText.newRun.serversNote}</p>
         </div>
-        <Field
-          label={words.newRun.seed}
-          note={words.newRun.seedNote}
+        <DialogField
+          label={dialogText.newRun.seed}
+          note={dialogText.newRun.seedNote}
           inputMode="numeric"
           value={seed}
           problem={problem}
@@ -55,11 +55,11 @@ export function NewRun({ onClose }: { readonly onClose: () => void }) {
           }}
         />
         <div className={styles.foot}>
-          <Button onClick={thenWithSize(() => actions.setPage('setLogs'))}>{words.newRun.setLogs}</Button>
-          <Button onClick={then(actions.sameSeedAgain)}>{words.newRun.sameSeed}</Button>
-          <Button onClick={then(actions.newSeed)}>{words.newRun.newSeed}</Button>
-          <Button look="primary" ref={takesFocus} onClick={start}>
-            {words.newRun.start}
+          <Button onClick={thenWithSize(() => actions.setPage('setLogs'))}>{dialogText.newRun.setLogs}</Button>
+          <Button onClick={then(actions.sameSeedAgain)}>{dialogText.newRun.sameSeed}</Button>
+          <Button onClick={then(actions.newSeed)}>{dialogText.newRun.newSeed}</Button>
+          <Button look="primary" ref={markInitialFocus} onClick={start}>
+            {dialogText.newRun.start}
           </Button>
         </div>
       </form>

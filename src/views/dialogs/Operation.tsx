@@ -1,30 +1,30 @@
-import { takesFocus } from '../../components/keyboard/takesFocus.ts';
-import { openDial } from '../../components/askedDial.ts';
-import { selectHasPanel } from '../../components/clientSettings.ts';
+import { markInitialFocus } from '../../components/keyboard/takesFocus.ts';
+import { openSetting } from '../../components/askedDial.ts';
+import { selectHasSidePanel } from '../../components/clientSettings.ts';
 import { Button, Dialog } from '../../design/controls/index.ts';
 import { useStore } from '../../store/index.ts';
 import { OperationForm } from '../panel/clients/OperationForm.tsx';
-import { words } from './words.ts';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
 /** A client's write or read: at first by the selected client, and to the selected server. */
-export function Operation({ onClose }: { readonly onClose: () => void }) {
+export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
   const kind = useStore(({ dialog }) => (dialog === 'read' ? dialog : 'write'));
-  const hasDials = useStore(selectHasPanel);
+  const hasDials = useStore(selectHasSidePanel);
   const toDial = () => {
     onClose();
-    openDial(`${kind}Rate`);
+    openSetting(`${kind}Rate`);
   };
   return (
-    <Dialog key={kind} title={words[kind].title} closeLabel={words.close} onClose={onClose}>
+    <Dialog key={kind} title={dialogText[kind].title} closeLabel={dialogText.close} onClose={onClose}>
       <div
-        ref={(element) => takesFocus(element?.querySelector('input:not([type=radio])') ?? null)}
+        ref={(element) => markInitialFocus(element?.querySelector('input:not([type=radio])') ?? null)}
         className={styles.roomy}
       >
         <OperationForm only={kind} onSent={onClose} />
         {hasDials && (
           <Button look="quiet" onClick={toDial}>
-            {words[kind].many}
+            {dialogText[kind].many}
           </Button>
         )}
       </div>

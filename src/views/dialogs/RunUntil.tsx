@@ -1,41 +1,41 @@
 import { type FormEvent, useState } from 'react';
-import { conditionWith, initialOf, optionsOf } from '../../components/conditions.ts';
-import { takesFocus } from '../../components/keyboard/takesFocus.ts';
+import { buildCondition, initialParameterValue, parameterOptions } from '../../components/conditions.ts';
+import { markInitialFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button, Dialog, ToggleGroup } from '../../design/controls/index.ts';
 import { OFFERED_CONDITIONS, type OfferedCondition } from '../../narration/searching.ts';
-import { whyNotJudged } from '../../questions/judged.ts';
+import { whyUnsupported } from '../../questions/judged.ts';
 import type { CommandArgs } from '../../sim/types.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { Field } from './Field.tsx';
-import { words } from './words.ts';
+import { DialogField } from './Field.tsx';
+import { dialogText } from './words.ts';
 import styles from './dialogs.module.css';
 
-const w = words.runUntil;
+const w = dialogText.runUntil;
 type Params = OfferedCondition['params'];
 
 const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
-  ({ kind: 'condition', condition: conditionWith(condition, args) }) as const;
+  ({ kind: 'condition', condition: buildCondition(condition, args) }) as const;
 
 /** Every condition of the registry; one with parameters opens its form. */
-export function RunUntil({ onClose }: { readonly onClose: () => void }) {
+export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const [open, setOpen] = useState('');
   const [scope, setScope] = useState<'this' | 'all'>('this');
   const presenting = useStore((state) => state.presenting);
-  const conditions = OFFERED_CONDITIONS.filter((one) => scope === 'this' || whyNotJudged(questionOf(one)) === null);
+  const conditions = OFFERED_CONDITIONS.filter((one) => scope === 'this' || whyUnsupported(questionOf(one)) === null);
   const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
     if (scope === 'this') actions.runUntil(condition.id, args);
     else actions.askAllRuns({ question: questionOf(condition, args) });
   };
   return (
-    <Dialog title={w.title} closeLabel={words.close} onClose={onClose}>
+    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
       {!presenting && <ToggleGroup label={w.where} choices={w.scopes} value={scope} onChange={setScope} />}
       <ul className={styles.conditions}>
         {conditions.map((condition, i) => (
           <li key={condition.id}>
             <button
               type="button"
-              ref={i === 0 ? takesFocus : undefined}
+              ref={i === 0 ? markInitialFocus : undefined}
               aria-expanded={condition.params.length > 0 ? open === condition.id : undefined}
               onClick={() => (condition.params.length > 0 ? setOpen(condition.id) : run(condition, {}))}
             >
@@ -60,7 +60,7 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
   const { verb, params, onRun } = props;
   const size = useStore((state) => state.size);
   const [values, setValues] = useState<Readonly<Record<string, string>>>(() =>
-    Object.fromEntries(params.map((param) => [param.name, initialOf(param)])),
+    Object.fromEntries(params.map((param) => [param.name, initialParameterValue(param)])),
   );
   const [problem, setProblem] = useState({ name: '', text: '' });
   const submit = (event: FormEvent) => {
@@ -109,9 +109,9 @@ function Asked(props: {
   readonly onChange: (value: string) => void;
 }) {
   const { param, size, value, problem, onChange } = props;
-  const options = optionsOf(param, size);
+  const options = parameterOptions(param, size);
   if (options === null)
-    return <Field label={param.label} value={value} problem={problem} inputMode="numeric" onChange={onChange} />;
+    return <DialogField label={param.label} value={value} problem={problem} inputMode="numeric" onChange={onChange} />;
   return (
     <label className={styles.choice}>
       {param.label}

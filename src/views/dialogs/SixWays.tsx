@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
-import { useAnswer } from '../../components/useAnswer.ts';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
 import { Button, Dialog } from '../../design/controls/index.ts';
 import { formatClock, formatCount, formatSpan } from '../../narration/numbers.ts';
-import type { Bar, SixWays as Compared, WayOutcome } from '../../sim/answers/types.ts';
+import type { OperationBar, ReadModeComparison as Compared, ReadModeOutcome } from '../../sim/answers/types.ts';
 import { actions, catalog } from '../../store/index.ts';
-import { LINEARIZABILITY, Tick } from '../panel/safety/SafetyStrip.tsx';
-import { words as shared } from './words.ts';
+import { LINEARIZABILITY, CheckMark } from '../panel/safety/SafetyStrip.tsx';
+import { dialogText as shared } from './words.ts';
 import styles from './SixWays.module.css';
 
 const words = {
@@ -14,14 +14,14 @@ const words = {
   tooLong: 'This run is too long to be played six times. Go to an earlier moment.',
   how: (until: number) => `The same start and the same acts, played up to ${formatClock(until)} s with each way.`,
   way: 'Way',
-  read: ({ client, key, from }: Bar) => `C${client} reads ${key} at ${formatClock(from)} s`,
+  read: ({ client, key, from }: OperationBar) => `C${client} reads ${key} at ${formatClock(from)} s`,
   reads: 'All reads',
   verdict: 'History',
   verdicts: { linearizable: 'linearizable', notLinearizable: 'not linearizable', undecided: 'undecided' },
   noAnswer: 'no answer',
-  gets: ({ value, stale }: Bar) => `gets ${value ?? 'no value'}${stale ? ': stale' : ''}`,
-  after: ({ from, to }: Bar) => `after ${formatSpan(to - from)}`,
-  answered: ({ answered, reads, stale }: WayOutcome) =>
+  gets: ({ value, stale }: OperationBar) => `gets ${value ?? 'no value'}${stale ? ': stale' : ''}`,
+  after: ({ from, to }: OperationBar) => `after ${formatSpan(to - from)}`,
+  answered: ({ answered, reads, stale }: ReadModeOutcome) =>
     `${formatCount(answered)} of ${formatCount(reads)} answered${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
   wait: (wait: number) => `half within ${formatSpan(wait)}`,
   replay: 'Replay',
@@ -31,10 +31,10 @@ const words = {
 } as const;
 
 /** What the clients would have been told with each way of reading, and the way into each of these runs. */
-export function SixWays({ onClose }: { readonly onClose: () => void }) {
+export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   // Each new moment would be played six times.
   useEffect(() => actions.pause(), []);
-  const answer = useAnswer(actions.fetchSixWays, true);
+  const answer = useWorkerQuery(actions.fetchSixWays, true);
   const compared = answer?.compared;
   return (
     <Dialog title={words.title} closeLabel={shared.close} onClose={onClose} className={styles.dialog}>
@@ -72,7 +72,7 @@ function Table({ compared: { read, ways }, onClose }: { readonly compared: Compa
                 {read ? <OneRead read={outcome.read!} /> : <AllReads outcome={outcome} />}
                 <td>
                   <span className={styles.verdict}>
-                    <Tick holds={LINEARIZABILITY[verdict].holds} /> <span>{words.verdicts[verdict]}</span>
+                    <CheckMark holds={LINEARIZABILITY[verdict].holds} /> <span>{words.verdicts[verdict]}</span>
                   </span>
                 </td>
                 <td>
@@ -94,14 +94,14 @@ function Table({ compared: { read, ways }, onClose }: { readonly compared: Compa
   );
 }
 
-const OneRead = ({ read }: { readonly read: Bar }) => (
+const OneRead = ({ read }: { readonly read: OperationBar }) => (
   <td data-stale={read.stale}>
     <b>{read.outcome === 'done' ? words.gets(read) : words.noAnswer}</b>{' '}
     {read.outcome === 'done' && <small>{words.after(read)}</small>}
   </td>
 );
 
-const AllReads = ({ outcome }: { readonly outcome: WayOutcome }) => (
+const AllReads = ({ outcome }: { readonly outcome: ReadModeOutcome }) => (
   <td data-stale={outcome.stale > 0 || undefined}>
     <b>{words.answered(outcome)}</b> {outcome.wait !== null && <small>{words.wait(outcome.wait)}</small>}
   </td>

@@ -1,13 +1,17 @@
 import { type FormEvent, useState } from 'react';
 import { Button, Dialog } from '../../design/controls/index.ts';
 import { barSentence, barTimes } from '../../narration/barWords.ts';
-import { causeText, causeTitle, conflictTitle } from '../../narration/conflictReasons.ts';
+import { conflictCauseText, conflictCauseTitle, conflictTitle } from '../../narration/conflictReasons.ts';
 import { formatClock } from '../../narration/numbers.ts';
-import type { AnswerConflict, Finding, Stretch as Times } from '../../sim/answers/types.ts';
+import type {
+  LinearizabilityViolation,
+  LinearizabilityResult,
+  CheckedTimeRange as Times,
+} from '../../sim/answers/types.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { Field } from './Field.tsx';
-import { readTime } from './GoTo.tsx';
-import { words as shared } from './words.ts';
+import { DialogField } from './Field.tsx';
+import { parseTypedTime } from './GoTo.tsx';
+import { dialogText as shared } from './words.ts';
 import styles from './dialogs.module.css';
 
 const words = {
@@ -30,16 +34,19 @@ const USUAL_LENGTH = 300_000;
 const REST_OF_MILLISECOND = 999;
 
 /** Whether one order explains the answers between two times. */
-export function Stretch({ onClose }: { readonly onClose: () => void }) {
+export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void }) {
   const [texts, setTexts] = useState<Texts>(() => {
     const { clock } = useStore.getState();
     return { from: formatClock(Math.max(0, clock - USUAL_LENGTH)), to: formatClock(clock) };
   });
   const [problems, setProblems] = useState<Partial<Texts>>({});
-  const [checked, setChecked] = useState<{ readonly times: Times; readonly finding: Finding | null } | null>(null);
+  const [checked, setChecked] = useState<{
+    readonly times: Times;
+    readonly finding: LinearizabilityResult | null;
+  } | null>(null);
   const check = async (event: FormEvent) => {
     event.preventDefault();
-    const times = { from: readTime(texts.from), to: readTime(texts.to) };
+    const times = { from: parseTypedTime(texts.from), to: parseTypedTime(texts.to) };
     const found = problemsOf(times, useStore.getState().clock);
     setProblems(found);
     setChecked(null);
@@ -52,7 +59,7 @@ export function Stretch({ onClose }: { readonly onClose: () => void }) {
       <p>{words.how}</p>
       <form className={styles.stretch} onSubmit={(event) => void check(event)}>
         {ENDS.map((end) => (
-          <Field
+          <DialogField
             key={end}
             label={words[end]}
             first={end === 'from'}
@@ -81,7 +88,7 @@ function problemsOf({ from, to }: Times, now: number): Partial<Texts> {
   return { from: problemOf(from), to: problemOf(to) || (to < from ? words.backwards : '') };
 }
 
-function Conflict({ conflict }: { readonly conflict: AnswerConflict }) {
+function Conflict({ conflict }: { readonly conflict: LinearizabilityViolation }) {
   const { operations, cause } = conflict;
   return (
     <div className={styles.conflict}>
@@ -95,7 +102,7 @@ function Conflict({ conflict }: { readonly conflict: AnswerConflict }) {
       </ol>
       {cause && (
         <p>
-          {causeTitle(cause)}. {causeText(cause)}
+          {conflictCauseTitle(cause)}. {conflictCauseText(cause)}
         </p>
       )}
     </div>

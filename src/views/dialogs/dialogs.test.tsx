@@ -1,47 +1,47 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import { verdictOn } from '../../components/members/verdict.ts';
+import { assessMembershipChange } from '../../components/members/verdict.ts';
 import { scene } from '../../components/testing/scene.ts';
 import { OFFERED_CONDITIONS } from '../../narration/searching.ts';
-import { INTERESTS } from '../../store/index.ts';
-import { show } from '../../components/testing/show.ts';
-import { Bookmarks } from './Bookmarks.tsx';
-import { Branches } from './Branches.tsx';
-import { ChangeMembers } from './ChangeMembers.tsx';
-import { GoTo } from './GoTo.tsx';
-import { RunUntil } from './RunUntil.tsx';
-import { Stops } from './Stops.tsx';
-import { words } from './words.ts';
+import { KEY_EVENT_KINDS } from '../../store/index.ts';
+import { showScene } from '../../components/testing/show.ts';
+import { BookmarksDialog } from './Bookmarks.tsx';
+import { BranchesDialog } from './Branches.tsx';
+import { MembershipChangeDialog } from './ChangeMembers.tsx';
+import { GoToTimeDialog } from './GoTo.tsx';
+import { RunUntilDialog } from './RunUntil.tsx';
+import { KeyEventsDialog } from './Stops.tsx';
+import { dialogText } from './words.ts';
 
 const nothing = () => undefined;
 
 test('every condition of the registry can be run until', () => {
-  show();
-  const html = renderToStaticMarkup(<RunUntil onClose={nothing} />);
+  showScene();
+  const html = renderToStaticMarkup(<RunUntilDialog onClose={nothing} />);
   for (const { words } of OFFERED_CONDITIONS) expect(html).toContain(words.label);
 });
 
 test('every kind of key event can be chosen, and the chosen ones are checked', () => {
-  show({ interests: ['commit', 'fault'] });
-  const html = renderToStaticMarkup(<Stops onClose={nothing} />);
-  for (const interest of INTERESTS) expect(html).toContain(words.stops.interests[interest]);
+  showScene({ interests: ['commit', 'fault'] });
+  const html = renderToStaticMarkup(<KeyEventsDialog onClose={nothing} />);
+  for (const interest of KEY_EVENT_KINDS) expect(html).toContain(dialogText.stops.interests[interest]);
   expect(html.match(/checked=""/g)).toHaveLength(2);
 });
 
 test('the field for a time begins with the present and says how far the run is known', () => {
-  show({ end: { events: 300, now: 3_204_000 } });
-  const html = renderToStaticMarkup(<GoTo onClose={nothing} />);
+  showScene({ end: { events: 300, now: 3_204_000 } });
+  const html = renderToStaticMarkup(<GoToTimeDialog onClose={nothing} />);
   expect(html).toContain('value="1.288"');
   expect(html).toContain('3.204');
 });
 
 test('bookmarks are listed in the order of time, with their notes', () => {
   const mark = (id: number, now: number, note: string) => ({ id, branch: 1, moment: { events: id, now }, note });
-  show({ bookmarks: [mark(1, 2_000_000, 'late'), mark(2, 1_000_000, 'early')] });
-  const html = renderToStaticMarkup(<Bookmarks onClose={nothing} />);
+  showScene({ bookmarks: [mark(1, 2_000_000, 'late'), mark(2, 1_000_000, 'early')] });
+  const html = renderToStaticMarkup(<BookmarksDialog onClose={nothing} />);
   expect(html.indexOf('early')).toBeLessThan(html.indexOf('late'));
-  show();
-  expect(renderToStaticMarkup(<Bookmarks onClose={nothing} />)).toContain(words.bookmarks.none);
+  showScene();
+  expect(renderToStaticMarkup(<BookmarksDialog onClose={nothing} />)).toContain(dialogText.bookmarks.none);
 });
 
 test('branches are listed where no strip has room for them; the last one stays', () => {
@@ -53,17 +53,17 @@ test('branches are listed where no strip has room for them; the last one stays',
     end: { events: 9, now: 9 },
     leader: null,
   };
-  show({ branch: 1, branches: [{ id: 1, ...branch }] });
-  const html = renderToStaticMarkup(<Branches onClose={nothing} />);
+  showScene({ branch: 1, branches: [{ id: 1, ...branch }] });
+  const html = renderToStaticMarkup(<BranchesDialog onClose={nothing} />);
   expect(html).toContain('aria-current="true"');
   expect(html).toContain('aria-disabled="true"');
 });
 
 describe('the members', () => {
-  const text = () => renderToStaticMarkup(<ChangeMembers onClose={nothing} />);
+  const text = () => renderToStaticMarkup(<MembershipChangeDialog onClose={nothing} />);
 
   test('are chosen among the servers there are and the next new ones', () => {
-    show({ size: 3, members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } } });
+    showScene({ size: 3, members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } } });
     const html = text();
     const places = [...html.matchAll(/aria-label="(S\d[^"]*)".*?checked=""[^>]*\/><span>([^<]*)/g)];
     expect(places.map(([, name, place]) => `${name}: ${place}`)).toEqual([
@@ -93,13 +93,13 @@ describe('the members', () => {
     ['S5 without S4', [1, 2, 3, 5], [], false, /^S5 is new.* choose S4 as well/],
     ['the same', [1, 2, 3], [], false, /already/],
   ] as const)('%s: it says what that takes before anybody confirms it', (_, voters, learners, isPossible, says) => {
-    const verdict = verdictOn(before, { voters, learners }, 3, false);
+    const verdict = assessMembershipChange(before, { voters, learners }, 3, false);
     expect(verdict.isPossible).toBe(isPossible);
     expect(verdict.text).toMatch(says);
   });
 
   test('with MC-1 off several change at once, and it says what that risks', () => {
-    const { text } = verdictOn(before, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
+    const { text } = assessMembershipChange(before, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
     expect(text).toMatch(/^One step, as MC-1 is off\. An old and a new majority may have no server in common\./);
   });
 });

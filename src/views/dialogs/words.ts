@@ -1,5 +1,5 @@
 /** Every word of the dialogs. */
-export const words = {
+export const dialogText = {
   close: 'Close',
   keys: {
     title: 'Keys',

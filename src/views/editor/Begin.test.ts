@@ -1,8 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { readScenario } from '../../scenarios/index.ts';
 import { actions } from '../../store/index.ts';
-import { readFile } from './Begin.tsx';
-import { TEMPLATE } from './template.ts';
+import { readScenarioFile } from './Begin.tsx';
+import { SCENARIO_TEMPLATE } from './template.ts';
 
 // The page has its worker read what is brought.
 beforeEach(() => {
@@ -13,16 +13,23 @@ beforeEach(() => {
 });
 
 test('a scenario is taken', async () => {
-  expect(await readFile(new File([TEMPLATE], 'a.json'))).toEqual({ kind: 'scenario', name: 'a.json', text: TEMPLATE });
+  expect(await readScenarioFile(new File([SCENARIO_TEMPLATE], 'a.json'))).toEqual({
+    kind: 'scenario',
+    name: 'a.json',
+    text: SCENARIO_TEMPLATE,
+  });
 });
 
 test('UTF-16 is taken, as Windows saves it', async () => {
-  const bytes = Uint16Array.from(`\uFEFF${TEMPLATE}`, (character) => character.charCodeAt(0));
-  expect(await readFile(new File([bytes], 'a.json'))).toMatchObject({ kind: 'scenario', text: TEMPLATE });
+  const bytes = Uint16Array.from(`\uFEFF${SCENARIO_TEMPLATE}`, (character) => character.charCodeAt(0));
+  expect(await readScenarioFile(new File([bytes], 'a.json'))).toMatchObject({
+    kind: 'scenario',
+    text: SCENARIO_TEMPLATE,
+  });
 });
 
 test('of another text the first problem is told, with its line', async () => {
-  const brought = await readFile(new File(['{\n  "raftarium": 1,\n  "title": 5,\n  "steps": []\n}'], 'b.json'));
+  const brought = await readScenarioFile(new File(['{\n  "raftarium": 1,\n  "title": 5,\n  "steps": []\n}'], 'b.json'));
   expect(brought).toMatchObject({ kind: 'wrong', line: '"title": 5,', first: { line: 3, path: 'title' } });
 });
 
@@ -33,6 +40,6 @@ test.each([
   ['too much', 'x'.repeat(1_000_001), /more than 1 MB/],
   ['far too much', new Uint8Array(5_000_000), /more than 1 MB/],
 ])('%s is a sentence', async (_, content, sentence) => {
-  const brought = await readFile(new File([content], 'c.json'));
+  const brought = await readScenarioFile(new File([content], 'c.json'));
   expect(brought).toMatchObject({ kind: 'unreadable', sentence: expect.stringMatching(sentence) as string });
 });

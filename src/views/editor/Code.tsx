@@ -1,19 +1,19 @@
 import { useEffect, useImperativeHandle, useRef, useState, type Ref } from 'react';
 import { actions, type TextProblem } from '../../store/index.ts';
-import { offsetOf } from './template.ts';
-import { words } from './words.ts';
+import { offsetOfPosition } from './template.ts';
+import { editorText } from './words.ts';
 import styles from './Editor.module.css';
 
-export interface CodeHandle {
+export interface CodeEditorHandle {
   /** Puts the caret there and brings it into sight. Both from 1. */
   jumpTo(line: number, column: number): void;
 }
 
 /** Text with the numbers of its lines; those with a problem are marked. */
-export function Code(props: {
+export function CodeEditor(props: {
   readonly text: string;
   readonly problems: readonly TextProblem[];
-  readonly handle: Ref<CodeHandle>;
+  readonly handle: Ref<CodeEditorHandle>;
   readonly describedBy: string;
   readonly onWrite: (text: string) => void;
 }) {
@@ -23,7 +23,7 @@ export function Code(props: {
   useImperativeHandle(handle, () => ({
     jumpTo(line, column) {
       const element = area.current!;
-      const offset = offsetOf(element.value, line, column);
+      const offset = offsetOfPosition(element.value, line, column);
       element.focus();
       element.setSelectionRange(offset, offset);
       const height = Number.parseFloat(getComputedStyle(element).lineHeight);
@@ -49,7 +49,7 @@ export function Code(props: {
       <textarea
         ref={area}
         className={styles.text}
-        aria-label={words.text}
+        aria-label={editorText.text}
         aria-describedby={describedBy}
         aria-invalid={problems.length > 0}
         wrap="off"
@@ -93,21 +93,25 @@ export function Problems(props: {
   /** Null while the text is read. */
   readonly problems: readonly TextProblem[] | null;
   readonly id: string;
-  readonly onJump: Jump;
+  readonly onJump: JumpToPosition;
 }) {
   const { problems, id, onJump } = props;
   return (
     <section className={styles.part} aria-labelledby={`${id}-head`}>
-      <h2 id={`${id}-head`}>{words.problems}</h2>
-      <p id={id} role="status" data-tone={toneOf(problems)}>
-        {problems === null ? words.checking : problems.length === 0 ? words.sound : words.countOf(problems.length)}
+      <h2 id={`${id}-head`}>{editorText.problems}</h2>
+      <p id={id} role="status" data-tone={problemsTone(problems)}>
+        {problems === null
+          ? editorText.checking
+          : problems.length === 0
+            ? editorText.sound
+            : editorText.countOf(problems.length)}
       </p>
       <ProblemList problems={problems ?? []} onJump={onJump} />
     </section>
   );
 }
 
-export type Jump = (line: number, column: number) => void;
+export type JumpToPosition = (line: number, column: number) => void;
 
 /** Each leads to its place in the text. */
 export function ProblemList({
@@ -115,14 +119,14 @@ export function ProblemList({
   onJump,
 }: {
   readonly problems: readonly TextProblem[];
-  readonly onJump: Jump;
+  readonly onJump: JumpToPosition;
 }) {
   return (
     <ol className={styles.problems}>
       {problems.map(({ line, column, path, problem }) => (
         <li key={`${line}:${column}:${path}:${problem}`}>
           <button type="button" onClick={() => onJump(Math.max(1, line), Math.max(1, column))}>
-            <b>{line === 0 ? words.whole : words.place(line, column)}</b>
+            <b>{line === 0 ? editorText.whole : editorText.place(line, column)}</b>
             {path !== '' && <code>{path}</code>}
             <span>{problem}</span>
           </button>
@@ -133,5 +137,5 @@ export function ProblemList({
 }
 
 /** How a list of what is wrong is said; null while it is not known. */
-export const toneOf = (wrong: readonly unknown[] | null): 'good' | 'problem' | undefined =>
+export const problemsTone = (wrong: readonly unknown[] | null): 'good' | 'problem' | undefined =>
   wrong === null ? undefined : wrong.length === 0 ? 'good' : 'problem';

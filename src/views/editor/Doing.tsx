@@ -2,10 +2,10 @@ import { useId, useState, type FormEvent } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import { actions, type TextProblem } from '../../store/index.ts';
 import { versionNoticeIn } from '../../scenarios/format/version.ts';
-import { saveFile, slug } from '../../components/pictures/files.ts';
-import { type Jump, ProblemList, toneOf } from './Code.tsx';
-import { titleIn } from './template.ts';
-import { words } from './words.ts';
+import { saveFile, slugify } from '../../components/pictures/files.ts';
+import { type JumpToPosition, ProblemList, problemsTone } from './Code.tsx';
+import { titleInSource } from './template.ts';
+import { editorText } from './words.ts';
 import styles from './Editor.module.css';
 
 interface Props {
@@ -14,52 +14,52 @@ interface Props {
   /** The answer is '' or why not. */
   readonly onSave: (name: string, text: string) => Promise<string>;
   readonly onSay: (tone: 'good' | 'problem', sentence: string) => void;
-  readonly onJump: Jump;
+  readonly onJump: JumpToPosition;
 }
 
 /** What can be done with the text. */
-export function Doing({ text, isSound, onSave, onSay, onJump }: Props) {
+export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
   const [named, setNamed] = useState<string | null>(null);
   const id = useId();
-  const title = titleIn(text);
+  const title = titleInSource(text);
   const notice = versionNoticeIn(text);
   const name = named ?? title;
 
   const open = async () => {
-    const [first] = await actions.openScenarioText(text).catch(() => [{ problem: words.failedToLoad }]);
+    const [first] = await actions.openScenarioText(text).catch(() => [{ problem: editorText.failedToLoad }]);
     if (first) onSay('problem', first.problem);
   };
   const download = () => {
-    const file = `${slug(title) || 'scenario'}.json`;
+    const file = `${slugify(title) || 'scenario'}.json`;
     saveFile(new Blob([text], { type: 'application/json' }), file);
-    onSay('good', words.downloaded(file));
+    onSay('good', editorText.downloaded(file));
   };
   const save = async (event: FormEvent) => {
     event.preventDefault();
-    const problem = await onSave(name, text).catch(() => words.failedToLoad);
+    const problem = await onSave(name, text).catch(() => editorText.failedToLoad);
     if (problem !== '') onSay('problem', problem);
-    else onSay('good', words.savedAs(name.trim()));
+    else onSay('good', editorText.savedAs(name.trim()));
     setNamed(null);
   };
   return (
-    <section className={styles.part} aria-label={words.text}>
+    <section className={styles.part} aria-label={editorText.text}>
       <div className={styles.row}>
         <Button look="primary" unavailable={!isSound} onClick={() => void open()} aria-describedby={`${id}-open`}>
-          {words.open}
+          {editorText.open}
         </Button>
-        <Button onClick={download}>{words.download}</Button>
+        <Button onClick={download}>{editorText.download}</Button>
       </div>
-      <p id={`${id}-open`}>{isSound ? words.openNote : words.mendFirst}</p>
+      <p id={`${id}-open`}>{isSound ? editorText.openNote : editorText.mendFirst}</p>
       {isSound && notice !== '' && <p role="status">{notice}</p>}
       <form className={styles.nameForm} onSubmit={(event) => void save(event)}>
-        <label htmlFor={`${id}-name`}>{words.name}</label>
+        <label htmlFor={`${id}-name`}>{editorText.name}</label>
         <input
           id={`${id}-name`}
           autoComplete="off"
           value={name}
           onChange={({ currentTarget }) => setNamed(currentTarget.value)}
         />
-        <Button type="submit">{words.save}</Button>
+        <Button type="submit">{editorText.save}</Button>
       </form>
       <Rehearsal key={text} text={text} isSound={isSound} onJump={onJump} />
     </section>
@@ -74,18 +74,18 @@ function Rehearsal({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | '
   const rehearse = async () => {
     setPlaying(true);
     setFailures(null);
-    const notLoaded = { line: 0, column: 0, path: '', problem: words.failedToLoad };
+    const notLoaded = { line: 0, column: 0, path: '', problem: editorText.failedToLoad };
     setFailures(await actions.rehearse(text).catch(() => [notLoaded]));
     setPlaying(false);
   };
   return (
     <div className={styles.part}>
-      <h2>{words.played}</h2>
+      <h2>{editorText.played}</h2>
       <Button unavailable={!isSound || isPlaying} onClick={() => void rehearse()}>
-        {words.rehearse}
+        {editorText.rehearse}
       </Button>
-      <p role="status" data-tone={toneOf(failures)}>
-        {isPlaying ? words.rehearsing : sentenceOf(failures)}
+      <p role="status" data-tone={problemsTone(failures)}>
+        {isPlaying ? editorText.rehearsing : sentenceOf(failures)}
       </p>
       <ProblemList problems={failures ?? []} onJump={onJump} />
     </div>
@@ -93,6 +93,6 @@ function Rehearsal({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | '
 }
 
 function sentenceOf(failures: readonly TextProblem[] | null): string {
-  if (failures === null) return words.notPlayed;
-  return failures.length === 0 ? words.asExpected : words.failed(failures.length);
+  if (failures === null) return editorText.notPlayed;
+  return failures.length === 0 ? editorText.asExpected : editorText.failed(failures.length);
 }

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import type { SavedScenario } from '../../store/index.ts';
-import { words } from './words.ts';
+import { editorText } from './words.ts';
 import styles from './Editor.module.css';
 
 /** What the reader keeps on this device. */
-export function SavedHere(props: {
+export function SavedScenarios(props: {
   readonly saved: readonly SavedScenario[];
   readonly onEdit: (one: SavedScenario) => void;
   /** The answer is '' or why not. */
@@ -16,8 +16,8 @@ export function SavedHere(props: {
   const [renaming, setRenaming] = useState('');
   return (
     <section className={styles.part} aria-labelledby="saved-here">
-      <h2 id="saved-here">{words.saved}</h2>
-      {saved.length === 0 && <p>{words.nothingSaved}</p>}
+      <h2 id="saved-here">{editorText.saved}</h2>
+      {saved.length === 0 && <p>{editorText.nothingSaved}</p>}
       <ul className={styles.saved}>
         {saved.map((one) =>
           one.name === renaming ? (
@@ -37,16 +37,16 @@ export function SavedHere(props: {
               <button
                 type="button"
                 className={styles.savedName}
-                aria-label={words.edit(one.name)}
+                aria-label={editorText.edit(one.name)}
                 onClick={() => onEdit(one)}
               >
                 {one.name}
               </button>
-              <Button look="quiet" aria-label={words.rename(one.name)} onClick={() => setRenaming(one.name)}>
-                {words.renameShort}
+              <Button look="quiet" aria-label={editorText.rename(one.name)} onClick={() => setRenaming(one.name)}>
+                {editorText.renameShort}
               </Button>
-              <Button look="quiet" aria-label={words.remove(one.name)} onClick={() => onRemove(one)}>
-                {words.removeShort}
+              <Button look="quiet" aria-label={editorText.remove(one.name)} onClick={() => onRemove(one)}>
+                {editorText.removeShort}
               </Button>
             </li>
           ),
@@ -78,12 +78,12 @@ function NameForm(props: { name: string; onName: (to: string) => Promise<string>
     >
       <input
         ref={input}
-        aria-label={words.newName(props.name)}
+        aria-label={editorText.newName(props.name)}
         aria-invalid={problem !== ''}
         autoComplete="off"
         defaultValue={props.name}
       />
-      <Button type="submit">{words.keepName}</Button>
+      <Button type="submit">{editorText.keepName}</Button>
       {problem !== '' && (
         <p role="alert" data-tone="problem">
           {problem}

@@ -10,7 +10,7 @@ let waiting: File | null = null;
 let taker: ((file: File) => void) | null = null;
 
 /** Listens until the answer is called. */
-export function watchDrops(): () => void {
+export function watchFileDrops(): () => void {
   const over = (event: DragEvent) => {
     if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
   };
@@ -33,11 +33,11 @@ async function openFile(file: File): Promise<void> {
   const isHistory = await import('../../store/history/index.ts')
     .then(({ openIfHistory }) => openIfHistory(file))
     .catch(() => false);
-  if (!isHistory) bringFile(file);
+  if (!isHistory) openFileInEditor(file);
 }
 
 /** To the editor, which is opened for it where it is not yet. */
-export function bringFile(file: File): void {
+export function openFileInEditor(file: File): void {
   if (taker) taker(file);
   else {
     waiting = file;
@@ -46,7 +46,7 @@ export function bringFile(file: File): void {
 }
 
 /** Takes the file that waits, and each one from now on until the answer is called. */
-export function takeFiles(take: (file: File) => void): () => void {
+export function subscribeToImportedFiles(take: (file: File) => void): () => void {
   taker = take;
   if (waiting) take(waiting);
   waiting = null;

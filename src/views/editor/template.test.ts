@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { perform, readScenario } from '../../scenarios/index.ts';
-import { offsetOf, TEMPLATE, titleIn } from './template.ts';
+import { runScenario, readScenario } from '../../scenarios/index.ts';
+import { offsetOfPosition, SCENARIO_TEMPLATE, titleInSource } from './template.ts';
 
 test('a new scenario is valid, and all goes as it says', () => {
-  const read = readScenario(TEMPLATE);
-  expect(read.ok && perform(read.scenario).failures).toEqual([]);
+  const read = readScenario(SCENARIO_TEMPLATE);
+  expect(read.ok && runScenario(read.scenario).failures).toEqual([]);
 });
 
 test('the title is found in text that is not finished', () => {
-  expect(titleIn(TEMPLATE)).toBe('My scenario');
-  expect(titleIn('{ "title": " Who \\"leads\\"? ", "steps": [')).toBe('Who "leads"?');
-  expect(titleIn('{ “title”: “Who leads?”, “steps”: [')).toBe('Who leads?');
-  expect(titleIn('{ "title": "open')).toBe('');
-  expect(titleIn('')).toBe('');
+  expect(titleInSource(SCENARIO_TEMPLATE)).toBe('My scenario');
+  expect(titleInSource('{ "title": " Who \\"leads\\"? ", "steps": [')).toBe('Who "leads"?');
+  expect(titleInSource('{ “title”: “Who leads?”, “steps”: [')).toBe('Who leads?');
+  expect(titleInSource('{ "title": "open')).toBe('');
+  expect(titleInSource('')).toBe('');
 });
 
 describe('a place in the text', () => {
@@ -24,5 +24,5 @@ describe('a place in the text', () => {
     [3, 2, 5],
     [3, 99, 8],
     [99, 1, 8],
-  ])('line %i, column %i', (line, column, offset) => expect(offsetOf(text, line, column)).toBe(offset));
+  ])('line %i, column %i', (line, column, offset) => expect(offsetOfPosition(text, line, column)).toBe(offset));
 });

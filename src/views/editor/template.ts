@@ -1,7 +1,7 @@
-import { plain } from '../../scenarios/format/plain.ts';
+import { toPlainText } from '../../scenarios/format/plain.ts';
 
 /** What a new scenario begins with: it is valid, and shows where things go. */
-export const TEMPLATE = `{
+export const SCENARIO_TEMPLATE = `{
   "$schema": "./scenario.schema.json",
   "raftarium": 1,
   "title": "My scenario",
@@ -18,8 +18,8 @@ export const TEMPLATE = `{
 `;
 
 /** The title as the text has it; '' where it cannot be seen. */
-export function titleIn(text: string): string {
-  const [, quoted = '""'] = /"title"\s*:\s*("(?:[^"\\\n]|\\.)*")/.exec(plain(text)) ?? [];
+export function titleInSource(text: string): string {
+  const [, quoted = '""'] = /"title"\s*:\s*("(?:[^"\\\n]|\\.)*")/.exec(toPlainText(text)) ?? [];
   try {
     return String(JSON.parse(quoted)).trim();
   } catch {
@@ -28,7 +28,7 @@ export function titleIn(text: string): string {
 }
 
 /** Where a line and a column, both from 1, lie in the text. */
-export function offsetOf(text: string, line: number, column: number): number {
+export function offsetOfPosition(text: string, line: number, column: number): number {
   const lines = text.split('\n');
   const before = lines.slice(0, line - 1).reduce((sum, { length }) => sum + length + 1, 0);
   return Math.min(text.length, before + Math.min(column - 1, lines[line - 1]?.length ?? 0));

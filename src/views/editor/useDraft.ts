@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { actions } from '../../store/index.ts';
-import { TEMPLATE } from './template.ts';
+import { SCENARIO_TEMPLATE } from './template.ts';
 
 /** Milliseconds without a key until the draft is stored. */
 const PAUSE = 300;
 
-export interface Draft {
+export interface EditorDraft {
   /** Null until the last one has been found. */
   readonly text: string | null;
   /** What stood there before another text took its place; null when there was none. */
@@ -18,8 +18,8 @@ export interface Draft {
 }
 
 /** The text that is being written. It outlives the page where the browser stores anything. */
-export function useDraft(): Draft {
-  const [{ text, before }, setTexts] = useState<Pick<Draft, 'text' | 'before'>>({ text: null, before: null });
+export function useDraft(): EditorDraft {
+  const [{ text, before }, setTexts] = useState<Pick<EditorDraft, 'text' | 'before'>>({ text: null, before: null });
   const [problem, setProblem] = useState('');
   const unsaved = useRef<string | null>(null);
   const store = useCallback(() => {
@@ -38,7 +38,7 @@ export function useDraft(): Draft {
     unsaved.current = next;
     setTexts(({ text, before }) => ({
       text: next,
-      before: text === null || text === next ? before : text === TEMPLATE ? null : text,
+      before: text === null || text === next ? before : text === SCENARIO_TEMPLATE ? null : text,
     }));
   };
 
@@ -46,8 +46,8 @@ export function useDraft(): Draft {
     // A file that was brought in the meantime has the right of way; the draft can be had back.
     const begin = (draft: string) =>
       setTexts(({ text, before }) => {
-        if (text === null) return { text: draft || TEMPLATE, before };
-        const isWorthKeeping = draft !== '' && draft !== TEMPLATE && draft !== text;
+        if (text === null) return { text: draft || SCENARIO_TEMPLATE, before };
+        const isWorthKeeping = draft !== '' && draft !== SCENARIO_TEMPLATE && draft !== text;
         return { text, before: before ?? (isWorthKeeping ? draft : null) };
       });
     actions.fetchDraft().then(begin, () => begin(''));

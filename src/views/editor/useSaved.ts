@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { actions, type SavedScenario } from '../../store/index.ts';
 
-export interface Kept {
+export interface SavedScenarioList {
   readonly saved: readonly SavedScenario[];
   /** The answers are '' or why not. */
   save(name: string, text: string): Promise<string>;
@@ -10,7 +10,7 @@ export interface Kept {
 }
 
 /** What the reader keeps on this device, and the ways to change it. */
-export function useSaved(): Kept {
+export function useSavedScenarios(): SavedScenarioList {
   const [saved, setSaved] = useState<readonly SavedScenario[]>([]);
   const look = () => actions.fetchSaved().then(setSaved, () => undefined);
   useEffect(() => {

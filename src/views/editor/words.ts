@@ -1,7 +1,7 @@
 /** Every word of the editor. */
 import type { TextProblem } from '../../store/index.ts';
 
-export const words = {
+export const editorText = {
   title: 'Editor',
   sentence: 'A scenario is text. Do it and record it, or write it; then open it, check it, keep it.',
   text: 'Scenario as text',

@@ -1,46 +1,46 @@
 import { useEffect } from 'react';
-import { type Experimenting, experimentActions, useExperiment } from '../../store/experimenting/index.ts';
-import { OverPage } from '../../components/page/OverPage.tsx';
-import { Controls, Spoken } from './Controls.tsx';
-import { Plot } from './Plot.tsx';
-import { Outcome, Prediction } from './Prediction.tsx';
+import { type ExperimentState, experimentActions, useExperiment } from '../../store/experimenting/index.ts';
+import { OverlayPage } from '../../components/page/OverPage.tsx';
+import { ExperimentControls, ProgressAnnouncement } from './Controls.tsx';
+import { ExperimentPlot } from './Plot.tsx';
+import { PredictionOutcome, Prediction } from './Prediction.tsx';
 import { ResultTable } from './ResultTable.tsx';
-import { words } from './words.ts';
+import { experimentText } from './words.ts';
 import styles from './Experiment.module.css';
 
-const selectAsking = ({ phase }: Experimenting) => phase === 'asking';
+const selectAsking = ({ phase }: ExperimentState) => phase === 'asking';
 
 /** Elections by the thousand, as Figure 16 of the paper has them; over the run. */
 export function Experiment() {
   const asking = useExperiment(selectAsking);
   useEffect(() => experimentActions.leave, []);
   return (
-    <OverPage title={words.title} sentence={words.sentence}>
+    <OverlayPage title={experimentText.title} sentence={experimentText.sentence}>
       <div className={styles.page}>
         <section className={styles.about}>
-          <h2>{words.about}</h2>
-          <p>{words.measured}</p>
-          <p>{words.settings}</p>
+          <h2>{experimentText.about}</h2>
+          <p>{experimentText.measured}</p>
+          <p>{experimentText.settings}</p>
         </section>
         {asking ? (
           <Prediction />
         ) : (
           <>
-            <Controls />
+            <ExperimentControls />
             <div className={styles.results}>
-              <Plot />
+              <ExperimentPlot />
               <ResultTable />
             </div>
-            <Outcome />
+            <PredictionOutcome />
           </>
         )}
         <section className={styles.about}>
-          <h2>{words.leavesOut}</h2>
-          <p>{words.leavesOutText}</p>
-          <p>{words.leavesOutWrites}</p>
+          <h2>{experimentText.leavesOut}</h2>
+          <p>{experimentText.leavesOutText}</p>
+          <p>{experimentText.leavesOutWrites}</p>
         </section>
       </div>
-      <Spoken />
-    </OverPage>
+      <ProgressAnnouncement />
+    </OverlayPage>
   );
 }

@@ -1,9 +1,9 @@
 import { type PointerEvent, useRef, useState } from 'react';
-import { curvePlane, curveTicks, nearestTrial, sideBySide, stepCurve, straightCurve } from '../../geometry/curves.ts';
-import { figureOf, type Line, useExperiment } from '../../store/experimenting/index.ts';
+import { curvePlane, curveTicks, nearestTrial, spreadLabels, stepCurve, straightCurve } from '../../geometry/curves.ts';
+import { getTrialTime, type TrialSeries, useExperiment } from '../../store/experimenting/index.ts';
 import { useSize } from '../../components/measuring/useSize.ts';
-import { DASHES, openTrial, selectLines } from './lines.ts';
-import { figureText, words } from './words.ts';
+import { SERIES_DASHES, openTrial, selectSeries } from './lines.ts';
+import { statisticText, experimentText } from './words.ts';
 import styles from './Plot.module.css';
 
 /** Where the diagram stands on a desk of 1440 x 900: what is drawn before the box has been measured. */
@@ -19,8 +19,8 @@ const [LABEL, SHORT_LABEL] = [64, 40];
 const AXIS_LABEL = 44;
 
 /** The cumulative curves: ours over those of the paper. */
-export function Plot() {
-  const lines = useExperiment(selectLines);
+export function ExperimentPlot() {
+  const lines = useExperiment(selectSeries);
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box, UNMEASURED);
   const [near, setNear] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
@@ -28,7 +28,7 @@ export function Plot() {
   const curves = lines.map(timesOf);
   const line = near && lines[near.curve];
   const trial = near && line?.trials[near.rank];
-  const figure = line && trial && figureOf(trial, line.setting);
+  const figure = line && trial && getTrialTime(trial, line.setting);
   const [rank, of] = [(near?.rank ?? 0) + 1, line?.trials.length ?? 0];
 
   const find = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
@@ -40,7 +40,7 @@ export function Plot() {
       <div ref={box} className={styles.box}>
         <svg
           role="img"
-          aria-label={words.plot}
+          aria-label={experimentText.plot}
           width={width}
           height={height}
           className={styles.plot}
@@ -66,7 +66,7 @@ export function Plot() {
               <path
                 key={lines[i]!.setting.id}
                 className={styles.curve}
-                strokeDasharray={DASHES[i]}
+                strokeDasharray={SERIES_DASHES[i]}
                 d={stepCurve(times, of, plane)}
               />
             ))}
@@ -76,7 +76,9 @@ export function Plot() {
         </svg>
       </div>
       <figcaption className={styles.caption}>
-        {line && figure ? words.point(line.setting.label, rank, of, figureText(figure)) : words.hover}
+        {line && figure
+          ? experimentText.point(line.setting.label, rank, of, statisticText(figure))
+          : experimentText.hover}
       </figcaption>
     </figure>
   );
@@ -85,7 +87,7 @@ export function Plot() {
 type Plane = ReturnType<typeof curvePlane>;
 
 /** Of those that ended. */
-function timesOf({ trials }: Line) {
+function timesOf({ trials }: TrialSeries) {
   return { times: trials.flatMap(({ took }) => took ?? []), of: trials.length };
 }
 
@@ -97,7 +99,7 @@ function Axes({ plane }: { readonly plane: Plane }) {
         <g key={share}>
           <line x1={left} x2={right} y1={plane.y(share)} y2={plane.y(share)} />
           <text x={left - 8} y={plane.y(share) + 4} textAnchor="end">
-            {words.percent(share)}
+            {experimentText.percent(share)}
           </text>
         </g>
       ))}
@@ -106,23 +108,23 @@ function Axes({ plane }: { readonly plane: Plane }) {
           <line x1={plane.x(at)} x2={plane.x(at)} y1={labelled ? top : bottom} y2={bottom + (labelled ? 6 : 4)} />
           {labelled && (
             <text x={plane.x(at)} y={bottom + 20} textAnchor="middle">
-              {words.tick(at)}
+              {experimentText.tick(at)}
             </text>
           )}
         </g>
       ))}
       <text className={styles.axis} x={right} y={bottom + 40} textAnchor="end">
-        {words.axisTime}
+        {experimentText.axisTime}
       </text>
       <text className={styles.axis} x={left - 46} y={15}>
-        {words.axisShare}
+        {experimentText.axisShare}
       </text>
     </g>
   );
 }
 
 /** Each line's range, above the end of its curve. */
-function Labels({ lines, plane }: { readonly lines: readonly Line[]; readonly plane: Plane }) {
+function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; readonly plane: Plane }) {
   const ends = lines
     .flatMap(({ setting, trials }) => {
       const last = trials.findLast(({ took }) => took !== null);
@@ -133,7 +135,7 @@ function Labels({ lines, plane }: { readonly lines: readonly Line[]; readonly pl
     .sort((a, b) => a.x - b.x);
   const first = plane.left + AXIS_LABEL;
   const short = plane.right - first < lines.length * LABEL;
-  const places = sideBySide(
+  const places = spreadLabels(
     ends.map(({ x }) => x),
     ends.map(() => (short ? SHORT_LABEL : LABEL)),
     first,

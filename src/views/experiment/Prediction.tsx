@@ -1,20 +1,20 @@
 /** What the reader expects, before anything is shown, and beside what came. */
 import { Button, ToggleGroup } from '../../design/controls/index.ts';
 import {
-  type Experimenting,
+  type ExperimentState,
   experimentActions,
-  fastest,
-  figureAt,
-  type Line,
-  longestTail,
+  findFastestSetting,
+  getTimeAtQuantile,
+  type TrialSeries,
+  findLongestTailSetting,
   useExperiment,
 } from '../../store/experimenting/index.ts';
-import { Trials } from './Controls.tsx';
-import { selectLines } from './lines.ts';
-import { figureText, words } from './words.ts';
+import { TrialCountField } from './Controls.tsx';
+import { selectSeries } from './lines.ts';
+import { statisticText, experimentText } from './words.ts';
 import styles from './Experiment.module.css';
 
-const selectExpected = ({ expected }: Experimenting) => expected;
+const selectExpected = ({ expected }: ExperimentState) => expected;
 
 /** Who asked anew has lost the button that he pressed. */
 function focusAfterResults(heading: HTMLElement | null): void {
@@ -23,14 +23,14 @@ function focusAfterResults(heading: HTMLElement | null): void {
 
 export function Prediction() {
   const expected = useExperiment(selectExpected);
-  const choices = useExperiment(selectLines).map(({ setting: { id, label } }) => ({
+  const choices = useExperiment(selectSeries).map(({ setting: { id, label } }) => ({
     ...{ value: id, label: label.replace(' ms', '') },
-    name: words.range(label.replace(' ms', '')),
+    name: experimentText.range(label.replace(' ms', '')),
   }));
   const ready = expected.fastest !== '' && expected.longestTail !== '';
   const ranges = (asked: 'fastest' | 'longestTail') => (
     <ToggleGroup
-      label={words[asked]}
+      label={experimentText[asked]}
       choices={choices}
       value={expected[asked]}
       onChange={(range) => experimentActions.expect({ [asked]: range })}
@@ -40,12 +40,12 @@ export function Prediction() {
   return (
     <section className={styles.question}>
       <h2 ref={focusAfterResults} tabIndex={-1}>
-        {words.question}
+        {experimentText.question}
       </h2>
-      <p>{words.fastest}</p>
+      <p>{experimentText.fastest}</p>
       {ranges('fastest')}
       <p>
-        {words.longestTail} <span className={styles.hint}>{words.tailHint}</span>
+        {experimentText.longestTail} <span className={styles.hint}>{experimentText.tailHint}</span>
       </p>
       {ranges('longestTail')}
       <div className={styles.controls}>
@@ -55,11 +55,11 @@ export function Prediction() {
           aria-describedby="experiment-hint"
           onClick={experimentActions.start}
         >
-          {words.lockIn}
+          {experimentText.lockIn}
         </Button>
-        <Trials />
+        <TrialCountField />
         <p id="experiment-hint" className={styles.hint}>
-          {ready ? words.hidden : words.chooseFirst}
+          {ready ? experimentText.hidden : experimentText.chooseFirst}
         </p>
       </div>
     </section>
@@ -67,27 +67,28 @@ export function Prediction() {
 }
 
 /** What was expected beside what came, once every line has some trials. */
-export function Outcome() {
-  const lines = useExperiment(selectLines);
+export function PredictionOutcome() {
+  const lines = useExperiment(selectSeries);
   const expected = useExperiment(selectExpected);
-  const came = { fastest: fastest(lines), longestTail: longestTail(lines) };
+  const came = { fastest: findFastestSetting(lines), longestTail: findLongestTailSetting(lines) };
   if (came.fastest === '') return null;
   const beside = (asked: 'fastest' | 'longestTail', share: number) => (
     <dd>
-      {words.you} <b>{said(lines, expected[asked], share)}</b>. {words.here}: <b>{said(lines, came[asked], share)}</b>.
+      {experimentText.you} <b>{said(lines, expected[asked], share)}</b>. {experimentText.here}:{' '}
+      <b>{said(lines, came[asked], share)}</b>.
     </dd>
   );
   return (
     <section className={styles.outcome}>
-      <h2>{words.outcome}</h2>
+      <h2>{experimentText.outcome}</h2>
       <dl>
-        <dt>{words.outcomeFastest}</dt>
+        <dt>{experimentText.outcomeFastest}</dt>
         {beside('fastest', 0.5)}
-        <dt>{words.outcomeTail}</dt>
+        <dt>{experimentText.outcomeTail}</dt>
         {beside('longestTail', 0.99)}
       </dl>
       <ul>
-        {words.because.map((sentence) => (
+        {experimentText.because.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
@@ -95,8 +96,8 @@ export function Outcome() {
   );
 }
 
-function said(lines: readonly Line[], id: string, share: number): string {
+function said(lines: readonly TrialSeries[], id: string, share: number): string {
   const line = lines.find(({ setting }) => setting.id === id);
-  const figure = line && figureAt(line, share);
-  return line && figure ? words.withFigure(line.setting.label, figureText(figure)) : '';
+  const figure = line && getTimeAtQuantile(line, share);
+  return line && figure ? experimentText.withFigure(line.setting.label, statisticText(figure)) : '';
 }

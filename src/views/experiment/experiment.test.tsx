@@ -1,10 +1,10 @@
 import { renderToString } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { useExperiment, withTrials } from '../../store/experimenting/index.ts';
-import { Plot } from './Plot.tsx';
-import { Outcome, Prediction } from './Prediction.tsx';
+import { ExperimentPlot } from './Plot.tsx';
+import { PredictionOutcome, Prediction } from './Prediction.tsx';
 import { ResultTable } from './ResultTable.tsx';
-import { figureText, tickText, timeText } from './words.ts';
+import { statisticText, tickText, electionTimeText } from './words.ts';
 
 const text = (html: string) =>
   html
@@ -14,9 +14,9 @@ const text = (html: string) =>
     .replace(/\s+/g, ' ');
 
 test('times as people read them', () => {
-  expect([287_400, 1_199_000, 41_132_000].map(timeText)).toEqual(['287 ms', '1,199 ms', '41.1 s']);
+  expect([287_400, 1_199_000, 41_132_000].map(electionTimeText)).toEqual(['287 ms', '1,199 ms', '41.1 s']);
   expect([100_000, 10_000_000].map(tickText)).toEqual(['100 ms', '10 s']);
-  expect(figureText({ time: 200_000_000, atLeast: true })).toBe('> 200.0 s');
+  expect(statisticText({ time: 200_000_000, atLeast: true })).toBe('> 200.0 s');
 });
 
 test('nothing of what comes out is told with the question', () => {
@@ -56,7 +56,7 @@ test('the table says what the curves show, says the cap, and opens trials', () =
 
 test('each curve that has an end has its range there', () => {
   come();
-  const html = renderToString(<Plot />);
+  const html = renderToString(<ExperimentPlot />);
   const labels = [...html.matchAll(/>(150–\d+)<\/text>/g)].map(([, label]) => label);
   // By their ends; nothing of 150–150 has ended.
   expect(labels).toEqual(['150–175', '150–200', '150–300', '150–155', '150–151']);
@@ -64,7 +64,7 @@ test('each curve that has an end has its range there', () => {
 
 test('what was expected stands beside what came', () => {
   come();
-  const said = text(renderToString(<Outcome />));
+  const said = text(renderToString(<PredictionOutcome />));
   expect(said).toContain('Shortest median You said 150–300 ms, 174 ms . Here: 150–175 ms, 144 ms');
   expect(said).toContain('Longest tail You said 150–151 ms, 1,009 ms . Here: 150–150 ms, > 200.0 s');
 });

@@ -1,18 +1,21 @@
 /** What diagram and table have in common: the looks of a line, and the way into one of its trials. */
 import { actions } from '../../store/index.ts';
-import { type Experimenting, experimentActions, type Line } from '../../store/experimenting/index.ts';
-import { words } from './words.ts';
+import { type ExperimentState, experimentActions, type TrialSeries } from '../../store/experimenting/index.ts';
+import { experimentText } from './words.ts';
 
-export const selectLines = ({ lines }: Experimenting): readonly Line[] => lines;
+export const selectSeries = ({ lines }: ExperimentState): readonly TrialSeries[] => lines;
 
 /** Lines differ in their dashes, not in their colour. By the order of the settings; the recommended range is whole. */
-export const DASHES = ['1.5 4', '11 3 2 3 2 3', '11 3 2 3', '4 3', '9 4', 'none'] as const;
+export const SERIES_DASHES = ['1.5 4', '11 3 2 3 2 3', '11 3 2 3', '4 3', '9 4', 'none'] as const;
 
 /** Opens a trial as a run, paused at its crash; the run before it can be had back. */
-export async function openTrial({ id, label }: Line['setting'], seed: number): Promise<void> {
+export async function openTrial({ id, label }: TrialSeries['setting'], seed: number): Promise<void> {
   const trial = await experimentActions.fetchTrial(id, seed);
   const problems = trial === null ? null : await actions.openScenarioText(trial.text);
-  if (trial === null || problems === null || problems.length > 0) return actions.say(words.notOpened);
+  if (trial === null || problems === null || problems.length > 0) return actions.say(experimentText.notOpened);
   actions.seekMoment(trial.from);
-  actions.say(words.opened(label, seed), { label: words.back, run: () => actions.setPage('experiment') });
+  actions.say(experimentText.opened(label, seed), {
+    label: experimentText.back,
+    run: () => actions.setPage('experiment'),
+  });
 }

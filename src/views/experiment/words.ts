@@ -1,11 +1,11 @@
 /** Every word of the page of the experiment, and its times. */
 import type { Micros } from '../../sim/types.ts';
-import type { Figure } from '../../store/experimenting/index.ts';
+import type { TrialTime } from '../../store/experimenting/index.ts';
 
 const whole = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Whole milliseconds below ten seconds, else seconds. */
-export function timeText(time: Micros): string {
+export function electionTimeText(time: Micros): string {
   return time < 10_000_000 ? `${whole(time / 1000)} ms` : `${(time / 1_000_000).toFixed(1)} s`;
 }
 
@@ -13,11 +13,12 @@ export function timeText(time: Micros): string {
 export const tickText = (time: Micros): string => (time < 1_000_000 ? `${time / 1000} ms` : `${time / 1_000_000} s`);
 
 /** A trial that was given up took longer than what is known of it. */
-export const figureText = ({ time, atLeast }: Figure): string => `${atLeast ? '> ' : ''}${timeText(time)}`;
+export const statisticText = ({ time, atLeast }: TrialTime): string =>
+  `${atLeast ? '> ' : ''}${electionTimeText(time)}`;
 
 const trials = (n: number) => `${whole(n)} ${n === 1 ? 'trial' : 'trials'}`;
 
-export const words = {
+export const experimentText = {
   title: 'Why random timeouts?',
   sentence: 'A leader crashes. How long until the others follow a new one?',
   about: 'What is measured',
@@ -65,7 +66,7 @@ export const words = {
   quantileNames: { 0.5: 'median', 0.9: 'p90', 0.99: 'p99' },
   columnMean: 'Mean',
   paper: (time: string) => `paper ${time}`,
-  paperAtLeast: (time: number) => `> ${timeText(time)}`,
+  paperAtLeast: (time: number) => `> ${electionTimeText(time)}`,
   open: (label: string, what: string, time: string) => `Open the run of ${label} at its ${what}, ${time}`,
   count: (done: number, of: number) => (done < of ? `${whole(done)} of ${whole(of)}` : whole(done)),
   cap: (n: number, cap: number) => `cap of ${tickText(cap)} hit ${n === 1 ? 'once' : `${n} times`}`,

@@ -1,11 +1,11 @@
 import { lazy, type ReactNode, Suspense } from 'react';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { HeadlineText, Mark } from '../../components/headline/HeadlineText.tsx';
-import { useAnswer } from '../../components/useAnswer.ts';
-import { seenHeadline } from '../../narration/seen.ts';
+import { HeadlineText, Logo } from '../../components/headline/HeadlineText.tsx';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
+import { perspectiveHeadline } from '../../narration/seen.ts';
 import { Navigation } from './Navigation.tsx';
 import styles from '../../components/headline/Headline.module.css';
-import { words } from './words.ts';
+import { headlineBarText } from './words.ts';
 
 /** It brings the words of all events, which the first picture does without. */
 const EventHeadline = lazy(() =>
@@ -17,15 +17,15 @@ const selectTold = ({ dock, selection, headline }: State) =>
   dock === 'spaceTime' && selection.kind === 'event' && !headline.broken ? selection.event : -1;
 
 /** One sentence that is always true, in the largest type (design §1). */
-export function Headline() {
+export function HeadlineBar() {
   const { term, text, support, broken } = useStore((state) => state.headline);
   const told = useStore(selectTold);
   const viewAs = useStore((state) => (state.headline.broken ? 0 : state.viewAs));
-  const always = <HeadlineText term={term} text={text || words.loading} support={support} />;
+  const always = <HeadlineText term={term} text={text || headlineBarText.loading} support={support} />;
   return (
     <header className={styles.headline} data-broken={broken || undefined}>
       <span className={styles.mark}>
-        <Mark />
+        <Logo />
       </span>
       {viewAs !== 0 ? (
         <SeenHeadline viewAs={viewAs} otherwise={always} />
@@ -43,9 +43,9 @@ export function Headline() {
 
 /** While the page looks through one server's eyes the headline tells nothing that it cannot know. */
 function SeenHeadline({ viewAs, otherwise }: { readonly viewAs: number; readonly otherwise: ReactNode }) {
-  const knowledge = useAnswer(actions.fetchKnowledge, viewAs);
+  const knowledge = useWorkerQuery(actions.fetchKnowledge, viewAs);
   const self = useStore(({ servers }) => servers[viewAs]);
   const clock = useStore(({ clock }) => clock);
   if (!self || !knowledge) return otherwise;
-  return <HeadlineText {...seenHeadline(self, knowledge.others, clock)} />;
+  return <HeadlineText {...perspectiveHeadline(self, knowledge.others, clock)} />;
 }

@@ -4,8 +4,8 @@ import { startTour } from '../../components/tour/newcomer.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import settings from './Settings.module.css';
 import styles from '../../components/headline/Headline.module.css';
-import { words } from './words.ts';
-import { Toolbar as DiagramTools } from '../spacetime/Toolbar.tsx';
+import { headlineBarText } from './words.ts';
+import { SpaceTimeToolbar as DiagramTools } from '../spacetime/Toolbar.tsx';
 
 const PANEL = 'settings-panel';
 
@@ -35,10 +35,10 @@ export function Navigation() {
     offers[name].act();
   };
   return (
-    <nav className={styles.navigation} aria-label={words.navigation}>
+    <nav className={styles.navigation} aria-label={headlineBarText.navigation}>
       <IconButton
-        label={words.search}
-        tip={words.searchTip}
+        label={headlineBarText.search}
+        tip={headlineBarText.searchTip}
         look="headline"
         className={styles.beside}
         onClick={offers.search.act}
@@ -53,10 +53,10 @@ export function Navigation() {
         </>
       )}
       <Button look="headline" popoverTarget={PANEL}>
-        <span className={styles.roomy}>{words.view}</span>
+        <span className={styles.roomy}>{headlineBarText.view}</span>
         <span className={styles.folded}>
           <icons.More />
-          <span className="visually-hidden">{words.menu}</span>
+          <span className="visually-hidden">{headlineBarText.menu}</span>
         </span>
       </Button>
       <Offer name="share" className={styles.beside} />
@@ -73,14 +73,14 @@ export function Navigation() {
         id={PANEL}
         popover="auto"
         role="group"
-        aria-label={words.view}
+        aria-label={headlineBarText.view}
         className={settings.panel}
         onBeforeToggle={() => setAsked(true)}
       >
         <div className={cx(settings.runs, styles.folded)}>
           {(Object.keys(offers) as Name[]).map((name) => (
             <Button key={name} className={offers[name].only} onClick={() => choose(name)}>
-              {words[name]}
+              {headlineBarText[name]}
             </Button>
           ))}
         </div>
@@ -93,7 +93,7 @@ export function Navigation() {
 function Offer({ name, className }: { readonly name: Name; readonly className: string | undefined }) {
   return (
     <Button look="headline" className={className} onClick={offers[name].act}>
-      {words[name]}
+      {headlineBarText[name]}
     </Button>
   );
 }
@@ -105,21 +105,38 @@ const selectReducedMotion = (state: State) => state.reducedMotion;
 function Settings({ panel }: { readonly panel: string }) {
   return (
     <>
-      <Choice label={words.theme} options={words.themes} value={useStore(selectTheme)} onChange={actions.setTheme} />
       <Choice
-        label={words.narration}
-        options={words.verbosities}
+        label={headlineBarText.theme}
+        options={headlineBarText.themes}
+        value={useStore(selectTheme)}
+        onChange={actions.setTheme}
+      />
+      <Choice
+        label={headlineBarText.narration}
+        options={headlineBarText.verbosities}
         value={useStore((state) => state.verbosity)}
         onChange={actions.setVerbosity}
       />
       {/* Small windows have no side to put a panel at. */}
       <div className={styles.wide}>
-        <Switch label={words.sidePanel} on={useStore((state) => state.panelOpen)} onChange={actions.setPanelOpen} />
+        <Switch
+          label={headlineBarText.sidePanel}
+          on={useStore((state) => state.panelOpen)}
+          onChange={actions.setPanelOpen}
+        />
       </div>
-      <Switch label={words.reducedMotion} on={useStore(selectReducedMotion)} onChange={actions.setReducedMotion} />
-      <Switch label={words.singleKeys} on={useStore((state) => state.singleKeys)} onChange={actions.setSingleKeys} />
+      <Switch
+        label={headlineBarText.reducedMotion}
+        on={useStore(selectReducedMotion)}
+        onChange={actions.setReducedMotion}
+      />
+      <Switch
+        label={headlineBarText.singleKeys}
+        on={useStore((state) => state.singleKeys)}
+        onChange={actions.setSingleKeys}
+      />
       <Button className={settings.tour} popoverTarget={panel} popoverTargetAction="hide" onClick={startTour}>
-        {words.tour}
+        {headlineBarText.tour}
       </Button>
     </>
   );

@@ -1,5 +1,5 @@
 /** Every word of the headline. */
-export const words = {
+export const headlineBarText = {
   loading: 'Preparing the run',
   navigation: 'Page',
   search: 'Search',

@@ -1,15 +1,15 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { BarShape } from '../../components/bars/BarShape.tsx';
 import { useWidth } from '../../components/measuring/useSize.ts';
-import { BAR_TEXT } from '../../geometry/client-bars.ts';
+import { BAR_FONT_SIZE } from '../../geometry/client-bars.ts';
 import { layOutHistory } from '../../geometry/history-chart.ts';
 import { textWidth } from '../../geometry/text.ts';
 import { conflictSign } from '../../narration/barWords.ts';
 import type { ExcerptOperation } from '../../store/history/index.ts';
-import { words } from './words.ts';
+import { historyFileText } from './words.ts';
 import styles from './History.module.css';
 
-export interface OperationsProps {
+export interface HistoryOperationsProps {
   readonly operations: readonly ExcerptOperation[];
   readonly conflictSize: number;
   /** The id of the selected operation, and of the one to keep in view. */
@@ -21,10 +21,16 @@ export interface OperationsProps {
 const MAX_GUTTER = 130;
 
 /** Each operation as a bar from its request to its response. A line connects the linearization points in order. */
-export function HistoryChart({ operations, conflictSize, selected, revealed, onSelect }: OperationsProps): ReactNode {
+export function HistoryChart({
+  operations,
+  conflictSize,
+  selected,
+  revealed,
+  onSelect,
+}: HistoryOperationsProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const visibleWidth = useWidth(scroller, 0);
-  const names = operations.map(({ client }) => textWidth(words.client(client), 14, true));
+  const names = operations.map(({ client }) => textWidth(historyFileText.client(client), 14, true));
   const gutter = Math.min(MAX_GUTTER, Math.ceil(Math.max(...names)) + 20);
   const { width, height, rows, bars } = useMemo(
     () => layOutHistory(operations, visibleWidth - gutter),
@@ -51,11 +57,11 @@ export function HistoryChart({ operations, conflictSize, selected, revealed, onS
     return point === null ? [] : { id, orderNumber, x: point, y, top: y - barHeight / 2 };
   });
   return (
-    <div ref={scroller} className={styles.chart} role="img" aria-label={words.chart} tabIndex={0}>
+    <div ref={scroller} className={styles.chart} role="img" aria-label={historyFileText.chart} tabIndex={0}>
       <div className={styles.clients} style={{ width: gutter, height }}>
         {rows.map((row) => (
           <div key={row.client} style={{ height: row.height }} title={row.client}>
-            {words.client(row.client)}
+            {historyFileText.client(row.client)}
           </div>
         ))}
       </div>
@@ -69,14 +75,14 @@ export function HistoryChart({ operations, conflictSize, selected, revealed, onS
           <BarShape
             key={id}
             placed={bars.get(id)!}
-            name={`${words.line(position)}${source}`}
+            name={`${historyFileText.line(position)}${source}`}
             sign={conflictSign(conflictNumber, conflictSize)}
             ringed={id === selected}
             onClick={() => onSelect(id)}
           />
         ))}
         {points.map(({ id, orderNumber, x, top }) => (
-          <text key={id} className={styles.orderNumber} x={x} y={top - 6} fontSize={BAR_TEXT} textAnchor="middle">
+          <text key={id} className={styles.orderNumber} x={x} y={top - 6} fontSize={BAR_FONT_SIZE} textAnchor="middle">
             {orderNumber}
           </text>
         ))}

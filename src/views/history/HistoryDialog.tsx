@@ -3,7 +3,7 @@ import { Dialog } from '../../design/controls/index.ts';
 import { historyActions, useHistoryCheck } from '../../store/history/index.ts';
 import { HistoryOperations } from './HistoryOperations.tsx';
 import { HistoryRejection, HistoryVerdict } from './HistoryVerdict.tsx';
-import { words } from './words.ts';
+import { historyFileText } from './words.ts';
 import styles from './History.module.css';
 
 /** The verdict on a history file that was dropped or opened, with a chart of its operations. */
@@ -18,9 +18,14 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }): Re
   };
   const hasOperations = result.type === 'checked' && result.excerpt.total > 0;
   return (
-    <Dialog title={words.title} closeLabel={words.close} onClose={onClose} className={styles.dialog}>
+    <Dialog
+      title={historyFileText.title}
+      closeLabel={historyFileText.close}
+      onClose={onClose}
+      className={styles.dialog}
+    >
       <div ref={status} role="status" tabIndex={-1}>
-        {result.type === 'checking' && <p className={styles.checking}>{words.checking(file.name)}</p>}
+        {result.type === 'checking' && <p className={styles.checking}>{historyFileText.checking(file.name)}</p>}
         {result.type === 'rejected' && <HistoryRejection name={file.name} problem={result.problem} />}
         {result.type === 'checked' && (
           <HistoryVerdict

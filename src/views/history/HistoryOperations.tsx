@@ -1,21 +1,21 @@
 import { type ReactNode, useState } from 'react';
-import { LegendItems } from '../../components/bars/BarLegend.tsx';
-import { Button, type Choice, ToggleGroup } from '../../design/controls/index.ts';
-import type { Excerpt, ExcerptQuery, HistorySummary } from '../../store/history/index.ts';
+import { BarLegendItems } from '../../components/bars/BarLegend.tsx';
+import { Button, type ToggleOption, ToggleGroup } from '../../design/controls/index.ts';
+import type { HistoryExcerpt, ExcerptQuery, HistoryCheckSummary } from '../../store/history/index.ts';
 import { HistoryChart } from './HistoryChart.tsx';
 import { HistoryTable } from './HistoryTable.tsx';
-import { words } from './words.ts';
+import { historyFileText } from './words.ts';
 import styles from './History.module.css';
 
 interface Props {
-  readonly summary: HistorySummary;
-  readonly excerpt: Excerpt;
+  readonly summary: HistoryCheckSummary;
+  readonly excerpt: HistoryExcerpt;
   readonly onQuery: (query: ExcerptQuery) => void;
 }
 
-const SCOPES: readonly Choice<Excerpt['scope']>[] = [
-  { value: 'conflict', label: words.scopes.conflict },
-  { value: 'all', label: words.scopes.all },
+const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
+  { value: 'conflict', label: historyFileText.scopes.conflict },
+  { value: 'all', label: historyFileText.scopes.all },
 ];
 
 /** One part of a checked history as a chart and a table, with the controls that choose the part. */
@@ -30,7 +30,7 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
         <div className={styles.toolbar}>
           {conflictSize > 0 && (
             <ToggleGroup
-              label={words.scope}
+              label={historyFileText.scope}
               choices={SCOPES}
               value={scope}
               onChange={(value) => onQuery({ scope: value, key: failedKey, start: null })}
@@ -38,14 +38,14 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
           )}
           {hasKeys && (
             <label>
-              {words.key}
+              {historyFileText.key}
               <select
                 value={key === null ? -1 : keys.indexOf(key)}
                 onChange={({ currentTarget }) =>
                   onQuery({ scope, key: keys[Number(currentTarget.value)] ?? null, start: null })
                 }
               >
-                <option value={-1}>{words.allKeys}</option>
+                <option value={-1}>{historyFileText.allKeys}</option>
                 {keys.map((name, i) => (
                   <option key={name} value={i}>
                     {name}
@@ -54,14 +54,14 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
               </select>
             </label>
           )}
-          <span role="status">{hasParts && words.range(excerpt)}</span>
+          <span role="status">{hasParts && historyFileText.range(excerpt)}</span>
           {hasParts && (
             <div className={styles.pager}>
               <Button unavailable={previous === null} onClick={() => onQuery({ scope, key, start: previous })}>
-                {words.previous}
+                {historyFileText.previous}
               </Button>
               <Button unavailable={next === null} onClick={() => onQuery({ scope, key, start: next })}>
-                {words.next}
+                {historyFileText.next}
               </Button>
             </div>
           )}
@@ -87,8 +87,8 @@ function Part({ summary: { verdict, conflictSize }, excerpt: { operations } }: O
     <>
       <HistoryChart {...shared} />
       <div className={styles.legend}>
-        <LegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} inRow />
-        <span>{words.axis}</span>
+        <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} inRow />
+        <span>{historyFileText.axis}</span>
       </div>
       <HistoryTable {...shared} isOrdered={verdict === 'linearizable'} />
     </>

@@ -1,14 +1,14 @@
 import { type ReactNode, useEffect } from 'react';
-import { useRoving } from '../../components/keyboard/useRoving.ts';
+import { useRovingGrid } from '../../components/keyboard/useRoving.ts';
 import { conflictSign } from '../../narration/barWords.ts';
-import type { OperationsProps } from './HistoryChart.tsx';
-import { words } from './words.ts';
+import type { HistoryOperationsProps } from './HistoryChart.tsx';
+import { historyFileText } from './words.ts';
 import styles from './History.module.css';
 
 /** The operations of the chart as text, with one tab stop. The arrow keys move the selection. */
-export function HistoryTable(props: OperationsProps & { readonly isOrdered: boolean }): ReactNode {
+export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdered: boolean }): ReactNode {
   const { operations, conflictSize, selected, revealed, onSelect, isOrdered } = props;
-  const { gridProps, cellProps } = useRoving(operations.length, () => 1);
+  const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
   const { ref } = gridProps;
   const hasNumbers = isOrdered || conflictSize > 0;
 
@@ -24,14 +24,16 @@ export function HistoryTable(props: OperationsProps & { readonly isOrdered: bool
 
   return (
     <div {...gridProps} className={styles.table}>
-      <table role="grid" aria-label={isOrdered ? words.tables.order : words.tables.calls}>
+      <table role="grid" aria-label={isOrdered ? historyFileText.tables.order : historyFileText.tables.calls}>
         <thead>
           <tr>
-            {hasNumbers && <th scope="col">{isOrdered ? words.columns.order : words.columns.conflict}</th>}
-            <th scope="col">{words.columns.line}</th>
-            <th scope="col">{words.columns.client}</th>
-            <th scope="col">{words.columns.operation}</th>
-            <th scope="col">{words.columns.source}</th>
+            {hasNumbers && (
+              <th scope="col">{isOrdered ? historyFileText.columns.order : historyFileText.columns.conflict}</th>
+            )}
+            <th scope="col">{historyFileText.columns.line}</th>
+            <th scope="col">{historyFileText.columns.client}</th>
+            <th scope="col">{historyFileText.columns.operation}</th>
+            <th scope="col">{historyFileText.columns.source}</th>
           </tr>
         </thead>
         <tbody>
@@ -53,7 +55,7 @@ export function HistoryTable(props: OperationsProps & { readonly isOrdered: bool
               <td>{client}</td>
               <td>
                 <b>{label}</b>
-                {end === null && ` (${words.unknown})`}
+                {end === null && ` (${historyFileText.unknown})`}
               </td>
               <td title={source}>
                 <code>{source}</code>

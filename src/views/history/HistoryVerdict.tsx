@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { TickOrCross } from '../../components/question/TickOrCross.tsx';
 import { Button } from '../../design/controls/index.ts';
-import type { HistoryProblem, HistorySummary } from '../../store/history/index.ts';
-import { words } from './words.ts';
+import type { HistoryProblem, HistoryCheckSummary } from '../../store/history/index.ts';
+import { historyFileText } from './words.ts';
 import styles from './History.module.css';
 
 interface VerdictProps {
   readonly name: string;
-  readonly summary: HistorySummary;
+  readonly summary: HistoryCheckSummary;
   readonly isEmpty: boolean;
   readonly initial: string | null;
   readonly onInitial: (initial: string) => void;
@@ -16,28 +16,28 @@ interface VerdictProps {
 export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: VerdictProps): ReactNode {
   const { verdict, size, explanation, conflictSize, suggestedInitial, warnings } = summary;
   const lead = {
-    linearizable: isEmpty ? words.empty : words.linearizable,
-    notLinearizable: words.conflict(conflictSize),
-    undecided: words.undecided,
+    linearizable: isEmpty ? historyFileText.empty : historyFileText.linearizable,
+    notLinearizable: historyFileText.conflict(conflictSize),
+    undecided: historyFileText.undecided,
   }[verdict];
   return (
     <>
       <div className={styles.verdict} data-verdict={verdict}>
         <div className={styles.heading}>
           {verdict !== 'undecided' && <TickOrCross right={verdict === 'linearizable'} />}
-          <h3>{words.verdicts[verdict]}</h3>
-          <span>{words.file(name, size)}</span>
+          <h3>{historyFileText.verdicts[verdict]}</h3>
+          <span>{historyFileText.file(name, size)}</span>
         </div>
-        <p>{[lead, ...explanation, ...(initial === null ? [] : [words.initial(initial)])].join(' ')}</p>
+        <p>{[lead, ...explanation, ...(initial === null ? [] : [historyFileText.initial(initial)])].join(' ')}</p>
         {suggestedInitial !== null && (
-          <Button onClick={() => onInitial(suggestedInitial)}>{words.tryInitial(suggestedInitial)}</Button>
+          <Button onClick={() => onInitial(suggestedInitial)}>{historyFileText.tryInitial(suggestedInitial)}</Button>
         )}
       </div>
       {warnings.length > 0 && (
-        <ul className={styles.warnings} aria-label={words.warnings}>
+        <ul className={styles.warnings} aria-label={historyFileText.warnings}>
           {warnings.map(([warning, line]) => (
             <li key={warning}>
-              <b>{words.line(line)}</b>
+              <b>{historyFileText.line(line)}</b>
               {warning}
             </li>
           ))}
@@ -53,15 +53,15 @@ export function HistoryRejection(props: { readonly name: string; readonly proble
     <>
       <div className={styles.verdict}>
         <div className={styles.heading}>
-          <h3>{words.rejected(props.name)}</h3>
+          <h3>{historyFileText.rejected(props.name)}</h3>
         </div>
         <p>
-          {line > 0 && <b>{words.line(line)}</b>}
+          {line > 0 && <b>{historyFileText.line(line)}</b>}
           {problem}
         </p>
         {source !== '' && <code>{source}</code>}
       </div>
-      <p className={styles.formats}>{words.formats}</p>
+      <p className={styles.formats}>{historyFileText.formats}</p>
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { formatCount } from '../../narration/numbers.ts';
-import type { Excerpt } from '../../store/history/index.ts';
+import type { HistoryExcerpt } from '../../store/history/index.ts';
 
-export const words = {
+export const historyFileText = {
   title: 'Linearizability check',
   close: 'Close',
   checking: (name: string): string => `Checking ${name}…`,
@@ -24,7 +24,7 @@ export const words = {
   allKeys: 'All keys',
   scope: 'Operations to show',
   scopes: { conflict: 'Conflict only', all: 'All operations' },
-  range: ({ start, end, total }: Excerpt): string =>
+  range: ({ start, end, total }: HistoryExcerpt): string =>
     `Operations ${formatCount(start + 1)}–${formatCount(end)} of ${formatCount(total)}`,
   previous: 'Previous',
   next: 'Next',

@@ -1,22 +1,22 @@
 /** A question from its asking on: it is answered, the run goes on, and the reader says what was to be seen. */
 import { useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { isComplete } from '../../lessons/verdicts.ts';
+import { isCompleteAnswer } from '../../lessons/verdicts.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { answerText } from '../../components/question/answers.ts';
-import { selectJudges } from '../../components/question/look.ts';
+import { selectShowsVerdicts } from '../../components/question/look.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
-import { Foot, type PhaseProps } from './Foot.tsx';
-import { Hands } from './Hands.tsx';
-import { markPressed } from './pressed.ts';
-import { Prompt } from './Prompt.tsx';
-import { headlineOfRun } from './told.ts';
-import { words } from './words.ts';
+import { StepFooter, type LessonPhaseProps } from './Foot.tsx';
+import { ShowOfHands } from './Hands.tsx';
+import { requestPanelFocus } from './pressed.ts';
+import { AnswerInput } from './Prompt.tsx';
+import { runStatusHeadline } from './told.ts';
+import { lessonPlayerText } from './words.ts';
 import styles from './Panel.module.css';
 
 /** The question stands before its decisive event, and nothing goes on before it is answered. */
-export function Asking({ open: { standing, draft }, step: { text, question }, children }: PhaseProps) {
+export function QuestionPhase({ open: { standing, draft }, step: { text, question }, children }: LessonPhaseProps) {
   const [hinted, setHinted] = useState(false);
   if (!question) return null;
   const { ask, prompt, hint, open = false } = question;
@@ -28,32 +28,32 @@ export function Asking({ open: { standing, draft }, step: { text, question }, ch
       <h3 className={styles.ask}>
         <Prose text={ask} />
       </h3>
-      <Prompt prompt={prompt} lettered={open} />
+      <AnswerInput prompt={prompt} lettered={open} />
       {hinted && hint !== undefined && (
         <p className={styles.hint} role="status">
-          <b>{words.hint}</b> <Prose text={hint} />
+          <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
         </p>
       )}
-      <p className={styles.note}>{open ? words.staysHere : words.notGraded}</p>
-      {!open && <Hands prompt={prompt} />}
+      <p className={styles.note}>{open ? lessonPlayerText.staysHere : lessonPlayerText.notGraded}</p>
+      {!open && <ShowOfHands prompt={prompt} />}
       {children}
-      <Foot first={standing.step === 0}>
+      <StepFooter first={standing.step === 0}>
         <Button
           look="primary"
-          unavailable={!isComplete(prompt, draft)}
-          {...(draft === null && { title: words.answerFirst })}
+          unavailable={!isCompleteAnswer(prompt, draft)}
+          {...(draft === null && { title: lessonPlayerText.answerFirst })}
           onClick={actions.lockIn}
         >
-          {open ? words.lockInOnly : words.lockIn}
+          {open ? lessonPlayerText.lockInOnly : lessonPlayerText.lockIn}
         </Button>
-        {hint !== undefined && !hinted && <Button onClick={() => setHinted(true)}>{words.showHint}</Button>}
-      </Foot>
+        {hint !== undefined && !hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
+      </StepFooter>
     </>
   );
 }
 
 /** What somebody sent has been answered: nobody here knows what is right, but the run may be tried. */
-export function Answered({ open: { standing }, step: { question } }: PhaseProps) {
+export function AnsweredPhase({ open: { standing }, step: { question } }: LessonPhaseProps) {
   if (!question || standing.answer === null) return null;
   return (
     <>
@@ -62,16 +62,16 @@ export function Answered({ open: { standing }, step: { question } }: PhaseProps)
           <Prose text={question.ask} />
         </p>
         <p>
-          {words.youSaid}: <b>{answerText(standing.answer, question)}</b>
+          {lessonPlayerText.youSaid}: <b>{answerText(standing.answer, question)}</b>
         </p>
       </div>
-      <p className={styles.text}>{words.notTold}</p>
-      <p className={styles.text}>{words.tryIt}</p>
-      <Foot first={standing.step === 0}>
+      <p className={styles.text}>{lessonPlayerText.notTold}</p>
+      <p className={styles.text}>{lessonPlayerText.tryIt}</p>
+      <StepFooter first={standing.step === 0}>
         <Button look="primary" onClick={playOn}>
-          {words.playOn}
+          {lessonPlayerText.playOn}
         </Button>
-      </Foot>
+      </StepFooter>
     </>
   );
 }
@@ -83,13 +83,13 @@ function playOn(): void {
 
 /** While the run decides a question the panel tells what can be watched, but not that it broke something; before it is asked, nothing. */
 const selectText = (state: State) => {
-  const { text, broken } = headlineOfRun(state);
-  if (selectJudges(state)) return text;
+  const { text, broken } = runStatusHeadline(state);
+  if (selectShowsVerdicts(state)) return text;
   return broken || state.lesson?.standing.phase === 'going' ? '' : text;
 };
 
 /** The run is on its way: what happens now is told as the headline would, for the lesson stands in the headline's place. */
-export function Going({ open: { standing }, step: { question }, children }: PhaseProps) {
+export function PlayingPhase({ open: { standing }, step: { question }, children }: LessonPhaseProps) {
   const { phase, answer } = standing;
   const text = useStore(selectText);
   const playing = useStore((state) => state.playing);
@@ -97,39 +97,41 @@ export function Going({ open: { standing }, step: { question }, children }: Phas
   return (
     <>
       {text !== '' && <p className={styles.now}>{text}</p>}
-      <p className={styles.note}>{comes ? words.going : phase === 'watching' ? words.watching : words.replaying}</p>
+      <p className={styles.note}>
+        {comes ? lessonPlayerText.going : phase === 'watching' ? lessonPlayerText.watching : lessonPlayerText.replaying}
+      </p>
       {question && answer && answer.kind !== 'hands' && (
         <div className={styles.said}>
           <p>
             <Prose text={question.ask} />
           </p>
           <p>
-            {words.youSaid}: <Prose text={answerText(answer, question)} />
+            {lessonPlayerText.youSaid}: <Prose text={answerText(answer, question)} />
           </p>
         </div>
       )}
       {children}
       {(comes || !playing) && (
-        <Foot first>
-          <Button onClick={actions.continueLesson}>{comes ? words.arrive : words.goOn}</Button>
-        </Foot>
+        <StepFooter first>
+          <Button onClick={actions.continueLesson}>{comes ? lessonPlayerText.arrive : lessonPlayerText.goOn}</Button>
+        </StepFooter>
       )}
     </>
   );
 }
 
 const choose = (option: number) => {
-  markPressed();
+  requestPanelFocus();
   actions.observe(option);
 };
 
 /** What was seen, before anything is explained. */
-export function Observing({ open: { standing }, step: { question }, children }: PhaseProps) {
+export function ObservationPhase({ open: { standing }, step: { question }, children }: LessonPhaseProps) {
   if (!question?.observe) return null;
   const { ask, options } = question.observe;
   return (
     <>
-      {standing.observed.length > 0 && <p className={styles.note}>{words.lookAgain}</p>}
+      {standing.observed.length > 0 && <p className={styles.note}>{lessonPlayerText.lookAgain}</p>}
       <h3 className={styles.ask}>
         <Prose text={ask} />
       </h3>

@@ -1,16 +1,16 @@
 import { Button } from '../../design/controls/index.ts';
-import { type ClaimId, claimNamed } from '../../explorer/claims/index.ts';
+import { type ClaimId, getClaim } from '../../explorer/claims/index.ts';
 import { actions } from '../../store/index.ts';
 import styles from './Claims.module.css';
 
 /** What a step says of all runs, each with the search that tests it. The lesson waits below that page. */
-export function Claims({ ids }: { readonly ids: readonly ClaimId[] }) {
+export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
   return (
     <details className={styles.claims}>
       <summary>Test it in all runs</summary>
       <ul>
         {ids.map((id) => {
-          const claim = claimNamed(id);
+          const claim = getClaim(id);
           return (
             <li key={id}>
               <p id={`claim-${id}`}>{claim.says}</p>

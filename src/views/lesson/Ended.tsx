@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { followingIn } from '../../lessons/following.ts';
+import { findNextLesson } from '../../lessons/following.ts';
 import { actions, type Due, useStore } from '../../store/index.ts';
-import { useAsked } from '../../components/page/OverPage.tsx';
+import { useLoaded } from '../../components/page/OverPage.tsx';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { useSyllabus } from '../../components/question/useSyllabus.ts';
-import { Verdict } from '../../components/question/Verdict.tsx';
-import { words as asking } from '../../components/question/words.ts';
+import { AnswerVerdict } from '../../components/question/Verdict.tsx';
+import { questionText as asking } from '../../components/question/words.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import { Foot, type PhaseProps } from './Foot.tsx';
-import { words } from './words.ts';
+import { StepFooter, type LessonPhaseProps } from './Foot.tsx';
+import { lessonPlayerText } from './words.ts';
 import styles from './Panel.module.css';
 
 /** More than this at once is an examination. */
@@ -17,11 +17,11 @@ const MOST = 2;
 const openLessons = () => actions.setPage('lessons');
 
 /** What is asked again, what was learnt, and what comes next. */
-export function Ended({ open: { lesson, ofScenario }, children }: PhaseProps) {
+export function LessonSummary({ open: { lesson, ofScenario }, children }: LessonPhaseProps) {
   const syllabus = useSyllabus();
   const answers = useStore((state) => state.progress.answers);
   const followed = useStore((state) => state.progress.plan ?? '');
-  const { next = null, plan = null } = syllabus ? followingIn(syllabus, lesson.id, followed) : {};
+  const { next = null, plan = null } = syllabus ? findNextLesson(syllabus, lesson.id, followed) : {};
   // The newest answer to each question of this lesson counts.
   const given = new Map(
     answers.filter(({ question }) => question.startsWith(`${lesson.id}/`)).map((one) => [one.question, one.right]),
@@ -33,28 +33,28 @@ export function Ended({ open: { lesson, ofScenario }, children }: PhaseProps) {
       {!ofScenario && <AskedAgain own={lesson.quiz} />}
       {lesson.goal !== '' && (
         <p className={styles.text}>
-          <b>{words.goal}</b> <Prose text={lesson.goal} />
+          <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
         </p>
       )}
-      {given.size > 0 && <p className={styles.note}>{words.seen(right, given.size)}</p>}
-      {plan && <p className={styles.note}>{words.inPlan(plan)}</p>}
+      {given.size > 0 && <p className={styles.note}>{lessonPlayerText.seen(right, given.size)}</p>}
+      {plan && <p className={styles.note}>{lessonPlayerText.inPlan(plan)}</p>}
       {children}
-      <Foot first>
+      <StepFooter first>
         {next && (
           <Button look="primary" onClick={() => void actions.openLesson(next.id)}>
-            {words.nextLesson(next.title)}
+            {lessonPlayerText.nextLesson(next.title)}
           </Button>
         )}
-        <Button onClick={openLessons}>{words.lessons}</Button>
-        <Button onClick={() => actions.goToLessonStep(0)}>{words.once}</Button>
-      </Foot>
+        <Button onClick={openLessons}>{lessonPlayerText.lessons}</Button>
+        <Button onClick={() => actions.goToLessonStep(0)}>{lessonPlayerText.once}</Button>
+      </StepFooter>
     </>
   );
 }
 
 /** Of what is due: this lesson's own first. Asked once, so that an answer does not take its question away. */
 function AskedAgain({ own }: { readonly own: readonly string[] }) {
-  const [due] = useAsked(actions.fetchDue);
+  const [due] = useLoaded(actions.fetchDue);
   const rank = ({ item }: Due) => (own.includes(item.id) ? 0 : 1);
   const [at, setAt] = useState(0);
   const first = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MOST);
@@ -86,8 +86,8 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
     actions.answerQuiz(due, option);
   };
   return (
-    <section className={styles.quiz} aria-label={words.again}>
-      <p className={styles.kicker}>{words.again}</p>
+    <section className={styles.quiz} aria-label={lessonPlayerText.again}>
+      <p className={styles.kicker}>{lessonPlayerText.again}</p>
       <h3 ref={heading} tabIndex={-1}>
         <Prose text={ask} />
       </h3>
@@ -95,7 +95,7 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
       <div role="status">
         {chosen && (
           <>
-            <Verdict
+            <AnswerVerdict
               right={chosen.wrong === null}
               label={chosen.wrong === null ? asking.right : asking.wrong}
               text={chosen.text}
@@ -113,8 +113,8 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
       </div>
       {chosen && (
         <div className={styles.proofs}>
-          {onGoOn && <Button onClick={onGoOn}>{words.another}</Button>}
-          <Button onClick={() => void actions.openProof(due.item.id)}>{words.proves}</Button>
+          {onGoOn && <Button onClick={onGoOn}>{lessonPlayerText.another}</Button>}
+          <Button onClick={() => void actions.openProof(due.item.id)}>{lessonPlayerText.proves}</Button>
         </div>
       )}
     </section>

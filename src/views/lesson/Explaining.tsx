@@ -1,22 +1,22 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import type { Question } from '../../lessons/types.ts';
+import type { LessonQuestion } from '../../lessons/types.ts';
 import { formatClock, sentenceOf } from '../../narration/index.ts';
 import { actions, useStore, type OpenLesson } from '../../store/index.ts';
-import { answerText, rightText } from '../../components/question/answers.ts';
-import { Mistake, Verdict } from '../../components/question/Verdict.tsx';
-import { words as asking } from '../../components/question/words.ts';
-import { FiredCards } from '../../components/rules/FiredCards.tsx';
+import { answerText, correctAnswerText } from '../../components/question/answers.ts';
+import { MisconceptionNote, AnswerVerdict } from '../../components/question/Verdict.tsx';
+import { questionText as asking } from '../../components/question/words.ts';
+import { FiredRuleCards } from '../../components/rules/FiredCards.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
-import { Said } from '../../components/text/Said.tsx';
+import { NarrationText } from '../../components/text/Said.tsx';
 import { useEventRow } from '../../components/useEventRow.ts';
-import { GoOn, type PhaseProps } from './Foot.tsx';
-import { Histogram } from './Hands.tsx';
-import { words } from './words.ts';
+import { ContinueButton, type LessonPhaseProps } from './Foot.tsx';
+import { HandsHistogram } from './Hands.tsx';
+import { lessonPlayerText } from './words.ts';
 import styles from './Panel.module.css';
 
 /** Why it came so: what happened beside what was said, and the event that decides between them. */
-export function Explaining({ open, step: { question }, children }: PhaseProps) {
+export function ExplanationPhase({ open, step: { question }, children }: LessonPhaseProps) {
   const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const { verdict } = open;
@@ -29,30 +29,30 @@ export function Explaining({ open, step: { question }, children }: PhaseProps) {
     <>
       <Outcome open={open} question={question} />
       <Seen open={open} question={question} />
-      {verdict?.wrong && <Mistake wrong={verdict.wrong} />}
+      {verdict?.wrong && <MisconceptionNote wrong={verdict.wrong} />}
       <p className={styles.text}>
         <Prose text={question.because} />
       </p>
       <div className={styles.proofs}>
         <Button aria-pressed={proof === 'right'} onClick={() => show('right')}>
-          {words.proves}
+          {lessonPlayerText.proves}
         </Button>
         {verdict?.wrong && (
           <Button aria-pressed={proof === 'wrong'} onClick={() => show('wrong')}>
-            {words.disproves}
+            {lessonPlayerText.disproves}
           </Button>
         )}
       </div>
       {proof !== null && event >= 0 && <Proof key={event} event={event} />}
       {children}
-      <GoOn open={open} />
+      <ContinueButton open={open} />
     </>
   );
 }
 
 interface AnsweredProps {
   readonly open: OpenLesson;
-  readonly question: Question;
+  readonly question: LessonQuestion;
 }
 
 /** "You said S3. It was S1", or how the hands of a class fell. */
@@ -60,12 +60,12 @@ function Outcome({ open: { standing, verdict }, question }: AnsweredProps) {
   const { answer } = standing;
   const { prompt } = question;
   if (answer === null) return null;
-  const itWas = <Verdict right strong label={words.itWas} text={rightText(prompt)} />;
+  const itWas = <AnswerVerdict right strong label={lessonPlayerText.itWas} text={correctAnswerText(prompt)} />;
   if (answer.kind === 'hands')
     return (
       <>
-        <h3 className={styles.ask}>{words.counted}</h3>
-        <Histogram prompt={prompt} hands={answer.hands} />
+        <h3 className={styles.ask}>{lessonPlayerText.counted}</h3>
+        <HandsHistogram prompt={prompt} hands={answer.hands} />
         {itWas}
       </>
     );
@@ -75,7 +75,7 @@ function Outcome({ open: { standing, verdict }, question }: AnsweredProps) {
       <h3 className={styles.ask}>{right ? asking.right : asking.wrong}</h3>
       {/* First, so that it is in sight however long the answers are. */}
       {!right && itWas}
-      <Verdict right={right} label={words.youSaid} text={answerText(answer, question)} />
+      <AnswerVerdict right={right} label={lessonPlayerText.youSaid} text={answerText(answer, question)} />
     </>
   );
 }
@@ -86,7 +86,7 @@ function Seen({ open, question }: AnsweredProps) {
   const options = question.observe?.options ?? [];
   const right = options.find((option) => option.right);
   if (right === undefined || observed.length < 2 || options[observed.at(-1)!] === right) return null;
-  return <Verdict right label={words.happened} text={right.text} />;
+  return <AnswerVerdict right label={lessonPlayerText.happened} text={right.text} />;
 }
 
 /** The event that decides, with the rule that acted or refused; the picture stands at it. */
@@ -100,16 +100,16 @@ function Proof({ event }: { readonly event: number }) {
   if (!row) return null;
   const { headline, reason } = sentenceOf(row);
   return (
-    <section ref={section} className={styles.proof} aria-live="polite" aria-label={words.proof}>
+    <section ref={section} className={styles.proof} aria-live="polite" aria-label={lessonPlayerText.proof}>
       <p>
-        <time>{formatClock(row.at)} s</time> <Said parts={headline} bullets />
+        <time>{formatClock(row.at)} s</time> <NarrationText parts={headline} bullets />
       </p>
       {reason.length > 0 && (
         <p>
-          <Said parts={reason} bullets />
+          <NarrationText parts={reason} bullets />
         </p>
       )}
-      {row.fired.length > 0 && <FiredCards row={row} />}
+      {row.fired.length > 0 && <FiredRuleCards row={row} />}
     </section>
   );
 }

@@ -2,11 +2,11 @@ import type { ReactNode } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import type { LessonStep } from '../../lessons/types.ts';
 import { actions, type OpenLesson } from '../../store/index.ts';
-import { words } from './words.ts';
+import { lessonPlayerText } from './words.ts';
 import styles from './Panel.module.css';
 
 /** What each phase of a step is told. */
-export interface PhaseProps {
+export interface LessonPhaseProps {
   readonly open: OpenLesson;
   readonly step: LessonStep;
   /** What was asked for besides, above the way on: a rule, a comparison. */
@@ -14,13 +14,13 @@ export interface PhaseProps {
 }
 
 /** The way on, always in sight at the foot of the panel, within reach of a thumb. */
-export function Foot({ first = false, children }: { readonly first?: boolean; readonly children?: ReactNode }) {
+export function StepFooter({ first = false, children }: { readonly first?: boolean; readonly children?: ReactNode }) {
   return (
     <div className={styles.foot} data-leads="">
       {children}
       {!first && (
         <Button look="quiet" className={styles.back} onClick={actions.backInLesson}>
-          {words.back}
+          {lessonPlayerText.back}
         </Button>
       )}
     </div>
@@ -28,13 +28,13 @@ export function Foot({ first = false, children }: { readonly first?: boolean; re
 }
 
 /** On from what is read or explained. */
-export function GoOn({ open: { lesson, standing } }: Pick<PhaseProps, 'open'>) {
+export function ContinueButton({ open: { lesson, standing } }: Pick<LessonPhaseProps, 'open'>) {
   const last = standing.step === lesson.steps.length - 1;
   return (
-    <Foot first={standing.step === 0}>
+    <StepFooter first={standing.step === 0}>
       <Button look="primary" onClick={actions.continueLesson}>
-        {last ? words.finish : words.next}
+        {last ? lessonPlayerText.finish : lessonPlayerText.next}
       </Button>
-    </Foot>
+    </StepFooter>
   );
 }

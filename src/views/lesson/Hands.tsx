@@ -2,13 +2,13 @@
 import { max, sum } from 'd3';
 import { useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { choicesOf, optionText } from '../../lessons/choices.ts';
-import type { Prompt } from '../../lessons/types.ts';
+import { pollChoicesFor, optionText } from '../../lessons/choices.ts';
+import type { AnswerPrompt } from '../../lessons/types.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { Steppers } from '../../components/question/Steppers.tsx';
-import { words as asking } from '../../components/question/words.ts';
-import { markPressed } from './pressed.ts';
-import { words } from './words.ts';
+import { VoteSteppers } from '../../components/question/Steppers.tsx';
+import { questionText as asking } from '../../components/question/words.ts';
+import { requestPanelFocus } from './pressed.ts';
+import { lessonPlayerText } from './words.ts';
 import cards from '../../components/question/OptionCards.module.css';
 import styles from './Hands.module.css';
 
@@ -22,8 +22,8 @@ interface Raised {
 }
 
 /** For what hands are counted: options by their numbers, else the answers; where none can be listed who was right. */
-function useRaised(prompt: Prompt): readonly Raised[] {
-  const choices = choicesOf(
+function useRaised(prompt: AnswerPrompt): readonly Raised[] {
+  const choices = pollChoicesFor(
     prompt,
     useStore((state) => state.size),
   );
@@ -38,7 +38,7 @@ function useRaised(prompt: Prompt): readonly Raised[] {
 }
 
 /** For whoever asks a class: hands for each answer, seen by nobody else until they are revealed. */
-export function Hands({ prompt }: { readonly prompt: Prompt }) {
+export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
   const [open, setOpen] = useState(false);
   const hands = useStore((state) => state.lesson?.hands ?? NONE);
   const options = useRaised(prompt).map(({ name }) => name);
@@ -47,12 +47,12 @@ export function Hands({ prompt }: { readonly prompt: Prompt }) {
     return (
       <p>
         <Button look="quiet" onClick={() => setOpen(true)}>
-          {words.hands.ask}
+          {lessonPlayerText.hands.ask}
         </Button>
       </p>
     );
   const reveal = () => {
-    markPressed();
+    requestPanelFocus();
     actions.reveal();
   };
   const clear = () => {
@@ -60,33 +60,39 @@ export function Hands({ prompt }: { readonly prompt: Prompt }) {
     setOpen(false);
   };
   return (
-    <section className={styles.hands} aria-label={words.hands.title}>
+    <section className={styles.hands} aria-label={lessonPlayerText.hands.title}>
       <h3>
-        {words.hands.title} <small>{words.hands.how}</small>
+        {lessonPlayerText.hands.title} <small>{lessonPlayerText.hands.how}</small>
       </h3>
-      <Steppers options={options} hands={hands} onSet={actions.setHands} />
+      <VoteSteppers options={options} hands={hands} onSet={actions.setHands} />
       <p className={styles.foot}>
         <Button look="primary" unavailable={total === 0} onClick={reveal}>
-          {words.hands.reveal}
+          {lessonPlayerText.hands.reveal}
         </Button>
-        <Button onClick={clear}>{total === 0 ? words.hands.fold : words.hands.clear}</Button>
-        <span role="status">{words.hands.total(total)}</span>
+        <Button onClick={clear}>{total === 0 ? lessonPlayerText.hands.fold : lessonPlayerText.hands.clear}</Button>
+        <span role="status">{lessonPlayerText.hands.total(total)}</span>
       </p>
     </section>
   );
 }
 
 /** How many chose what, shown when it is revealed; what is right is marked by a tick, not by colour alone. */
-export function Histogram({ prompt, hands }: { readonly prompt: Prompt; readonly hands: readonly number[] }) {
+export function HandsHistogram({
+  prompt,
+  hands,
+}: {
+  readonly prompt: AnswerPrompt;
+  readonly hands: readonly number[];
+}) {
   const total = sum(hands);
   const most = max(hands) ?? 0;
   return (
-    <ul className={styles.histogram} aria-label={words.hands.chart}>
+    <ul className={styles.histogram} aria-label={lessonPlayerText.hands.chart}>
       {useRaised(prompt).map(({ name, text, right }, i) => {
         const count = hands[i] ?? 0;
         return (
           <li key={i} data-right={right || undefined}>
-            <span className="visually-hidden">{words.hands.bar(text ?? name, count, total, right)}</span>
+            <span className="visually-hidden">{lessonPlayerText.hands.bar(text ?? name, count, total, right)}</span>
             <span className={cards.number} aria-hidden="true">
               {name}
             </span>

@@ -1,12 +1,12 @@
 import { useRef, useState } from 'react';
 import { Button, cx, icons, useTooltip } from '../../design/controls/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { Mark } from '../../components/headline/HeadlineText.tsx';
+import { Logo } from '../../components/headline/HeadlineText.tsx';
 import { selectLesson } from '../../components/question/look.ts';
 import { useSyllabus } from '../../components/question/useSyllabus.ts';
-import { onMac, useCopy } from '../../components/sharing/useCopy.ts';
-import { markPressed } from './pressed.ts';
-import { words } from './words.ts';
+import { isMac, useCopy } from '../../components/sharing/useCopy.ts';
+import { requestPanelFocus } from './pressed.ts';
+import { lessonPlayerText } from './words.ts';
 import headline from '../../components/headline/Headline.module.css';
 import styles from './LessonHeadline.module.css';
 
@@ -28,32 +28,32 @@ function Opened({ open }: { readonly open: OpenLesson }) {
     <>
       {!ofScenario && <LinkToStep lesson={lesson.id} step={lesson.steps[standing.step]!.id} />}
       <Button look="headline" onClick={actions.present}>
-        {words.present}
+        {lessonPlayerText.present}
       </Button>
       {!ofScenario && (
         <Button look="headline" onClick={openLessons}>
-          {words.lessons}
+          {lessonPlayerText.lessons}
         </Button>
       )}
       <Button look="headline" onClick={actions.leaveLesson}>
-        {ofScenario ? words.leaveQuestion : words.leave}
+        {ofScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
       </Button>
     </>
   );
   return (
     <header className={cx(headline.headline, styles.headline)}>
       <span className={headline.mark}>
-        <Mark />
+        <Logo />
       </span>
       <div className={styles.text}>
-        <h1 title={lesson.title}>{words.title(number, lesson.title)}</h1>
-        {lesson.steps.length > 1 && <p>{words.count(standing.step + 1, lesson.steps.length)}</p>}
+        <h1 title={lesson.title}>{lessonPlayerText.title(number, lesson.title)}</h1>
+        {lesson.steps.length > 1 && <p>{lessonPlayerText.count(standing.step + 1, lesson.steps.length)}</p>}
       </div>
       {lesson.steps.length > 1 && <StepBoxes open={open} />}
-      <nav className={styles.acts} aria-label={words.menu}>
+      <nav className={styles.acts} aria-label={lessonPlayerText.menu}>
         {acts}
       </nav>
-      <Button look="headline" className={styles.more} popoverTarget={MENU} aria-label={words.menu}>
+      <Button look="headline" className={styles.more} popoverTarget={MENU} aria-label={lessonPlayerText.menu}>
         <icons.More />
       </Button>
       <div
@@ -61,7 +61,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
         id={MENU}
         popover="auto"
         role="group"
-        aria-label={words.menu}
+        aria-label={lessonPlayerText.menu}
         className={styles.menu}
         onClick={() => menu.current?.hidePopover()}
       >
@@ -79,7 +79,7 @@ function StepBoxes({ open: { lesson, standing } }: { readonly open: OpenLesson }
   const seen = Math.max(kept, standing.step, reached.lesson === lesson.id ? reached.step : 0);
   if (reached.lesson !== lesson.id || reached.step < seen) setReached({ lesson: lesson.id, step: seen });
   return (
-    <ol className={styles.boxes} aria-label={words.steps}>
+    <ol className={styles.boxes} aria-label={lessonPlayerText.steps}>
       {lesson.steps.map(({ id }, i) => (
         <li key={id}>
           <Box step={i} here={i === standing.step} seen={i <= seen} />
@@ -90,10 +90,10 @@ function StepBoxes({ open: { lesson, standing } }: { readonly open: OpenLesson }
 }
 
 function Box({ step, here, seen }: { readonly step: number; readonly here: boolean; readonly seen: boolean }) {
-  const name = words.step(step + 1, here, seen);
+  const name = lessonPlayerText.step(step + 1, here, seen);
   const { handlers, tip } = useTooltip(name);
   const go = () => {
-    markPressed();
+    requestPanelFocus();
     actions.goToLessonStep(step);
   };
   return (
@@ -123,11 +123,11 @@ function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: 
   return (
     <span className={styles.link}>
       <Button look="headline" onClick={() => void copy(link)}>
-        {copied === 'yes' ? words.copied : words.link}
+        {copied === 'yes' ? lessonPlayerText.copied : lessonPlayerText.link}
       </Button>
       <span role="status" className="visually-hidden">
-        {copied === 'yes' && words.copied}
-        {refused && words.copyByHand(onMac())}
+        {copied === 'yes' && lessonPlayerText.copied}
+        {refused && lessonPlayerText.copyByHand(isMac())}
       </span>
       <input
         ref={field}
@@ -135,9 +135,9 @@ function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: 
         tabIndex={refused ? 0 : -1}
         readOnly
         value={link}
-        aria-label={words.link}
+        aria-label={lessonPlayerText.link}
         aria-hidden={!refused}
-        title={refused ? words.copyByHand(onMac()) : undefined}
+        title={refused ? lessonPlayerText.copyByHand(isMac()) : undefined}
       />
     </span>
   );

@@ -1,10 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import { begin, happen, type Phase, verdictOf } from '../../lessons/course.ts';
-import type { Answer, Lesson } from '../../lessons/types.ts';
+import { startLesson, reduceLesson, type LessonPhase, gradeAnswer } from '../../lessons/course.ts';
+import type { LessonAnswer, Lesson } from '../../lessons/types.ts';
 import type { OpenLesson } from '../../store/index.ts';
-import { show } from '../../components/testing/show.ts';
-import { LessonPanel, spokenOf } from './Panel.tsx';
+import { showScene } from '../../components/testing/show.ts';
+import { LessonPanel, lessonAnnouncement } from './Panel.tsx';
 
 const lesson: Lesson = {
   id: 'who-wins',
@@ -41,8 +41,8 @@ const lesson: Lesson = {
 };
 
 /** Led to a phase, with an answer where one was given. */
-function opened(phase: Phase, answer: Answer = { kind: 'choice', option: 1 }): OpenLesson {
-  let standing = begin(lesson);
+function opened(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', option: 1 }): OpenLesson {
+  let standing = startLesson(lesson);
   const happenings = [
     { kind: 'arrived' },
     { kind: 'lock', answer },
@@ -52,15 +52,15 @@ function opened(phase: Phase, answer: Answer = { kind: 'choice', option: 1 }): O
   ] as const;
   for (const happening of happenings) {
     if (standing.phase === phase) break;
-    standing = happen(lesson, standing, happening);
+    standing = reduceLesson(lesson, standing, happening);
   }
   expect(standing.phase).toBe(phase);
-  const verdict = verdictOf(lesson.steps[0]!, standing.answer);
+  const verdict = gradeAnswer(lesson.steps[0]!, standing.answer);
   return { lesson, ofScenario: false, standing, draft: null, verdict, hands: [0, 0] };
 }
 
 function panel(open: OpenLesson): string {
-  show({ lesson: open });
+  showScene({ lesson: open });
   return renderToStaticMarkup(<LessonPanel />);
 }
 
@@ -102,12 +102,12 @@ describe('the panel of a lesson', () => {
 
 describe('what a lesson says aloud', () => {
   test('the question with its numbered options', () =>
-    expect(spokenOf(opened('asking'))).toBe(
+    expect(lessonAnnouncement(opened('asking'))).toBe(
       'Predict. S4 asks in term 4 (RV-3). What does S3 answer? 1: Yes. It has not voted yet. 2: No',
     ));
   test('the verdict with what lies behind it', () =>
-    expect(spokenOf(opened('explaining'))).toContain(
+    expect(lessonAnnouncement(opened('explaining'))).toContain(
       'Not quite. You said: No. It was: Yes. It has not voted yet. Common mistake: S3 is still',
     ));
-  test('nothing of the answer before', () => expect(spokenOf(opened('watching'))).not.toContain('Yes'));
+  test('nothing of the answer before', () => expect(lessonAnnouncement(opened('watching'))).not.toContain('Yes'));
 });

@@ -1,33 +1,33 @@
 import { useEffect, useRef } from 'react';
 import { IconButton, icons } from '../../design/controls/index.ts';
-import type { Answer } from '../../lessons/types.ts';
+import type { LessonAnswer } from '../../lessons/types.ts';
 import { rulesByBox } from '../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { optionText } from '../../lessons/choices.ts';
-import { answerText, rightText } from '../../components/question/answers.ts';
-import { selectLesson, stepOf } from '../../components/question/look.ts';
-import { words as asking } from '../../components/question/words.ts';
-import { unspelt, words as around } from '../../components/text/Prose.tsx';
-import { Compare } from '../panel/inspect/Compare.tsx';
-import { Answered, Asking, Going, Observing } from './Asking.tsx';
-import { Claims } from './Claims.tsx';
-import { Ended } from './Ended.tsx';
-import { Explaining } from './Explaining.tsx';
-import { markPressed, takePressed } from './pressed.ts';
-import { Doing, Reading } from './Reading.tsx';
-import { words } from './words.ts';
+import { answerText, correctAnswerText } from '../../components/question/answers.ts';
+import { selectLesson, currentLessonStep } from '../../components/question/look.ts';
+import { questionText as asking } from '../../components/question/words.ts';
+import { proseToPlainText, proseText as around } from '../../components/text/Prose.tsx';
+import { BranchComparison } from '../panel/inspect/Compare.tsx';
+import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './Asking.tsx';
+import { StepClaims } from './Claims.tsx';
+import { LessonSummary } from './Ended.tsx';
+import { ExplanationPhase } from './Explaining.tsx';
+import { requestPanelFocus, takePanelFocusRequest } from './pressed.ts';
+import { TaskPhase, ReadingPhase } from './Reading.tsx';
+import { lessonPlayerText } from './words.ts';
 import styles from './Panel.module.css';
 
 const PHASES = {
-  going: Going,
-  reading: Reading,
-  doing: Doing,
-  asking: Asking,
-  watching: Going,
-  observing: Observing,
-  replaying: Going,
-  explaining: Explaining,
-  ended: Ended,
+  going: PlayingPhase,
+  reading: ReadingPhase,
+  doing: TaskPhase,
+  asking: QuestionPhase,
+  watching: PlayingPhase,
+  observing: ObservationPhase,
+  replaying: PlayingPhase,
+  explaining: ExplanationPhase,
+  ended: LessonSummary,
 } as const;
 
 /** Where a lesson is read and answered; the picture beside it is what it is about. */
@@ -46,14 +46,14 @@ function Opened({ open }: { readonly open: OpenLesson }) {
   useEffect(() => {
     scroller.current?.scrollTo(0, 0);
     if (useStore.getState().rule !== '') actions.openRule('');
-    if (takePressed()) heading.current?.focus({ preventScroll: true });
+    if (takePanelFocusRequest()) heading.current?.focus({ preventScroll: true });
   }, [here]);
-  const step = stepOf(open);
+  const step = currentLessonStep(open);
   // Before that a claim would give the answer away.
   const isTold = phase === 'explaining' || (phase === 'reading' && !step.question);
-  const Phase = phase === 'ended' && step.question?.open ? Answered : PHASES[phase];
+  const Phase = phase === 'ended' && step.question?.open ? AnsweredPhase : PHASES[phase];
   return (
-    <aside className={styles.panel} aria-label={words.panel} onClickCapture={markOwn}>
+    <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={markOwn}>
       <div ref={scroller} className={styles.scroller}>
         <div className={styles.body}>
           <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
@@ -61,8 +61,8 @@ function Opened({ open }: { readonly open: OpenLesson }) {
           </h2>
           <Phase key={here} open={open} step={step}>
             <RuleCard />
-            {step.compare && other !== 0 && <Compare other={other} />}
-            {isTold && step.claims?.[0] && <Claims ids={step.claims} />}
+            {step.compare && other !== 0 && <BranchComparison other={other} />}
+            {isTold && step.claims?.[0] && <StepClaims ids={step.claims} />}
           </Phase>
         </div>
       </div>
@@ -74,17 +74,17 @@ function Opened({ open }: { readonly open: OpenLesson }) {
 /** What somebody has sent is asked, not taught. */
 function kickerOf(open: OpenLesson): string {
   const { phase } = open.standing;
-  const isSent = stepOf(open).question?.open;
+  const isSent = currentLessonStep(open).question?.open;
   return isSent && phase === 'asking'
-    ? words.question
+    ? lessonPlayerText.question
     : isSent && phase === 'ended'
-      ? words.locked
-      : words.kickers[phase];
+      ? lessonPlayerText.locked
+      : lessonPlayerText.kickers[phase];
 }
 
 /** What only moves within the step leaves the focus where it is. */
 function markOwn({ target }: { readonly target: EventTarget }): void {
-  if (target instanceof Element && target.closest('[data-leads]')) markPressed();
+  if (target instanceof Element && target.closest('[data-leads]')) requestPanelFocus();
 }
 
 const RULES = new Map(rulesByBox().flatMap(({ rules }) => rules.map((rule) => [rule.id, rule] as const)));
@@ -98,10 +98,10 @@ function RuleCard() {
   return (
     <section className={styles.rule} aria-live="polite" aria-label={around.openRule(rule.id)}>
       <div>
-        <h3>{words.rule(rule.id, rule.section)}</h3>
+        <h3>{lessonPlayerText.rule(rule.id, rule.section)}</h3>
         <p>{rule.line}</p>
       </div>
-      <IconButton look="quiet" label={words.close} onClick={close}>
+      <IconButton look="quiet" label={lessonPlayerText.close} onClick={close}>
         <icons.Cross />
       </IconButton>
     </section>
@@ -112,19 +112,19 @@ function RuleCard() {
 function Spoken({ open }: { readonly open: OpenLesson }) {
   return (
     <p role="status" className="visually-hidden">
-      {unspelt(spokenOf(open))}
+      {proseToPlainText(lessonAnnouncement(open))}
     </p>
   );
 }
 
-const PICKED: ReadonlySet<Answer['kind']> = new Set<Answer['kind']>(['server', 'message', 'entry']);
+const PICKED: ReadonlySet<LessonAnswer['kind']> = new Set<LessonAnswer['kind']>(['server', 'message', 'entry']);
 const listed = (options: readonly { readonly text: string; readonly detail?: string }[]): string =>
   options.map((option, i) => `${i + 1}: ${optionText(option)}`).join(' ');
 const withPeriod = (text: string): string => (text.endsWith('.') ? text : `${text}.`);
 
-export function spokenOf(open: OpenLesson): string {
+export function lessonAnnouncement(open: OpenLesson): string {
   const { lesson, standing, verdict, draft } = open;
-  const step = stepOf(open);
+  const step = currentLessonStep(open);
   const { question, task } = step;
   const kicker = `${kickerOf(open)}.`;
   switch (standing.phase) {
@@ -132,34 +132,34 @@ export function spokenOf(open: OpenLesson): string {
       return '';
     case 'reading':
       // Of a task that is done the text was heard before.
-      return task?.because === undefined ? step.text : `${words.done}. ${task.because}`;
+      return task?.because === undefined ? step.text : `${lessonPlayerText.done}. ${task.because}`;
     case 'doing':
       return `${kicker} ${step.text} ${task?.does ?? ''}`;
     case 'asking': {
       // What is picked on the picture is nowhere else heard: the focus stays where it is.
       if (question && draft !== null && PICKED.has(draft.kind))
-        return `${words.chosen}: ${answerText(draft, question)}.`;
+        return `${lessonPlayerText.chosen}: ${answerText(draft, question)}.`;
       const options = question?.prompt.kind === 'choice' ? listed(question.prompt.options) : '';
       return `${kicker} ${step.text} ${question?.ask ?? ''} ${options}`;
     }
     case 'watching':
-      return words.watching;
+      return lessonPlayerText.watching;
     case 'replaying':
-      return words.replaying;
+      return lessonPlayerText.replaying;
     case 'observing':
       return question?.observe ? `${question.observe.ask} ${listed(question.observe.options)}` : '';
     case 'explaining': {
       if (!question || standing.answer === null) return question?.because ?? '';
       const { wrong = null } = verdict ?? {};
-      const said = `${words.youSaid}: ${withPeriod(answerText(standing.answer, question))}`;
-      const was = `${words.itWas}: ${withPeriod(rightText(question.prompt))}`;
+      const said = `${lessonPlayerText.youSaid}: ${withPeriod(answerText(standing.answer, question))}`;
+      const was = `${lessonPlayerText.itWas}: ${withPeriod(correctAnswerText(question.prompt))}`;
       if (verdict === null) return `${was} ${question.because}`;
       return wrong === null
         ? `${asking.right}. ${question.because}`
         : `${asking.wrong}. ${said} ${was} ${asking.behind} ${wrong.misconception} ${wrong.because} ${question.because}`;
     }
     case 'ended':
-      if (question?.open) return `${kicker} ${words.notTold} ${words.tryIt}`;
-      return `${kicker} ${words.goal} ${lesson.goal}`;
+      if (question?.open) return `${kicker} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;
+      return `${kicker} ${lessonPlayerText.goal} ${lesson.goal}`;
   }
 }

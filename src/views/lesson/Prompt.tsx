@@ -3,21 +3,27 @@ import { range } from 'd3';
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import { MessageGlyph } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import type { Prompt as Asked } from '../../lessons/types.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import type { AnswerPrompt as Asked } from '../../lessons/types.ts';
 import { actions, type Selection, useStore, type State } from '../../store/index.ts';
-import { isSameRef, mayBeSeveral, messagesToChoose, refOf, withServer } from '../../components/question/answers.ts';
+import {
+  isSameMessageRef,
+  allowsSeveralServers,
+  selectableMessages,
+  messageRefOf,
+  toggleServerInAnswer,
+} from '../../components/question/answers.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
-import { words as asking } from '../../components/question/words.ts';
-import { flightWords } from '../../components/text/messageWords.ts';
-import { LogField, NumberPrompt } from './TypedAnswers.tsx';
-import { words } from './words.ts';
+import { questionText as asking } from '../../components/question/words.ts';
+import { inFlightMessageLabel } from '../../components/text/messageWords.ts';
+import { LogAnswerField, NumberAnswerField } from './TypedAnswers.tsx';
+import { lessonPlayerText } from './words.ts';
 import styles from './Prompt.module.css';
 
 const selectDraft = ({ lesson }: State) => lesson?.draft ?? null;
 const selectSize = (state: State) => state.size;
 
-export function Prompt({ prompt, lettered }: { readonly prompt: Asked; readonly lettered: boolean }) {
+export function AnswerInput({ prompt, lettered }: { readonly prompt: Asked; readonly lettered: boolean }) {
   usePicking(prompt);
   const draft = useStore(selectDraft);
   switch (prompt.kind) {
@@ -26,15 +32,15 @@ export function Prompt({ prompt, lettered }: { readonly prompt: Asked; readonly 
       return <OptionCards options={prompt.options} chosen={chosen} lettered={lettered} onChoose={chooseOption} />;
     }
     case 'server':
-      return <Servers several={mayBeSeveral(prompt)} />;
+      return <Servers several={allowsSeveralServers(prompt)} />;
     case 'message':
       return <Messages />;
     case 'entry':
       return <Entries />;
     case 'log':
-      return <LogField key={prompt.server} server={prompt.server} right={prompt.right} />;
+      return <LogAnswerField key={prompt.server} server={prompt.server} right={prompt.right} />;
     case 'number':
-      return <NumberPrompt unit={prompt.unit} />;
+      return <NumberAnswerField unit={prompt.unit} />;
   }
 }
 
@@ -56,7 +62,7 @@ function usePicking(prompt: Asked): void {
 function pick(prompt: Asked, selection: Selection): boolean {
   const { messages } = useStore.getState();
   if (prompt.kind === 'server' && selection.kind === 'server') {
-    chooseServer(selection.server, mayBeSeveral(prompt));
+    chooseServer(selection.server, allowsSeveralServers(prompt));
     return true;
   }
   if (prompt.kind === 'entry' && selection.kind === 'entry') {
@@ -65,12 +71,12 @@ function pick(prompt: Asked, selection: Selection): boolean {
   }
   const message = selection.kind === 'message' && messages.find(({ id }) => id === selection.message);
   if (prompt.kind !== 'message' || !message) return false;
-  actions.draftAnswer({ kind: 'message', message: refOf(message) });
+  actions.draftAnswer({ kind: 'message', message: messageRefOf(message) });
   return true;
 }
 
 const chooseServer = (id: number, several: boolean) =>
-  actions.draftAnswer(withServer(selectDraft(useStore.getState()), id, several));
+  actions.draftAnswer(toggleServerInAnswer(selectDraft(useStore.getState()), id, several));
 const chooseOption = (option: number) => actions.draftAnswer({ kind: 'choice', option });
 
 /** What there is to press, under a line that says how. */
@@ -91,7 +97,7 @@ function Servers({ several }: { readonly several: boolean }) {
   const draft = useStore(selectDraft);
   const chosen = draft?.kind === 'server' ? draft.servers : [];
   return (
-    <Things how={words.servers(several)} inRow>
+    <Things how={lessonPlayerText.servers(several)} inRow>
       {range(1, size + 1).map((id) => (
         <Button
           key={id}
@@ -99,7 +105,7 @@ function Servers({ several }: { readonly several: boolean }) {
           aria-pressed={chosen.includes(id)}
           onClick={() => chooseServer(id, several)}
         >
-          {words.server(id)}
+          {lessonPlayerText.server(id)}
         </Button>
       ))}
     </Things>
@@ -108,21 +114,21 @@ function Servers({ several }: { readonly several: boolean }) {
 
 /** The messages in flight by name. */
 function Messages() {
-  const messages = messagesToChoose(useStore((state) => state.messages));
+  const messages = selectableMessages(useStore((state) => state.messages));
   const draft = useStore(selectDraft);
   return (
-    <Things how={messages.length === 0 ? words.noMessages : words.messages}>
+    <Things how={messages.length === 0 ? lessonPlayerText.noMessages : lessonPlayerText.messages}>
       {messages.map((one) => {
-        const message = refOf(one);
+        const message = messageRefOf(one);
         return (
           <Button
             key={one.id}
             className={styles.thing}
-            aria-pressed={draft?.kind === 'message' && isSameRef(draft.message, message)}
+            aria-pressed={draft?.kind === 'message' && isSameMessageRef(draft.message, message)}
             onClick={() => actions.draftAnswer({ kind: 'message', message })}
           >
             <MessageGlyph kind={one.kind} term={one.term} count={one.count} size={24} />
-            {words.flight(flightWords(one), one.from, one.to)}
+            {lessonPlayerText.flight(inFlightMessageLabel(one), one.from, one.to)}
           </Button>
         );
       })}
@@ -139,17 +145,17 @@ function Entries() {
   const logs = useStore((state) => state.logs);
   const draft = useStore(selectDraft);
   return (
-    <Things how={logs.longest === 0 ? words.noEntries : words.entries}>
+    <Things how={logs.longest === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
       {range(1, size + 1).map((server) => (
         <div key={server} className={styles.log}>
-          <b>{words.server(server)}</b>
+          <b>{lessonPlayerText.server(server)}</b>
           {entriesOf(logs, server).map(({ index, term, command }) => (
             <button
               key={index}
               type="button"
               className={styles.cell}
-              data-term={termSlot(term)}
-              aria-label={words.entry(server, index, term, command)}
+              data-term={termColorSlot(term)}
+              aria-label={lessonPlayerText.entry(server, index, term, command)}
               aria-pressed={draft?.kind === 'entry' && draft.server === server && draft.index === index}
               onClick={() => actions.draftAnswer({ kind: 'entry', server, index })}
             >

@@ -1,27 +1,27 @@
 /** Steps that ask nothing: one reads, or does something on the picture. */
 import { useEffect, useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import type { DialId } from '../../sim/index.ts';
+import type { SettingId } from '../../sim/index.ts';
 import { actions, catalog, useStore } from '../../store/index.ts';
-import { useAnswer } from '../../components/useAnswer.ts';
-import { Verdict } from '../../components/question/Verdict.tsx';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
+import { AnswerVerdict } from '../../components/question/Verdict.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
-import { DialRow, verdicts } from '../panel/network/DialRow.tsx';
-import { explain, LATEST } from '../panel/why/explain.ts';
-import { Story } from '../panel/why/Why.tsx';
-import { Foot, GoOn, type PhaseProps } from './Foot.tsx';
-import { words } from './words.ts';
+import { SettingRow, settingVerdicts } from '../panel/network/DialRow.tsx';
+import { loadExplanation, LATEST_KEY_EVENT } from '../panel/why/explain.ts';
+import { ExplanationView } from '../panel/why/Why.tsx';
+import { StepFooter, ContinueButton, type LessonPhaseProps } from './Foot.tsx';
+import { lessonPlayerText } from './words.ts';
 import styles from './Panel.module.css';
 
 /** Wall milliseconds until help is offered unasked. */
 const PATIENCE = 20_000;
 
-export function Reading({ open, step: { text, task, why, page }, children }: PhaseProps) {
+export function ReadingPhase({ open, step: { text, task, why, page }, children }: LessonPhaseProps) {
   // One that was passed over has not come true.
   const done = useStore((state) => state.came);
   return (
     <>
-      {task && done && <Verdict right label={words.done} text={task.does} />}
+      {task && done && <AnswerVerdict right label={lessonPlayerText.done} text={task.does} />}
       <p className={styles.text}>
         {/* What stood here while it was to be done has been read. */}
         <Prose text={(done && task?.because) || text} />
@@ -30,30 +30,30 @@ export function Reading({ open, step: { text, task, why, page }, children }: Pha
       {page && (
         // It lies over the lesson, which stays where it is.
         <p>
-          <Button onClick={() => actions.setPage(page)}>{words.pages[page]}</Button>
+          <Button onClick={() => actions.setPage(page)}>{lessonPlayerText.pages[page]}</Button>
         </p>
       )}
       {children}
-      <GoOn open={open} />
+      <ContinueButton open={open} />
     </>
   );
 }
 
 /** What led to what has just been done, as Why? tells it of anything outside of lessons. */
 function LastStory() {
-  const story = useAnswer(explain, LATEST);
+  const story = useWorkerQuery(loadExplanation, LATEST_KEY_EVENT);
   if (!story) return null;
   return (
     <section className={styles.proof} aria-labelledby="why" data-story="">
-      <h3 id="why">{words.why}</h3>
-      <p className={styles.note}>{words.whyLater}</p>
-      <Story story={story} at={-1} onJump={(event) => actions.select({ kind: 'event', event })} />
+      <h3 id="why">{lessonPlayerText.why}</h3>
+      <p className={styles.note}>{lessonPlayerText.whyLater}</p>
+      <ExplanationView story={story} at={-1} onJump={(event) => actions.select({ kind: 'event', event })} />
     </section>
   );
 }
 
 /** The run is the reader's: something is to be done on the picture, and done it goes on by itself. */
-export function Doing({ open: { standing }, step: { text, task }, children }: PhaseProps) {
+export function TaskPhase({ open: { standing }, step: { text, task }, children }: LessonPhaseProps) {
   const [hinted, setHinted] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setHinted(true), PATIENCE);
@@ -72,24 +72,24 @@ export function Doing({ open: { standing }, step: { text, task }, children }: Ph
       <div role="status">
         {hinted && (
           <p className={styles.hint}>
-            <b>{words.hintAfter}</b> <Prose text={task.hint} />
+            <b>{lessonPlayerText.hintAfter}</b> <Prose text={task.hint} />
           </p>
         )}
       </div>
       {children}
-      <Foot first={standing.step === 0}>
-        {!hinted && <Button onClick={() => setHinted(true)}>{words.showHint}</Button>}
-        <Button onClick={actions.skipTask}>{words.skip}</Button>
-      </Foot>
+      <StepFooter first={standing.step === 0}>
+        {!hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
+        <Button onClick={actions.skipTask}>{lessonPlayerText.skip}</Button>
+      </StepFooter>
     </>
   );
 }
 
 /** Those that a task needs: the side panel, where all of them are, has given its place to the lesson. */
-function TaskDials({ ids }: { readonly ids: readonly DialId[] }) {
+function TaskDials({ ids }: { readonly ids: readonly SettingId[] }) {
   const dials = useStore((state) => state.network.dials);
-  const said = verdicts(dials);
+  const said = settingVerdicts(dials);
   return catalog.dials
     .filter(({ id }) => ids.includes(id))
-    .map((dial) => <DialRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />);
+    .map((dial) => <SettingRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />);
 }

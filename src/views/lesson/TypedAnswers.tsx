@@ -3,10 +3,10 @@ import { max, range } from 'd3';
 import { useId, useState } from 'react';
 import { Button, IconButton } from '../../design/controls/index.ts';
 import { TermBullet } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
+import { termColorSlot } from '../../design/terms.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { LONGEST_LOG, readLog, termsOf } from '../../components/question/answers.ts';
-import { words } from './words.ts';
+import { MAX_ANSWER_LOG_LENGTH, parseLogAnswer, termsOfLogAnswer } from '../../components/question/answers.ts';
+import { lessonPlayerText } from './words.ts';
 import styles from './Prompt.module.css';
 
 /** The terms that a log may hold: none is later than the latest. */
@@ -15,22 +15,22 @@ const selectLatest = ({ servers }: State) => Math.max(1, max(servers, (one) => o
 const MOST = 9;
 
 /** A log written as the terms of its entries; how many there will be is part of the answer. */
-export function LogField({ server, right }: { readonly server: number; readonly right: string }) {
+export function LogAnswerField({ server, right }: { readonly server: number; readonly right: string }) {
   const id = useId();
   const latest = useStore(selectLatest);
-  const oneDigit = Math.max(latest, ...termsOf(right)) < 10;
+  const oneDigit = Math.max(latest, ...termsOfLogAnswer(right)) < 10;
   const [text, setText] = useState('');
-  const log = readLog(text, oneDigit);
+  const log = parseLogAnswer(text, oneDigit);
 
   const write = (next: string) => {
     setText(next);
-    const terms = readLog(next, oneDigit);
+    const terms = parseLogAnswer(next, oneDigit);
     actions.draftAnswer(terms.length === 0 ? null : { kind: 'log', log: terms.join(' ') });
   };
   return (
     <>
       <label className={styles.how} htmlFor={id}>
-        {words.log(server)}
+        {lessonPlayerText.log(server)}
       </label>
       <div className={styles.field}>
         <input
@@ -43,32 +43,32 @@ export function LogField({ server, right }: { readonly server: number; readonly 
         />
         <ol className={styles.cells} aria-hidden="true">
           {log.map((term, i) => (
-            <li key={i} data-term={termSlot(term)}>
+            <li key={i} data-term={termColorSlot(term)}>
               {term}
             </li>
           ))}
-          {log.length < LONGEST_LOG && <li />}
+          {log.length < MAX_ANSWER_LOG_LENGTH && <li />}
         </ol>
         <p role="status" className="visually-hidden">
-          {words.logCells(log)}
+          {lessonPlayerText.logCells(log)}
         </p>
       </div>
       <p id={`${id} how`} className={styles.how}>
-        {words.logHelp}
+        {lessonPlayerText.logHelp}
       </p>
       <div className={styles.row}>
         {range(Math.max(1, latest - MOST + 1), latest + 1).map((term) => (
           <Button
             key={term}
-            aria-label={words.term(term)}
-            unavailable={log.length >= LONGEST_LOG}
+            aria-label={lessonPlayerText.term(term)}
+            unavailable={log.length >= MAX_ANSWER_LOG_LENGTH}
             onClick={() => write([...log, term].join(' '))}
           >
             <TermBullet term={term} size={26} />
           </Button>
         ))}
         <Button unavailable={log.length === 0} onClick={() => write(log.slice(0, -1).join(' '))}>
-          {words.removeLast}
+          {lessonPlayerText.removeLast}
         </Button>
       </div>
     </>
@@ -78,7 +78,7 @@ export function LogField({ server, right }: { readonly server: number; readonly 
 const readNumber = (text: string): number | null => (/^\d{1,9}$/.test(text) ? Number(text) : null);
 
 /** A whole number from 0 on, typed or stepped to. */
-export function NumberPrompt({ unit }: { readonly unit: string }) {
+export function NumberAnswerField({ unit }: { readonly unit: string }) {
   const id = useId();
   const [text, setText] = useState('');
   const write = (next: string) => {
@@ -90,10 +90,10 @@ export function NumberPrompt({ unit }: { readonly unit: string }) {
   return (
     <>
       <label className={styles.how} htmlFor={id}>
-        {words.number}
+        {lessonPlayerText.number}
       </label>
       <div className={styles.field}>
-        <IconButton label={words.less} onClick={() => step(-1)}>
+        <IconButton label={lessonPlayerText.less} onClick={() => step(-1)}>
           −
         </IconButton>
         <input
@@ -104,7 +104,7 @@ export function NumberPrompt({ unit }: { readonly unit: string }) {
           value={text}
           onChange={({ currentTarget }) => write(currentTarget.value.replaceAll(/\D/g, ''))}
         />
-        <IconButton label={words.more} onClick={() => step(1)}>
+        <IconButton label={lessonPlayerText.more} onClick={() => step(1)}>
           +
         </IconButton>
         {unit}

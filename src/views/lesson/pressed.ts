@@ -4,11 +4,11 @@
  */
 let pressed = false;
 
-export const markPressed = (): void => {
+export const requestPanelFocus = (): void => {
   pressed = true;
 };
 
-export function takePressed(): boolean {
+export function takePanelFocusRequest(): boolean {
   const was = pressed;
   pressed = false;
   return was;

@@ -1,13 +1,13 @@
 /** The headline while a lesson is open or a class looks on. */
-import { selectJudges } from '../../components/question/look.ts';
+import { selectShowsVerdicts } from '../../components/question/look.ts';
 import { headlineOf } from '../../narration/index.ts';
 import type { State } from '../../store/index.ts';
-import { words } from './words.ts';
+import { lessonPlayerText } from './words.ts';
 
 type HeadlineText = State['headline'];
 
 /** How the run stands, and nothing of the tool: whose move it is and how far it is known already is for whoever plays. */
-export function headlineOfRun(state: State): HeadlineText {
+export function runStatusHeadline(state: State): HeadlineText {
   const { lesson, branch, branches, manual, end, clock } = state;
   return headlineOf({
     ...state,
@@ -19,11 +19,11 @@ export function headlineOfRun(state: State): HeadlineText {
 }
 
 /** As `headlineOfRun`; until a question is explained where in the lesson one is, for all else may be its answer. */
-export function toldHeadline(state: State): HeadlineText {
+export function spoilerFreeHeadline(state: State): HeadlineText {
   const { lesson } = state;
-  if (lesson === null || selectJudges(state)) return headlineOfRun(state);
+  if (lesson === null || selectShowsVerdicts(state)) return runStatusHeadline(state);
   const { steps, title } = lesson.lesson;
   const { step } = lesson.standing;
   const term = Math.max(0, ...state.servers.slice(1).map(({ currentTerm }) => currentTerm));
-  return { term, text: title, support: words.count(step + 1, steps.length), broken: false };
+  return { term, text: title, support: lessonPlayerText.count(step + 1, steps.length), broken: false };
 }

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
-import { isResting } from '../../design/controls/index.ts';
-import { isComplete } from '../../lessons/verdicts.ts';
+import { hasPassiveFocus } from '../../design/controls/index.ts';
+import { isCompleteAnswer } from '../../lessons/verdicts.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { stepOf } from '../../components/question/look.ts';
-import { markPressed } from './pressed.ts';
+import { currentLessonStep } from '../../components/question/look.ts';
+import { requestPanelFocus } from './pressed.ts';
 
 /** Where a key has a meaning of its own: in fields and dialogs, and Enter on what keys have led to. */
 const ELSEWHERE =
@@ -23,7 +23,7 @@ export function useLessonKeys(): void {
       if (target.closest(ELSEWHERE)) return;
       const acted =
         event.key === 'Enter'
-          ? (target.closest(PRESSED) === null || isResting(target)) && goOn(lesson)
+          ? (target.closest(PRESSED) === null || hasPassiveFocus(target)) && goOn(lesson)
           : event.key === 'Backspace'
             ? goBack(lesson)
             : singleKeys && /^[1-9]$/.test(event.key) && choose(lesson, Number(event.key) - 1);
@@ -39,9 +39,9 @@ export function useLessonKeys(): void {
 function goOn(lesson: OpenLesson): boolean {
   const { phase } = lesson.standing;
   if (phase === 'ended' || phase === 'doing' || phase === 'observing') return false;
-  const { question } = stepOf(lesson);
-  if (phase === 'asking' && !(question && isComplete(question.prompt, lesson.draft))) return false;
-  markPressed();
+  const { question } = currentLessonStep(lesson);
+  if (phase === 'asking' && !(question && isCompleteAnswer(question.prompt, lesson.draft))) return false;
+  requestPanelFocus();
   if (phase === 'asking') actions.lockIn();
   else actions.continueLesson();
   return true;
@@ -49,7 +49,7 @@ function goOn(lesson: OpenLesson): boolean {
 
 function goBack({ standing }: OpenLesson): boolean {
   if (standing.step === 0 && standing.phase !== 'ended') return false;
-  markPressed();
+  requestPanelFocus();
   actions.backInLesson();
   return true;
 }
@@ -57,14 +57,14 @@ function goBack({ standing }: OpenLesson): boolean {
 /** Of servers that are asked for, the number selects one, as always. */
 function choose(lesson: OpenLesson, option: number): boolean {
   const { phase } = lesson.standing;
-  const { question } = stepOf(lesson);
+  const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && question?.prompt.kind === 'choice') {
     if (option < question.prompt.options.length) actions.draftAnswer({ kind: 'choice', option });
     return true;
   }
   if (phase !== 'observing' || !question?.observe) return false;
   if (option < question.observe.options.length) {
-    markPressed();
+    requestPanelFocus();
     actions.observe(option);
   }
   return true;

@@ -1,11 +1,11 @@
 /** Every word of a lesson that is not the lesson's own. */
-import { counted } from '../../narration/index.ts';
-import { copyByHand } from '../../components/sharing/useCopy.ts';
-import type { Phase } from '../../lessons/course.ts';
+import { pluralize } from '../../narration/index.ts';
+import { manualCopyHint } from '../../components/sharing/useCopy.ts';
+import type { LessonPhase } from '../../lessons/course.ts';
 
 const server = (id: number) => `S${id}`;
 
-export const words = {
+export const lessonPlayerText = {
   panel: 'Lesson',
   /** What the reader does now; said before all else. */
   kickers: {
@@ -18,7 +18,7 @@ export const words = {
     replaying: 'Watch again',
     explaining: 'Why',
     ended: 'End of the lesson',
-  } satisfies Record<Phase, string>,
+  } satisfies Record<LessonPhase, string>,
 
   title: (number: number, title: string) => (number > 0 ? `Lesson ${number}: ${title}` : title),
   count: (step: number, of: number) => `Step ${step} of ${of}`,
@@ -29,7 +29,7 @@ export const words = {
   lessons: 'Lessons',
   link: 'Link to this step',
   copied: 'Link copied',
-  copyByHand,
+  copyByHand: manualCopyHint,
   menu: 'Menu of the lesson',
   leave: 'Leave lesson',
   leaveQuestion: 'Leave the question',
@@ -73,7 +73,7 @@ export const words = {
   log: (id: number) => `The log of S${id}, as terms`,
   logHelp: 'Type a term for each entry, such as 1 1 4, or press the terms.',
   logCells: (log: readonly number[]) =>
-    log.length === 0 ? 'Empty' : `${log.join(' ')}: ${counted(log.length, 'entry', 'entries')}`,
+    log.length === 0 ? 'Empty' : `${log.join(' ')}: ${pluralize(log.length, 'entry', 'entries')}`,
   term: (term: number) => `Term ${term}`,
   removeLast: 'Remove the last',
   number: 'Your number',
@@ -98,7 +98,7 @@ export const words = {
 
   goal: 'What you can do now:',
   seen: (right: number, of: number) =>
-    of === 0 ? '' : `You predicted ${right} of ${counted(of, 'outcome', 'outcomes')}.`,
+    of === 0 ? '' : `You predicted ${right} of ${pluralize(of, 'outcome', 'outcomes')}.`,
   again: 'Asked again, in other words',
   another: 'One more question',
   nextLesson: (title: string) => `Next: ${title}`,
@@ -119,9 +119,9 @@ export const words = {
     reveal: 'Reveal',
     clear: 'Clear',
     fold: 'Close',
-    total: (n: number) => `${counted(n, 'hand', 'hands')}. Only you see this count until the reveal.`,
+    total: (n: number) => `${pluralize(n, 'hand', 'hands')}. Only you see this count until the reveal.`,
     bar: (option: string, n: number, of: number, right: boolean) =>
-      `${option}: ${n} of ${counted(of, 'hand', 'hands')}${right ? ', right' : ''}`,
+      `${option}: ${n} of ${pluralize(of, 'hand', 'hands')}${right ? ', right' : ''}`,
     chart: 'Hands for each answer',
   },
 } as const;

@@ -2,28 +2,28 @@ import { sum } from 'd3';
 import { type KeyboardEvent, useId } from 'react';
 import { Button, cx, icons } from '../../design/controls/index.ts';
 import type { Lesson } from '../../lessons/types.ts';
-import type { Progress } from '../../store/index.ts';
-import { Marked } from '../../components/page/Search.tsx';
-import { words as common } from '../../components/page/words.ts';
-import type { Group } from './groups.ts';
-import { Come, doneOf, standingIn } from './Standing.tsx';
-import { presentLesson, startAgain, startLesson } from './starting.ts';
-import { words } from './words.ts';
+import type { LessonProgress } from '../../store/index.ts';
+import { HighlightedText } from '../../components/page/Search.tsx';
+import { pageText as common } from '../../components/page/words.ts';
+import type { LessonCardGroup } from './groups.ts';
+import { LessonProgressBar, countCompletedLessons, completionOf } from './Standing.tsx';
+import { presentLesson, restartLesson, startOrResumeLesson } from './starting.ts';
+import { lessonCatalogText } from './words.ts';
 import cards from '../../components/page/Cards.module.css';
 import options from '../../components/question/OptionCards.module.css';
 import styles from './Lessons.module.css';
 
 interface Props {
-  readonly group: Group;
+  readonly group: LessonCardGroup;
   readonly numberOf: (lesson: string) => number;
-  readonly progress: Progress;
+  readonly progress: LessonProgress;
   readonly open: string;
   readonly terms: readonly string[];
   readonly onOpen: (lesson: string, byKey: boolean) => void;
 }
 
 /** The lessons of a part or of a plan, in order. */
-export function LessonGroup({ group, numberOf, progress, open, terms, onOpen }: Props) {
+export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: Props) {
   const { id, title, goal, lessons, minutes } = group;
   return (
     <section className={cards.group} aria-labelledby={`lessons-${id}`}>
@@ -31,8 +31,8 @@ export function LessonGroup({ group, numberOf, progress, open, terms, onOpen }: 
         <h2 id={`lessons-${id}`}>{title}</h2>
         <span className={cards.count}>
           {minutes === undefined
-            ? common.done(doneOf(lessons, progress), lessons.length)
-            : words.inPlan(
+            ? common.done(countCompletedLessons(lessons, progress), lessons.length)
+            : lessonCatalogText.inPlan(
                 lessons.length,
                 minutes,
                 sum(lessons, (lesson) => lesson.minutes),
@@ -64,14 +64,18 @@ function Plan({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 
   const next = lessons.find(({ id }) => !progress.lessons[id]?.done);
   const [first] = lessons;
   if (!first) return null;
-  const label = !next ? words.planDone : next === first ? words.startPlan : words.goOnPlan(numberOf(next.id));
+  const label = !next
+    ? lessonCatalogText.planDone
+    : next === first
+      ? lessonCatalogText.startPlan
+      : lessonCatalogText.goOnPlan(numberOf(next.id));
   return (
     <div className={styles.plan}>
-      <Button onClick={() => (next ? startLesson(next.id, plan) : startAgain(first, plan))}>
+      <Button onClick={() => (next ? startOrResumeLesson(next.id, plan) : restartLesson(first, plan))}>
         <icons.Play />
         {label}
       </Button>
-      <Button onClick={() => void presentLesson(next ?? first, plan)}>{words.presentPlan}</Button>
+      <Button onClick={() => void presentLesson(next ?? first, plan)}>{lessonCatalogText.presentPlan}</Button>
     </div>
   );
 }
@@ -87,11 +91,11 @@ interface CardProps extends Pick<Props, 'progress' | 'terms' | 'onOpen'> {
 function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardProps) {
   const { id, title, minutes, goal, misconception } = lesson;
   const own = useId();
-  const standing = standingIn(lesson, progress);
+  const standing = completionOf(lesson, progress);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter') return;
     event.preventDefault();
-    startLesson(id);
+    startOrResumeLesson(id);
   };
   return (
     <li className={cards.item}>
@@ -104,19 +108,19 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
         aria-describedby={`${own}-about`}
         tabIndex={isOpen ? 0 : -1}
         onClick={() => onOpen(id, false)}
-        onDoubleClick={() => startLesson(id)}
+        onDoubleClick={() => startOrResumeLesson(id)}
         onKeyDown={onKeyDown}
       >
         <span className={cx(options.number, styles.number)} data-done={standing.isDone || undefined}>
           <span aria-hidden="true">{number}</span>
           <span id={`${own}-number`} className="visually-hidden">
-            {words.number(number)}
+            {lessonCatalogText.number(number)}
           </span>
         </span>
         <span className={styles.words}>
           <span className={cards.head}>
             <b id={`${own}-title`} className={cards.title}>
-              <Marked text={title} terms={terms} />
+              <HighlightedText text={title} terms={terms} />
             </b>
             <span id={`${own}-minutes`} className={cards.minutes}>
               <span aria-hidden="true">{common.minutes(minutes)}</span>
@@ -125,12 +129,12 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
           </span>
           <span id={`${own}-about`} className={cards.about}>
             <span>
-              <Marked text={goal} terms={terms} />
+              <HighlightedText text={goal} terms={terms} />
             </span>
             <span className={cards.misconception}>
-              <b>{common.manyThink}</b> <Marked text={misconception} terms={terms} />
+              <b>{common.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
             </span>
-            <Come standing={standing} />
+            <LessonProgressBar standing={standing} />
           </span>
         </span>
       </button>

@@ -1,49 +1,54 @@
 import type { RefObject } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { actions, type Progress, type Syllabus } from '../../store/index.ts';
+import { actions, type LessonProgress, type Syllabus } from '../../store/index.ts';
 import { SearchField } from '../../components/page/Search.tsx';
-import { ShelfRow } from '../../components/page/ShelfRow.tsx';
-import { words as common } from '../../components/page/words.ts';
-import { type Chosen, isWanted } from './groups.ts';
-import { doneOf } from './Standing.tsx';
-import { startTour, words as tourWords } from '../../components/tour/newcomer.ts';
-import { words } from './words.ts';
+import { SidebarRow } from '../../components/page/ShelfRow.tsx';
+import { pageText as common } from '../../components/page/words.ts';
+import { type CatalogSelection, lessonMatches } from './groups.ts';
+import { countCompletedLessons } from './Standing.tsx';
+import { startTour, tourText as tourWords } from '../../components/tour/newcomer.ts';
+import { lessonCatalogText } from './words.ts';
 import styles from '../../components/page/Shelf.module.css';
 
 interface Props {
   readonly syllabus: Syllabus;
-  readonly progress: Progress;
-  readonly chosen: Chosen;
+  readonly progress: LessonProgress;
+  readonly chosen: CatalogSelection;
   readonly text: string;
   /** What is looked for in all parts, so that none is the chosen one; empty: nothing is. */
   readonly terms: readonly string[];
   readonly field: RefObject<HTMLInputElement | null>;
   readonly onSearch: (text: string) => void;
-  readonly onChoose: (chosen: Chosen) => void;
+  readonly onChoose: (chosen: CatalogSelection) => void;
 }
 
 /** Search, the parts with how far the reader has come, plans for an occasion, and the ways out. */
-export function LessonShelf(props: Props) {
+export function CatalogSidebar(props: Props) {
   const { syllabus, progress, chosen, text, terms, field, onSearch, onChoose } = props;
   const searching = terms.length > 0;
-  const isChosen = (kind: Chosen['kind'], id: string) => !searching && chosen.kind === kind && chosen.id === id;
+  const isChosen = (kind: CatalogSelection['kind'], id: string) =>
+    !searching && chosen.kind === kind && chosen.id === id;
   return (
-    <nav className={styles.shelf} aria-label={words.shelf}>
+    <nav className={styles.shelf} aria-label={lessonCatalogText.shelf}>
       <SearchField field={field} text={text} onSearch={onSearch} />
       <div className={styles.rows}>
-        <h2>{words.parts}</h2>
+        <h2>{lessonCatalogText.parts}</h2>
         <ul className={styles.packs}>
           {syllabus.parts.map(({ id, title }) => {
             const own = syllabus.lessons.filter(({ part }) => part === id);
-            const done = doneOf(own, progress);
-            const hits = own.filter((lesson) => isWanted(lesson, terms)).length;
+            const done = countCompletedLessons(own, progress);
+            const hits = own.filter((lesson) => lessonMatches(lesson, terms)).length;
             return (
               own.length > 0 && (
-                <ShelfRow
+                <SidebarRow
                   key={id}
                   title={title}
-                  count={searching ? hits : words.doneOf(done, own.length)}
-                  name={searching ? words.partHits(title, hits) : words.partName(title, done, own.length)}
+                  count={searching ? hits : lessonCatalogText.doneOf(done, own.length)}
+                  name={
+                    searching
+                      ? lessonCatalogText.partHits(title, hits)
+                      : lessonCatalogText.partName(title, done, own.length)
+                  }
                   isChosen={isChosen('part', id)}
                   onChoose={() => onChoose({ kind: 'part', id })}
                 />
@@ -51,14 +56,14 @@ export function LessonShelf(props: Props) {
             );
           })}
         </ul>
-        <h2>{words.plans}</h2>
+        <h2>{lessonCatalogText.plans}</h2>
         <ul className={styles.packs}>
           {syllabus.playlists.map(({ id, title, minutes }) => (
-            <ShelfRow
+            <SidebarRow
               key={id}
               title={title}
               count={common.minutes(minutes)}
-              name={words.planName(title, minutes)}
+              name={lessonCatalogText.planName(title, minutes)}
               isChosen={isChosen('plan', id)}
               onChoose={() => onChoose({ kind: 'plan', id })}
             />
@@ -66,9 +71,9 @@ export function LessonShelf(props: Props) {
         </ul>
       </div>
       <div className={styles.others}>
-        <Button onClick={() => actions.setPage('quiz')}>{words.quiz}</Button>
-        <Button onClick={() => actions.setPage('experiment')}>{words.experiment}</Button>
-        <Button onClick={() => actions.setPage('game')}>{words.game}</Button>
+        <Button onClick={() => actions.setPage('quiz')}>{lessonCatalogText.quiz}</Button>
+        <Button onClick={() => actions.setPage('experiment')}>{lessonCatalogText.experiment}</Button>
+        <Button onClick={() => actions.setPage('game')}>{lessonCatalogText.game}</Button>
         <Button onClick={startTour}>{tourWords.tour}</Button>
       </div>
     </nav>

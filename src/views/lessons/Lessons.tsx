@@ -1,18 +1,18 @@
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
-import { actions, type Progress, type Syllabus, useStore } from '../../store/index.ts';
+import { actions, type LessonProgress, type Syllabus, useStore } from '../../store/index.ts';
 import { CardList } from '../../components/page/CardList.tsx';
-import { termsOf } from '../../components/page/finding.ts';
-import { OverPage, useAsked, Waiting } from '../../components/page/OverPage.tsx';
-import { pressInSearch } from '../../components/page/searchKeys.ts';
+import { searchTermsOf } from '../../components/page/finding.ts';
+import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverPage.tsx';
+import { handleSearchKey } from '../../components/page/searchKeys.ts';
 import { useNarrow } from '../../components/measuring/useScreen.ts';
-import { type Chosen, groupsOf } from './groups.ts';
-import { LessonGroup } from './LessonGroup.tsx';
-import { LessonShelf } from './LessonShelf.tsx';
-import { OpenedLesson } from './OpenedLesson.tsx';
-import { aheadIn } from './Standing.tsx';
-import { startLesson } from './starting.ts';
-import { words } from './words.ts';
+import { type CatalogSelection, groupLessons } from './groups.ts';
+import { LessonCards } from './LessonGroup.tsx';
+import { CatalogSidebar } from './LessonShelf.tsx';
+import { LessonDetails } from './OpenedLesson.tsx';
+import { suggestNextLesson } from './Standing.tsx';
+import { startOrResumeLesson } from './starting.ts';
+import { lessonCatalogText } from './words.ts';
 import page from '../../components/page/Page.module.css';
 import styles from './Lessons.module.css';
 
@@ -20,17 +20,21 @@ const toLibrary = () => actions.setPage('library');
 const toQuiz = () => actions.setPage('quiz');
 
 /** The syllabus and how far the reader has come in it, over the run. */
-export function Lessons() {
-  const [syllabus, again] = useAsked(actions.fetchSyllabus);
-  const sentence = syllabus ? words.sentence(syllabus.lessons.length, syllabus.parts.length) : '';
+export function LessonCatalog() {
+  const [syllabus, again] = useLoaded(actions.fetchSyllabus);
+  const sentence = syllabus ? lessonCatalogText.sentence(syllabus.lessons.length, syllabus.parts.length) : '';
   return (
-    <OverPage title={words.title} sentence={sentence} navigation={<Others />}>
+    <OverlayPage title={lessonCatalogText.title} sentence={sentence} navigation={<Others />}>
       {syllabus ? (
         <Course syllabus={syllabus} />
       ) : (
-        <Waiting text={syllabus === null ? words.failed : words.loading} failed={syllabus === null} onAgain={again} />
+        <PageLoadStatus
+          text={syllabus === null ? lessonCatalogText.failed : lessonCatalogText.loading}
+          failed={syllabus === null}
+          onAgain={again}
+        />
       )}
-    </OverPage>
+    </OverlayPage>
   );
 }
 
@@ -38,10 +42,10 @@ function Others() {
   return (
     <>
       <Button look="headline" className={page.roomy} onClick={toLibrary}>
-        {words.scenarios}
+        {lessonCatalogText.scenarios}
       </Button>
       <Button look="headline" className={page.roomy} onClick={toQuiz}>
-        {words.quiz}
+        {lessonCatalogText.quiz}
       </Button>
     </>
   );
@@ -52,23 +56,23 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
   const { lessons } = syllabus;
   const progress = useStore((state) => state.progress);
   const [open, setOpen] = useState(() => presentOf(syllabus));
-  const [chosen, setChosen] = useState<Chosen>(() => partOf(syllabus, open));
+  const [chosen, setChosen] = useState<CatalogSelection>(() => partOf(syllabus, open));
   const [text, setText] = useState('');
   const [isPage, setIsPage] = useState(false);
   const narrow = useNarrow();
   const field = useRef<HTMLInputElement>(null);
   const course = useRef<HTMLDivElement>(null);
 
-  const terms = termsOf(text);
-  const groups = groupsOf(syllabus, chosen, terms);
+  const terms = searchTermsOf(text);
+  const groups = groupLessons(syllabus, chosen, terms);
   const hits = groups.flatMap((group) => group.lessons);
   const lesson = hits.find(({ id }) => id === open) ?? hits[0];
   const numberOf = (id: string) => lessons.findIndex((one) => one.id === id) + 1;
 
-  const choose = (next: Chosen) => {
+  const choose = (next: CatalogSelection) => {
     setText('');
     setChosen(next);
-    const [first] = groupsOf(syllabus, next, []).flatMap((group) => group.lessons);
+    const [first] = groupLessons(syllabus, next, []).flatMap((group) => group.lessons);
     if (first && !narrow) setOpen(first.id);
   };
   const openLesson = (id: string, byKey: boolean) => {
@@ -86,7 +90,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
   };
 
   const onKeyDown = (event: KeyboardEvent) =>
-    pressInSearch(event, {
+    handleSearchKey(event, {
       field,
       escape: (inField) => (isPage ? toList : inField && text !== '' ? () => setText('') : null),
       toFound: focusCard,
@@ -96,7 +100,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
     <div ref={course} className={page.shelves} onKeyDown={onKeyDown}>
       {!shownAsPage && (
         <>
-          <LessonShelf
+          <CatalogSidebar
             syllabus={syllabus}
             progress={progress}
             chosen={chosen}
@@ -108,12 +112,12 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
           />
           <div className={page.middle}>
             <p role="status" className="visually-hidden">
-              {terms.length > 0 && words.hits(hits.length)}
+              {terms.length > 0 && lessonCatalogText.hits(hits.length)}
             </p>
             {terms.length === 0 && <GoOn lessons={lessons} progress={progress} />}
             <CardList onMove={(id) => openLesson(id, true)}>
               {groups.map((group) => (
-                <LessonGroup
+                <LessonCards
                   key={group.id}
                   group={group}
                   numberOf={numberOf}
@@ -126,15 +130,15 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
             </CardList>
             {groups.length === 0 && (
               <div className={page.nothing}>
-                <p>{words.nothing(text.trim())}</p>
-                <Button onClick={() => setText('')}>{words.showAll}</Button>
+                <p>{lessonCatalogText.nothing(text.trim())}</p>
+                <Button onClick={() => setText('')}>{lessonCatalogText.showAll}</Button>
               </div>
             )}
           </div>
         </>
       )}
       {lesson && (!narrow || shownAsPage) && (
-        <OpenedLesson
+        <LessonDetails
           lesson={lesson}
           progress={progress}
           number={numberOf(lesson.id)}
@@ -143,38 +147,49 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
           onBack={toList}
         />
       )}
-      {!lesson && !narrow && <aside className={styles.none} aria-label={words.opened} />}
+      {!lesson && !narrow && <aside className={styles.none} aria-label={lessonCatalogText.opened} />}
     </div>
   );
 }
 
 /** The one thing to do now. */
-function GoOn({ lessons, progress }: Pick<Syllabus, 'lessons'> & { readonly progress: Progress }) {
-  const ahead = aheadIn(lessons, progress);
+function GoOn({ lessons, progress }: Pick<Syllabus, 'lessons'> & { readonly progress: LessonProgress }) {
+  const ahead = suggestNextLesson(lessons, progress);
   if (!ahead) return null;
   const { kind, lesson, step } = ahead;
   if (kind === 'allDone')
     return (
       <div className={styles.goOn}>
         <Button look="primary" onClick={() => actions.setPage('quiz')}>
-          {words.quiz}
+          {lessonCatalogText.quiz}
         </Button>
         <p>
-          <b>{words.allDone(lessons.length)}</b> {words.allDoneWhy}
+          <b>{lessonCatalogText.allDone(lessons.length)}</b> {lessonCatalogText.allDoneWhy}
         </p>
       </div>
     );
   const number = lessons.indexOf(lesson) + 1;
-  const label = kind === 'goOn' ? words.goOn(number, step) : kind === 'begin' ? words.begin : words.next(number);
+  const label =
+    kind === 'goOn'
+      ? lessonCatalogText.goOn(number, step)
+      : kind === 'begin'
+        ? lessonCatalogText.begin
+        : lessonCatalogText.next(number);
   return (
     <div className={styles.goOn}>
-      <Button look="primary" onClick={() => startLesson(lesson.id)}>
+      <Button look="primary" onClick={() => startOrResumeLesson(lesson.id)}>
         <icons.Play />
         {label}
       </Button>
       <p>
         <b>{lesson.title}</b>
-        <span>{kind === 'goOn' ? words.goOnWhy : kind === 'begin' ? words.beginWhy : words.nextWhy}</span>
+        <span>
+          {kind === 'goOn'
+            ? lessonCatalogText.goOnWhy
+            : kind === 'begin'
+              ? lessonCatalogText.beginWhy
+              : lessonCatalogText.nextWhy}
+        </span>
       </p>
     </div>
   );
@@ -183,10 +198,12 @@ function GoOn({ lessons, progress }: Pick<Syllabus, 'lessons'> & { readonly prog
 /** The lesson that is open below, else the one to do now. */
 function presentOf({ lessons }: Syllabus): string {
   const { lesson, progress } = useStore.getState();
-  return lessons.find(({ id }) => id === lesson?.lesson.id)?.id ?? aheadIn(lessons, progress)?.lesson.id ?? '';
+  return (
+    lessons.find(({ id }) => id === lesson?.lesson.id)?.id ?? suggestNextLesson(lessons, progress)?.lesson.id ?? ''
+  );
 }
 
-function partOf({ lessons, parts }: Syllabus, open: string): Chosen {
+function partOf({ lessons, parts }: Syllabus, open: string): CatalogSelection {
   const part = lessons.find(({ id }) => id === open)?.part ?? parts[0]?.id;
   return { kind: 'part', id: part ?? '' };
 }

@@ -1,20 +1,20 @@
 import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
 import type { Lesson } from '../../lessons/types.ts';
-import type { Progress } from '../../store/index.ts';
-import { asSentence, CopyLink, Fact, TeachersNote } from '../../components/page/OpenCard.tsx';
-import { words as common } from '../../components/page/words.ts';
+import type { LessonProgress } from '../../store/index.ts';
+import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/OpenCard.tsx';
+import { pageText as common } from '../../components/page/words.ts';
 import { PreviewPicture } from '../../components/preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/preview/usePreview.ts';
-import { Come, standingIn } from './Standing.tsx';
-import { presentLesson, startAgain, startLesson } from './starting.ts';
-import { words } from './words.ts';
+import { LessonProgressBar, completionOf } from './Standing.tsx';
+import { presentLesson, restartLesson, startOrResumeLesson } from './starting.ts';
+import { lessonCatalogText } from './words.ts';
 import open from '../../components/page/OpenCard.module.css';
 import styles from './Lessons.module.css';
 
 interface Props {
   readonly lesson: Lesson;
-  readonly progress: Progress;
+  readonly progress: LessonProgress;
   readonly number: number;
   /** The title of its part. */
   readonly part: string;
@@ -24,59 +24,66 @@ interface Props {
 }
 
 /** All that is to be known of a lesson before it starts. */
-export function OpenedLesson({ lesson, progress, number, part, isPage, onBack }: Props) {
+export function LessonDetails({ lesson, progress, number, part, isPage, onBack }: Props) {
   const { id, title, goal, misconception, minutes, sections, teacher, steps } = lesson;
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (isPage) back.current?.focus();
   }, [isPage]);
-  const standing = standingIn(lesson, progress);
+  const standing = completionOf(lesson, progress);
   const predictions = steps.flatMap(({ question }) => question ?? []);
   const tasks = steps.flatMap(({ task }) => task ?? []);
   return (
-    <aside className={open.open} aria-label={words.opened} data-page={isPage || undefined}>
+    <aside className={open.open} aria-label={lessonCatalogText.opened} data-page={isPage || undefined}>
       {isPage && (
         <Button ref={back} className={open.back} onClick={onBack}>
-          ← {words.toList}
+          ← {lessonCatalogText.toList}
         </Button>
       )}
       <LessonPicture key={id} lesson={lesson} />
       <div className={open.text}>
-        <p className={styles.kicker}>{words.number(number)}</p>
+        <p className={styles.kicker}>{lessonCatalogText.number(number)}</p>
         <h2>{title}</h2>
-        <p className={open.facts}>{words.facts(minutes, sections, part)}</p>
+        <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, part)}</p>
         <p className={styles.standing}>
-          <Come standing={standing} />
+          <LessonProgressBar standing={standing} />
         </p>
         <dl>
-          <Fact term={words.goal} text={asSentence(goal)} />
+          <Fact term={lessonCatalogText.goal} text={asSentence(goal)} />
           {misconception !== '' && <Fact term={common.manyThink} text={asSentence(misconception)} />}
-          <Fact term={words.inIt} text={asSentence(words.counts(steps.length, predictions.length, tasks.length))} />
+          <Fact
+            term={lessonCatalogText.inIt}
+            text={asSentence(lessonCatalogText.counts(steps.length, predictions.length, tasks.length))}
+          />
         </dl>
         <ul className={styles.inIt}>
           {steps.flatMap(({ id, question, task }) => [
             question && (
               <li key={`${id}-asks`}>
-                <b>{words.predict}</b> {question.ask}
+                <b>{lessonCatalogText.predict}</b> {question.ask}
               </li>
             ),
             task && (
               <li key={`${id}-does`}>
-                <b>{words.act}</b> {task.does}
+                <b>{lessonCatalogText.act}</b> {task.does}
               </li>
             ),
           ])}
         </ul>
         <div className={open.acts}>
-          <Button look="primary" onClick={() => startLesson(id)}>
+          <Button look="primary" onClick={() => startOrResumeLesson(id)}>
             <icons.Play />
-            {standing.step > 0 ? words.goOnAt(standing.step) : standing.isDone ? words.again : words.start}
+            {standing.step > 0
+              ? lessonCatalogText.goOnAt(standing.step)
+              : standing.isDone
+                ? lessonCatalogText.again
+                : lessonCatalogText.start}
           </Button>
-          {standing.step > 1 && <Button onClick={() => startAgain(lesson)}>{words.again}</Button>}
-          <Button onClick={() => void presentLesson(lesson)}>{words.present}</Button>
-          <CopyLink key={id} to={`lesson/${id}`} name={words.link} />
+          {standing.step > 1 && <Button onClick={() => restartLesson(lesson)}>{lessonCatalogText.again}</Button>}
+          <Button onClick={() => void presentLesson(lesson)}>{lessonCatalogText.present}</Button>
+          <CopyLink key={id} to={`lesson/${id}`} name={lessonCatalogText.link} />
         </div>
-        {teacher !== '' && <TeachersNote text={teacher} shown={false} />}
+        {teacher !== '' && <TeacherNote text={teacher} shown={false} />}
       </div>
     </aside>
   );

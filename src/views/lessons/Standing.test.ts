@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Lesson } from '../../lessons/types.ts';
-import type { Progress } from '../../store/index.ts';
-import { aheadIn, doneOf, standingIn } from './Standing.tsx';
+import type { LessonProgress } from '../../store/index.ts';
+import { suggestNextLesson, countCompletedLessons, completionOf } from './Standing.tsx';
 
 const lesson = (id: string): Lesson => ({
   id,
@@ -18,17 +18,17 @@ const lesson = (id: string): Lesson => ({
 });
 const [one, two, three] = ['one', 'two', 'three'].map(lesson) as [Lesson, Lesson, Lesson];
 const all = [one, two, three];
-const progress = (lessons: Progress['lessons']): Progress => ({ lessons, answers: [] });
-const ahead = (lessons: Progress['lessons']) => {
-  const found = aheadIn(all, progress(lessons));
+const progress = (lessons: LessonProgress['lessons']): LessonProgress => ({ lessons, answers: [] });
+const ahead = (lessons: LessonProgress['lessons']) => {
+  const found = suggestNextLesson(all, progress(lessons));
   return found && [found.kind, found.lesson.id, found.step];
 };
 
 describe('in a lesson', () => {
-  const standing = (kept: Progress['lessons'][string]) => standingIn(one, progress({ one: kept }));
+  const standing = (kept: LessonProgress['lessons'][string]) => completionOf(one, progress({ one: kept }));
 
   test('nothing kept: not begun', () => {
-    expect(standingIn(one, progress({}))).toEqual({ isDone: false, step: 0, of: 3 });
+    expect(completionOf(one, progress({}))).toEqual({ isDone: false, step: 0, of: 3 });
   });
   test('stopped at its first step: begun', () => {
     expect(standing({ step: 'a', done: false })).toEqual({ isDone: false, step: 1, of: 3 });
@@ -56,7 +56,7 @@ describe('ahead', () => {
   test('else nothing', () => {
     const done = { step: 'a', done: true };
     expect(ahead({ one: done, two: done, three: done })).toEqual(['allDone', 'one', 0]);
-    expect(doneOf(all, progress({ one: done, two: done }))).toBe(2);
+    expect(countCompletedLessons(all, progress({ one: done, two: done }))).toBe(2);
   });
   test('a lesson that is in no list, such as the tour, is not counted', () => {
     expect(ahead({ tour: { step: 'x', done: false } })).toEqual(['begin', 'one', 0]);

@@ -1,11 +1,11 @@
 /** How far the reader has come: in a lesson, and in the whole syllabus. Steps count from 1 here. */
 import { range } from 'd3';
 import type { Lesson } from '../../lessons/types.ts';
-import type { Progress } from '../../store/index.ts';
-import { words } from './words.ts';
+import type { LessonProgress } from '../../store/index.ts';
+import { lessonCatalogText } from './words.ts';
 import styles from './Lessons.module.css';
 
-export interface Standing {
+export interface LessonCompletion {
   /** Gone through to its end once. */
   readonly isDone: boolean;
   /** Where to go on; 0: at the start, where a lesson that is not begun is, or one that was just finished. */
@@ -13,7 +13,7 @@ export interface Standing {
   readonly of: number;
 }
 
-export function standingIn({ id, steps }: Lesson, { lessons }: Progress): Standing {
+export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress): LessonCompletion {
   const kept = lessons[id];
   const at = steps.findIndex((step) => step.id === kept?.step);
   const isDone = kept?.done ?? false;
@@ -22,7 +22,7 @@ export function standingIn({ id, steps }: Lesson, { lessons }: Progress): Standi
 }
 
 /** A box for each step as on the headline of a lesson, and a word. */
-export function Come({ standing }: { readonly standing: Standing }) {
+export function LessonProgressBar({ standing }: { readonly standing: LessonCompletion }) {
   const { isDone, step, of } = standing;
   return (
     <span className={styles.come}>
@@ -49,29 +49,29 @@ export function Come({ standing }: { readonly standing: Standing }) {
   );
 }
 
-function textOf({ isDone, step, of }: Standing): string {
-  if (isDone) return step > 0 ? words.doneAt(step, of) : words.isDone;
-  return step > 0 ? words.at(step, of) : words.isNew;
+function textOf({ isDone, step, of }: LessonCompletion): string {
+  if (isDone) return step > 0 ? lessonCatalogText.doneAt(step, of) : lessonCatalogText.isDone;
+  return step > 0 ? lessonCatalogText.at(step, of) : lessonCatalogText.isNew;
 }
 
-export const doneOf = (lessons: readonly Lesson[], progress: Progress): number =>
+export const countCompletedLessons = (lessons: readonly Lesson[], progress: LessonProgress): number =>
   lessons.filter(({ id }) => progress.lessons[id]?.done).length;
 
-export interface Ahead {
+export interface SuggestedLesson {
   readonly kind: 'begin' | 'goOn' | 'next' | 'allDone';
   readonly lesson: Lesson;
   readonly step: number;
 }
 
 /** What to do now: the lesson that was begun last and not finished, else the first that is not done. */
-export function aheadIn(lessons: readonly Lesson[], progress: Progress): Ahead | null {
+export function suggestNextLesson(lessons: readonly Lesson[], progress: LessonProgress): SuggestedLesson | null {
   const first = lessons[0];
   if (!first) return null;
   const begun = Object.keys(progress.lessons).findLast(
     (id) => !progress.lessons[id]!.done && lessons.some((lesson) => lesson.id === id),
   );
   const stopped = lessons.find(({ id }) => id === begun);
-  if (stopped) return { kind: 'goOn', lesson: stopped, step: standingIn(stopped, progress).step };
+  if (stopped) return { kind: 'goOn', lesson: stopped, step: completionOf(stopped, progress).step };
   const isDone = ({ id }: Lesson) => progress.lessons[id]?.done ?? false;
   const furthest = lessons.findLastIndex(isDone);
   const next = lessons.find((lesson, i) => i > furthest && !isDone(lesson)) ?? lessons.find((one) => !isDone(one));

@@ -1,12 +1,12 @@
 /** Which lessons the middle of the page shows: a part's, a plan's, or what was looked for. */
 import type { Lesson } from '../../lessons/types.ts';
 import type { Syllabus } from '../../store/index.ts';
-import { saysAll } from '../../components/page/finding.ts';
+import { containsAllTerms } from '../../components/page/finding.ts';
 
 /** What is chosen on the shelf. */
-export type Chosen = { readonly kind: 'part' | 'plan'; readonly id: string };
+export type CatalogSelection = { readonly kind: 'part' | 'plan'; readonly id: string };
 
-export interface Group {
+export interface LessonCardGroup {
   readonly id: string;
   readonly title: string;
   readonly goal: string;
@@ -15,19 +15,19 @@ export interface Group {
   readonly minutes?: number;
 }
 
-export const isWanted = ({ title, goal, misconception, sections }: Lesson, terms: readonly string[]): boolean =>
-  saysAll([title, goal, misconception, ...sections], terms);
+export const lessonMatches = ({ title, goal, misconception, sections }: Lesson, terms: readonly string[]): boolean =>
+  containsAllTerms([title, goal, misconception, ...sections], terms);
 
-export function groupsOf(
+export function groupLessons(
   { parts, lessons, playlists }: Syllabus,
-  chosen: Chosen,
+  chosen: CatalogSelection,
   terms: readonly string[],
-): readonly Group[] {
+): readonly LessonCardGroup[] {
   const plan = playlists.find(({ id }) => chosen.kind === 'plan' && id === chosen.id);
   if (plan && terms.length === 0)
     return [{ ...plan, lessons: plan.lessons.flatMap((id) => lessons.filter((lesson) => lesson.id === id)) }];
   return parts
     .filter(({ id }) => terms.length > 0 || id === chosen.id)
-    .map((part) => ({ ...part, lessons: lessons.filter((one) => one.part === part.id && isWanted(one, terms)) }))
+    .map((part) => ({ ...part, lessons: lessons.filter((one) => one.part === part.id && lessonMatches(one, terms)) }))
     .filter((group) => group.lessons.length > 0);
 }

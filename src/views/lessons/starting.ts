@@ -3,9 +3,9 @@ import type { Lesson } from '../../lessons/types.ts';
 import { actions } from '../../store/index.ts';
 
 /** Where the reader stopped, or at the start; `plan`: the one that is followed from now on. */
-export const startLesson = (id: string, plan?: string): void => void actions.openLesson(id, '', plan);
+export const startOrResumeLesson = (id: string, plan?: string): void => void actions.openLesson(id, '', plan);
 
-export const startAgain = ({ id, steps }: Lesson, plan?: string): void =>
+export const restartLesson = ({ id, steps }: Lesson, plan?: string): void =>
   void actions.openLesson(id, steps[0]?.id, plan);
 
 /** From its beginning: a class begins there, wherever the lecturer stopped. */

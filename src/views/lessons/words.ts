@@ -1,12 +1,12 @@
 /** Every word of the list of lessons. */
-import { counted } from '../../narration/index.ts';
+import { pluralize } from '../../narration/index.ts';
 
-const lessons = (n: number) => counted(n, 'lesson', 'lessons');
+const lessons = (n: number) => pluralize(n, 'lesson', 'lessons');
 
-export const words = {
+export const lessonCatalogText = {
   title: 'Lessons',
   sentence: (of: number, parts: number) =>
-    `${lessons(of)} in ${counted(parts, 'part', 'parts')}. You predict, the run goes on, and you see why.`,
+    `${lessons(of)} in ${pluralize(parts, 'part', 'parts')}. You predict, the run goes on, and you see why.`,
   loading: 'Opening the lessons…',
   failed: 'The lessons did not load. Look at the connection, then try again.',
   scenarios: 'Scenarios',
@@ -17,9 +17,9 @@ export const words = {
   plans: 'Plans',
   doneOf: (done: number, of: number) => `${done} / ${of}`,
   partName: (title: string, done: number, of: number) => `${title}, ${done} of ${lessons(of)} done`,
-  partHits: (title: string, hits: number) => `${title}, ${counted(hits, 'hit', 'hits')}`,
-  hits: (n: number) => counted(n, 'hit', 'hits'),
-  planName: (title: string, minutes: number) => `${title}, ${counted(minutes, 'minute', 'minutes')}`,
+  partHits: (title: string, hits: number) => `${title}, ${pluralize(hits, 'hit', 'hits')}`,
+  hits: (n: number) => pluralize(n, 'hit', 'hits'),
+  planName: (title: string, minutes: number) => `${title}, ${pluralize(minutes, 'minute', 'minutes')}`,
   game: 'Break it: a game',
   experiment: 'Experiment',
 
@@ -36,7 +36,7 @@ export const words = {
   inPlan: (n: number, minutes: number, own: number) =>
     own < minutes
       ? `${lessons(n)}: ${own} min, and ${minutes - own} min for hands and talk`
-      : `${lessons(n)}, ${counted(minutes, 'minute', 'minutes')}`,
+      : `${lessons(n)}, ${pluralize(minutes, 'minute', 'minutes')}`,
   startPlan: 'Start the plan',
   goOnPlan: (number: number) => `Go on with lesson ${number}`,
   planDone: 'Done. Start the plan again',
@@ -51,12 +51,12 @@ export const words = {
   opened: 'Opened lesson',
   toList: 'All lessons',
   facts: (minutes: number, sections: readonly string[], place: string) =>
-    [counted(minutes, 'minute', 'minutes'), sections.join(', '), place].filter(Boolean).join(' · '),
+    [pluralize(minutes, 'minute', 'minutes'), sections.join(', '), place].filter(Boolean).join(' · '),
   goal: 'Goal',
   inIt: 'What happens in it',
   counts: (steps: number, predictions: number, tasks: number) =>
     [
-      counted(steps, 'step', 'steps'),
+      pluralize(steps, 'step', 'steps'),
       predictions > 0 && `you predict ${times(predictions)}`,
       tasks > 0 && `you act ${times(tasks)}`,
     ]

@@ -1,23 +1,23 @@
 import { memo, useId, useRef, type KeyboardEvent } from 'react';
 import type { LibraryCard } from '../../store/index.ts';
 import { CardList } from '../../components/page/CardList.tsx';
-import { Marked } from '../../components/page/Search.tsx';
-import { words as common } from '../../components/page/words.ts';
+import { HighlightedText } from '../../components/page/Search.tsx';
+import { pageText as common } from '../../components/page/words.ts';
 import { PreviewPicture } from '../../components/preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/preview/usePreview.ts';
-import { foundReferences } from './search.ts';
-import { words } from './words.ts';
+import { matchingReferences } from './search.ts';
+import { libraryText } from './words.ts';
 import styles from '../../components/page/Cards.module.css';
 
-export interface Group {
+export interface ScenarioCardGroup {
   readonly id: string;
   readonly title: string;
   readonly cards: readonly LibraryCard[];
 }
 
 /** The cards, pack by pack: one tab stop, arrows between them in the order of the page. */
-export function Cards(props: {
-  readonly groups: readonly Group[];
+export function ScenarioCards(props: {
+  readonly groups: readonly ScenarioCardGroup[];
   readonly open: string;
   readonly done: readonly string[];
   readonly terms: readonly string[];
@@ -34,7 +34,7 @@ export function Cards(props: {
         <section key={id} className={styles.group} aria-labelledby={`pack-${id}`}>
           <header className={styles.groupHead}>
             <h2 id={`pack-${id}`}>{title}</h2>
-            <span>{terms.length > 0 ? words.hits(cards.length) : words.inOrder(cards.length)}</span>
+            <span>{terms.length > 0 ? libraryText.hits(cards.length) : libraryText.inOrder(cards.length)}</span>
             <span className={styles.count}>
               {common.done(cards.filter(({ name }) => done.includes(name)).length, cards.length)}
             </span>
@@ -75,7 +75,7 @@ const Card = memo(function Card(props: {
   const button = useRef<HTMLButtonElement>(null);
   const preview = usePreview(name, button);
   const id = useId();
-  const references = foundReferences(card, terms);
+  const references = matchingReferences(card, terms);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter') return;
     event.preventDefault();
@@ -102,7 +102,7 @@ const Card = memo(function Card(props: {
         <span className={styles.words}>
           <span className={styles.head}>
             <b id={`${id}-title`} className={styles.title}>
-              <Marked text={title} terms={terms} />
+              <HighlightedText text={title} terms={terms} />
             </b>
             <span id={`${id}-minutes`} className={styles.minutes}>
               {isDone && <Tick />}
@@ -112,16 +112,16 @@ const Card = memo(function Card(props: {
           </span>
           <span id={`${id}-about`} className={styles.about}>
             <span>
-              <Marked text={goal} terms={terms} />
+              <HighlightedText text={goal} terms={terms} />
             </span>
             {misconception !== '' && (
               <span className={styles.misconception}>
-                <b>{common.manyThink}</b> <Marked text={misconception} terms={terms} />
+                <b>{common.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
               </span>
             )}
             {references.length > 0 && (
               <span className={styles.references}>
-                <Marked text={references.join(' · ')} terms={terms} />
+                <HighlightedText text={references.join(' · ')} terms={terms} />
               </span>
             )}
           </span>
@@ -134,7 +134,7 @@ const Card = memo(function Card(props: {
 /** It was seen to its end. */
 function Tick() {
   return (
-    <svg className={styles.tick} width="16" height="16" viewBox="0 0 16 16" role="img" aria-label={words.isDone}>
+    <svg className={styles.tick} width="16" height="16" viewBox="0 0 16 16" role="img" aria-label={libraryText.isDone}>
       <path d="M2.5 8.5l3.6 3.8L13.5 4" />
     </svg>
   );

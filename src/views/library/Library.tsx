@@ -1,17 +1,23 @@
 import { useCallback, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
-import { actions, type Library as Content, type LibraryCard, type SavedScenario, useStore } from '../../store/index.ts';
+import {
+  actions,
+  type ScenarioLibrary as Content,
+  type LibraryCard,
+  type SavedScenario,
+  useStore,
+} from '../../store/index.ts';
 import { useNarrow } from '../../components/measuring/useScreen.ts';
-import { OverPage, useAsked, Waiting } from '../../components/page/OverPage.tsx';
-import { pressInSearch } from '../../components/page/searchKeys.ts';
-import { termsOf } from '../../components/page/finding.ts';
-import { bringFile } from '../editor/files.tsx';
-import { useSaved } from '../editor/useSaved.ts';
-import { Cards, type Group } from './Cards.tsx';
-import { OpenedScenario } from './OpenedScenario.tsx';
-import { EVERYTHING, isWanted, type Wanted } from './search.ts';
-import { SAVED, Shelf } from './Shelf.tsx';
-import { words } from './words.ts';
+import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverPage.tsx';
+import { handleSearchKey } from '../../components/page/searchKeys.ts';
+import { searchTermsOf } from '../../components/page/finding.ts';
+import { openFileInEditor } from '../editor/files.tsx';
+import { useSavedScenarios } from '../editor/useSaved.ts';
+import { ScenarioCards, type ScenarioCardGroup } from './Cards.tsx';
+import { ScenarioDetails } from './OpenedScenario.tsx';
+import { NO_FILTER, scenarioMatches, type LibraryFilter } from './search.ts';
+import { SAVED_PACK_ID, LibrarySidebar } from './Shelf.tsx';
+import { libraryText } from './words.ts';
 import cardStyles from '../../components/page/Cards.module.css';
 import styles from '../../components/page/Page.module.css';
 import savedStyles from './Saved.module.css';
@@ -20,28 +26,32 @@ const start = (name: string, playing: boolean) => void actions.openScenario(name
 const play = (name: string) => start(name, true);
 
 /** The scenarios, over the run (design §7a). */
-export function Library() {
-  const [library, again] = useAsked(actions.fetchLibrary);
-  const sentence = library ? words.sentence(library.cards.length, library.packs.length) : '';
+export function ScenarioLibrary() {
+  const [library, again] = useLoaded(actions.fetchLibrary);
+  const sentence = library ? libraryText.sentence(library.cards.length, library.packs.length) : '';
   const toLessons = (
     <Button look="headline" className={styles.roomy} onClick={() => actions.setPage('lessons')}>
-      {words.lessons}
+      {libraryText.lessons}
     </Button>
   );
   return (
-    <OverPage title={words.title} sentence={sentence} navigation={toLessons}>
+    <OverlayPage title={libraryText.title} sentence={sentence} navigation={toLessons}>
       {library ? (
         <Shelves library={library} />
       ) : (
-        <Waiting text={library === null ? words.failed : words.loading} failed={library === null} onAgain={again} />
+        <PageLoadStatus
+          text={library === null ? libraryText.failed : libraryText.loading}
+          failed={library === null}
+          onAgain={again}
+        />
       )}
-    </OverPage>
+    </OverlayPage>
   );
 }
 
 /** Packs at the left, their cards, and the opened one at the right. */
 function Shelves({ library }: { readonly library: Content }) {
-  const [wanted, setWanted] = useState<Wanted>(EVERYTHING);
+  const [wanted, setWanted] = useState<LibraryFilter>(NO_FILTER);
   const [open, setOpen] = useState(() => presentOf(library));
   const ownPack = library.cards.find(({ name }) => name === open)?.pack ?? '';
   const [pack, setPack] = useState(ownPack);
@@ -49,23 +59,23 @@ function Shelves({ library }: { readonly library: Content }) {
   const [showsFirst, setShowsFirst] = useState(false);
   const [isPage, setIsPage] = useState(false);
   const done = useStore((state) => state.done);
-  const { saved } = useSaved();
+  const { saved } = useSavedScenarios();
   const narrow = useNarrow();
   const field = useRef<HTMLInputElement>(null);
   const shelves = useRef<HTMLDivElement>(null);
 
-  const terms = useMemo(() => termsOf(wanted.text), [wanted.text]);
+  const terms = useMemo(() => searchTermsOf(wanted.text), [wanted.text]);
   const searching = terms.length > 0;
   const packs = useMemo(() => foundIn(library, wanted), [library, wanted]);
   /** A pack without a hit gives way to those of all packs. */
   const shownPack = packs.some(({ id, cards }) => id === pack && cards.length === 0) ? '' : pack;
   const groups = packs.filter(({ id, cards }) => cards.length > 0 && (shownPack === '' || id === shownPack));
   const hits = groups.flatMap(({ cards }) => cards);
-  const opened = (pack === SAVED ? library.cards : hits).find(({ name }) => name === open);
+  const opened = (pack === SAVED_PACK_ID ? library.cards : hits).find(({ name }) => name === open);
   const card = (showsFirst ? undefined : opened) ?? hits[0];
 
   /** Words are looked for in all packs; without any, what the reader has opened is shown again in its pack. */
-  const want = (change: Partial<Wanted>) => {
+  const want = (change: Partial<LibraryFilter>) => {
     if (change.text !== undefined) {
       const isSearch = change.text.trim() !== '';
       setPack(isSearch ? '' : ownPack);
@@ -102,7 +112,7 @@ function Shelves({ library }: { readonly library: Content }) {
   };
 
   const onKeyDown = (event: KeyboardEvent) =>
-    pressInSearch(event, {
+    handleSearchKey(event, {
       field,
       escape: (inField) => (isPage ? toList : inField && wanted.text !== '' ? () => want({ text: '' }) : null),
       toFound: searching ? focusFirst : focusCard,
@@ -112,7 +122,7 @@ function Shelves({ library }: { readonly library: Content }) {
     <div ref={shelves} className={styles.shelves} onKeyDown={onKeyDown}>
       {!shownAsPage && (
         <>
-          <Shelf
+          <LibrarySidebar
             library={library}
             wanted={wanted}
             packs={packs}
@@ -124,12 +134,12 @@ function Shelves({ library }: { readonly library: Content }) {
           />
           <div className={styles.middle}>
             <p role="status" className="visually-hidden">
-              {searching && words.hits(packs.flatMap(({ cards }) => cards).length)}
+              {searching && libraryText.hits(packs.flatMap(({ cards }) => cards).length)}
             </p>
-            {pack === SAVED ? (
+            {pack === SAVED_PACK_ID ? (
               <Saved saved={saved} />
             ) : groups.length > 0 ? (
-              <Cards
+              <ScenarioCards
                 groups={groups}
                 open={card?.name ?? ''}
                 done={done}
@@ -139,15 +149,17 @@ function Shelves({ library }: { readonly library: Content }) {
               />
             ) : (
               <div className={styles.nothing}>
-                <p>{isKnown(library, wanted.text) ? words.nothingLeft : words.nothing(wanted.text.trim())}</p>
-                <Button onClick={() => want(EVERYTHING)}>{words.showAll}</Button>
+                <p>
+                  {isKnown(library, wanted.text) ? libraryText.nothingLeft : libraryText.nothing(wanted.text.trim())}
+                </p>
+                <Button onClick={() => want(NO_FILTER)}>{libraryText.showAll}</Button>
               </div>
             )}
           </div>
         </>
       )}
       {card && (!narrow || shownAsPage) && (
-        <OpenedScenario
+        <ScenarioDetails
           card={card}
           place={placeOf(library, card)}
           isPage={shownAsPage}
@@ -164,25 +176,25 @@ function Saved({ saved }: { readonly saved: readonly SavedScenario[] }) {
   const [problem, setProblem] = useState({ name: '', text: '' });
   const start = async ({ name, text }: SavedScenario) => {
     const [first] = await actions.openScenarioText(text);
-    setProblem({ name, text: first ? words.notAScenario(first.line, first.problem) : '' });
+    setProblem({ name, text: first ? libraryText.notAScenario(first.line, first.problem) : '' });
   };
   return (
     <section aria-labelledby="pack-saved">
       <header className={cardStyles.groupHead}>
-        <h2 id="pack-saved">{words.saved}</h2>
-        <span>{words.scenarios(saved.length)}</span>
+        <h2 id="pack-saved">{libraryText.saved}</h2>
+        <span>{libraryText.scenarios(saved.length)}</span>
       </header>
-      {saved.length === 0 && <p className={savedStyles.none}>{words.nothingSaved}</p>}
+      {saved.length === 0 && <p className={savedStyles.none}>{libraryText.nothingSaved}</p>}
       <ul className={savedStyles.list}>
         {saved.map((one) => (
           <li key={one.name}>
             <b>{one.name}</b>
-            <Button aria-label={words.startNamed(one.name)} onClick={() => void start(one)}>
+            <Button aria-label={libraryText.startNamed(one.name)} onClick={() => void start(one)}>
               <icons.Play />
-              {words.start}
+              {libraryText.start}
             </Button>
-            <Button aria-label={words.editNamed(one.name)} onClick={() => edit(one)}>
-              {words.edit}
+            <Button aria-label={libraryText.editNamed(one.name)} onClick={() => edit(one)}>
+              {libraryText.edit}
             </Button>
             {problem.name === one.name && problem.text !== '' && <p role="alert">{problem.text}</p>}
           </li>
@@ -193,19 +205,19 @@ function Saved({ saved }: { readonly saved: readonly SavedScenario[] }) {
 }
 
 /** The editor takes it as it takes any file. */
-const edit = ({ name, text }: SavedScenario) => bringFile(new File([text], name));
+const edit = ({ name, text }: SavedScenario) => openFileInEditor(new File([text], name));
 
 /** Every pack with those of its scenarios that pass the search and the filters. */
-const foundIn = ({ packs, cards }: Content, wanted: Wanted): readonly Group[] =>
+const foundIn = ({ packs, cards }: Content, wanted: LibraryFilter): readonly ScenarioCardGroup[] =>
   packs.map(({ id, title }) => ({
     id,
     title,
-    cards: cards.filter((card) => card.pack === id && isWanted(card, wanted)),
+    cards: cards.filter((card) => card.pack === id && scenarioMatches(card, wanted)),
   }));
 
 /** Whether the words alone are found somewhere: then it is the filters that leave nothing. */
 const isKnown = ({ cards }: Content, text: string): boolean =>
-  cards.some((card) => isWanted(card, { ...EVERYTHING, text }));
+  cards.some((card) => scenarioMatches(card, { ...NO_FILTER, text }));
 
 /** The scenario that runs below, else the first. */
 function presentOf({ cards }: Content): string {

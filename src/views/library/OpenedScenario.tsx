@@ -1,15 +1,15 @@
 import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
 import type { LibraryCard } from '../../store/index.ts';
-import { asSentence, CopyLink, Fact, TeachersNote } from '../../components/page/OpenCard.tsx';
-import { words as common } from '../../components/page/words.ts';
+import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/OpenCard.tsx';
+import { pageText as common } from '../../components/page/words.ts';
 import { PreviewPicture } from '../../components/preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/preview/usePreview.ts';
-import { words } from './words.ts';
+import { libraryText } from './words.ts';
 import styles from '../../components/page/OpenCard.module.css';
 
 /** All that is to be known of a scenario before it starts. */
-export function OpenedScenario(props: {
+export function ScenarioDetails(props: {
   readonly card: LibraryCard;
   /** "Elections 3" */
   readonly place: string;
@@ -27,10 +27,10 @@ export function OpenedScenario(props: {
     if (isPage) back.current?.focus();
   }, [isPage]);
   return (
-    <aside className={styles.open} aria-label={words.opened} data-page={isPage || undefined}>
+    <aside className={styles.open} aria-label={libraryText.opened} data-page={isPage || undefined}>
       {isPage && (
         <Button ref={back} className={styles.back} onClick={onBack}>
-          ← {words.toList}
+          ← {libraryText.toList}
         </Button>
       )}
       <div ref={picture} className={styles.picture}>
@@ -38,9 +38,9 @@ export function OpenedScenario(props: {
       </div>
       <div className={styles.text}>
         <h2>{title}</h2>
-        <p className={styles.facts}>{words.facts(servers, minutes, sections, place)}</p>
+        <p className={styles.facts}>{libraryText.facts(servers, minutes, sections, place)}</p>
         <dl>
-          {goal !== '' && <Fact term={words.goal} text={asSentence(goal)} />}
+          {goal !== '' && <Fact term={libraryText.goal} text={asSentence(goal)} />}
           {misconception !== '' && (
             <Fact
               term={common.manyThink}
@@ -49,7 +49,7 @@ export function OpenedScenario(props: {
           )}
           {tasks.length > 0 && (
             <>
-              <dt>{words.youWill}</dt>
+              <dt>{libraryText.youWill}</dt>
               <dd>
                 <ol>
                   {tasks.map((task, i) => (
@@ -59,17 +59,17 @@ export function OpenedScenario(props: {
               </dd>
             </>
           )}
-          {rules.length > 0 && <Fact term={words.rules} text={rules.join(', ')} />}
+          {rules.length > 0 && <Fact term={libraryText.rules} text={rules.join(', ')} />}
         </dl>
         <div className={styles.acts}>
           <Button look="primary" onClick={() => onStart(name, true)}>
             <icons.Play />
-            {words.start}
+            {libraryText.start}
           </Button>
-          <Button onClick={() => onStart(name, false)}>{words.startPaused}</Button>
-          <CopyLink key={name} to={name} name={words.link} />
+          <Button onClick={() => onStart(name, false)}>{libraryText.startPaused}</Button>
+          <CopyLink key={name} to={name} name={libraryText.link} />
         </div>
-        {teacher !== '' && <TeachersNote text={teacher} />}
+        {teacher !== '' && <TeacherNote text={teacher} />}
       </div>
     </aside>
   );

@@ -1,33 +1,33 @@
 import type { RefObject } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import { SearchField } from '../../components/page/Search.tsx';
-import { ShelfRow } from '../../components/page/ShelfRow.tsx';
-import { actions, type Library, type SavedScenario } from '../../store/index.ts';
-import { bringFile, FileButton } from '../editor/files.tsx';
-import { TEMPLATE } from '../editor/template.ts';
-import type { Group } from './Cards.tsx';
-import type { Wanted } from './search.ts';
-import { words } from './words.ts';
+import { SidebarRow } from '../../components/page/ShelfRow.tsx';
+import { actions, type ScenarioLibrary, type SavedScenario } from '../../store/index.ts';
+import { openFileInEditor, FileButton } from '../editor/files.tsx';
+import { SCENARIO_TEMPLATE } from '../editor/template.ts';
+import type { ScenarioCardGroup } from './Cards.tsx';
+import type { LibraryFilter } from './search.ts';
+import { libraryText } from './words.ts';
 import styles from '../../components/page/Shelf.module.css';
 
 /** Stands for the reader's own among the ids of packs. */
-export const SAVED = '/saved';
+export const SAVED_PACK_ID = '/saved';
 const MINUTES = [5, 10];
 
 /** The editor takes it, and its last text can be had back there. */
-const bringEmpty = () => bringFile(new File([TEMPLATE], words.emptyName));
+const bringEmpty = () => openFileInEditor(new File([SCENARIO_TEMPLATE], libraryText.emptyName));
 
 /** Search, packs, filters, and the ways to a scenario that is not in the library. */
-export function Shelf(props: {
-  readonly library: Library;
-  readonly wanted: Wanted;
+export function LibrarySidebar(props: {
+  readonly library: ScenarioLibrary;
+  readonly wanted: LibraryFilter;
   /** With those of their scenarios that pass the search and the filters. */
-  readonly packs: readonly Group[];
+  readonly packs: readonly ScenarioCardGroup[];
   /** '' = all, SAVED = what the reader keeps. */
   readonly pack: string;
   readonly saved: readonly SavedScenario[];
   readonly field: RefObject<HTMLInputElement | null>;
-  readonly onWant: (change: Partial<Wanted>) => void;
+  readonly onWant: (change: Partial<LibraryFilter>) => void;
   readonly onPack: (id: string) => void;
 }) {
   const { library, wanted, packs, pack, saved, field, onWant, onPack } = props;
@@ -36,50 +36,50 @@ export function Shelf(props: {
   const { servers, minutes } = wanted;
   const filters = [
     {
-      title: words.servers,
+      title: libraryText.servers,
       chips: sizes.map((size) => ({
         label: String(size),
-        name: words.serversName(size),
+        name: libraryText.serversName(size),
         on: servers.includes(size),
         want: { servers: servers.includes(size) ? servers.filter((one) => one !== size) : [...servers, size] },
       })),
     },
     {
-      title: words.time,
+      title: libraryText.time,
       chips: MINUTES.map((most) => ({
-        label: words.atMost(most),
-        name: words.atMostName(most),
+        label: libraryText.atMost(most),
+        name: libraryText.atMostName(most),
         on: minutes === most,
         want: { minutes: minutes === most ? Infinity : most },
       })),
     },
   ];
   return (
-    <nav className={styles.shelf} aria-label={words.shelf}>
+    <nav className={styles.shelf} aria-label={libraryText.shelf}>
       <SearchField field={field} text={wanted.text} onSearch={(text) => onWant({ text })} />
 
       <div className={styles.rows}>
-        <h2>{words.packs}</h2>
+        <h2>{libraryText.packs}</h2>
         <ul className={styles.packs}>
           {packs.map(({ id, title, cards }) => (
-            <ShelfRow
+            <SidebarRow
               key={id}
               title={title}
               count={cards.length}
-              name={words.packName(title, cards.length, searching)}
+              name={libraryText.packName(title, cards.length, searching)}
               isChosen={id === pack}
               onChoose={() => onPack(id)}
             />
           ))}
         </ul>
-        <h2>{words.yours}</h2>
+        <h2>{libraryText.yours}</h2>
         <ul className={styles.packs}>
-          <ShelfRow
-            title={words.saved}
+          <SidebarRow
+            title={libraryText.saved}
             count={saved.length}
-            name={words.packName(words.saved, saved.length, false)}
-            isChosen={pack === SAVED}
-            onChoose={() => onPack(SAVED)}
+            name={libraryText.packName(libraryText.saved, saved.length, false)}
+            isChosen={pack === SAVED_PACK_ID}
+            onChoose={() => onPack(SAVED_PACK_ID)}
           />
         </ul>
       </div>
@@ -105,10 +105,10 @@ export function Shelf(props: {
       ))}
 
       <div className={styles.others}>
-        <Button onClick={actions.surpriseMe}>{words.surprise}</Button>
-        <Button onClick={() => actions.askAllRuns()}>{words.ask}</Button>
-        <FileButton label={words.openFile} />
-        <Button onClick={bringEmpty}>{words.empty}</Button>
+        <Button onClick={actions.surpriseMe}>{libraryText.surprise}</Button>
+        <Button onClick={() => actions.askAllRuns()}>{libraryText.ask}</Button>
+        <FileButton label={libraryText.openFile} />
+        <Button onClick={bringEmpty}>{libraryText.empty}</Button>
       </div>
     </nav>
   );

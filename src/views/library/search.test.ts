@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LibraryCard } from '../../store/index.ts';
-import { termsOf } from '../../components/page/finding.ts';
-import { EVERYTHING, foundReferences, isWanted } from './search.ts';
+import { searchTermsOf } from '../../components/page/finding.ts';
+import { NO_FILTER, matchingReferences, scenarioMatches } from './search.ts';
 
 const card: LibraryCard = {
   name: 'figure-8',
@@ -19,7 +19,7 @@ const card: LibraryCard = {
   servers: 5,
   shows: 'logs',
 };
-const wants = (text: string) => isWanted(card, { ...EVERYTHING, text });
+const wants = (text: string) => scenarioMatches(card, { ...NO_FILTER, text });
 
 describe('a search finds', () => {
   test.each(['figure', 'FIGURE 8', 'replaced', 'always enough', 'cm-1', '5.4.2', '§5.4', 'majority  copies', ''])(
@@ -30,14 +30,14 @@ describe('a search finds', () => {
 });
 
 test('filters leave out what takes longer or has other servers', () => {
-  expect(isWanted(card, { ...EVERYTHING, minutes: 5 })).toBe(false);
-  expect(isWanted(card, { ...EVERYTHING, minutes: 8 })).toBe(true);
-  expect(isWanted(card, { ...EVERYTHING, servers: [3, 7] })).toBe(false);
-  expect(isWanted(card, { ...EVERYTHING, servers: [3, 5] })).toBe(true);
+  expect(scenarioMatches(card, { ...NO_FILTER, minutes: 5 })).toBe(false);
+  expect(scenarioMatches(card, { ...NO_FILTER, minutes: 8 })).toBe(true);
+  expect(scenarioMatches(card, { ...NO_FILTER, servers: [3, 7] })).toBe(false);
+  expect(scenarioMatches(card, { ...NO_FILTER, servers: [3, 5] })).toBe(true);
 });
 
 test('references are named only where a word was found in them', () => {
-  expect(foundReferences(card, termsOf('rv-4 majority'))).toEqual(['RV-4']);
-  expect(foundReferences(card, termsOf('5.4'))).toEqual(['§5.4.2']);
-  expect(foundReferences(card, [])).toEqual([]);
+  expect(matchingReferences(card, searchTermsOf('rv-4 majority'))).toEqual(['RV-4']);
+  expect(matchingReferences(card, searchTermsOf('5.4'))).toEqual(['§5.4.2']);
+  expect(matchingReferences(card, [])).toEqual([]);
 });

@@ -1,22 +1,22 @@
 /** Every word of the library. */
-import { counted } from '../../narration/index.ts';
+import { pluralize } from '../../narration/index.ts';
 
 function scenarios(n: number): string {
-  return counted(n, 'scenario', 'scenarios');
+  return pluralize(n, 'scenario', 'scenarios');
 }
 
-export const words = {
+export const libraryText = {
   title: 'Scenarios',
   lessons: 'Lessons',
   sentence: (cards: number, packs: number) =>
-    `${scenarios(cards)} in ${counted(packs, 'pack', 'packs')}. Each one opens in a second and is yours to break.`,
+    `${scenarios(cards)} in ${pluralize(packs, 'pack', 'packs')}. Each one opens in a second and is yours to break.`,
   loading: 'Opening the library…',
   failed: 'The library did not load. Look at the connection, then try again.',
 
   shelf: 'Packs and filters',
   packs: 'Packs',
   packName: (title: string, count: number, searching: boolean) =>
-    `${title}, ${searching ? counted(count, 'hit', 'hits') : scenarios(count)}`,
+    `${title}, ${searching ? pluralize(count, 'hit', 'hits') : scenarios(count)}`,
   yours: 'Yours',
   saved: 'Saved here',
   scenarios,
@@ -27,7 +27,7 @@ export const words = {
   notAScenario: (line: number, problem: string) =>
     `This is not a scenario: ${line > 0 ? `line ${line}, ` : ''}${problem}`,
   servers: 'Servers',
-  serversName: (n: number) => counted(n, 'server', 'servers'),
+  serversName: (n: number) => pluralize(n, 'server', 'servers'),
   time: 'Time',
   atMost: (minutes: number) => `to ${minutes} min`,
   atMostName: (minutes: number) => `At most ${minutes} minutes`,
@@ -39,7 +39,7 @@ export const words = {
   surprise: 'Surprise me',
 
   inOrder: (n: number) => `${scenarios(n)}, in teaching order`,
-  hits: (n: number) => counted(n, 'hit', 'hits'),
+  hits: (n: number) => pluralize(n, 'hit', 'hits'),
   nothing: (text: string) => `Nothing about '${text}'. Try 'vote', 'CM-1' or '5.4.2'.`,
   nothingLeft: 'No scenario passes these filters.',
   showAll: 'Show all',
@@ -48,7 +48,7 @@ export const words = {
   opened: 'Opened scenario',
   toList: 'All scenarios',
   facts: (servers: number, minutes: number, sections: readonly string[], place: string) =>
-    [counted(servers, 'server', 'servers'), counted(minutes, 'minute', 'minutes'), sections.join(', '), place]
+    [pluralize(servers, 'server', 'servers'), pluralize(minutes, 'minute', 'minutes'), sections.join(', '), place]
       .filter(Boolean)
       .join(' · '),
   goal: 'Goal',

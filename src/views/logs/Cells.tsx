@@ -1,11 +1,11 @@
 import { memo } from 'react';
 import { FaultGlyph } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { cutCorners, cutFoot } from '../../geometry/cut-corners.ts';
-import type { CellState } from '../../geometry/logs.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { cutCornersPath, cutCornersFootPath } from '../../geometry/cut-corners.ts';
+import type { EntryState } from '../../geometry/logs.ts';
 import styles from './Cells.module.css';
 
-export interface PlaceProps {
+export interface GridCellProps {
   readonly name: string;
   readonly left: number;
   readonly width: number;
@@ -14,7 +14,7 @@ export interface PlaceProps {
 }
 
 /** What a cell is to the grid, with an entry or without. */
-const gridCell = ({ name, left, width, place, tabIndex }: PlaceProps) => ({
+const gridCell = ({ name, left, width, place, tabIndex }: GridCellProps) => ({
   role: 'gridcell',
   className: styles.cell,
   style: { left, width },
@@ -23,14 +23,14 @@ const gridCell = ({ name, left, width, place, tabIndex }: PlaceProps) => ({
   tabIndex,
 });
 
-interface CellProps extends PlaceProps {
+interface CellProps extends GridCellProps {
   readonly term: number;
   /** The command in its short form; '' = term only. */
   readonly text: string;
   /** It changes the members. */
   readonly isMembers: boolean;
   readonly height: number;
-  readonly state: CellState;
+  readonly state: EntryState;
   /** hollow: the server is down, the crash took it. */
   readonly applied: 'no' | 'yes' | 'hollow';
   /** By the reader, to look at it or as the answer to a question. */
@@ -40,14 +40,14 @@ interface CellProps extends PlaceProps {
 }
 
 /** One entry of one log. How it is drawn says how safe it is; nothing lies on or behind half of its text. */
-export const Cell = memo(function Cell(props: CellProps) {
+export const EntryCell = memo(function Cell(props: CellProps) {
   const { term, text, isMembers, width, height, state, applied, selected, lit } = props;
   return (
     <div
       {...gridCell(props)}
       aria-selected={selected}
       data-lit={lit || undefined}
-      data-term={termSlot(term)}
+      data-term={termColorSlot(term)}
       data-state={state}
       data-applied={applied}
     >
@@ -74,13 +74,13 @@ function CutBox(size: { readonly width: number; readonly height: number }) {
   const box = { x: 0, y: 0, ...size };
   return (
     <svg {...size}>
-      <path d={cutCorners(box)} />
-      <path d={cutFoot(box, FOOT)} />
+      <path d={cutCornersPath(box)} />
+      <path d={cutCornersFootPath(box, FOOT)} />
     </svg>
   );
 }
 
-interface CoveredProps extends PlaceProps, Partial<Pick<CellProps, 'applied' | 'selected' | 'lit'>> {}
+interface CoveredProps extends GridCellProps, Partial<Pick<CellProps, 'applied' | 'selected' | 'lit'>> {}
 
 /** What a snapshot covers, or what has scrolled out of sight: the block of all of it is drawn beneath. */
 export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
@@ -99,7 +99,7 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
 });
 
 /** Where the longest log has an entry and this one has none. */
-export const MissingCell = memo(function MissingCell(props: PlaceProps & { readonly height: number }) {
+export const MissingCell = memo(function MissingCell(props: GridCellProps & { readonly height: number }) {
   return (
     <div {...gridCell(props)} data-state="missing">
       <svg className={styles.box} aria-hidden="true">

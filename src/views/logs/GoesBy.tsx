@@ -1,21 +1,21 @@
 import { memo } from 'react';
-import { goesByName } from '../../components/quorum/names.ts';
-import { shortMembers } from '../../geometry/logs.ts';
+import { configurationName } from '../../components/quorum/names.ts';
+import { shortConfiguration } from '../../geometry/logs.ts';
 import { useStore } from '../../store/index.ts';
 import styles from './Logs.module.css';
-import { words } from './words.ts';
+import { logsText } from './words.ts';
 
 /** Pixels of the column. */
-export const GOES_BY_WIDTH = 74;
+export const CONFIGURATION_COLUMN_WIDTH = 74;
 
-export interface GoesByProps {
+export interface LogSideColumnProps {
   readonly ids: readonly number[];
   readonly header: number;
   readonly row: number;
 }
 
 /** MC-2: which members each server goes by: the latest in its log, committed or not. The rows of the grid say it too. */
-export const GoesBy = memo(function GoesBy({ ids, header, row }: GoesByProps) {
+export const ConfigurationColumn = memo(function GoesBy({ ids, header, row }: LogSideColumnProps) {
   const members = useStore((state) => state.members);
   const newest = Math.max(...members.known.map(({ index }) => index));
   const isNewest = (id: number) => {
@@ -23,11 +23,11 @@ export const GoesBy = memo(function GoesBy({ ids, header, row }: GoesByProps) {
     return known?.index === newest && known.configuration.voters.length > 0;
   };
   return (
-    <div className={styles.goesBy} style={{ width: GOES_BY_WIDTH }} aria-hidden="true">
-      <span style={{ height: header }}>{words.goesBy}</span>
+    <div className={styles.goesBy} style={{ width: CONFIGURATION_COLUMN_WIDTH }} aria-hidden="true">
+      <span style={{ height: header }}>{logsText.goesBy}</span>
       {ids.map((id) => (
         <span key={id} style={{ height: row }} data-newest={isNewest(id) || undefined}>
-          {shortMembers(goesByName(members, id))}
+          {shortConfiguration(configurationName(members, id))}
         </span>
       ))}
     </div>

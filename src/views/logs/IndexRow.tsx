@@ -1,13 +1,13 @@
 import { range } from 'd3';
-import type { Roving } from '../../components/keyboard/useRoving.ts';
+import type { RovingGrid } from '../../components/keyboard/useRoving.ts';
 import { CELL_GAP } from '../../geometry/logs.ts';
 import { formatUpTo } from '../../narration/index.ts';
 import styles from './Logs.module.css';
-import type { Seen } from './useSeen.ts';
-import { words } from './words.ts';
+import type { VisibleLogs } from './useSeen.ts';
+import { logsText } from './words.ts';
 
-interface IndexRowProps extends Pick<Roving, 'cellProps'> {
-  readonly seen: Seen;
+interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
+  readonly seen: VisibleLogs;
   readonly drawnFirst: number;
   readonly base: number;
   readonly cell: number;
@@ -31,7 +31,7 @@ export function IndexRow({ seen, drawnFirst, base, cell, height, cellProps }: In
         style={{ left: left(first - folded) }}
         {...cellProps(0, 0)}
       >
-        <span className="visually-hidden">{words.index}</span>
+        <span className="visually-hidden">{logsText.index}</span>
       </span>
       {folded > 0 && (
         <span
@@ -41,7 +41,7 @@ export function IndexRow({ seen, drawnFirst, base, cell, height, cellProps }: In
           aria-label={formatUpTo(first - 1)}
           {...cellProps(0, 1)}
         >
-          {words.folded}
+          {logsText.folded}
         </span>
       )}
       {range(drawnFirst, last + 1).map((index) => (

@@ -1,20 +1,20 @@
 import { memo } from 'react';
-import { arrivingAt } from '../../components/arriving.ts';
-import { selectJudges } from '../../components/question/look.ts';
+import { findIncomingSnapshot } from '../../components/arriving.ts';
+import { selectShowsVerdicts } from '../../components/question/look.ts';
 import { FaultGlyph } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { cutCorners } from '../../geometry/cut-corners.ts';
-import { type CellState, cellState, entryAt } from '../../geometry/logs.ts';
-import { placeUpTo } from '../../geometry/log-snapshots.ts';
-import { textWidth } from '../../geometry/timeline-header.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { cutCornersPath } from '../../geometry/cut-corners.ts';
+import { type EntryState, entryState, entryAt } from '../../geometry/logs.ts';
+import { placeLogPrefix } from '../../geometry/log-snapshots.ts';
+import { headerTextWidth } from '../../geometry/timeline-header.ts';
 import { type State, useStore } from '../../store/index.ts';
 import styles from './Logs.module.css';
-import { blockText, Hatching } from './Snapshots.tsx';
-import type { Seen } from './useSeen.ts';
-import { words } from './words.ts';
+import { snapshotBlockText, Hatching } from './Snapshots.tsx';
+import type { VisibleLogs } from './useSeen.ts';
+import { logsText } from './words.ts';
 
 type Item =
-  | CellState
+  | EntryState
   | 'known'
   | 'applied'
   | 'noop'
@@ -48,7 +48,7 @@ const ON_A_DESK: LegendType = { size: 12.5, between: 9, lines: 1 };
 const POINTERS = ['match', 'next'] as const;
 
 interface LegendProps {
-  readonly seen: Seen;
+  readonly seen: VisibleLogs;
   readonly ids: readonly number[];
   /** The leader whose nextIndex and matchIndex are shown; 0 = none. */
   readonly leader: number;
@@ -59,12 +59,12 @@ interface LegendProps {
 }
 
 /** What the cells mean, in one line at the foot. */
-export const Legend = memo(function Legend(props: LegendProps) {
+export const LogLegend = memo(function Legend(props: LegendProps) {
   const { ids, leader, width, height, type = ON_A_DESK } = props;
-  const judges = useStore(selectJudges);
+  const judges = useStore(selectShowsVerdicts);
   const known = useStore(reaches(props, 'commitIndex'));
   const applied = useStore(reaches(props, 'lastApplied'));
-  const arriving = useStore((state) => ids.some((id) => arrivingAt(state, id) !== null));
+  const arriving = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
   const met = metIn(props, judges);
   const others: Partial<Record<Item, boolean>> = { known, applied, arriving };
   const drawn = ORDER.filter((item) => others[item] ?? met.has(item));
@@ -74,19 +74,19 @@ export const Legend = memo(function Legend(props: LegendProps) {
         ? POINTERS.map((pointer) => (
             <span key={pointer}>
               <i className={styles[pointer]} data-swatch="" />
-              {words.legend[pointer](leader)}
+              {logsText.legend[pointer](leader)}
             </span>
           ))
-        : fitting(drawn, width, type).map((item) => (
+        : legendItemsThatFit(drawn, width, type).map((item) => (
             <span key={item}>
               {SWATCH[item] !== 0 && (
-                <i data-item={item} data-term={termSlot(met.get(item) ?? 0)}>
+                <i data-item={item} data-term={termColorSlot(met.get(item) ?? 0)}>
                   {item === 'removed' && <FaultGlyph kind="stop" size={11} />}
                   {item === 'snapshot' && <Hatching />}
                   {item === 'members' && <MembersSwatch />}
                 </i>
               )}
-              {words.legend[item]}
+              {logsText.legend[item]}
             </span>
           ))}
     </p>
@@ -96,7 +96,7 @@ export const Legend = memo(function Legend(props: LegendProps) {
 const SWATCH_BOX = { x: 0.7, y: 0.7, width: 18, height: 13 };
 const MembersSwatch = () => (
   <svg width="20" height="15">
-    <path d={cutCorners(SWATCH_BOX)} />
+    <path d={cutCornersPath(SWATCH_BOX)} />
   </svg>
 );
 
@@ -119,11 +119,11 @@ function metIn({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, n
   const meet = (item: Item, term: number) => met.set(item, Math.max(term, met.get(item) ?? 0));
   for (const id of ids) {
     const packed = snapshots[id] ?? 0;
-    const block = packed > 0 ? placeUpTo(seen, packed, first) : null;
-    if (block && !blockText(packed, block.width, seen.size).whole) meet('snapshot', 0);
+    const block = packed > 0 ? placeLogPrefix(seen, packed, first) : null;
+    if (block && !snapshotBlockText(packed, block.width, seen.size).whole) meet('snapshot', 0);
     for (let index = Math.max(first, packed + 1); index <= last; index++) {
       const entry = entryAt(window, id, index);
-      meet(entry ? cellState(entry, judges) : 'missing', entry?.term ?? 0);
+      meet(entry ? entryState(entry, judges) : 'missing', entry?.term ?? 0);
       if (entry?.command === '') meet('noop', entry.term);
       if (entry?.command === 'register') meet('register', 0);
       if (judges && entry?.repeats !== undefined) meet('copy', 0);
@@ -134,10 +134,14 @@ function metIn({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, n
 }
 
 /** What does not fit is left out. */
-export function fitting(items: readonly Item[], width: number, { size, between, lines }: LegendType): readonly Item[] {
+export function legendItemsThatFit(
+  items: readonly Item[],
+  width: number,
+  { size, between, lines }: LegendType,
+): readonly Item[] {
   let [room, linesLeft] = [width + between, lines - 1];
   return items.filter((item) => {
-    const needed = textWidth(words.legend[item], size) + (SWATCH[item] ?? USUAL_SWATCH) + between;
+    const needed = headerTextWidth(logsText.legend[item], size) + (SWATCH[item] ?? USUAL_SWATCH) + between;
     if (needed > room && linesLeft > 0) [room, linesLeft] = [width + between, linesLeft - 1];
     if (needed > room) return false;
     room -= needed;

@@ -2,16 +2,16 @@ import { type CSSProperties, memo, type MouseEvent, useRef } from 'react';
 import type { LogColumns } from '../../geometry/log-columns.ts';
 import { CELL_GAP, entryAt } from '../../geometry/logs.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { type Cell, cellOf, useRoving } from '../../components/keyboard/useRoving.ts';
+import { type RovingCell, rovingCellOf, useRovingGrid } from '../../components/keyboard/useRoving.ts';
 import { IndexRow } from './IndexRow.tsx';
 import { LogRow } from './LogRow.tsx';
-import { scrollTo, useScroll } from './useScroll.ts';
-import type { Seen } from './useSeen.ts';
-import { words } from './words.ts';
+import { scrollLogsTo, useLogScroll } from './useScroll.ts';
+import type { VisibleLogs } from './useSeen.ts';
+import { logsText } from './words.ts';
 import styles from './Logs.module.css';
 
 interface LogGridProps {
-  readonly seen: Seen;
+  readonly seen: VisibleLogs;
   readonly ids: readonly number[];
   readonly layout: LogColumns;
   readonly row: number;
@@ -25,9 +25,9 @@ interface LogGridProps {
 }
 
 /** Whether what is in memory and what is on disk are worth telling apart: writes wait for the reader. */
-export const selectDisks = (state: State): boolean => state.manual && state.network.dials.diskLatency > 0;
+export const selectShowsDiskStatus = (state: State): boolean => state.manual && state.network.dials.diskLatency > 0;
 /** Pixels for "in memory, not on disk" behind the entries. */
-export const DISK_ROOM = 160;
+export const DISK_STATUS_WIDTH = 160;
 
 /** x = 0 of the strip moves on every so many entries, so that coordinates stay small in a log of a million. */
 const REBASE = 1000;
@@ -43,20 +43,20 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const ahead = folded > 0 ? 1 : 0;
   const cells = Math.max(0, last - first + 1) + ahead;
   const view = useRef<HTMLDivElement>(null);
-  const scrolling = useScroll(view, pitch, columns);
+  const scrolling = useLogScroll(view, pitch, columns);
   const fast = useStore((state) => state.playing && state.speed > 1);
   // The block of a snapshot keeps its place at the left, so the entries behind it step.
   const slides = !fast && snapshots.every((upTo) => upTo === 0);
-  const disk = useStore(selectDisks) && room - (last - first + 1 + folded) * pitch > DISK_ROOM;
+  const disk = useStore(selectShowsDiskStatus) && room - (last - first + 1 + folded) * pitch > DISK_STATUS_WIDTH;
 
-  const choose = (at: Cell) => {
+  const choose = (at: RovingCell) => {
     const server = ids[at.row - 1];
     if (server === undefined) return;
     const index = first + at.column - 1 - ahead;
     const chosen = index < first ? undefined : entryAt(window, server, index);
     actions.select(chosen ? { kind: 'entry', server, index, term: chosen.term } : { kind: 'server', server });
   };
-  const { at, gridProps, cellProps } = useRoving(
+  const { at, gridProps, cellProps } = useRovingGrid(
     ids.length + 1,
     () => cells + 1,
     ({ key }, here) => {
@@ -66,7 +66,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       }
       const end = endAfter(key, here, cells, seen, columns);
       if (end === null) return false;
-      scrollTo(end, columns);
+      scrollLogsTo(end, columns);
       return key === 'Home' ? { ...here, column: 1 } : key === 'End' ? { ...here, column: cells } : true;
     },
   );
@@ -88,12 +88,12 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         {...gridProps}
         key={base}
         role="grid"
-        aria-label={words.grid}
+        aria-label={logsText.grid}
         className={styles.strip}
         data-slide={slides || undefined}
         style={{ ...slide, ...size } as CSSProperties}
         onClick={(event: MouseEvent) => {
-          const clicked = cellOf(event.target);
+          const clicked = rovingCellOf(event.target);
           if (clicked) choose(clicked);
         }}
       >
@@ -107,7 +107,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 });
 
 /** The last column that is wanted after a key, null when the key does not scroll. */
-function endAfter(key: string, at: Cell, cells: number, { last, folded }: Seen, columns: number): number | null {
+function endAfter(
+  key: string,
+  at: RovingCell,
+  cells: number,
+  { last, folded }: VisibleLogs,
+  columns: number,
+): number | null {
   const ends: Readonly<Record<string, number | null>> = {
     ArrowLeft: at.column === 1 && last > columns ? last - 1 : null,
     ArrowRight: at.column === cells ? last + 1 : null,

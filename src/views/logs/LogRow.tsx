@@ -1,22 +1,22 @@
 import { range } from 'd3';
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { markedEntries, selectJudges } from '../../components/question/look.ts';
-import { selectMembersChange } from '../../components/quorum/names.ts';
+import { markedEntries, selectShowsVerdicts } from '../../components/question/look.ts';
+import { selectHasMembershipChanged } from '../../components/quorum/names.ts';
 import type { LogColumns } from '../../geometry/log-columns.ts';
-import { CELL_GAP, cellState, entryAt, shortText, spokenState, wholeText } from '../../geometry/logs.ts';
-import { configurationText, membersAt } from '../../narration/index.ts';
+import { CELL_GAP, entryState, entryAt, shortEntryText, spokenEntryState, fullEntryText } from '../../geometry/logs.ts';
+import { configurationText, configurationKnownTo } from '../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { Cell, CoveredCell, MissingCell } from './Cells.tsx';
+import { EntryCell, CoveredCell, MissingCell } from './Cells.tsx';
 import styles from './Logs.module.css';
-import { ArrivingBar, Beginning, useArriving } from './Snapshots.tsx';
-import { selectHasStores, storedAt } from './Stores.tsx';
-import { type Known, useKnowledge } from './useKnowledge.ts';
-import type { Seen } from './useSeen.ts';
-import { words } from './words.ts';
+import { IncomingSnapshotBar, LogPrefix, useIncomingSnapshot } from './Snapshots.tsx';
+import { selectShowsStateMachines, storedValueText } from './Stores.tsx';
+import { type LogProgress, useLogProgress } from './useKnowledge.ts';
+import type { VisibleLogs } from './useSeen.ts';
+import { logsText } from './words.ts';
 
 interface LogRowProps {
-  readonly seen: Seen;
+  readonly seen: VisibleLogs;
   readonly id: number;
   /** Place among the rows of the grid, and the column that has its tab stop (-1: another row has it). */
   readonly place: number;
@@ -43,7 +43,7 @@ const standing = (leader: number, id: number) => (state: State) => {
 const durability = (id: number) => (state: State) => {
   const server = state.servers[id];
   if (!server || server.status === 'down') return '';
-  return server.durable.sameTo < server.lastIndex ? words.inMemory : words.onDisk;
+  return server.durable.sameTo < server.lastIndex ? logsText.inMemory : logsText.onDisk;
 };
 const hidden = (id: number) => (state: State) => state.viewAs > 0 && state.viewAs !== id;
 
@@ -51,13 +51,13 @@ const hidden = (id: number) => (state: State) => state.viewAs > 0 && state.viewA
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { seen, id, place, tabColumn, drawnFirst, base, layout, height, leader } = props;
   const { window, first, last, folded, snapshots } = seen;
-  const known = useKnowledge(id, window);
+  const known = useLogProgress(id, window);
   const { commitIndex, lastApplied, status, danger } = known;
   const [matchIndex, nextIndex] = useStore(useShallow(standing(leader, id)));
   const durable = useStore(durability(id));
   const marks = useStore(markedEntries(id)).split(',');
   const chosen = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
-  const judges = useStore(selectJudges);
+  const judges = useStore(selectShowsVerdicts);
   const disk = props.disk && durable !== '';
   const { pitch, cell } = layout;
   const hollow = status === 'down';
@@ -82,7 +82,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       >
         <RowName id={id} known={known} snapshot={snapshot} durable={disk ? durable : ''} />
       </span>
-      <Beginning {...{ id, seen, base, known, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
+      <LogPrefix {...{ id, seen, base, known, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
       {range(drawnFirst, last + 1).map((index) => {
         const entry = entryAt(window, id, index);
         const column = index - first + (folded > 0 ? 2 : 1);
@@ -100,17 +100,25 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             (index >= first && index === chosen?.index && entry?.term === chosen.term),
         };
         if (index <= snapshot)
-          return <CoveredCell key={index} {...common} {...look} name={words.packedEntry(index, id, snapshot)} />;
-        if (!entry) return <MissingCell key={index} {...common} height={props.cell} name={words.missing(index, id)} />;
-        const state = cellState(entry, judges);
+          return <CoveredCell key={index} {...common} {...look} name={logsText.packedEntry(index, id, snapshot)} />;
+        if (!entry)
+          return <MissingCell key={index} {...common} height={props.cell} name={logsText.missing(index, id)} />;
+        const state = entryState(entry, judges);
         // Whether a copy is executed may be what a lesson asks.
         const said = judges ? entry : { ...entry, repeats: undefined };
         return (
-          <Cell
+          <EntryCell
             key={index}
             {...common}
             {...look}
-            name={words.entry(index, id, entry.term, saidIn(said), spokenState(entry, state), index <= lastApplied)}
+            name={logsText.entry(
+              index,
+              id,
+              entry.term,
+              saidIn(said),
+              spokenEntryState(entry, state),
+              index <= lastApplied,
+            )}
             term={entry.term}
             text={textOf(said, layout)}
             isMembers={entry.kind === 'configuration'}
@@ -119,7 +127,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           />
         );
       })}
-      <ArrivingBar id={id} seen={seen} base={base} />
+      <IncomingSnapshotBar id={id} seen={seen} base={base} />
       {commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
         <i
           className={styles.bar}
@@ -145,35 +153,35 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
 
 interface RowNameProps {
   readonly id: number;
-  readonly known: Known;
+  readonly known: LogProgress;
   readonly snapshot: number;
   readonly durable: string;
 }
 
 /** What is heard of a log before its entries. */
 function RowName({ id, known, snapshot, durable }: RowNameProps) {
-  const arriving = useArriving(id);
+  const arriving = useIncomingSnapshot(id);
   const members = useStore((state) =>
-    selectMembersChange(state) ? configurationText(membersAt(state, id).configuration) : '',
+    selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
   );
-  const stored = useStore((state) => (selectHasStores(state) ? storedAt(state, id) : ''));
+  const stored = useStore((state) => (selectShowsStateMachines(state) ? storedValueText(state, id) : ''));
   const told = [
-    words.server(id, known.commitIndex, known.lastApplied, known.status),
-    members && words.goesByMembers(members),
-    stored && words.holds(stored),
-    snapshot > 0 && words.packed(snapshot),
-    arriving && words.arriving(arriving),
+    logsText.server(id, known.commitIndex, known.lastApplied, known.status),
+    members && logsText.goesByMembers(members),
+    stored && logsText.holds(stored),
+    snapshot > 0 && logsText.packed(snapshot),
+    arriving && logsText.arriving(arriving),
     durable && `${durable}.`,
   ];
   return <span className="visually-hidden">{told.filter(Boolean).join(' ')}</span>;
 }
 
-type Entry = Parameters<typeof shortText>[0];
+type Entry = Parameters<typeof shortEntryText>[0];
 const saidIn = ({ kind, command, repeats }: Entry): string =>
-  kind === 'configuration' ? words.members(command) : repeats === undefined ? command : words.repeats(repeats);
+  kind === 'configuration' ? logsText.members(command) : repeats === undefined ? command : logsText.repeats(repeats);
 
 /** As much of a command as the columns have room for. */
 function textOf(entry: Entry, { termsOnly, whole }: LogColumns): string {
   if (termsOnly) return '';
-  return whole && entry.command !== '' ? wholeText(entry) : shortText(entry);
+  return whole && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
 }

@@ -1,15 +1,15 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { type LogCell, type LogWindow, useStore } from '../../store/index.ts';
-import { scene, server, servers } from '../../components/testing/scene.ts';
-import { show } from '../../components/testing/show.ts';
+import { scene, makeServer, sceneServers } from '../../components/testing/scene.ts';
+import { showScene } from '../../components/testing/show.ts';
 import { Logs } from './Logs.tsx';
 import { spokenCommand } from './words.ts';
 
 const html = () => renderToStaticMarkup(<Logs />);
 const count = (text: string, part: string) => text.split(part).length - 1;
 
-beforeEach(() => show());
+beforeEach(() => showScene());
 
 describe('the logs', () => {
   test('say every cell as a sentence', () => {
@@ -29,7 +29,7 @@ describe('the logs', () => {
 
   test('mark an entry on a majority that is not committed', () => {
     const entries = scene.logs.entries.map((cell) => (cell.index === 6 ? { ...cell, majority: true } : cell));
-    show({ logs: { ...scene.logs, entries } });
+    showScene({ logs: { ...scene.logs, entries } });
     expect(count(html(), 'data-state="majority"')).toBe(2);
     expect(html()).toContain('Entry 6 at S1, term 3, set x to 4, on a majority, not committed.');
   });
@@ -44,7 +44,9 @@ describe('the logs', () => {
       ['applied', '0'],
     ]);
     // Nobody knows yet that anything is committed.
-    show({ servers: servers.map((one, id) => (id === 0 ? one : server(id, { commitIndex: 0, lastApplied: 0 }))) });
+    showScene({
+      servers: sceneServers.map((one, id) => (id === 0 ? one : makeServer(id, { commitIndex: 0, lastApplied: 0 }))),
+    });
     expect(explained()).toEqual([
       ['committed', '3'],
       ['open', '3'],
@@ -55,9 +57,9 @@ describe('the logs', () => {
   test('are one tab stop', () => expect(count(html(), 'tabindex="0"')).toBe(1));
 
   test('hollow out what a crash took', () => {
-    show({
-      servers: servers.map((one, id) =>
-        id === 5 ? server(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : one,
+    showScene({
+      servers: sceneServers.map((one, id) =>
+        id === 5 ? makeServer(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : one,
       ),
     });
     expect(count(html(), 'data-applied="hollow"')).toBe(4);
@@ -67,26 +69,26 @@ describe('the logs', () => {
 
   test('show a danger bar where a server takes an open entry for committed', () => {
     expect(html()).not.toContain('data-danger');
-    show({
-      servers: servers.map((one, id) => (id === 1 ? server(1, { role: 'leader', commitIndex: 6 }) : one)),
+    showScene({
+      servers: sceneServers.map((one, id) => (id === 1 ? makeServer(1, { role: 'leader', commitIndex: 6 }) : one)),
     });
     expect(count(html(), 'data-danger')).toBe(1);
   });
 
   test('highlight a selected entry at every server that has it', () => {
-    show({ selection: { kind: 'entry', server: 1, index: 6, term: 3 } });
+    showScene({ selection: { kind: 'entry', server: 1, index: 6, term: 3 } });
     expect(count(html(), 'aria-selected="true"')).toBe(2);
   });
 
   test('tell of a selected leader where it stands with each follower', () => {
     expect(html()).not.toContain('matchIndex at S1');
-    show({ selection: { kind: 'server', server: 1 } });
+    showScene({ selection: { kind: 'server', server: 1 } });
     expect(html()).toContain('matchIndex at S1');
     expect(html()).toContain('nextIndex at S1');
   });
 
   test('keep the end of a long log in view, with its index numbers and a way back', () => {
-    show({ logs: longLog(1234) });
+    showScene({ logs: longLog(1234) });
     const text = html();
     expect(text).toContain('>1234<');
     expect(text).toContain('Earlier entries');
@@ -95,7 +97,7 @@ describe('the logs', () => {
   });
 
   test('say that there is nothing yet', () => {
-    show({
+    showScene({
       logs: {
         revision: 9,
         first: 1,
@@ -111,10 +113,14 @@ describe('the logs', () => {
 
   test('mark an entry for removal where another one is committed, only there, and not while a question is open', () => {
     const withRival = (committed: boolean, phase?: 'asking' | 'explaining') =>
-      show({
+      showScene({
         lesson: phase ? ({ lesson: { steps: [{}] }, standing: { step: 0, phase }, draft: null } as never) : null,
-        servers: servers.map((one, id) =>
-          id === 4 ? server(4, { role: 'leader', currentTerm: 4 }) : id === 0 ? one! : server(id, { lastIndex: 6 }),
+        servers: sceneServers.map((one, id) =>
+          id === 4
+            ? makeServer(4, { role: 'leader', currentTerm: 4 })
+            : id === 0
+              ? one!
+              : makeServer(id, { lastIndex: 6 }),
         ),
         logs: {
           ...scene.logs,
@@ -140,10 +146,12 @@ describe('the logs', () => {
 });
 
 describe('a log that begins behind a snapshot', () => {
-  const leader = (sending: (typeof servers)[number]['sending'] = []) =>
-    server(1, { role: 'leader', snapshotIndex: 4, lastIndex: 7, sending });
-  const showing = (...others: (typeof servers)[number][]) =>
-    show({ servers: servers.map((one, id) => [leader(), ...others].findLast((other) => other.id === id) ?? one) });
+  const leader = (sending: (typeof sceneServers)[number]['sending'] = []) =>
+    makeServer(1, { role: 'leader', snapshotIndex: 4, lastIndex: 7, sending });
+  const showing = (...others: (typeof sceneServers)[number][]) =>
+    showScene({
+      servers: sceneServers.map((one, id) => [leader(), ...others].findLast((other) => other.id === id) ?? one),
+    });
 
   test('shows what it covers as one block with its range, and each entry has its name', () => {
     showing();
@@ -160,14 +168,19 @@ describe('a log that begins behind a snapshot', () => {
   test('stays where it is: the entries behind it do not slide past', () => {
     showing();
     expect(html()).not.toContain('data-slide');
-    show({ servers });
+    showScene({ servers: sceneServers });
     expect(html()).toContain('data-slide');
   });
 
   test('keeps its range in sight when the entries have scrolled away, and so do the others', () => {
-    const snapshot = server(1, { snapshotIndex: 49_000, lastIndex: 50_000 });
-    showing(snapshot, server(2, { lastIndex: 50_000 }), server(3, { lastIndex: 99 }), server(4, { lastIndex: 0 }));
-    show({ ...useStore.getState(), logs: longLog(50_000) });
+    const snapshot = makeServer(1, { snapshotIndex: 49_000, lastIndex: 50_000 });
+    showing(
+      snapshot,
+      makeServer(2, { lastIndex: 50_000 }),
+      makeServer(3, { lastIndex: 99 }),
+      makeServer(4, { lastIndex: 0 }),
+    );
+    showScene({ ...useStore.getState(), logs: longLog(50_000) });
     const text = html();
     expect(text).toContain('>1–49,000<');
     expect(text).toContain('Entries 1 to 49,000, in a snapshot.');
@@ -179,14 +192,14 @@ describe('a log that begins behind a snapshot', () => {
   test('says how much of it has arrived at a server that lacks it', () => {
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 20 }];
     const lagging = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
-    showing(leader(sending), server(5, { ...lagging, receiving: { last: 4, size: 40 } }));
+    showing(leader(sending), makeServer(5, { ...lagging, receiving: { last: 4, size: 40 } }));
     expect(html()).toContain('A snapshot of entries 1 to 4 is arriving, 2 of 4 parts are here.');
     expect(html()).toContain('width:50%');
     expect(html()).toContain('</i>snapshot arriving');
     // It has begun anew since, and then has it all before the leader hears so.
-    showing(leader(sending), server(5, lagging));
+    showing(leader(sending), makeServer(5, lagging));
     expect(html()).toContain('0 of 4 parts are here');
-    showing(leader(sending), server(5, { commitIndex: 4 }));
+    showing(leader(sending), makeServer(5, { commitIndex: 4 }));
     expect(html()).not.toContain('is arriving');
   });
 });
@@ -226,25 +239,30 @@ describe('beside other branches and clocks', () => {
   });
 
   test('the logs say which branch they are of, as soon as there are two', () => {
-    show({ branch: 1, branches: [branch(1)] });
+    showScene({ branch: 1, branches: [branch(1)] });
     expect(html()).not.toContain('branch 1');
-    show({ branch: 2, branches: [branch(1), branch(2)] });
+    showScene({ branch: 2, branches: [branch(1), branch(2)] });
     expect(html()).toContain('branch 2');
   });
 
   test('where writes wait for the reader, each log says whether it is on disk', () => {
     const logs = { ...scene.logs, last: 2, longest: 2 };
     const slow = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
-    const writing = server(2, { lastIndex: 2, durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 } });
-    show({ logs, network: slow, manual: true, servers: servers.map((one, id) => (id === 2 ? writing : one)) });
+    const writing = makeServer(2, { lastIndex: 2, durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 } });
+    showScene({
+      logs,
+      network: slow,
+      manual: true,
+      servers: sceneServers.map((one, id) => (id === 2 ? writing : one)),
+    });
     expect(html().match(/>in memory, not on disk</g)).toHaveLength(1);
     expect(html().match(/>on disk</g)).toHaveLength(4);
-    show({ logs, network: slow, manual: false });
+    showScene({ logs, network: slow, manual: false });
     expect(html()).not.toContain('on disk');
   });
 
   test('through the eyes of a leader the others are dim, and what it believes of them is marked', () => {
-    show({ viewAs: 1 });
+    showScene({ viewAs: 1 });
     expect(html().match(/role="row"[^>]*data-unknown/g)).toHaveLength(4);
     expect(html()).toContain('matchIndex at S1');
   });

@@ -1,25 +1,25 @@
 import { range } from 'd3';
 import { memo, useMemo, useRef } from 'react';
 import { later } from '../../components/Later.tsx';
-import { useAlone, useScreen } from '../../components/measuring/useScreen.ts';
+import { useLogsPlacement, useScreen } from '../../components/measuring/useScreen.ts';
 import { useWidth } from '../../components/measuring/useSize.ts';
-import { RowHead, useRows } from '../../components/timeline/Rows.tsx';
-import { selectMembersChange } from '../../components/quorum/names.ts';
-import { useFields } from '../../components/useFields.ts';
+import { RowHeader, useServerRows } from '../../components/timeline/Rows.tsx';
+import { selectHasMembershipChanged } from '../../components/quorum/names.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import { Button, IconButton, icons } from '../../design/controls/index.ts';
 import { logColumns } from '../../geometry/log-columns.ts';
 import { CELL_GAP } from '../../geometry/logs.ts';
 import { formatClock, leaderOf } from '../../narration/index.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
-import { GOES_BY_WIDTH, GoesBy } from './GoesBy.tsx';
-import { Legend } from './Legend.tsx';
-import { DISK_ROOM, LogGrid, selectDisks } from './LogGrid.tsx';
+import { CONFIGURATION_COLUMN_WIDTH, ConfigurationColumn } from './GoesBy.tsx';
+import { LogLegend } from './Legend.tsx';
+import { DISK_STATUS_WIDTH, LogGrid, selectShowsDiskStatus } from './LogGrid.tsx';
 import styles from './Logs.module.css';
-import { useKnowledge } from './useKnowledge.ts';
-import { scrollTo } from './useScroll.ts';
-import { selectPacked, useSeen } from './useSeen.ts';
-import { selectHasStores, Stores, STORES_WIDTH } from './Stores.tsx';
-import { words } from './words.ts';
+import { useLogProgress } from './useKnowledge.ts';
+import { scrollLogsTo } from './useScroll.ts';
+import { selectHasSnapshot, useVisibleLogs } from './useSeen.ts';
+import { selectShowsStateMachines, StateMachineColumn, STATE_MACHINE_COLUMN_WIDTH } from './Stores.tsx';
+import { logsText } from './words.ts';
 
 /** The leader whose nextIndex and matchIndex are asked for: the selected one, else, in Inspect, whoever leads; 0 = none. */
 const selectAskedLeader = (state: State): number => {
@@ -51,9 +51,9 @@ const ALONE = {
  */
 export const Logs = memo(function Logs() {
   const screen = useScreen();
-  const alone = useAlone();
-  const shared = useRows(screen);
-  const { size, logs: window } = useFields('size', 'logs');
+  const alone = useLogsPlacement();
+  const shared = useServerRows(screen);
+  const { size, logs: window } = useStoreFields('size', 'logs');
   const all = useMemo(() => range(1, size + 1), [size]);
   const ids = alone ? all : shared.ids;
   const { row, header, axis } = alone ? ALONE[alone] : shared.layout;
@@ -63,18 +63,18 @@ export const Logs = memo(function Logs() {
   const broken = useStore((state) => state.violations.length > 0) && !alone;
   const tight = !alone && width < TERMS_ONLY_BELOW;
   const left = alone ? 88 : tight ? 14 : 24;
-  const hasGoesBy = useStore(selectMembersChange);
-  const hasStores = useStore(selectHasStores);
-  const column = hasGoesBy ? GOES_BY_WIDTH : hasStores ? STORES_WIDTH : 0;
+  const hasGoesBy = useStore(selectHasMembershipChanged);
+  const hasStores = useStore(selectShowsStateMachines);
+  const column = hasGoesBy ? CONFIGURATION_COLUMN_WIDTH : hasStores ? STATE_MACHINE_COLUMN_WIDTH : 0;
   const aside = column > 0 ? column + 12 : broken ? FACTS_WIDTH : alone ? 12 : 24;
   const room = Math.max(60, width - left - aside);
-  const beside = useStore(selectDisks) ? DISK_ROOM + CELL_GAP + 1 : 0;
-  const packed = useStore(selectPacked);
+  const beside = useStore(selectShowsDiskStatus) ? DISK_STATUS_WIDTH + CELL_GAP + 1 : 0;
+  const packed = useStore(selectHasSnapshot);
   const layout = useMemo(
     () => logColumns(room, window, tight, { beside, packed }),
     [room, window, tight, beside, packed],
   );
-  const seen = useSeen(window, layout);
+  const seen = useVisibleLogs(window, layout);
 
   const leader = useStore(selectAskedLeader);
   const rowsHeight = (alone ? ids.length : shared.layout.visible) * row;
@@ -85,7 +85,7 @@ export const Logs = memo(function Logs() {
     <section
       ref={element}
       className={styles.logs}
-      aria-label={words.logs}
+      aria-label={logsText.logs}
       data-alone={alone ?? undefined}
       data-picture="logs"
     >
@@ -113,18 +113,18 @@ export const Logs = memo(function Logs() {
           room={room}
           leader={leader}
         />
-        {hasStores && <Stores ids={ids} header={header} row={row} />}
+        {hasStores && <StateMachineColumn ids={ids} header={header} row={row} />}
         {hasGoesBy ? (
-          <GoesBy ids={ids} header={header} row={row} />
+          <ConfigurationColumn ids={ids} header={header} row={row} />
         ) : (
           broken && <Facts ids={ids} header={header} row={row} window={window} />
         )}
         {window.longest === 0 && size > 0 ? (
           <p className={styles.empty} style={{ top: header + rowsHeight / 2 - 15 }}>
-            {words.empty}
+            {logsText.empty}
           </p>
         ) : (
-          axis >= 20 && <Legend seen={seen} ids={ids} leader={leader} width={width - 34} height={axis} />
+          axis >= 20 && <LogLegend seen={seen} ids={ids} leader={leader} width={width - 34} height={axis} />
         )}
       </div>
       {!alone && shared.layout.clients > 0 && (
@@ -148,11 +148,12 @@ const selectNote =
   (termsOnly: boolean) =>
   (state: State): string => {
     const { branch, branches, servers } = state;
-    if (branches.length > 1) return words.branch(branch);
-    if (selectMembersChange(state)) return state.network.options.membersAtApply ? words.usesApplied : words.usesLatest;
+    if (branches.length > 1) return logsText.branch(branch);
+    if (selectHasMembershipChanged(state))
+      return state.network.options.membersAtApply ? logsText.usesApplied : logsText.usesLatest;
     return servers.some((server) => server?.status === 'down')
-      ? words.hollow
-      : words[termsOnly ? 'whatIsNumber' : 'whatIsEntry'];
+      ? logsText.hollow
+      : logsText[termsOnly ? 'whatIsNumber' : 'whatIsEntry'];
   };
 
 /** Which moment the logs show, and the way through logs that are longer than the room. */
@@ -168,22 +169,22 @@ const Head = memo(function Head({ termsOnly, columns, folded, last, longest }: H
         <span className={styles.scroll}>
           <IconButton
             look="quiet"
-            label={words.earlier}
+            label={logsText.earlier}
             unavailable={last <= columns}
-            onClick={() => scrollTo(last - page, columns)}
+            onClick={() => scrollLogsTo(last - page, columns)}
           >
             <icons.Left />
           </IconButton>
           <IconButton
             look="quiet"
-            label={words.later}
+            label={logsText.later}
             unavailable={last >= longest}
-            onClick={() => scrollTo(last + page, columns)}
+            onClick={() => scrollLogsTo(last + page, columns)}
           >
             <icons.Right />
           </IconButton>
-          <Button unavailable={last >= longest} onClick={() => scrollTo(Infinity, columns)}>
-            {words.newest}
+          <Button unavailable={last >= longest} onClick={() => scrollLogsTo(Infinity, columns)}>
+            {logsText.newest}
           </Button>
         </span>
       )}
@@ -192,7 +193,7 @@ const Head = memo(function Head({ termsOnly, columns, folded, last, longest }: H
 });
 
 function Title() {
-  return <h2>{useStore((state) => words.logsAt(formatClock(state.clock)))}</h2>;
+  return <h2>{useStore((state) => logsText.logsAt(formatClock(state.clock)))}</h2>;
 }
 
 interface RowsProps {
@@ -207,7 +208,7 @@ const Heads = memo(function Heads({ ids, header, row, small }: RowsProps & { rea
     <div className={styles.heads} style={{ top: header }} aria-hidden="true">
       {ids.map((id) => (
         <div key={id} style={{ height: row }}>
-          <RowHead id={id} small={small} letters={false} />
+          <RowHeader id={id} small={small} letters={false} />
         </div>
       ))}
     </div>
@@ -219,8 +220,8 @@ const Facts = memo(function Facts({ ids, header, row, window }: RowsProps & { re
   return (
     <div className={styles.facts} aria-hidden="true">
       <div className={styles.factRow} data-head="" style={{ height: header }}>
-        <span>{words.knows}</span>
-        <span>{words.applied}</span>
+        <span>{logsText.knows}</span>
+        <span>{logsText.applied}</span>
       </div>
       {ids.map((id) => (
         <FactRow key={id} id={id} height={row} window={window} />
@@ -230,7 +231,7 @@ const Facts = memo(function Facts({ ids, header, row, window }: RowsProps & { re
 });
 
 function FactRow({ id, height, window }: { id: number; height: number; window: LogWindow }) {
-  const { commitIndex, lastApplied, status, danger } = useKnowledge(id, window);
+  const { commitIndex, lastApplied, status, danger } = useLogProgress(id, window);
   const down = status === 'down';
   return (
     <div

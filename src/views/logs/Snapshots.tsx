@@ -1,22 +1,22 @@
 import { useShallow } from 'zustand/shallow';
-import { arrivingAt } from '../../components/arriving.ts';
-import { placeUpTo } from '../../geometry/log-snapshots.ts';
+import { findIncomingSnapshot } from '../../components/arriving.ts';
+import { placeLogPrefix } from '../../geometry/log-snapshots.ts';
 import { formatUpTo } from '../../narration/index.ts';
 import { textWidth } from '../../geometry/text.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { CoveredCell, type PlaceProps } from './Cells.tsx';
+import { CoveredCell, type GridCellProps } from './Cells.tsx';
 import styles from './Snapshots.module.css';
-import type { Known } from './useKnowledge.ts';
-import type { Seen } from './useSeen.ts';
-import { words } from './words.ts';
+import type { LogProgress } from './useKnowledge.ts';
+import type { VisibleLogs } from './useSeen.ts';
+import { logsText } from './words.ts';
 
 /** Around the words hatching is left to be seen, so many sizes of their type. */
 const AROUND = 1.7;
 
 /** What a block of this width says; `whole`: also that it is a snapshot. */
-export function blockText(last: number, width: number, size: number) {
-  const whole = textWidth(words.snapshot(last), size, true) <= width - AROUND * size;
-  return { text: whole ? words.snapshot(last) : formatUpTo(last), whole };
+export function snapshotBlockText(last: number, width: number, size: number) {
+  const whole = textWidth(logsText.snapshot(last), size, true) <= width - AROUND * size;
+  return { text: whole ? logsText.snapshot(last) : formatUpTo(last), whole };
 }
 
 /** Fills the box that it lies in. */
@@ -29,30 +29,31 @@ export const Hatching = () => (
 /** Of which log, and from which index on places are counted. */
 interface Where {
   readonly id: number;
-  readonly seen: Seen;
+  readonly seen: VisibleLogs;
   readonly base: number;
 }
 
-interface BeginningProps extends Where, Pick<PlaceProps, 'place' | 'tabIndex'> {
-  readonly known: Known;
+interface BeginningProps extends Where, Pick<GridCellProps, 'place' | 'tabIndex'> {
+  readonly known: LogProgress;
   /** It covers the entries up to here; 0: there is none. */
   readonly snapshot: number;
 }
 
 /** What a log begins with where that is not drawn entry by entry: a snapshot, and what has scrolled out of sight. */
-export function Beginning({ id, seen, base, known, snapshot, ...cell }: BeginningProps) {
+export function LogPrefix({ id, seen, base, known, snapshot, ...cell }: BeginningProps) {
   const { first, folded } = seen;
   const { lastIndex, lastApplied, status } = known;
-  const block = snapshot > 0 ? placeUpTo(seen, snapshot, base) : null;
-  if (folded === 0) return block && <Block text={blockText(snapshot, block.width, seen.size).text} {...block} />;
+  const block = snapshot > 0 ? placeLogPrefix(seen, snapshot, base) : null;
+  if (folded === 0)
+    return block && <Block text={snapshotBlockText(snapshot, block.width, seen.size).text} {...block} />;
   const before = Math.min(first - 1, lastIndex);
-  const place = placeUpTo(seen, first - 1, base)!;
+  const place = placeLogPrefix(seen, first - 1, base)!;
   const isApplied = before > 0 && lastApplied >= before;
-  const name = before > 0 ? words.earlierEntries(before, id) : words.noEarlier(id);
+  const name = before > 0 ? logsText.earlierEntries(before, id) : logsText.noEarlier(id);
   return (
     <>
       {block ? (
-        <Block text={blockText(snapshot, block.width, seen.size).text} {...block} />
+        <Block text={snapshotBlockText(snapshot, block.width, seen.size).text} {...block} />
       ) : (
         <span className={styles.entries} style={place} aria-hidden="true">
           {before > 0 && formatUpTo(before)}
@@ -61,7 +62,7 @@ export function Beginning({ id, seen, base, known, snapshot, ...cell }: Beginnin
       <CoveredCell
         {...cell}
         {...place}
-        name={block ? words.packed(snapshot) : name}
+        name={block ? logsText.packed(snapshot) : name}
         applied={isApplied ? (status === 'down' ? 'hollow' : 'yes') : 'no'}
       />
     </>
@@ -84,12 +85,13 @@ const Block = ({ text, left, width }: BlockProps) => (
   </span>
 );
 
-export const useArriving = (id: number) => useStore(useShallow((state: State) => arrivingAt(state, id)));
+export const useIncomingSnapshot = (id: number) =>
+  useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));
 
 /** How much of a snapshot has arrived, below the places that it will take. */
-export function ArrivingBar({ id, seen, base }: Where) {
-  const arriving = useArriving(id);
-  const place = arriving && placeUpTo(seen, arriving.last, base);
+export function IncomingSnapshotBar({ id, seen, base }: Where) {
+  const arriving = useIncomingSnapshot(id);
+  const place = arriving && placeLogPrefix(seen, arriving.last, base);
   return (
     place && (
       <span className={styles.arriving} style={place} aria-hidden="true">

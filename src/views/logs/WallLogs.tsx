@@ -2,18 +2,18 @@ import { range } from 'd3';
 import { type CSSProperties, memo, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { useSize } from '../../components/measuring/useSize.ts';
-import { selectMembersChange } from '../../components/quorum/names.ts';
-import { useFields } from '../../components/useFields.ts';
+import { selectHasMembershipChanged } from '../../components/quorum/names.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import { RoleGlyph } from '../../design/glyphs/index.ts';
-import { wallColumns, wallRows, withCommands } from '../../geometry/wall-logs.ts';
+import { projectorColumns, projectorRows, fitCommandFont } from '../../geometry/wall-logs.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { GOES_BY_WIDTH, GoesBy } from './GoesBy.tsx';
-import { Legend } from './Legend.tsx';
+import { CONFIGURATION_COLUMN_WIDTH, ConfigurationColumn } from './GoesBy.tsx';
+import { LogLegend } from './Legend.tsx';
 import { LogGrid } from './LogGrid.tsx';
-import { useSeen } from './useSeen.ts';
+import { useVisibleLogs } from './useSeen.ts';
 import styles from './WallLogs.module.css';
-import { selectHasStores, Stores, STORES_WIDTH } from './Stores.tsx';
-import { words } from './words.ts';
+import { selectShowsStateMachines, StateMachineColumn, STATE_MACHINE_COLUMN_WIDTH } from './Stores.tsx';
+import { logsText } from './words.ts';
 
 /** What is drawn before the box has been measured. */
 const UNMEASURED = { width: 500, height: 314 };
@@ -33,24 +33,27 @@ const look = (id: number) => (state: State) => {
 };
 
 /** The logs in front of a class: large enough for the last row. */
-export const WallLogs = memo(function WallLogs() {
+export const ProjectorLogs = memo(function WallLogs() {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, UNMEASURED);
-  const { size, logs: window } = useFields('size', 'logs');
+  const { size, logs: window } = useStoreFields('size', 'logs');
   const ids = useMemo(() => range(1, size + 1), [size]);
   const legend = legendOf(width);
-  const hasGoesBy = useStore(selectMembersChange);
-  const hasStores = useStore(selectHasStores);
-  const room = Math.max(60, width - HEAD - BEHIND - (hasGoesBy ? GOES_BY_WIDTH : hasStores ? STORES_WIDTH : 0));
+  const hasGoesBy = useStore(selectHasMembershipChanged);
+  const hasStores = useStore(selectShowsStateMachines);
+  const room = Math.max(
+    60,
+    width - HEAD - BEHIND - (hasGoesBy ? CONFIGURATION_COLUMN_WIDTH : hasStores ? STATE_MACHINE_COLUMN_WIDTH : 0),
+  );
   const rows = useMemo(
-    () => withCommands(room, window, wallRows(height - HEADER - legend.height, size), hasStores),
+    () => fitCommandFont(room, window, projectorRows(height - HEADER - legend.height, size), hasStores),
     [room, window, height, legend.height, size, hasStores],
   );
-  const layout = useMemo(() => wallColumns(room, window, rows), [room, window, rows]);
-  const seen = useSeen(window, layout, rows.command);
+  const layout = useMemo(() => projectorColumns(room, window, rows), [room, window, rows]);
+  const seen = useVisibleLogs(window, layout, rows.command);
   const type = { '--term-size': `${rows.term}px`, '--command-size': `${rows.command}px` };
   return (
-    <section ref={element} className={styles.logs} aria-label={words.logs}>
+    <section ref={element} className={styles.logs} aria-label={logsText.logs}>
       <div
         className={styles.rows}
         style={{ height: HEADER + size * rows.row + legend.height, ...type } as CSSProperties}
@@ -71,12 +74,12 @@ export const WallLogs = memo(function WallLogs() {
           room={room}
           leader={0}
         />
-        {hasStores && <Stores ids={ids} header={HEADER} row={rows.row} />}
-        {hasGoesBy && <GoesBy ids={ids} header={HEADER} row={rows.row} />}
+        {hasStores && <StateMachineColumn ids={ids} header={HEADER} row={rows.row} />}
+        {hasGoesBy && <ConfigurationColumn ids={ids} header={HEADER} row={rows.row} />}
         {window.longest === 0 ? (
-          <p className={styles.empty}>{words.empty}</p>
+          <p className={styles.empty}>{logsText.empty}</p>
         ) : (
-          <Legend
+          <LogLegend
             seen={seen}
             ids={ids}
             leader={0}

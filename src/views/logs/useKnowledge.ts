@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { knowsTooMuch } from '../../geometry/logs.ts';
+import { hasUnsafeCommitIndex } from '../../geometry/logs.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
 
-export type Known = ReturnType<typeof useKnowledge>;
+export type LogProgress = ReturnType<typeof useLogProgress>;
 
 const knowledge = (id: number) => (state: State) => {
   const { commitIndex = 0, lastApplied = 0, lastIndex = 0, status = 'up' } = state.servers[id] ?? {};
@@ -11,9 +11,9 @@ const knowledge = (id: number) => (state: State) => {
 };
 
 /** Up to where a server knows entries committed and has applied them; `danger`: some of them are not committed. */
-export function useKnowledge(id: number, window: LogWindow) {
+export function useLogProgress(id: number, window: LogWindow) {
   const known = useStore(useShallow(knowledge(id)));
   const { commitIndex } = known;
-  const danger = useMemo(() => knowsTooMuch(window, id, commitIndex), [window, id, commitIndex]);
+  const danger = useMemo(() => hasUnsafeCommitIndex(window, id, commitIndex), [window, id, commitIndex]);
   return { ...known, danger };
 }

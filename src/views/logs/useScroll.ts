@@ -2,14 +2,14 @@ import { type PointerEvent, useEffect, useRef, type RefObject, type MouseEvent }
 import { actions, useStore } from '../../store/index.ts';
 
 /** Shows the columns so that `end` is the last; at the end of the longest log the view follows it again. */
-export function scrollTo(end: number, columns: number): void {
+export function scrollLogsTo(end: number, columns: number): void {
   const { longest } = useStore.getState().logs;
   const wanted = Math.max(Math.min(columns, longest), end);
   actions.setLogEnd(wanted >= longest ? 0 : wanted);
 }
 
 /** Wheel and drag through the columns of the logs. */
-export function useScroll(view: RefObject<HTMLElement | null>, pitch: number, columns: number) {
+export function useLogScroll(view: RefObject<HTMLElement | null>, pitch: number, columns: number) {
   const drag = useRef({ startX: 0, end: 0, active: false, moved: false });
 
   useEffect(() => {
@@ -26,7 +26,7 @@ export function useScroll(view: RefObject<HTMLElement | null>, pitch: number, co
       const by = Math.trunc(rest / pitch);
       if (by === 0) return;
       rest -= by * pitch;
-      scrollTo(last + by, columns);
+      scrollLogsTo(last + by, columns);
     };
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);
@@ -47,7 +47,7 @@ export function useScroll(view: RefObject<HTMLElement | null>, pitch: number, co
       if (by === 0 && !moved) return;
       if (!moved) event.currentTarget.setPointerCapture(event.pointerId);
       drag.current.moved = true;
-      scrollTo(end - by, columns);
+      scrollLogsTo(end - by, columns);
     },
     onPointerUp: release,
     onPointerCancel: release,

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { foldedColumns, type SeenColumns } from '../../geometry/log-snapshots.ts';
-import type { ColumnLayout } from '../../geometry/logs.ts';
+import { foldedColumns, type VisibleColumns } from '../../geometry/log-snapshots.ts';
+import type { LogColumnLayout } from '../../geometry/logs.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
 
 /** What is seen of all logs. */
-export interface Seen extends SeenColumns {
+export interface VisibleLogs extends VisibleColumns {
   readonly window: LogWindow;
   /** By server id: up to which entry its log lies in a snapshot; 0 for none. */
   readonly snapshots: readonly number[];
@@ -14,7 +14,7 @@ export interface Seen extends SeenColumns {
 }
 
 /** Whether a log begins behind a snapshot. */
-export const selectPacked = ({ servers }: State): boolean =>
+export const selectHasSnapshot = ({ servers }: State): boolean =>
   servers.some((server) => server && server.snapshotIndex > 0);
 
 const USUAL_SIZE = 13;
@@ -25,7 +25,12 @@ const selectSnapshots = ({ servers }: State): readonly number[] =>
   Array.from(servers, (server) => server?.snapshotIndex ?? 0);
 
 /** `readable`: pixels that the range of a snapshot needs. */
-export function useSeen(window: LogWindow, layout: ColumnLayout, size = USUAL_SIZE, readable = READABLE * size): Seen {
+export function useVisibleLogs(
+  window: LogWindow,
+  layout: LogColumnLayout,
+  size = USUAL_SIZE,
+  readable = READABLE * size,
+): VisibleLogs {
   const snapshots = useStore(useShallow(selectSnapshots));
   return useMemo(
     () => ({ window, snapshots, size, ...foldedColumns(window, layout, snapshots, readable) }),

@@ -1,5 +1,5 @@
 /** Every word of the logs. */
-import type { Arriving } from '../../components/arriving.ts';
+import type { IncomingSnapshot } from '../../components/arriving.ts';
 import { formatCount, formatUpTo } from '../../narration/index.ts';
 
 const SPOKEN = [
@@ -27,7 +27,7 @@ const states = {
 
 const upTo = (last: number): string => (last === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(last)}`);
 
-export const words = {
+export const logsText = {
   logs: 'Logs',
   logsAt: (clock: string) => `Logs at ${clock} s`,
   grid: 'Logs of all servers',
@@ -68,7 +68,7 @@ export const words = {
   folded: '…',
   earlierEntries: (last: number, id: number) => `${upTo(last)} at S${id}, not shown here.`,
   noEarlier: (id: number) => `S${id} has no earlier entries.`,
-  arriving: ({ last, parts, of }: Arriving) =>
+  arriving: ({ last, parts, of }: IncomingSnapshot) =>
     `A snapshot of ${upTo(last).toLowerCase()} is arriving, ${parts} of ${of} parts are here.`,
   legend: {
     committed: 'committed',

@@ -1,9 +1,9 @@
 import { Button } from '../../design/controls/index.ts';
-import { actions, type Ask, type Explanation, type Selection, useStore } from '../../store/index.ts';
-import { Section } from './parts.tsx';
+import { actions, type ModelCheckPreset, type Explanation, type Selection, useStore } from '../../store/index.ts';
+import { PanelSection } from './parts.tsx';
 import styles from './parts.module.css';
 
-type Offer = readonly [label: string, question: NonNullable<Ask['question']>];
+type Offer = readonly [label: string, question: NonNullable<ModelCheckPreset['question']>];
 
 const ALWAYS: readonly Offer[] = [
   ['Can a committed entry be lost?', { kind: 'committedLost' }],
@@ -38,7 +38,7 @@ const buttonsOf = (offers: readonly Offer[]) => (
 );
 
 /** The way from the selection, or from what Why? tells, to "Can this happen?", with the question filled in. */
-export function AskAbout({ story }: { readonly story?: Explanation }) {
+export function ModelCheckerButton({ story }: { readonly story?: Explanation }) {
   const offers = offersAbout(
     useStore((state) => state.selection),
     story,
@@ -47,8 +47,8 @@ export function AskAbout({ story }: { readonly story?: Explanation }) {
 }
 
 /** Below why it is so in this run: what can happen in all of them. */
-export const AllRuns = () => (
-  <Section title="Can this happen?" note="A search tries every order of events from here on.">
+export const ModelCheckerSection = () => (
+  <PanelSection title="Can this happen?" note="A search tries every order of events from here on.">
     <div className={styles.allRuns}>{buttonsOf(ALWAYS)}</div>
-  </Section>
+  </PanelSection>
 );

@@ -4,29 +4,29 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MutantId } from '../../raft/mutants.ts';
 import type { BranchInfo } from '../../store/index.ts';
-import { scene, server, servers } from '../../components/testing/scene.ts';
-import { show } from '../../components/testing/show.ts';
-import { Compared } from './inspect/Compare.tsx';
-import { changesOf } from './inspect/BeforeAfter.tsx';
+import { scene, makeServer, sceneServers } from '../../components/testing/scene.ts';
+import { showScene } from '../../components/testing/show.ts';
+import { BranchDifferences } from './inspect/Compare.tsx';
+import { serverChangesOf } from './inspect/BeforeAfter.tsx';
 import { EventCard } from './inspect/InspectEvent.tsx';
 import { KnowledgeList } from './inspect/Knowledge.tsx';
-import { Choices } from './next/Next.tsx';
-import { Boxes } from './rules/Rules.tsx';
+import { NextEventChoices } from './next/Next.tsx';
+import { RuleBoxes } from './rules/Rules.tsx';
 import {
-  choices,
-  comparison,
-  counts,
-  detail,
-  explanation,
-  knowledge,
-  long,
-  noLeader,
-  notCommitted,
-  vote,
+  sampleChoices,
+  sampleComparison,
+  sampleRuleCounts,
+  voteDetail,
+  voteExplanation,
+  sampleKnowledge,
+  longExplanation,
+  noLeaderExplanation,
+  notCommittedExplanation,
+  voteEvent,
 } from './testing/answers.ts';
-import { questionOf } from '../../components/questionOf.ts';
-import { causeOf, effectOf } from './why/explain.ts';
-import { Story } from './why/Why.tsx';
+import { whyQueryFor } from '../../components/questionOf.ts';
+import { previousCause, firstEffect } from './why/explain.ts';
+import { ExplanationView } from './why/Why.tsx';
 
 const html = (element: ReactElement) => renderToStaticMarkup(element);
 const text = (element: ReactElement) =>
@@ -36,59 +36,63 @@ const text = (element: ReactElement) =>
     .replace(/&#x27;/g, "'");
 const nothing = () => undefined;
 
-beforeEach(() => show());
+beforeEach(() => showScene());
 
 describe('Why?', () => {
   test('tells the story in order, the event last, then its rule and what it led to', () => {
-    const read = text(<Story story={explanation} at={-1} onJump={nothing} />);
+    const read = text(<ExplanationView story={voteExplanation} at={-1} onJump={nothing} />);
     expect(read).toMatch(/S3 votes for S4 1\.283 s, event 141/);
     expect(read).toMatch(
       /1\.104 .*1\.270 .*1\.283 .*RV-3 · RequestVote \(§5\.4\.1, diss\. §3\.6\.1\).*Leads to 1\.298/,
     );
   });
   test('draws faults as red squares, causes hollow and the event solid', () => {
-    const marks = html(<Story story={explanation} at={-1} onJump={nothing} />).match(/data-mark="\w+"/g);
+    const marks = html(<ExplanationView story={voteExplanation} at={-1} onJump={nothing} />).match(/data-mark="\w+"/g);
     expect(marks?.slice(0, 3)).toEqual(['data-mark="fault"', 'data-mark="hollow"', 'data-mark="solid"']);
   });
   test('shows where it began and the last four steps; the others on request', () => {
-    const drawn = html(<Story story={{ ...long, effects: [], onTheirWay: [] }} at={-1} onJump={nothing} />);
+    const drawn = html(
+      <ExplanationView story={{ ...longExplanation, effects: [], onTheirWay: [] }} at={-1} onJump={nothing} />,
+    );
     expect(drawn.match(/data-mark/g)).toHaveLength(5);
     expect(drawn).toContain('3 more');
     expect(drawn).toContain('0.510');
     expect(drawn).not.toContain('0.520');
   });
   test('marks the step at which the reader stands', () =>
-    expect(html(<Story story={explanation} at={133} onJump={nothing} />)).toMatch(
+    expect(html(<ExplanationView story={voteExplanation} at={133} onJump={nothing} />)).toMatch(
       /aria-current="step" aria-label="1\.270 s/,
     ));
   test('names every server whose acknowledgement is missing', () => {
-    const read = text(<Story story={notCommitted} at={-1} onJump={nothing} />);
+    const read = text(<ExplanationView story={notCommittedExplanation} at={-1} onJump={nothing} />);
     expect(read).toMatch(/Entry 6 is not committed.*Why not\?.*S3 .*S4 .*S5 /);
     expect(read).toMatch(/Where it comes from 1\.010/);
   });
   test('says why there is no leader where no event answers', () =>
-    expect(text(<Story story={noLeader} at={-1} onJump={nothing} />)).toMatch(/Nobody leads.*Why not\?/));
+    expect(text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={nothing} />)).toMatch(
+      /Nobody leads.*Why not\?/,
+    ));
   test('is true of the moment of the answer, and says which, while the run goes on', () => {
-    show({ clock: scene.clock + 500_000, playing: true });
-    expect(text(<Story story={noLeader} at={-1} onJump={nothing} />)).toMatch(
+    showScene({ clock: scene.clock + 500_000, playing: true });
+    expect(text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={nothing} />)).toMatch(
       /Why not\? At 1\.288 s: .*S5's timer is the next, in 12 ms/,
     );
   });
   test('asks about whatever is selected', () => {
-    expect(questionOf({ kind: 'server', server: 3 })).toEqual({ about: 'role', server: 3 });
-    expect(questionOf({ kind: 'entry', server: 1, index: 6, term: 3 })).toEqual(notCommitted.question);
-    expect(questionOf({ kind: 'event', event: 140 })).toEqual(explanation.question);
-    expect(questionOf({ kind: 'none' })).toBeNull();
+    expect(whyQueryFor({ kind: 'server', server: 3 })).toEqual({ about: 'role', server: 3 });
+    expect(whyQueryFor({ kind: 'entry', server: 1, index: 6, term: 3 })).toEqual(notCommittedExplanation.question);
+    expect(whyQueryFor({ kind: 'event', event: 140 })).toEqual(voteExplanation.question);
+    expect(whyQueryFor({ kind: 'none' })).toBeNull();
   });
   test('walks one cause back and one effect on', () => {
-    expect([causeOf(explanation), effectOf(explanation)]).toEqual([133, 144]);
-    expect([causeOf(noLeader), effectOf(noLeader)]).toEqual([null, null]);
+    expect([previousCause(voteExplanation), firstEffect(voteExplanation)]).toEqual([133, 144]);
+    expect([previousCause(noLeaderExplanation), firstEffect(noLeaderExplanation)]).toEqual([null, null]);
   });
 });
 
 describe('Rules', () => {
-  const boxes = (only = false, row = vote as typeof vote | null, unsafe: readonly MutantId[] = []) => (
-    <Boxes counts={counts} row={row} only={only} open="" unsafe={unsafe} />
+  const boxes = (only = false, row = voteEvent as typeof voteEvent | null, unsafe: readonly MutantId[] = []) => (
+    <RuleBoxes counts={sampleRuleCounts} row={row} only={only} open="" unsafe={unsafe} />
   );
   test('shows the four boxes of Figure 2 with how often each rule held', () => {
     const read = text(boxes());
@@ -100,7 +104,7 @@ describe('Rules', () => {
     expect(read).toMatch(/fired 1 time/);
   });
   test('crosses a rule that is off, says what is not asked, and has a menu for every rule that can be', () => {
-    const off = boxes(false, vote, ['commitsByCount']);
+    const off = boxes(false, voteEvent, ['commitsByCount']);
     expect(html(off).match(/data-off="true"/g)).toHaveLength(1);
     expect(html(off)).toMatch(/data-rule="CM-1" data-off="true"/);
     expect(text(off)).toMatch(/off .*Off: own term only\. A leader counts copies only of entries of its own term\./);
@@ -117,74 +121,79 @@ describe('Rules', () => {
     expect(html(boxes()).match(/data-lit="acted"/g)).toHaveLength(1);
     expect(text(boxes(true))).toMatch(/^ RequestVote, at the receiver §5\.1–5\.4 RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');
-    expect(text(boxes(true, { ...vote, fired: [] }))).toContain('No rule was tested at this instant.');
+    expect(text(boxes(true, { ...voteEvent, fired: [] }))).toContain('No rule was tested at this instant.');
   });
   test('a refusal has a mark of its own', () => {
-    const row = { ...vote, fired: [{ rule: 'RV-2', verdict: 'refused', facts: { votedFor: 2 } }] } as const;
+    const row = { ...voteEvent, fired: [{ rule: 'RV-2', verdict: 'refused', facts: { votedFor: 2 } }] } as const;
     expect(html(boxes(false, row))).toContain('data-lit="refused"');
   });
 });
 
 describe('Inspect', () => {
   test('sets before and after side by side and says what changed', () => {
-    const read = text(<EventCard row={vote} detail={detail} story={explanation} />);
+    const read = text(<EventCard row={voteEvent} detail={voteDetail} story={voteExplanation} />);
     expect(read).toMatch(/S3 Before After Term 3 4 changed Voted for nobody S4 changed Role Follower Follower Timer/);
     expect(read).toMatch(/Timer 61 ms reset, 207 ms changed Log 5 entries 5 entries/);
     expect(read).toMatch(/Because 1\.104 .*Leads to .*Act here Nothing is known beyond this point/);
   });
   test('shows what else changed only where it did', () => {
-    const rows = changesOf({ ...detail, after: server(3, { commitIndex: 6, status: 'down', role: 'follower' }) });
+    const rows = serverChangesOf({
+      ...voteDetail,
+      after: makeServer(3, { commitIndex: 6, status: 'down', role: 'follower' }),
+    });
     expect(rows.filter(({ changed }) => changed).map(({ name }) => name)).toEqual([
       'Status',
       'Voted for',
       'Timer',
       'commitIndex',
     ]);
-    expect(changesOf({ ...detail, before: null, after: null })).toEqual([]);
+    expect(serverChangesOf({ ...voteDetail, before: null, after: null })).toEqual([]);
   });
   test('a timer that runs on has not changed', () => {
-    const timer = changesOf({ ...detail, timerAfter: detail.timerBefore }).find(({ name }) => name === 'Timer');
+    const timer = serverChangesOf({ ...voteDetail, timerAfter: voteDetail.timerBefore }).find(
+      ({ name }) => name === 'Timer',
+    );
     expect(timer).toMatchObject({ before: '61 ms', after: '61 ms', changed: false });
   });
   test('the log shows what came and what went', () => {
     const after = [1, 1, 2, 4];
-    const read = text(<EventCard row={vote} detail={{ ...detail, logAfter: after }} story={null} />);
+    const read = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter: after }} story={null} />);
     expect(read).toMatch(/Entries 4 to 5 removed: 3 3 Entry 4 added: 4/);
   });
   test('acting in the past says that a branch will open; elsewhere the way there is offered', () => {
-    show({ end: { ...scene.end, events: 900 } });
-    expect(text(<EventCard row={vote} detail={null} story={explanation} />)).toContain('starts a new branch');
-    expect(text(<EventCard row={{ ...vote, id: 20 }} detail={null} story={null} />)).toMatch(
+    showScene({ end: { ...scene.end, events: 900 } });
+    expect(text(<EventCard row={voteEvent} detail={null} story={voteExplanation} />)).toContain('starts a new branch');
+    expect(text(<EventCard row={{ ...voteEvent, id: 20 }} detail={null} story={null} />)).toMatch(
       /To act at this point.*Go there/,
     );
   });
   test('offers what can be done to the messages that the event sent', () =>
-    expect(text(<EventCard row={vote} detail={null} story={explanation} />)).toMatch(
+    expect(text(<EventCard row={voteEvent} detail={null} story={voteExplanation} />)).toMatch(
       /Vote granted from S3 to S4.*Drop Delay… Duplicate S3 Crash/,
     ));
   test('tells what a server knows of the others', () => {
-    const read = text(<KnowledgeList known={knowledge} />);
+    const read = text(<KnowledgeList known={sampleKnowledge} />);
     expect(read).toMatch(/What S3 knows .*S1.*S2.*S4/);
   });
 });
 
 describe('What can happen next', () => {
   test('groups messages, disk and timers; many timers are a row of buttons', () => {
-    const read = text(<Choices choices={choices} />);
+    const read = text(<NextEventChoices choices={sampleChoices} />);
     expect(read).toMatch(/Messages .*S3 to S4 .*Deliver Drop .*Disk .*Complete Fail Timers S1, heartbeat .*Fire/);
     expect(read).toMatch(/Fire S2 Fire S3 Fire S4 Fire S5/);
     // What is seen is how speech input asks for it (WCAG 2.5.3).
-    expect(html(<Choices choices={choices} />)).toMatch(/aria-label="Fire S2, election timer\. Then /);
+    expect(html(<NextEventChoices choices={sampleChoices} />)).toMatch(/aria-label="Fire S2, election timer\. Then /);
   });
   test('the selected one is marked, and is the one tab stop of the rows', () => {
-    show({ selection: { kind: 'message', message: 76 } });
-    const drawn = html(<Choices choices={choices} />);
+    showScene({ selection: { kind: 'message', message: 76 } });
+    const drawn = html(<NextEventChoices choices={sampleChoices} />);
     expect(drawn.match(/data-chosen="true"/g)).toHaveLength(1);
     expect(drawn.match(/data-row="true" tabindex="0"/g)).toHaveLength(1);
   });
   test('says so when nothing can happen', () => {
-    show({ servers: servers.map((one, id) => (id === 0 ? one : server(id, { status: 'down' }))) });
-    expect(text(<Choices choices={[]} />)).toBe(' Nothing can happen: all servers are down. Restart one. ');
+    showScene({ servers: sceneServers.map((one, id) => (id === 0 ? one : makeServer(id, { status: 'down' }))) });
+    expect(text(<NextEventChoices choices={[]} />)).toBe(' Nothing can happen: all servers are down. Restart one. ');
   });
 });
 
@@ -195,7 +204,7 @@ describe('Compare', () => {
   });
   const branches = [branch(1, 'As it was'), branch(2, 'Vote dropped')];
   const compared = (changes = {}) => (
-    <Compared comparison={{ ...comparison, ...changes }} branches={branches} shown={2} />
+    <BranchDifferences comparison={{ ...sampleComparison, ...changes }} branches={branches} shown={2} />
   );
   test('lists what differs now, most telling first, and what does not', () => {
     const read = text(compared());

@@ -1,13 +1,13 @@
 import { range } from 'd3';
 import { type ComponentProps, useState } from 'react';
 import { AmountForm } from '../../components/AmountForm.tsx';
-import { askedBy, shortestFirst } from '../../components/commands.ts';
+import { extraParameterOf, sortByLabelLength } from '../../components/commands.ts';
 import { Button, NumberField } from '../../design/controls/index.ts';
-import { unsafeWays } from '../../narration/unsafe-ways.ts';
+import { unsafeVariants } from '../../narration/unsafe-ways.ts';
 import type { CommandArgs } from '../../sim/types.ts';
 import { actions, type CatalogCommand, useStore } from '../../store/index.ts';
-import { Problem, Quiet } from './parts.tsx';
-import { shared } from './words.ts';
+import { RejectionMessage, PanelNote } from './parts.tsx';
+import { sidePanelText } from './words.ts';
 import styles from './parts.module.css';
 
 const words = { to: (label: string) => `${label} to` } as const;
@@ -29,16 +29,16 @@ interface Other {
 const NO_OTHERS: readonly Other[] = [];
 
 /** Commands as buttons; one that needs a figure or another server besides the selection asks for it below. */
-export function Commands({ label, commands, args, others = NO_OTHERS }: Props) {
+export function CommandButtons({ label, commands, args, others = NO_OTHERS }: Props) {
   const { run, problem } = useCommand();
   const size = useStore((state) => state.size);
   const [open, setOpen] = useState('');
   const opened = commands.find(({ id }) => id === open);
-  const param = opened && askedBy(opened, args);
+  const param = opened && extraParameterOf(opened, args);
   const send = (command: CatalogCommand, more: CommandArgs) => run(command.id, { ...argsFor(command, args), ...more });
   return (
     <div className={styles.commands} role="group" aria-label={label}>
-      {shortestFirst([...commands, ...others]).map((one) =>
+      {sortByLabelLength([...commands, ...others]).map((one) =>
         'act' in one ? (
           <Button key={one.label} title={one.help} onClick={one.act}>
             {one.label}
@@ -47,26 +47,26 @@ export function Commands({ label, commands, args, others = NO_OTHERS }: Props) {
           <Button
             key={one.id}
             title={one.help}
-            aria-expanded={askedBy(one, args) ? open === one.id : undefined}
+            aria-expanded={extraParameterOf(one, args) ? open === one.id : undefined}
             onClick={() => {
-              if (askedBy(one, args)) setOpen(open === one.id ? '' : one.id);
+              if (extraParameterOf(one, args)) setOpen(open === one.id ? '' : one.id);
               else void send(one, {});
             }}
           >
             {one.label}
-            {askedBy(one, args) && '…'}
+            {extraParameterOf(one, args) && '…'}
           </Button>
         ),
       )}
       {commands.flatMap(({ id }) =>
-        unsafeWays(id, args).map((way) => (
+        unsafeVariants(id, args).map((way) => (
           <Button key={way.label} onClick={() => void run(id, way.args)}>
             {way.label}
           </Button>
         )),
       )}
       {opened && param?.type === 'server' && (
-        <OneOf
+        <ServerChoice
           key={opened.id}
           label={words.to(opened.label)}
           servers={range(1, size + 1).filter((id) => !Object.values(args).includes(id))}
@@ -86,9 +86,9 @@ export function Commands({ label, commands, args, others = NO_OTHERS }: Props) {
         />
       )}
       {opened && param?.type === 'integer' && (
-        <Amount key={opened.id} command={opened} args={args} onDone={() => setOpen('')} />
+        <FaultAmountForm key={opened.id} command={opened} args={args} onDone={() => setOpen('')} />
       )}
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
     </div>
   );
 }
@@ -98,7 +98,7 @@ const argsFor = ({ params }: CatalogCommand, args: CommandArgs): CommandArgs =>
   Object.fromEntries(params.flatMap(({ name }) => (name in args ? [[name, args[name]!]] : [])));
 
 /** On a phone the sheet may end above it. */
-export const bringIntoSight = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
+export const scrollFormIntoView = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
 
 interface OneOfProps {
   readonly label: string;
@@ -107,13 +107,13 @@ interface OneOfProps {
 }
 
 /** For a command to a server that is not selected, or between two: which one. */
-export function OneOf({ label, servers, onChoose }: OneOfProps) {
+export function ServerChoice({ label, servers, onChoose }: OneOfProps) {
   return (
-    <div ref={bringIntoSight} className={styles.asked} role="group" aria-label={label}>
+    <div ref={scrollFormIntoView} className={styles.asked} role="group" aria-label={label}>
       <span aria-hidden="true">{label}</span>
       {servers.map((id) => (
         <Button key={id} onClick={() => onChoose(id)}>
-          {shared.server(id)}
+          {sidePanelText.server(id)}
         </Button>
       ))}
     </div>
@@ -123,7 +123,7 @@ export function OneOf({ label, servers, onChoose }: OneOfProps) {
 const focusField = (element: HTMLElement | null) => element?.querySelector('input')?.focus();
 
 /** How much of a fault, and what that means. When it is done, the focus goes back to the button that opened it. */
-export function Amount({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
+export function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof AmountForm>) {
   const [opener] = useState(() => document.activeElement as HTMLElement | null);
   const done = () => {
     opener?.focus();
@@ -132,7 +132,7 @@ export function Amount({ command, args, onDone }: ComponentProps<typeof AmountFo
   return (
     <div ref={focusField} className={styles.asked}>
       <AmountForm command={command} args={args} onDone={done} />
-      <Quiet size="small">{command.help}</Quiet>
+      <PanelNote size="small">{command.help}</PanelNote>
     </div>
   );
 }

@@ -1,24 +1,24 @@
 import type { PanelTab } from '../../store/index.ts';
-import { Events } from './events/Events.tsx';
-import { Inspect } from './inspect/Inspect.tsx';
-import { Network } from './network/Network.tsx';
-import { Notes } from './notes/Notes.tsx';
-import { Rules } from './rules/Rules.tsx';
-import { Safety } from './safety/Safety.tsx';
-import { Why } from './why/Why.tsx';
+import { EventsTab } from './events/Events.tsx';
+import { InspectTab } from './inspect/Inspect.tsx';
+import { NetworkTab } from './network/Network.tsx';
+import { NotesTab } from './notes/Notes.tsx';
+import { RulesTab } from './rules/Rules.tsx';
+import { SafetyTab } from './safety/Safety.tsx';
+import { WhyTab } from './why/Why.tsx';
 
 const PANELS = {
-  why: Why,
-  events: Events,
-  rules: Rules,
-  inspect: Inspect,
-  safety: Safety,
-  network: Network,
-  notes: Notes,
+  why: WhyTab,
+  events: EventsTab,
+  rules: RulesTab,
+  inspect: InspectTab,
+  safety: SafetyTab,
+  network: NetworkTab,
+  notes: NotesTab,
 } as const;
 
 /** What the chosen tab shows. */
-export function Panel({ tab }: { readonly tab: PanelTab }) {
+export function ActiveTab({ tab }: { readonly tab: PanelTab }) {
   const Chosen = PANELS[tab];
   return <Chosen />;
 }

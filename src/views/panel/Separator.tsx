@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { habit, remember } from '../../components/habits.ts';
+import { readPreference, savePreference } from '../../components/habits.ts';
 import styles from './SidePanel.module.css';
 
 const words = { separator: 'Width of the panel', width: (px: number) => `${px} pixels` } as const;
@@ -11,19 +11,19 @@ const STEP = 20;
  * The left edge of the side panel: drag it, or focus it and use the arrows. The width is the reader's choice on this
  * device, never part of a run or a link.
  */
-export function Separator() {
+export function ResizeHandle() {
   const handle = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(NARROWEST);
   const panel = () => handle.current!.parentElement!;
 
   const set = (px: number) => {
     applyWidth(px);
-    remember('panelWidth', String(clamp(px)));
+    savePreference('panelWidth', String(clamp(px)));
   };
 
   useEffect(() => {
     // Without a choice the layout decides.
-    const stored = Number(habit('panelWidth') ?? Number.NaN);
+    const stored = Number(readPreference('panelWidth') ?? Number.NaN);
     if (Number.isFinite(stored)) applyWidth(stored);
     // It may still report when the panel has just gone.
     const measured = panel();

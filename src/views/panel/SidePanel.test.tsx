@@ -2,12 +2,12 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Violation } from '../../sim/types.ts';
 import { catalog, type State } from '../../store/index.ts';
-import { scene, server, servers } from '../../components/testing/scene.ts';
-import { show } from '../../components/testing/show.ts';
+import { scene, makeServer, sceneServers } from '../../components/testing/scene.ts';
+import { showScene } from '../../components/testing/show.ts';
 import { SidePanel } from './SidePanel.tsx';
 
 const html = (changes: Partial<State> = {}) => {
-  show(changes);
+  showScene(changes);
   return renderToStaticMarkup(<SidePanel />);
 };
 /** What is read, without the tags. */
@@ -25,7 +25,7 @@ const PATIENCE = 60_000;
 beforeEach(async () => {
   for (const panelTab of ['events', 'rules', 'inspect', 'safety', 'network'] as const) html({ panelTab });
   await vi.dynamicImportSettled();
-  show();
+  showScene();
 }, PATIENCE);
 
 describe('Events', () => {
@@ -84,7 +84,7 @@ describe('Inspect', () => {
     expect(inspect({ kind: 'server', server: 4 })).toMatch(
       /Crash Pause Stall Cut off Read here Write here Can it win\? Time out now .*votes 1 of the 3 it needs/,
     );
-    const down = servers.map((one, id) => (id === 2 ? server(2, { status: 'down', since: 1_104_000 }) : one));
+    const down = sceneServers.map((one, id) => (id === 2 ? makeServer(2, { status: 'down', since: 1_104_000 }) : one));
     const read = inspect({ kind: 'server', server: 2 }, { servers: down });
     expect(read).toMatch(
       /S2, Down since 1\.104 s Restart Cut off Read here Write here .*S2 without its vote .* with an empty disk.*The crash took it/,
@@ -92,7 +92,9 @@ describe('Inspect', () => {
   });
   test('tells what a crash now would lose', () => {
     const durable = { currentTerm: 3, votedFor: 0, lastIndex: 4, sameTo: 4 };
-    const writing = servers.map((one, id) => (id === 3 ? server(3, { durable, votedFor: 4, writesUnderWay: 1 }) : one));
+    const writing = sceneServers.map((one, id) =>
+      id === 3 ? makeServer(3, { durable, votedFor: 4, writesUnderWay: 1 }) : one,
+    );
     const read = inspect({ kind: 'server', server: 3 }, { servers: writing });
     expect(read).toMatch(
       /bring back this older state: 1 write under way\. currentTerm 3 votedFor nobody log\[\] up to entry 4/,
@@ -105,10 +107,10 @@ describe('Inspect', () => {
     const leader = { role: 'leader', lastIndex: 7, nextIndex: [0, 8], matchIndex: [0, 7], sending } as const;
     const behind = { lastIndex: 0, commitIndex: 0, receiving: { last: 5, size: 20 } };
     const changed = new Map([
-      [1, server(1, { ...leader, snapshotIndex: 5, snapshot })],
-      [5, server(5, behind)],
+      [1, makeServer(1, { ...leader, snapshotIndex: 5, snapshot })],
+      [5, makeServer(5, behind)],
     ]);
-    const all = { servers: servers.map((one, id) => changed.get(id) ?? one) };
+    const all = { servers: sceneServers.map((one, id) => changed.get(id) ?? one) };
     const read = inspect({ kind: 'server', server: 1 }, all);
     expect(read).toContain('log[] 2 entries after entry 5, last of term 3');
     expect(read).toMatch(/lastIncludedIndex 5 lastIncludedTerm 2 members then S1–5 holds 1 key with its value/);
@@ -120,11 +122,11 @@ describe('Inspect', () => {
   });
   test('tells whom a leader has heard, to whom it hands over, and who stays loyal to it', () => {
     const options = { ...scene.network.options, stickiness: true };
-    const heard = servers.map((one, id) =>
+    const heard = sceneServers.map((one, id) =>
       id === 1
-        ? server(1, { role: 'leader', heard: [1, 2], transferee: 2 })
+        ? makeServer(1, { role: 'leader', heard: [1, 2], transferee: 2 })
         : id === 2
-          ? server(2, { hearsLeader: true })
+          ? makeServer(2, { hearsLeader: true })
           : one,
     );
     const changes = { servers: heard, network: { ...scene.network, options } };
@@ -154,7 +156,7 @@ describe('Inspect', () => {
     expect(inspect({ kind: 'entry', server: 1, index: 6, term: 9 })).toContain('no longer in any log');
     const entry = { kind: 'entry', server: 1, index: 1, term: 1 } as const;
     expect(inspect(entry)).toMatch(/known committed by S1, /);
-    const crashed = servers.map((one, id) => (id === 1 ? server(1, { status: 'down' }) : one));
+    const crashed = sceneServers.map((one, id) => (id === 1 ? makeServer(1, { status: 'down' }) : one));
     expect(inspect(entry, { servers: crashed })).toMatch(/stored at S1, .* known committed by S2/);
   });
   test('says of what is not committed that servers take it for that, where a rule is off', () => {
@@ -244,7 +246,7 @@ describe('Network', () => {
     expect(text({ panelTab: 'network' })).toContain('S1 A B C D E S2');
   });
   test('needs two servers for sides, and offers one to nine', () => {
-    const read = text({ panelTab: 'network', size: 1, servers: servers.slice(0, 2) });
+    const read = text({ panelTab: 'network', size: 1, servers: sceneServers.slice(0, 2) });
     expect(read).not.toContain('Cut into sides');
     expect(read).toMatch(/1 2 3 4 5 6 7 8 9 Seed 4711 Same seed again New seed/);
   });

@@ -1,10 +1,10 @@
 import { type CSSProperties, lazy, Suspense } from 'react';
-import { firstPicture } from '../../components/firstPicture.ts';
+import { afterFirstPaint } from '../../components/firstPicture.ts';
 import { TourOffer } from '../../components/tour/TourOffer.tsx';
-import { Tabs, tabPanel } from '../../design/controls/index.ts';
+import { Tabs, tabPanelProps } from '../../design/controls/index.ts';
 import { formatClock } from '../../narration/index.ts';
 import { actions, useStore, type PanelTab } from '../../store/index.ts';
-import { Separator } from './Separator.tsx';
+import { ResizeHandle } from './Separator.tsx';
 import { SafetyStrip } from './safety/SafetyStrip.tsx';
 import styles from './SidePanel.module.css';
 
@@ -23,9 +23,9 @@ const words = {
 
 const TABS = (Object.keys(words.tabs) as PanelTab[]).map((id) => ({ id, label: words.tabs[id] }));
 /** After the first picture, in which there is nothing to explain yet. */
-export const Panel = lazy(async () => {
-  await firstPicture();
-  const { Panel } = await import('./Panel.tsx');
+export const DeferredActiveTab = lazy(async () => {
+  await afterFirstPaint();
+  const { ActiveTab: Panel } = await import('./Panel.tsx');
   return { default: Panel };
 });
 
@@ -39,12 +39,12 @@ export function SidePanel() {
   const clock = Math.max(SHORTEST, Math.ceil(useStore((state) => formatClock(state.end.now).length) * LETTER));
   return (
     <aside className={styles.panel} aria-label={words.panel} style={{ '--clock': `${clock}px` } as CSSProperties}>
-      <Separator />
+      <ResizeHandle />
       <Tabs label={words.panel} prefix={PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
-      <div {...tabPanel(PREFIX, tab)} className={styles.panel} data-tab={tab}>
+      <div {...tabPanelProps(PREFIX, tab)} className={styles.panel} data-tab={tab}>
         <h2 className="visually-hidden">{words.tabs[tab]}</h2>
         <Suspense>
-          <Panel tab={tab} />
+          <DeferredActiveTab tab={tab} />
         </Suspense>
       </div>
       <TourOffer />

@@ -3,16 +3,16 @@ import type { ComponentProps, ReactNode } from 'react';
 import { cx } from '../../design/controls/index.ts';
 import type { SentenceMark } from '../../narration/index.ts';
 import type { Selection } from '../../store/index.ts';
-import { shared } from './words.ts';
+import { sidePanelText } from './words.ts';
 import styles from './parts.module.css';
 
 /** The room of a tab: it scrolls by itself. */
-export const Scroll = ({ className, ...props }: ComponentProps<'div'>) => (
+export const TabScrollArea = ({ className, ...props }: ComponentProps<'div'>) => (
   <div className={cx(styles.scroll, className)} {...props} />
 );
 
 /** A titled part of a panel. */
-export function Section({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
+export function PanelSection({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
   return (
     <section className={styles.section}>
       <h3>
@@ -25,7 +25,7 @@ export function Section({ title, note, children }: { title: string; note?: strin
 }
 
 /** Names and values of a state or a message. */
-export const Fields = ({ children }: { children: ReactNode }) => <dl>{children}</dl>;
+export const FieldList = ({ children }: { children: ReactNode }) => <dl>{children}</dl>;
 
 interface FieldProps {
   readonly name: string;
@@ -33,31 +33,31 @@ interface FieldProps {
   /** It differs from what it was before the last step. */
   readonly changed?: boolean;
 }
-export const Field = ({ name, children, changed = false }: FieldProps) => (
+export const FieldRow = ({ name, children, changed = false }: FieldProps) => (
   <div className={styles.field} data-changed={changed || undefined}>
     <dt>{name}</dt>
     <dd>
       {children}
-      {changed && <span className={styles.changed}>{shared.changed}</span>}
+      {changed && <span className={styles.changed}>{sidePanelText.changed}</span>}
     </dd>
   </div>
 );
 
 /** What is selected, by name, and what it is. */
-export function Title({ glyph, title, lead }: { glyph?: ReactNode; title: ReactNode; lead?: ReactNode }) {
+export function SelectionTitle({ glyph, title, lead }: { glyph?: ReactNode; title: ReactNode; lead?: ReactNode }) {
   return (
     <header className={styles.title}>
       {glyph}
       <div>
         <h2>{title}</h2>
-        {lead && <Quiet size="lead">{lead}</Quiet>}
+        {lead && <PanelNote size="lead">{lead}</PanelNote>}
       </div>
     </header>
   );
 }
 
 /** The sentence of a refusal, where it was caused. */
-export const Problem = ({ text }: { text: string }) =>
+export const RejectionMessage = ({ text }: { text: string }) =>
   text && (
     <p role="alert" className={styles.problem}>
       {text}
@@ -65,7 +65,7 @@ export const Problem = ({ text }: { text: string }) =>
   );
 
 /** A disc, hollow where it was tested and refused; a fault is a red square on edge, any other act one in focus. Decoration: the row says it in words. */
-export const Mark = ({ mark }: { mark: SentenceMark }) => (
+export const EventMarker = ({ mark }: { mark: SentenceMark }) => (
   <span className={styles.mark} data-mark={mark} aria-hidden="true" />
 );
 
@@ -80,21 +80,23 @@ const GONE = {
 } satisfies Record<Selection['kind'], string>;
 
 /** What was selected is not there at the time that is shown. */
-export const Gone = ({ kind }: { kind: Selection['kind'] }) => <Quiet size="body">{GONE[kind]}</Quiet>;
+export const MissingSelection = ({ kind }: { kind: Selection['kind'] }) => (
+  <PanelNote size="body">{GONE[kind]}</PanelNote>
+);
 
 interface QuietProps extends ComponentProps<'p'> {
   readonly size?: 'small' | 'lead' | 'body';
 }
 
 /** A sentence that explains or says that there is nothing. */
-export const Quiet = ({ size, ...props }: QuietProps) => <p className={styles.quiet} data-size={size} {...props} />;
+export const PanelNote = ({ size, ...props }: QuietProps) => <p className={styles.quiet} data-size={size} {...props} />;
 
 interface TableProps extends ComponentProps<'table'> {
   readonly head: readonly ReactNode[];
 }
 
 /** What is known of several things, side by side. */
-export const Table = ({ head, className, children }: TableProps) => (
+export const PanelTable = ({ head, className, children }: TableProps) => (
   <table className={cx(styles.table, className)}>
     <thead>
       <tr>
@@ -123,7 +125,7 @@ interface MomentProps extends ComponentProps<'button'> {
 export const MomentButton = ({ clock, mark, className, children, ...props }: MomentProps) => (
   <LineButton className={cx(styles.moment, className)} {...props}>
     <span>{clock}</span>
-    <Mark mark={mark} />
+    <EventMarker mark={mark} />
     <span>{children}</span>
   </LineButton>
 );

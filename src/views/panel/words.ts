@@ -1,13 +1,13 @@
 /** Words that several tabs of the side panel use; each has its own beside what shows them. */
-import { listed } from '../../narration/index.ts';
+import { formatList } from '../../narration/index.ts';
 
 const server = (id: number) => `S${id}`;
 
-export const shared = {
+export const sidePanelText = {
   server,
   client: (id: number) => `C${id}`,
-  servers: (ids: readonly number[]) => (ids.length === 0 ? shared.nobody : listed(ids.map(server), 'and')),
-  serverOrNobody: (id: number) => (id === 0 ? shared.nobody : server(id)),
+  servers: (ids: readonly number[]) => (ids.length === 0 ? sidePanelText.nobody : formatList(ids.map(server), 'and')),
+  serverOrNobody: (id: number) => (id === 0 ? sidePanelText.nobody : server(id)),
   nobody: 'nobody',
   changed: 'changed',
   role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },

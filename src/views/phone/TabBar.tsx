@@ -1,19 +1,19 @@
-import { useFields } from '../../components/useFields.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import { actions, type State } from '../../store/index.ts';
 import styles from './phone.module.css';
-import { words } from './words.ts';
+import { phoneText } from './words.ts';
 
 type View = State['phoneView'];
-const VIEWS = Object.keys(words.tabs) as View[];
+const VIEWS = Object.keys(phoneText.tabs) as View[];
 
 /** Which view fills the phone. */
 export function TabBar() {
-  const { phoneView } = useFields('phoneView');
+  const { phoneView } = useStoreFields('phoneView');
   return (
-    <nav className={styles.tabs} aria-label={words.views}>
+    <nav className={styles.tabs} aria-label={phoneText.views}>
       {VIEWS.map((id) => (
         <button key={id} type="button" aria-current={id === phoneView ? 'page' : undefined} onClick={() => open(id)}>
-          {words.tabs[id]}
+          {phoneText.tabs[id]}
         </button>
       ))}
     </nav>

@@ -1,17 +1,17 @@
-import { Said } from '../../components/text/Said.tsx';
+import { NarrationText } from '../../components/text/Said.tsx';
 import { sentenceOf } from '../../narration/index.ts';
 import type { EventRow } from '../../sim/types.ts';
 
 /** What happened, and why. It loads with the first key event, since the words of all events come along. */
-export function Told({ row }: { readonly row: EventRow }) {
+export function LatestEvent({ row }: { readonly row: EventRow }) {
   const { headline, reason } = sentenceOf(row);
   return (
     <>
       <h2>
-        <Said parts={headline} />
+        <NarrationText parts={headline} />
       </h2>
       <p>
-        <Said parts={reason} bullets />
+        <NarrationText parts={reason} bullets />
       </p>
     </>
   );

@@ -1,5 +1,5 @@
 /** Every word of the phone's own parts. */
-export const words = {
+export const phoneText = {
   views: 'Views',
   tabs: { stage: 'Stage', logs: 'Logs', events: 'Events', more: 'More' },
   sheet: 'Selection',

@@ -1,28 +1,28 @@
 import { max, sum } from 'd3';
 import { useEffect } from 'react';
-import type { Question } from '../../lessons/types.ts';
+import type { LessonQuestion } from '../../lessons/types.ts';
 import { Button } from '../../design/controls/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { mayBeSeveral, rightText } from '../../components/question/answers.ts';
-import { selectLesson, stepOf } from '../../components/question/look.ts';
+import { allowsSeveralServers, correctAnswerText } from '../../components/question/answers.ts';
+import { selectLesson, currentLessonStep } from '../../components/question/look.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import { type Choice, choicesOf, optionText } from '../../lessons/choices.ts';
-import { areShort, mostMissed } from './choices.ts';
-import { countHand, forgetHands, typeHands, uncountHand, useOverlay } from './overlay.ts';
+import { type PollChoice, pollChoicesFor, optionText } from '../../lessons/choices.ts';
+import { areShortChoices, mostPopularWrongChoice } from './choices.ts';
+import { countHand, resetHandCounts, setTypingHands, undoLastHand, useProjectorOverlay } from './overlay.ts';
 import styles from './question.module.css';
-import { TypedHands } from './TypedHands.tsx';
-import { words } from './words.ts';
+import { HandCountInput } from './TypedHands.tsx';
+import { projectorText } from './words.ts';
 
 /** A question beside the stage: its answers, then what came of them. */
-export function Aside() {
+export function QuestionAside() {
   const lesson = useStore(selectLesson);
-  const question = lesson && stepOf(lesson).question;
-  const id = lesson ? `${lesson.lesson.id}/${stepOf(lesson).id}` : '';
-  useEffect(forgetHands, [id]);
+  const question = lesson && currentLessonStep(lesson).question;
+  const id = lesson ? `${lesson.lesson.id}/${currentLessonStep(lesson).id}` : '';
+  useEffect(resetHandCounts, [id]);
   useEnterToReveal(lesson?.standing.phase === 'asking');
   if (!lesson || !question) return null;
   return (
-    <aside className={styles.aside} aria-label={words.aside}>
+    <aside className={styles.aside} aria-label={projectorText.aside}>
       <Asked lesson={lesson} question={question} />
     </aside>
   );
@@ -44,16 +44,16 @@ function useEnterToReveal(asking: boolean): void {
   }, [asking]);
 }
 
-function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly question: Question }) {
+function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly question: LessonQuestion }) {
   const size = useStore((state) => state.size);
   const { standing, hands } = lesson;
-  const { text } = stepOf(lesson);
-  const choices = choicesOf(question.prompt, size);
+  const { text } = currentLessonStep(lesson);
+  const choices = pollChoicesFor(question.prompt, size);
   // Of a question that somebody has sent the answer is not known here.
   const revealed = !question.open && (standing.phase === 'explaining' || standing.phase === 'ended');
   // Whether the outcome is known or not, nobody sees more of the hands than how many there are.
   const counted: readonly number[] = standing.answer?.kind === 'hands' ? standing.answer.hands : hands;
-  const missed = mostMissed(choices, counted);
+  const missed = mostPopularWrongChoice(choices, counted);
   // A note of a scenario tells what is true at its end.
   const isTold = standing.phase === 'asking' || (standing.phase === 'going' && !lesson.ofScenario);
   return (
@@ -64,10 +64,13 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
         </p>
       )}
       <h2>
-        <Prose text={standing.phase === 'observing' ? (question.observe?.ask ?? words.whatSeen) : question.ask} plain />
+        <Prose
+          text={standing.phase === 'observing' ? (question.observe?.ask ?? projectorText.whatSeen) : question.ask}
+          plain
+        />
       </h2>
-      {standing.phase === 'asking' && question.prompt.kind === 'server' && mayBeSeveral(question.prompt) && (
-        <p>{words.several}</p>
+      {standing.phase === 'asking' && question.prompt.kind === 'server' && allowsSeveralServers(question.prompt) && (
+        <p>{projectorText.several}</p>
       )}
       {standing.phase === 'observing' ? (
         <Seen question={question} />
@@ -76,7 +79,7 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
           {choices.length > 0 && <Revealed choices={choices} hands={counted} />}
           {choices.length === 0 && (
             <p className={styles.answer}>
-              {words.answer}: <b>{rightText(question.prompt)}</b>
+              {projectorText.answer}: <b>{correctAnswerText(question.prompt)}</b>
             </p>
           )}
           <p className={styles.because}>
@@ -84,7 +87,7 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
           </p>
           {missed?.wrong && (missed.wrong.misconception !== '' || missed.wrong.because !== '') && (
             <p>
-              {words.behind(optionText(missed))}{' '}
+              {projectorText.behind(optionText(missed))}{' '}
               <Prose text={`${missed.wrong.misconception} ${missed.wrong.because}`} plain />
             </p>
           )}
@@ -102,7 +105,7 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
 }
 
 /** What the class is asked once it has seen it; the clicker goes on by itself. */
-function Seen({ question }: { readonly question: Question }) {
+function Seen({ question }: { readonly question: LessonQuestion }) {
   const options = question.observe?.options ?? [];
   return (
     <>
@@ -115,7 +118,7 @@ function Seen({ question }: { readonly question: Question }) {
       </ol>
       <p>
         <Button look="primary" onClick={actions.presentNext}>
-          {words.goOn}
+          {projectorText.goOn}
         </Button>
       </p>
     </>
@@ -123,7 +126,7 @@ function Seen({ question }: { readonly question: Question }) {
 }
 
 interface CountingProps {
-  readonly choices: readonly Choice[];
+  readonly choices: readonly PollChoice[];
   /** Hands are still counted; else the run goes on to what decides. */
   readonly open: boolean;
   readonly total: number;
@@ -131,23 +134,23 @@ interface CountingProps {
 
 /** The answers as large buttons: one press, one hand. How many chose which nobody sees before it is revealed. */
 function Counting({ choices, open, total }: CountingProps) {
-  const short = areShort(choices);
-  const typing = useOverlay((overlay) => overlay.typing);
+  const short = areShortChoices(choices);
+  const typing = useProjectorOverlay((overlay) => overlay.typing);
   return (
     <>
-      {open && typing && choices.length > 0 && <TypedHands choices={choices} />}
-      <ol className={styles.options} aria-label={words.options} data-short={short || undefined}>
+      {open && typing && choices.length > 0 && <HandCountInput choices={choices} />}
+      <ol className={styles.options} aria-label={projectorText.options} data-short={short || undefined}>
         {choices.map(({ text, detail }, i) => (
           <li key={i}>
             <button
               type="button"
-              aria-label={words.name(open, short ? '' : words.letter(i), optionText({ text, detail }))}
+              aria-label={projectorText.name(open, short ? '' : projectorText.letter(i), optionText({ text, detail }))}
               aria-disabled={!open || undefined}
               // A pointer leaves the focus where it is: the next Enter reveals.
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => open && countHand(i)}
             >
-              {!short && <span className={styles.letter}>{words.letter(i)}</span>}
+              {!short && <span className={styles.letter}>{projectorText.letter(i)}</span>}
               <span>
                 <b>
                   <Prose text={text} plain />
@@ -162,21 +165,23 @@ function Counting({ choices, open, total }: CountingProps) {
         {open ? (
           <>
             <Button look="primary" onClick={actions.reveal}>
-              {words.reveal}
+              {projectorText.reveal}
             </Button>
             {/* The sum after the first answer would be its count. */}
             {choices.length > 0 && !typing && (
-              <span role="status">{total === 0 ? words.howToCount : words.total(total)}</span>
+              <span role="status">{total === 0 ? projectorText.howToCount : projectorText.total(total)}</span>
             )}
-            {choices.length > 0 && !typing && <Button onClick={() => typeHands(true)}>{words.type}</Button>}
+            {choices.length > 0 && !typing && (
+              <Button onClick={() => setTypingHands(true)}>{projectorText.type}</Button>
+            )}
             {total > 0 && (
-              <Button aria-label={words.uncount} onClick={uncountHand}>
+              <Button aria-label={projectorText.uncount} onClick={undoLastHand}>
                 −1
               </Button>
             )}
           </>
         ) : (
-          <span role="status">{words.watch}</span>
+          <span role="status">{projectorText.watch}</span>
         )}
       </p>
     </>
@@ -184,29 +189,31 @@ function Counting({ choices, open, total }: CountingProps) {
 }
 
 /** The projector has little room, so an option gets its second line only when another option has the same first line. */
-function revealedText(choices: readonly Choice[], index: number): string {
+function revealedText(choices: readonly PollChoice[], index: number): string {
   const choice = choices[index]!;
   return choices.some((other) => other !== choice && other.text === choice.text) ? optionText(choice) : choice.text;
 }
 
 /** How many chose what, and what was right: told by a tick and a word, not by colour alone. */
-function Revealed({ choices, hands }: { readonly choices: readonly Choice[]; readonly hands: readonly number[] }) {
+function Revealed({ choices, hands }: { readonly choices: readonly PollChoice[]; readonly hands: readonly number[] }) {
   const most = max(hands) ?? 0;
-  const short = areShort(choices);
+  const short = areShortChoices(choices);
   return (
-    <ul className={styles.histogram} aria-label={words.chart}>
+    <ul className={styles.histogram} aria-label={projectorText.chart}>
       {choices.map(({ text, detail, right }, i) => (
         <li key={i} data-right={right || undefined}>
-          <span className="visually-hidden">{words.bar(optionText({ text, detail }), hands[i] ?? 0, right)}</span>
+          <span className="visually-hidden">
+            {projectorText.bar(optionText({ text, detail }), hands[i] ?? 0, right)}
+          </span>
           {!short && (
             <span className={styles.letter} aria-hidden="true">
-              {words.letter(i)}
+              {projectorText.letter(i)}
             </span>
           )}
           <span className={styles.bar} aria-hidden="true">
             <span>
               <Prose text={revealedText(choices, i)} plain />
-              {right && <b> ✓ {words.right}</b>}
+              {right && <b> ✓ {projectorText.right}</b>}
             </span>
             {most > 0 && <i style={{ width: `${(100 * (hands[i] ?? 0)) / most}%` }} />}
           </span>

@@ -2,17 +2,17 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { selectLesson } from '../../components/question/look.ts';
-import { nextOf } from './next.ts';
+import { nextProjectorAction } from './next.ts';
 import styles from './presenter.module.css';
-import { useFollowing } from './useFollowing.ts';
-import { words } from './words.ts';
+import { useNextLesson } from './useFollowing.ts';
+import { projectorText } from './words.ts';
 
 /** What a clicker does, for whoever has none. */
-export function BackAndNext() {
+export function ClickerButtons() {
   const open = useStore(selectLesson);
   return (
     <span className={styles.steps}>
-      <Button look="headline" aria-label={words.back} onMouseDown={keepFocus} onClick={actions.presentPrevious}>
+      <Button look="headline" aria-label={projectorText.back} onMouseDown={keepFocus} onClick={actions.presentPrevious}>
         <icons.Left />
       </Button>
       {open?.standing.phase === 'ended' ? <NextLesson open={open} /> : <NextStep open={open} />}
@@ -41,18 +41,18 @@ function Next({ unavailable = false, children }: { readonly unavailable?: boolea
 function NextStep({ open }: { readonly open: OpenLesson | null }) {
   const stopped = useStopped();
   const justAsked = useStore((state) => state.justAsked);
-  const { does, plays, waits } = nextOf(open, stopped);
+  const { does, plays, waits } = nextProjectorAction(open, stopped);
   return (
     <Next unavailable={waits || justAsked}>
-      {plays && <small>{stopped ? words.next.stopped : words.next.plays}</small>}
+      {plays && <small>{stopped ? projectorText.next.stopped : projectorText.next.plays}</small>}
       {does}
     </Next>
   );
 }
 
 function NextLesson({ open }: { readonly open: OpenLesson }) {
-  const isLast = useFollowing(open.lesson.id)?.next === null;
-  return <Next unavailable={isLast}>{isLast ? words.next.end : words.next.lesson}</Next>;
+  const isLast = useNextLesson(open.lesson.id)?.next === null;
+  return <Next unavailable={isLast}>{isLast ? projectorText.next.end : projectorText.next.lesson}</Next>;
 }
 
 /** Milliseconds: between two ways the run stands for a moment, and nobody has stopped it. */

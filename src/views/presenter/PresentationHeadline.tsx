@@ -1,16 +1,16 @@
 import { useShallow } from 'zustand/react/shallow';
 import { Button, cx } from '../../design/controls/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { rulesOffLine } from '../../narration/rulesOff.ts';
-import { toldHeadline } from '../lesson/told.ts';
-import { stepOf } from '../../components/question/look.ts';
+import { brokenRulesSummary } from '../../narration/rulesOff.ts';
+import { spoilerFreeHeadline } from '../lesson/told.ts';
+import { currentLessonStep } from '../../components/question/look.ts';
 import { Prose } from '../../components/text/Prose.tsx';
 import headline from '../../components/headline/Headline.module.css';
 import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
-import { BackAndNext } from './BackAndNext.tsx';
-import { toggleLogs } from './overlay.ts';
+import { ClickerButtons } from './BackAndNext.tsx';
+import { toggleProjectorLogs } from './overlay.ts';
 import styles from './presenter.module.css';
-import { words } from './words.ts';
+import { projectorText } from './words.ts';
 
 /** A line of the headline holds so many letters; more stand below it. */
 const LINE = 72;
@@ -20,42 +20,42 @@ const isLong = (text: string): boolean => text.length > LINE;
 /** '' where nothing is said, or the question's own place says it. A note of a scenario tells what is true at its end. */
 function selectCaption({ lesson }: State): string {
   if (lesson === null || (lesson.ofScenario && lesson.standing.phase === 'going')) return '';
-  const step = stepOf(lesson);
+  const step = currentLessonStep(lesson);
   if (step.question !== undefined) return '';
   return step.task !== undefined && lesson.standing.phase === 'doing' ? `${step.text} ${step.task.does}` : step.text;
 }
 
 /** What is true now, and below it what there is to see; the code of this moment at the right. */
-export function PresentationHeadline({ onNotes }: { readonly onNotes: () => void }) {
-  const { term, text, support, broken } = useStore(useShallow(toldHeadline));
+export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void }) {
+  const { term, text, support, broken } = useStore(useShallow(spoilerFreeHeadline));
   const unsafe = useStore((state) => state.unsafe);
   const caption = useStore(selectCaption);
   const hasEntries = useStore((state) => state.logs.longest > 0);
-  const off = unsafe.length > 0 && !broken ? rulesOffLine(unsafe) : '';
+  const off = unsafe.length > 0 && !broken ? brokenRulesSummary(unsafe) : '';
   const told = caption !== '' && !isLong(caption) ? caption : off || support;
   return (
     <header className={cx(headline.headline, styles.headline)} data-broken={broken || undefined}>
       <HeadlineText term={term} text={text} support={told} />
-      <nav className={styles.nav} aria-label={words.presentation}>
+      <nav className={styles.nav} aria-label={projectorText.presentation}>
         {/* For whoever stands at the machine: seen while the pointer moves. */}
         <span className={styles.passing}>
           {hasEntries && (
-            <Button look="headline" onClick={toggleLogs}>
-              {words.logs}
+            <Button look="headline" onClick={toggleProjectorLogs}>
+              {projectorText.logs}
             </Button>
           )}
           <Button look="headline" className={styles.notes} onClick={onNotes}>
-            {words.notes}
+            {projectorText.notes}
           </Button>
           <Button look="headline" onClick={actions.leavePresenting}>
-            {words.leave}
+            {projectorText.leave}
           </Button>
         </span>
-        <Button look="headline" aria-label={words.showCode} onClick={() => actions.openDialog('code')}>
+        <Button look="headline" aria-label={projectorText.showCode} onClick={() => actions.openDialog('code')}>
           <CodeGlyph />
           <kbd className={styles.key}>A</kbd>
         </Button>
-        <BackAndNext />
+        <ClickerButtons />
       </nav>
     </header>
   );
@@ -80,7 +80,7 @@ function CodeGlyph() {
 }
 
 /** The step of a lesson, where it is too long for the line of the headline. */
-export function Caption() {
+export function ProjectorCaption() {
   const text = useStore(selectCaption);
   if (!isLong(text)) return null;
   return (

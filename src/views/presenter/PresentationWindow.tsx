@@ -1,9 +1,9 @@
 import { type CSSProperties, type HTMLAttributes, useEffect, useRef } from 'react';
 import { cx } from '../../design/controls/index.ts';
-import { useWindow } from '../../components/measuring/useScreen.ts';
+import { useWindowValue } from '../../components/measuring/useScreen.ts';
 import { actions, useStore } from '../../store/index.ts';
 import styles from './presenter.module.css';
-import { words } from './words.ts';
+import { projectorText } from './words.ts';
 
 /** The presentation is drawn as high as this and then enlarged: nothing has a second set of sizes. */
 const HEIGHT = 540;
@@ -15,8 +15,8 @@ const enlargement = (): string =>
   String(Math.max(1, Math.min(window.innerHeight / HEIGHT, window.innerWidth / LEAST_WIDTH)));
 
 /** The window in front of a class: what it shows is enlarged, and over it lie the ring that points and the blank screen. */
-export function PresentationWindow({ className, style, children, ...others }: HTMLAttributes<HTMLDivElement>) {
-  const by = useWindow(enlargement, '1');
+export function ProjectorWindow({ className, style, children, ...others }: HTMLAttributes<HTMLDivElement>) {
+  const by = useWindowValue(enlargement, '1');
   return (
     <div className={cx(styles.window, className)} style={{ ...style, '--enlarged': by } as CSSProperties} {...others}>
       {/* What moves lies on layers of its own, which are drawn for one size: another size is another presentation. */}
@@ -89,7 +89,7 @@ function Blank() {
   return (
     <div className={styles.blank} hidden={!blank} data-blank={blank || undefined}>
       <p role="status" className="visually-hidden">
-        {blank ? words.blank : ''}
+        {blank ? projectorText.blank : ''}
       </p>
     </div>
   );

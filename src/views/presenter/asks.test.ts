@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Phase } from '../../lessons/course.ts';
+import type { LessonPhase } from '../../lessons/course.ts';
 import type { State } from '../../store/index.ts';
-import { selectAsks } from './asks.ts';
+import { selectShowsQuestion } from './asks.ts';
 
-const at = (step: number, phase: Phase): State =>
+const at = (step: number, phase: LessonPhase): State =>
   ({ lesson: { lesson: { steps: [{}, { question: {} }] }, standing: { step, phase } } }) as unknown as State;
 
 test('the pictures make room for a question on the way to it already', () => {
-  expect([at(1, 'going'), at(1, 'asking'), at(1, 'explaining')].map(selectAsks)).toEqual([true, true, true]);
-  expect([at(0, 'going'), at(0, 'reading')].map(selectAsks)).toEqual([false, false]);
+  expect([at(1, 'going'), at(1, 'asking'), at(1, 'explaining')].map(selectShowsQuestion)).toEqual([true, true, true]);
+  expect([at(0, 'going'), at(0, 'reading')].map(selectShowsQuestion)).toEqual([false, false]);
 });

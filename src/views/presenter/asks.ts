@@ -1,5 +1,6 @@
-import { stepOf } from '../../components/question/look.ts';
+import { currentLessonStep } from '../../components/question/look.ts';
 import type { State } from '../../store/index.ts';
 
 /** There is a question before the class, the way to it, or what came of it: the pictures keep their places all the while. */
-export const selectAsks = ({ lesson }: State): boolean => lesson !== null && stepOf(lesson).question !== undefined;
+export const selectShowsQuestion = ({ lesson }: State): boolean =>
+  lesson !== null && currentLessonStep(lesson).question !== undefined;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Choice } from '../../lessons/choices.ts';
+import type { PollChoice } from '../../lessons/choices.ts';
 import { choiceOfDigit } from './choices.ts';
 
-const named = (...texts: readonly string[]): readonly Choice[] =>
+const named = (...texts: readonly string[]): readonly PollChoice[] =>
   texts.map((text) => ({ text, detail: '', right: false, wrong: null }));
 
 test('a digit is a hand for what bears it, where answers are servers or numbers', () => {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Phase } from '../../lessons/course.ts';
+import type { LessonPhase } from '../../lessons/course.ts';
 import type { OpenLesson } from '../../store/index.ts';
-import { nextOf } from './next.ts';
+import { nextProjectorAction } from './next.ts';
 
-const at = (phase: Phase, step = 0) =>
+const at = (phase: LessonPhase, step = 0) =>
   ({ lesson: { steps: [{}, {}] }, standing: { step, phase } }) as unknown as OpenLesson;
 
-test.each<[Phase, string]>([
+test.each<[LessonPhase, string]>([
   ['reading', 'Next step'],
   ['doing', 'Skip task'],
   ['going', 'Skip ahead'],
@@ -14,15 +14,15 @@ test.each<[Phase, string]>([
   ['observing', 'Go on'],
   ['explaining', 'Next step'],
 ])('in a lesson that is %s the next press is called: %s', (phase, does) =>
-  expect(nextOf(at(phase), false)).toMatchObject({ does, plays: phase === 'going', waits: false }),
+  expect(nextProjectorAction(at(phase), false)).toMatchObject({ does, plays: phase === 'going', waits: false }),
 );
 
 test('after the last step there is none, and without a lesson there are events', () => {
-  expect(nextOf(at('explaining', 1), false).does).toBe('Finish');
-  expect(nextOf(null, false).does).toBe('Next event');
+  expect(nextProjectorAction(at('explaining', 1), false).does).toBe('Finish');
+  expect(nextProjectorAction(null, false).does).toBe('Next event');
 });
 
 test('what decides a question is watched; a press goes on with it only where it was stopped', () => {
-  expect(nextOf(at('watching'), false)).toEqual({ does: 'Watch', plays: true, waits: true });
-  expect(nextOf(at('watching'), true)).toEqual({ does: 'Play on', plays: true, waits: false });
+  expect(nextProjectorAction(at('watching'), false)).toEqual({ does: 'Watch', plays: true, waits: true });
+  expect(nextProjectorAction(at('watching'), true)).toEqual({ does: 'Play on', plays: true, waits: false });
 });

@@ -1,6 +1,6 @@
 /** What the next press of a clicker does, in two words: as `store/presenting/going.ts` does it. */
 import type { OpenLesson } from '../../store/index.ts';
-import { words } from './words.ts';
+import { projectorText } from './words.ts';
 
 interface Next {
   readonly does: string;
@@ -11,26 +11,26 @@ interface Next {
 }
 
 /** `stopped`: somebody has stopped the run. */
-export function nextOf(open: OpenLesson | null, stopped: boolean): Next {
+export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): Next {
   const rests = (does: string): Next => ({ does, plays: false, waits: false });
-  if (open === null) return rests(words.next.event);
+  if (open === null) return rests(projectorText.next.event);
   const { lesson, standing } = open;
   switch (standing.phase) {
     case 'reading':
     case 'explaining':
-      return rests(standing.step === lesson.steps.length - 1 ? words.next.finish : words.next.step);
+      return rests(standing.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step);
     case 'doing':
-      return rests(words.next.skipTask);
+      return rests(projectorText.next.skipTask);
     case 'asking':
-      return rests(words.reveal);
+      return rests(projectorText.reveal);
     case 'observing':
-      return rests(words.goOn);
+      return rests(projectorText.goOn);
     case 'going':
-      return { does: words.next.skipAhead, plays: true, waits: false };
+      return { does: projectorText.next.skipAhead, plays: true, waits: false };
     case 'watching':
     case 'replaying':
-      return { does: stopped ? words.next.playOn : words.next.watch, plays: true, waits: !stopped };
+      return { does: stopped ? projectorText.next.playOn : projectorText.next.watch, plays: true, waits: !stopped };
     case 'ended':
-      return rests(words.next.lesson);
+      return rests(projectorText.next.lesson);
   }
 }

@@ -1,8 +1,8 @@
 /** What lies over the presentation for a moment, and the hands as they were counted, so that the last can be taken back. */
 import { create } from 'zustand';
-import { showsOf } from '../../components/question/look.ts';
+import { preferredViewOf } from '../../components/question/look.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { selectAsks } from './asks.ts';
+import { selectShowsQuestion } from './asks.ts';
 
 interface Overlay {
   readonly why: boolean;
@@ -14,24 +14,25 @@ interface Overlay {
   readonly counted: readonly number[];
 }
 
-export const useOverlay = create<Overlay>()(() => ({ why: false, logs: null, typing: false, counted: [] }));
+export const useProjectorOverlay = create<Overlay>()(() => ({ why: false, logs: null, typing: false, counted: [] }));
 
-export const showWhy = (why: boolean) => useOverlay.setState({ why });
+export const showProjectorWhy = (why: boolean) => useProjectorOverlay.setState({ why });
 
 /** The logs are seen as soon as there are entries; beside a question or the bars of clients only if a lesson is about them. */
 const wantsLogs = (state: State): boolean =>
   state.logs.longest > 0 &&
-  ((!selectAsks(state) && state.verdict.clients === 0) || (state.lesson !== null && showsOf(state.lesson) === 'logs'));
+  ((!selectShowsQuestion(state) && state.verdict.clients === 0) ||
+    (state.lesson !== null && preferredViewOf(state.lesson) === 'logs'));
 
 /** Whether the logs are seen; space-time leaves no room for them. */
-export const selectLogs =
+export const selectProjectorShowsLogs =
   (chosen: boolean | null) =>
   (state: State): boolean =>
     state.dock === 'timeline' && (chosen ?? wantsLogs(state));
 
-export function toggleLogs(): void {
-  const logs = !selectLogs(useOverlay.getState().logs)(useStore.getState());
-  useOverlay.setState({ logs });
+export function toggleProjectorLogs(): void {
+  const logs = !selectProjectorShowsLogs(useProjectorOverlay.getState().logs)(useStore.getState());
+  useProjectorOverlay.setState({ logs });
   if (logs) actions.setDock('timeline');
 }
 
@@ -39,26 +40,26 @@ const handsOf = (option: number) => useStore.getState().lesson?.hands[option] ??
 
 export function countHand(option: number): void {
   actions.setHands(option, handsOf(option) + 1);
-  useOverlay.setState(({ counted }) => ({ counted: [...counted, option] }));
+  useProjectorOverlay.setState(({ counted }) => ({ counted: [...counted, option] }));
 }
 
 /** False where there is none to take back. */
-export function uncountHand(): boolean {
-  const option = useOverlay.getState().counted.at(-1);
+export function undoLastHand(): boolean {
+  const option = useProjectorOverlay.getState().counted.at(-1);
   if (option === undefined || handsOf(option) === 0) return false;
   actions.setHands(option, handsOf(option) - 1);
-  useOverlay.setState(({ counted }) => ({ counted: counted.slice(0, -1) }));
+  useProjectorOverlay.setState(({ counted }) => ({ counted: counted.slice(0, -1) }));
   return true;
 }
 
 /** All hands of an option at once; they are taken back one by one, like those that were counted. */
-export function setHandsOf(option: number, count: number): void {
+export function setHandCount(option: number, count: number): void {
   actions.setHands(option, count);
-  useOverlay.setState(({ counted }) => ({
+  useProjectorOverlay.setState(({ counted }) => ({
     counted: [...counted.filter((other) => other !== option), ...Array<number>(count).fill(option)],
   }));
 }
 
-export const typeHands = (typing: boolean) => useOverlay.setState({ typing });
+export const setTypingHands = (typing: boolean) => useProjectorOverlay.setState({ typing });
 
-export const forgetHands = () => useOverlay.setState({ counted: [], typing: false });
+export const resetHandCounts = () => useProjectorOverlay.setState({ counted: [], typing: false });

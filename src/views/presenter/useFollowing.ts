@@ -1,10 +1,10 @@
-import { type Following, followingIn } from '../../lessons/following.ts';
+import { type NextLesson, findNextLesson } from '../../lessons/following.ts';
 import { useStore } from '../../store/index.ts';
 import { useSyllabus } from '../../components/question/useSyllabus.ts';
 
 /** What comes after a lesson; undefined until it is known. */
-export function useFollowing(id: string): Following | undefined {
+export function useNextLesson(id: string): NextLesson | undefined {
   const syllabus = useSyllabus();
   const followed = useStore(({ progress }) => progress.plan ?? '');
-  return syllabus && followingIn(syllabus, id, followed);
+  return syllabus && findNextLesson(syllabus, id, followed);
 }

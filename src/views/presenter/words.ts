@@ -1,8 +1,8 @@
 /** Every word in the presentation that is not the run's or the lesson's own. */
-import { counted } from '../../narration/index.ts';
-import { words as asking } from '../../components/question/words.ts';
+import { pluralize } from '../../narration/index.ts';
+import { questionText as asking } from '../../components/question/words.ts';
 
-export const words = {
+export const projectorText = {
   presentation: 'Presentation',
   showCode: 'Show QR',
   back: 'Back',
@@ -34,14 +34,15 @@ export const words = {
   typed: (answer: string) => `Hands for ${answer}`,
   typedThen: 'then Enter',
   several: 'It may be more than one: raise a hand for each.',
-  total: (n: number) => counted(n, 'hand', 'hands'),
+  total: (n: number) => pluralize(n, 'hand', 'hands'),
   uncount: 'Take the last hand back',
   reveal: 'Reveal',
   watch: 'Watch what happens.',
   whatSeen: 'What did you see?',
   goOn: 'Go on',
   right: 'Right',
-  bar: (text: string, n: number, right: boolean) => `${text}, ${counted(n, 'hand', 'hands')}${right ? ', right' : ''}`,
+  bar: (text: string, n: number, right: boolean) =>
+    `${text}, ${pluralize(n, 'hand', 'hands')}${right ? ', right' : ''}`,
   chart: 'Hands for each answer',
   answer: 'The answer',
   behind: (text: string) => `Behind “${text}”:`,

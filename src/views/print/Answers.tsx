@@ -1,25 +1,25 @@
 import { TickOrCross } from '../../components/question/TickOrCross.tsx';
-import { words as asking } from '../../components/question/words.ts';
-import { Foot } from './Foot.tsx';
+import { questionText as asking } from '../../components/question/words.ts';
+import { HandoutFooter } from './Foot.tsx';
 import type { HandoutProps } from './Handout.tsx';
 import styles from './print.module.css';
-import { words } from './words.ts';
+import { handoutText } from './words.ts';
 
 /** All that is told, and what is right and why: on a sheet of its own also where both sides are printed. */
-export function Answers({ title, about, steps, link, opens }: HandoutProps) {
+export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) {
   const { goal, misconception, correction, teacher } = about;
   const asked = steps.filter(({ question }) => question !== null);
   const lines = [
-    [words.goal, goal],
-    [words.misconception, misconception],
-    [words.correction, correction],
-    [words.teacher, teacher],
+    [handoutText.goal, goal],
+    [handoutText.misconception, misconception],
+    [handoutText.correction, correction],
+    [handoutText.teacher, teacher],
   ] as const;
   return (
     <>
-      <p className={styles.leaf}>{words.between}</p>
+      <p className={styles.leaf}>{handoutText.between}</p>
       <section className={styles.leaf}>
-        <h1>{words.answers}</h1>
+        <h1>{handoutText.answers}</h1>
         <p>{title}</p>
         {lines.map(
           ([name, text]) =>
@@ -29,7 +29,7 @@ export function Answers({ title, about, steps, link, opens }: HandoutProps) {
               </p>
             ),
         )}
-        <h2>{words.steps}</h2>
+        <h2>{handoutText.steps}</h2>
         <ol className={styles.steps}>
           {steps.map((step, i) => (
             <li key={i}>
@@ -38,7 +38,7 @@ export function Answers({ title, about, steps, link, opens }: HandoutProps) {
                 <p>{step.note}</p>
                 {step.question && (
                   <>
-                    <h3>{words.question(asked.indexOf(step) + 1, asked.length)}</h3>
+                    <h3>{handoutText.question(asked.indexOf(step) + 1, asked.length)}</h3>
                     <p>
                       <b>{step.question.text}</b>
                     </p>
@@ -58,7 +58,7 @@ export function Answers({ title, about, steps, link, opens }: HandoutProps) {
             </li>
           ))}
         </ol>
-        <Foot link={link} opens={opens} />
+        <HandoutFooter link={link} opens={opens} />
       </section>
     </>
   );

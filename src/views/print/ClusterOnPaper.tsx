@@ -1,9 +1,9 @@
 import { range } from 'd3';
-import { isCut } from '../../components/commands.ts';
-import { layOut } from '../../geometry/ring.ts';
+import { isDirectionCut } from '../../components/commands.ts';
+import { layOutRing } from '../../geometry/ring.ts';
 import type { ServerState, State } from '../../store/index.ts';
 import styles from './print.module.css';
-import { words } from './words.ts';
+import { handoutText } from './words.ts';
 
 /** Pixels of the style sheet: on paper each is as large as it says, so that every letter can be read. */
 const [WIDTH, HEIGHT] = [680, 330];
@@ -11,17 +11,17 @@ const LINE = 18;
 /** More servers than these have no room for words beside them. */
 const MOST = 9;
 
-export type Cluster = Pick<State, 'servers' | 'size' | 'network'>;
+export type PrintedClusterState = Pick<State, 'servers' | 'size' | 'network'>;
 
 /** Who leads whom in which term, and between whom the network is whole. */
-export function ClusterOnPaper({ servers, size, network }: Cluster) {
+export function PrintedCluster({ servers, size, network }: PrintedClusterState) {
   if (size > MOST) return null;
-  const { positions, radius, centre } = layOut(size, { left: 0, top: 0, right: WIDTH, bottom: HEIGHT });
+  const { positions, radius, centre } = layOutRing(size, { left: 0, top: 0, right: WIDTH, bottom: HEIGHT });
   const links = range(1, size + 1).flatMap((from) => range(from + 1, size + 1).map((to) => [from, to] as const));
   return (
     <svg className={styles.cluster} width={WIDTH} height={HEIGHT} viewBox={`0 0 ${WIDTH} ${HEIGHT}`}>
       {links
-        .filter(([from, to]) => !isCut(network.cuts, from, to) && !isCut(network.cuts, to, from))
+        .filter(([from, to]) => !isDirectionCut(network.cuts, from, to) && !isDirectionCut(network.cuts, to, from))
         .map(([from, to]) => {
           const [a, b] = [positions[from]!, positions[to]!];
           return <path key={`${from} ${to}`} d={`M${a.x},${a.y}L${b.x},${b.y}`} />;
@@ -36,9 +36,9 @@ export function ClusterOnPaper({ servers, size, network }: Cluster) {
               S{server.id}
             </text>
             <text x={side * (radius + 9)} y={-3} textAnchor={side < 0 ? 'end' : 'start'}>
-              <tspan>{words.role[roleOf(server)]}</tspan>
+              <tspan>{handoutText.role[roleOf(server)]}</tspan>
               <tspan x={side * (radius + 9)} dy={LINE}>
-                {words.term(server.currentTerm)}
+                {handoutText.term(server.currentTerm)}
               </tspan>
             </text>
           </g>

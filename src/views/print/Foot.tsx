@@ -1,26 +1,31 @@
-import { qrCode } from '../../components/sharing/qr.ts';
+import { encodeQrCode } from '../../components/sharing/qr.ts';
 import styles from './print.module.css';
-import { words } from './words.ts';
+import { handoutText } from './words.ts';
 
-export interface Link {
+export interface HandoutLink {
   /** '' where nobody else could open it. */
   readonly link: string;
-  readonly opens: keyof typeof words.opens;
+  readonly opens: keyof typeof handoutText.opens;
 }
 
 /** The way from the paper back to the run. */
-export function Foot({ link, opens }: Link) {
+export function HandoutFooter({ link, opens }: HandoutLink) {
   if (link === '') return null;
-  const code = qrCode(link);
+  const code = encodeQrCode(link);
   return (
     <footer className={styles.foot}>
       {code && (
-        <svg viewBox={`0 0 ${code.size} ${code.size}`} shapeRendering="crispEdges" role="img" aria-label={words.code}>
+        <svg
+          viewBox={`0 0 ${code.size} ${code.size}`}
+          shapeRendering="crispEdges"
+          role="img"
+          aria-label={handoutText.code}
+        >
           <path d={code.path} />
         </svg>
       )}
       <p>
-        {words.opens[opens]}
+        {handoutText.opens[opens]}
         <br />
         <span>{link}</span>
       </p>

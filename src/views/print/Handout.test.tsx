@@ -1,21 +1,21 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import { aboutOf, type FileAbout } from '../../scenarios/about.ts';
+import { readMetadata, type FileMetadata } from '../../scenarios/about.ts';
 import { LESSONS, tour } from '../../lessons/index.ts';
-import { perform } from '../../scenarios/index.ts';
-import { LIBRARY } from '../../scenarios/library/index.ts';
+import { runScenario } from '../../scenarios/index.ts';
+import { SCENARIO_LIBRARY } from '../../scenarios/library/index.ts';
 import { scenarioOf } from '../../scenarios/testing/scenarios.ts';
 import { scene } from '../../components/testing/scene.ts';
 import type { State } from '../../store/index.ts';
-import { type About, Handout } from './Handout.tsx';
-import { LogsOnPaper } from './LogsOnPaper.tsx';
-import { type Step, stepsOfLesson, stepsOfStory } from './sheets.ts';
-import { words } from './words.ts';
+import { type HandoutSubject, Handout } from './Handout.tsx';
+import { PrintedLogs } from './LogsOnPaper.tsx';
+import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
+import { handoutText } from './words.ts';
 
-const nothing: About = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
+const nothing: HandoutSubject = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
 
 /** What is printed as text, cut where the sheets for students end. */
-function sheets(steps: readonly Step[], about: About = nothing) {
+function sheets(steps: readonly HandoutStep[], about: HandoutSubject = nothing) {
   const markup = renderToStaticMarkup(
     <Handout
       title="A run"
@@ -29,7 +29,7 @@ function sheets(steps: readonly Step[], about: About = nothing) {
       opens="start"
     />,
   );
-  const [students = '', teacher = ''] = markup.split(words.between);
+  const [students = '', teacher = ''] = markup.split(handoutText.between);
   return { students: textOf(students), teacher: textOf(teacher), marks: students.includes('<svg') };
 }
 
@@ -37,11 +37,11 @@ const SIGNS: Readonly<Record<string, string>> = { '#x27': "'", quot: '"', lt: '<
 const textOf = (markup: string): string =>
   markup.replaceAll(/<[^>]*>/g, ' ').replaceAll(/&([^;]+);/g, (_, name: string) => SIGNS[name] ?? '');
 
-function expectApart(steps: readonly Step[], about: About): void {
+function expectApart(steps: readonly HandoutStep[], about: HandoutSubject): void {
   const { students, teacher, marks } = sheets(steps, about);
   const first = steps.findIndex(({ question }) => question !== null);
-  expect(teacher).toContain(words.answers);
-  expect(students).not.toContain(words.answers);
+  expect(teacher).toContain(handoutText.answers);
+  expect(students).not.toContain(handoutText.answers);
   for (const { question } of steps) {
     if (question === null) continue;
     for (const text of [question.text, ...question.options]) expect(students).toContain(text);
@@ -62,17 +62,20 @@ function expectApart(steps: readonly Step[], about: About): void {
 
 describe('students are asked, and the answers are on the sheet of the teacher alone', () => {
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('lesson %s', (_, lesson) =>
-    expectApart(stepsOfLesson(lesson), { ...lesson, correction: '' }),
+    expectApart(handoutStepsOfLesson(lesson), { ...lesson, correction: '' }),
   );
 
-  const asking = LIBRARY.filter(({ text }) => text.includes('"ask"'));
+  const asking = SCENARIO_LIBRARY.filter(({ text }) => text.includes('"ask"'));
   test.each(asking.map(({ name, text }) => [name, text] as const))('scenario %s', (_, text) =>
-    expectApart(stepsOfStory(perform(scenarioOf(text)).story), aboutOf(JSON.parse(text) as FileAbout)),
+    expectApart(
+      handoutStepsOfScenario(runScenario(scenarioOf(text)).story),
+      readMetadata(JSON.parse(text) as FileMetadata),
+    ),
   );
 });
 
 test('where nothing is asked there is no sheet of answers, and all is told', () => {
-  const steps = stepsOfLesson(tour);
+  const steps = handoutStepsOfLesson(tour);
   const { students, teacher } = sheets(steps, { ...nothing, goal: 'See it.' });
   expect(teacher).toBe('');
   for (const text of ['See it.', 'S4 is about to win', ...steps.map(({ note }) => note)])
@@ -80,14 +83,14 @@ test('where nothing is asked there is no sheet of answers, and all is told', () 
 });
 
 test('on paper nothing is clicked, and no text has marks of its own', () => {
-  const texts = LESSONS.flatMap(stepsOfLesson).flatMap(({ question }) => (question ? [question] : []));
+  const texts = LESSONS.flatMap(handoutStepsOfLesson).flatMap(({ question }) => (question ? [question] : []));
   for (const { text, options } of texts) expect([text, ...options].join(' ')).not.toMatch(/click|`|[.?!]\. /i);
 });
 
 test('a log that begins behind a snapshot says so, in line with the others', () => {
   const servers = scene.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
   const cells = (logs: State['logs']) =>
-    renderToStaticMarkup(<LogsOnPaper {...scene} servers={servers} logs={logs} />)
+    renderToStaticMarkup(<PrintedLogs {...scene} servers={servers} logs={logs} />)
       .split('<tr>')
       .slice(2)
       .map((row) =>

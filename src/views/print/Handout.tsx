@@ -1,59 +1,64 @@
 import type { LibraryCard } from '../../store/index.ts';
-import { Answers } from './Answers.tsx';
-import { type Cluster, ClusterOnPaper } from './ClusterOnPaper.tsx';
-import { Foot, type Link } from './Foot.tsx';
-import { type Logs, LogsOnPaper } from './LogsOnPaper.tsx';
-import { Picture } from './Picture.tsx';
+import { AnswerSheet } from './Answers.tsx';
+import { type PrintedClusterState, PrintedCluster } from './ClusterOnPaper.tsx';
+import { HandoutFooter, type HandoutLink } from './Foot.tsx';
+import { type PrintedLogsState, PrintedLogs } from './LogsOnPaper.tsx';
+import { PrintedPicture } from './Picture.tsx';
 import styles from './print.module.css';
-import { type ForStudents, forStudents, type Step } from './sheets.ts';
-import { words } from './words.ts';
+import { type StudentSheet, studentSheetOf, type HandoutStep } from './sheets.ts';
+import { handoutText } from './words.ts';
 
 /** What a handout tells of the scenario or lesson that is open. */
-export type About = Pick<LibraryCard, 'goal' | 'misconception' | 'correction' | 'teacher' | 'minutes' | 'sections'>;
+export type HandoutSubject = Pick<
+  LibraryCard,
+  'goal' | 'misconception' | 'correction' | 'teacher' | 'minutes' | 'sections'
+>;
 
-export interface HandoutProps extends Link {
+export interface HandoutProps extends HandoutLink {
   readonly title: string;
-  readonly about: About;
-  readonly steps: readonly Step[];
+  readonly about: HandoutSubject;
+  readonly steps: readonly HandoutStep[];
   /** What is true at the moment that is shown; not printed where something is asked. */
   readonly headline: string;
   /** As it is now; not printed where something is asked. */
-  readonly cluster: Cluster;
+  readonly cluster: PrintedClusterState;
   /** The diagram that is on the screen in the place of the cluster; null where there is none. */
   readonly diagram: SVGSVGElement | null;
   /** Of the first question, where there is one; null where that moment cannot be had. */
-  readonly logs: Logs | null;
+  readonly logs: PrintedLogsState | null;
 }
 
 /** A sheet for a class; where something is asked, the answers are on another one behind it. */
 export function Handout(props: HandoutProps) {
   const { title, about, steps } = props;
   const { minutes, sections } = about;
-  const sheet = forStudents(steps);
+  const sheet = studentSheetOf(steps);
   const asks = sheet.asked.length > 0;
   return (
     <article className={styles.handout}>
       <p className={styles.kind}>
-        <span>{[...sections, ...(minutes > 0 ? [words.minutes(minutes)] : [])].join(' · ') || words.made}</span>
-        <span className={styles.name}>{words.name}</span>
+        <span>
+          {[...sections, ...(minutes > 0 ? [handoutText.minutes(minutes)] : [])].join(' · ') || handoutText.made}
+        </span>
+        <span className={styles.name}>{handoutText.name}</span>
       </p>
       <h1>{title}</h1>
       {asks ? <Asking {...sheet} logs={props.logs} /> : <Telling {...props} told={sheet.told} />}
-      {asks && <Answers {...props} />}
+      {asks && <AnswerSheet {...props} />}
     </article>
   );
 }
 
 /** Without goal, misconception and link: they say or show how it ends. */
-function Asking({ told, asked, logs }: ForStudents & Pick<HandoutProps, 'logs'>) {
+function Asking({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 'logs'>) {
   return (
     <>
       <Told told={told} />
-      {logs && <LogsOnPaper {...logs} />}
+      {logs && <PrintedLogs {...logs} />}
       {asked.map(({ text, options }, i) => (
         <section key={i} className={styles.question}>
-          {i === 1 && <p>{words.goesOn}</p>}
-          <h2>{words.question(i + 1, asked.length)}</h2>
+          {i === 1 && <p>{handoutText.goesOn}</p>}
+          <h2>{handoutText.question(i + 1, asked.length)}</h2>
           <p>
             <b>{text}</b>
           </p>
@@ -62,8 +67,8 @@ function Asking({ told, asked, logs }: ForStudents & Pick<HandoutProps, 'logs'>)
               <li key={i}>{option}</li>
             ))}
           </ul>
-          {options.length === 0 && <Room title={words.answer} lines={1} />}
-          <Room title={words.why} lines={2} />
+          {options.length === 0 && <Room title={handoutText.answer} lines={1} />}
+          <Room title={handoutText.why} lines={2} />
         </section>
       ))}
     </>
@@ -79,37 +84,37 @@ function Telling({
   told,
   link,
   opens,
-}: HandoutProps & Pick<ForStudents, 'told'>) {
+}: HandoutProps & Pick<StudentSheet, 'told'>) {
   const { goal, misconception } = about;
   return (
     <>
       {goal !== '' && (
         <p>
-          <b>{words.goal}</b> {goal}
+          <b>{handoutText.goal}</b> {goal}
         </p>
       )}
       {misconception !== '' && (
         <p>
-          <b>{words.misconception}</b> {misconception}
+          <b>{handoutText.misconception}</b> {misconception}
         </p>
       )}
       <figure>
         <figcaption>{headline}</figcaption>
-        {diagram ? <Picture picture={diagram} /> : <ClusterOnPaper {...cluster} />}
+        {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster {...cluster} />}
       </figure>
-      {logs && <LogsOnPaper {...logs} />}
+      {logs && <PrintedLogs {...logs} />}
       <Told told={told} />
-      <Foot link={link} opens={opens} />
-      <Room title={words.notes} lines={6} />
+      <HandoutFooter link={link} opens={opens} />
+      <Room title={handoutText.notes} lines={6} />
     </>
   );
 }
 
-function Told({ told }: Pick<ForStudents, 'told'>) {
+function Told({ told }: Pick<StudentSheet, 'told'>) {
   if (told.length === 0) return null;
   return (
     <>
-      <h2>{words.steps}</h2>
+      <h2>{handoutText.steps}</h2>
       <ol className={styles.steps}>
         {told.map(({ time, note }, i) => (
           <li key={i}>

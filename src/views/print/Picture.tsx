@@ -1,7 +1,7 @@
 import styles from './print.module.css';
 
 /** In a tree of its own: the page's style sheets would paint it anew. */
-export function Picture({ picture }: { readonly picture: SVGSVGElement }) {
+export function PrintedPicture({ picture }: { readonly picture: SVGSVGElement }) {
   const place = (element: HTMLDivElement | null) => {
     if (!element) return;
     const tree = element.shadowRoot ?? element.attachShadow({ mode: 'open' });

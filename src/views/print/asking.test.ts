@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { OpenLesson, OpenScenario, State } from '../../store/index.ts';
-import { begin } from '../../lessons/course.ts';
+import { startLesson } from '../../lessons/course.ts';
 import { LESSONS } from '../../lessons/index.ts';
 import { scene } from '../../components/testing/scene.ts';
-import { firstAsked } from './asking.ts';
+import { firstQuestionMoment } from './asking.ts';
 
 const asked = { events: 90, now: 1_150_000 };
 const scenario: OpenScenario = {
@@ -18,15 +18,15 @@ const scenario: OpenScenario = {
 };
 
 test('the first question of a scenario has its moment, wherever the page stands', () => {
-  expect(firstAsked({ ...scene, scenario })).toEqual(asked);
-  expect(firstAsked({ ...scene, scenario, events: 3, clock: 0 })).toEqual(asked);
-  expect(firstAsked(scene)).toBeNull();
+  expect(firstQuestionMoment({ ...scene, scenario })).toEqual(asked);
+  expect(firstQuestionMoment({ ...scene, scenario, events: 3, clock: 0 })).toEqual(asked);
+  expect(firstQuestionMoment(scene)).toBeNull();
 });
 
 test('in another future than the one that is told there is no such moment', () => {
   const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } }] };
-  expect(firstAsked({ ...scene, scenario, run })).toBeNull();
-  expect(firstAsked({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();
+  expect(firstQuestionMoment({ ...scene, scenario, run })).toBeNull();
+  expect(firstQuestionMoment({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();
 });
 
 test('a lesson is held at its first question until that is answered', () => {
@@ -37,14 +37,14 @@ test('a lesson is held at its first question until that is answered', () => {
     lesson: {
       lesson,
       ofScenario: false,
-      standing: { ...begin(lesson, step), phase },
+      standing: { ...startLesson(lesson, step), phase },
       draft: null,
       verdict: null,
       hands: [],
     },
   });
-  expect(firstAsked(at(0, 'reading'))).toEqual(asked);
-  expect(firstAsked(at(1, 'asking'))).toEqual(asked);
-  expect(firstAsked(at(1, 'explaining'))).toBeNull();
-  expect(firstAsked(at(2, 'reading'))).toBeNull();
+  expect(firstQuestionMoment(at(0, 'reading'))).toEqual(asked);
+  expect(firstQuestionMoment(at(1, 'asking'))).toEqual(asked);
+  expect(firstQuestionMoment(at(1, 'explaining'))).toBeNull();
+  expect(firstQuestionMoment(at(2, 'reading'))).toBeNull();
 });

@@ -1,43 +1,47 @@
 /** The logs that the first question is about, as they are when it is asked. */
-import { runOf } from '../../lessons/course.ts';
+import { runNameOfStep } from '../../lessons/course.ts';
 import {
   actions,
-  isTold,
+  isStepOnBranch,
   type Moment,
   type OpenLesson,
-  sameAsToldUntil,
+  countEventsSharedWithScenario,
   type State,
   useStore,
 } from '../../store/index.ts';
-import type { Logs } from './LogsOnPaper.tsx';
+import type { PrintedLogsState } from './LogsOnPaper.tsx';
 
 /** When the first question is asked; null where the page cannot go there, or another future is shown. */
-export function firstAsked(state: State): Moment | null {
+export function firstQuestionMoment(state: State): Moment | null {
   const { lesson, scenario, end, hold } = state;
   if (lesson) return isToCome(lesson) ? hold : null;
   const step = scenario?.story.find(({ question }) => question !== null);
-  const most = Math.min(end.events, sameAsToldUntil(state));
-  return step && step.moment.events <= most && isTold(state, step) ? step.moment : null;
+  const most = Math.min(end.events, countEventsSharedWithScenario(state));
+  return step && step.moment.events <= most && isStepOnBranch(state, step) ? step.moment : null;
 }
 
 /** Whether what is held back begins with the first question of the lesson. */
 function isToCome({ lesson, standing: { step, phase } }: OpenLesson): boolean {
   const first = lesson.steps.findIndex(({ question }) => question !== undefined);
-  return step <= first && (phase === 'reading' || phase === 'asking') && runOf(lesson, step) === runOf(lesson, first);
+  return (
+    step <= first &&
+    (phase === 'reading' || phase === 'asking') &&
+    runNameOfStep(lesson, step) === runNameOfStep(lesson, first)
+  );
 }
 
-export const isAt = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
+export const isAtMoment = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
   events === moment.events && clock === moment.now;
 
 /** Goes there, looks, and comes back. */
-export async function logsAt(moment: Moment): Promise<Logs | null> {
+export async function fetchLogsAt(moment: Moment): Promise<PrintedLogsState | null> {
   const before = useStore.getState();
-  if (isAt(before, moment)) return before;
+  if (isAtMoment(before, moment)) return before;
   await goTo(moment);
   const there = useStore.getState();
   await goTo({ events: before.events, now: before.clock });
   if (before.playing) actions.play();
-  return isAt(there, moment) ? there : null;
+  return isAtMoment(there, moment) ? there : null;
 }
 
 /** Resolves once the page shows another moment, or nothing answers any more. */

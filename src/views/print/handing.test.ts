@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../sim/types.ts';
 import { scene } from '../../components/testing/scene.ts';
-import { aboutText, stepsOf } from './handing.tsx';
+import { subjectFromScenarioText, handoutStepsOfRun } from './handing.tsx';
 
 const nothing = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
 
 test('goal and misconception are read from the text, comments or not', () => {
   expect(
-    aboutText(
+    subjectFromScenarioText(
       '{ // a note\n "goal": "See it.", "misconception": "it holds", "minutes": 8, "sections": ["§5.4.2", 7] }',
     ),
   ).toEqual({ ...nothing, goal: 'See it.', misconception: 'it holds', minutes: 8, sections: ['§5.4.2'] });
-  expect(aboutText('{ “goal”: “See it.” }')).toEqual({ ...nothing, goal: 'See it.' });
+  expect(subjectFromScenarioText('{ “goal”: “See it.” }')).toEqual({ ...nothing, goal: 'See it.' });
 });
 
 test.each(['', '[]', '{"goal": 7, "sections": "x"}', 'no JSON at all'])('%j tells nothing', (text) => {
-  expect(aboutText(text)).toEqual(nothing);
+  expect(subjectFromScenarioText(text)).toEqual(nothing);
 });
 
 test('the steps of a run built by hand are what was done in it, up to the moment that is shown', () => {
@@ -26,6 +26,8 @@ test('the steps of a run built by hand are what was done in it, up to the moment
       { at: 900_000, after: 31, name: 'restart', args: { server: 3 } },
     ],
   };
-  expect(stepsOf(run, 600_000).map(({ moment, note }) => [moment.now, note])).toEqual([[500_000, 'S3 crashes.']]);
-  expect(stepsOf(run, 900_000)).toHaveLength(2);
+  expect(handoutStepsOfRun(run, 600_000).map(({ moment, note }) => [moment.now, note])).toEqual([
+    [500_000, 'S3 crashes.'],
+  ]);
+  expect(handoutStepsOfRun(run, 900_000)).toHaveLength(2);
 });

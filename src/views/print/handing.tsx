@@ -2,27 +2,27 @@
 import { parse } from 'jsonc-parser';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { plain } from '../../scenarios/format/plain.ts';
-import { actName, formatClock } from '../../narration/index.ts';
+import { toPlainText } from '../../scenarios/format/plain.ts';
+import { actionName, formatClock } from '../../narration/index.ts';
 import type { Micros, Run } from '../../sim/types.ts';
-import { actions, isLocal, type OpenLesson, type OpenScenario, type State, useStore } from '../../store/index.ts';
+import { actions, isLocalUrl, type OpenLesson, type OpenScenario, type State, useStore } from '../../store/index.ts';
 import { drawPicture } from '../../components/pictures/compose.ts';
-import { firstAsked, isAt, logsAt } from './asking.ts';
-import type { Link } from './Foot.tsx';
-import { type About, Handout } from './Handout.tsx';
-import type { Logs } from './LogsOnPaper.tsx';
-import { type Step, stepsOfLesson, stepsOfStory } from './sheets.ts';
-import { words } from './words.ts';
+import { firstQuestionMoment, isAtMoment, fetchLogsAt } from './asking.ts';
+import type { HandoutLink } from './Foot.tsx';
+import { type HandoutSubject, Handout } from './Handout.tsx';
+import type { PrintedLogsState } from './LogsOnPaper.tsx';
+import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
+import { handoutText } from './words.ts';
 
 /** Everything that can be known is gathered first; then the browser's own dialog comes. */
 export async function printHandout(): Promise<void> {
   const { scenario, lesson } = useStore.getState();
   const [about, link] = await Promise.all([
-    lesson ? aboutLesson(lesson) : scenario ? aboutScenario(scenario) : aboutText(''),
+    lesson ? aboutLesson(lesson) : scenario ? aboutScenario(scenario) : subjectFromScenarioText(''),
     linkToStart().catch(() => NO_LINK),
   ]);
-  const asked = firstAsked(useStore.getState());
-  handOut(about, link, asked && (await logsAt(asked)));
+  const asked = firstQuestionMoment(useStore.getState());
+  handOut(about, link, asked && (await fetchLogsAt(asked)));
   window.print();
 }
 
@@ -30,23 +30,23 @@ export async function printHandout(): Promise<void> {
  * Whoever prints by the browser's own menu gets the handout too. There is no time to ask anybody then: the address
  * follows what is shown while time stands still, and the logs that a question is about are there while it is asked.
  */
-export function readyToPrint(): () => void {
+export function prepareBrowserPrint(): () => void {
   const hand = () => {
     if (handed) return;
     const state = useStore.getState();
     const { scenario, lesson, run } = state;
     if (!run) return;
-    const asked = firstAsked(state);
-    const about = lesson ? aboutLesson(lesson) : aboutText(scenario?.text ?? '');
-    handOut(about, linkAtOnce(state), asked && isAt(state, asked) ? state : null);
+    const asked = firstQuestionMoment(state);
+    const about = lesson ? aboutLesson(lesson) : subjectFromScenarioText(scenario?.text ?? '');
+    handOut(about, linkAtOnce(state), asked && isAtMoment(state, asked) ? state : null);
   };
   window.addEventListener('beforeprint', hand);
   return () => window.removeEventListener('beforeprint', hand);
 }
 
-const NO_LINK: Link = { link: '', opens: 'start' };
+const NO_LINK: HandoutLink = { link: '', opens: 'start' };
 
-async function linkToStart(): Promise<Link> {
+async function linkToStart(): Promise<HandoutLink> {
   const { scenario, lesson } = useStore.getState();
   if (lesson && !lesson.ofScenario) return linkToLesson(lesson);
   const opens = scenario ? 'start' : 'moment';
@@ -55,24 +55,24 @@ async function linkToStart(): Promise<Link> {
 }
 
 /** No moment of a scenario that asks: what is shown now may be the answer. */
-function linkAtOnce({ scenario, lesson }: State): Link {
+function linkAtOnce({ scenario, lesson }: State): HandoutLink {
   if (lesson) return lesson.ofScenario ? NO_LINK : linkToLesson(lesson);
   if (scenario?.name) return forOthers(`#${scenario.name}`, 'start');
   return scenario?.story.some(({ question }) => question) ? NO_LINK : forOthers(location.hash, 'moment');
 }
 
-const linkToLesson = ({ lesson }: OpenLesson): Link =>
+const linkToLesson = ({ lesson }: OpenLesson): HandoutLink =>
   forOthers(`#lesson/${lesson.id}/${lesson.steps[0]!.id}`, 'lesson');
 
-function forOthers(hash: string, opens: Link['opens']): Link {
+function forOthers(hash: string, opens: HandoutLink['opens']): HandoutLink {
   const link = actions.addressForOthers() + hash;
-  return isLocal(link) ? NO_LINK : { link, opens };
+  return isLocalUrl(link) ? NO_LINK : { link, opens };
 }
 
 let handed: (() => void) | null = null;
 
 /** `asked`: the logs that the first question is about. */
-function handOut(about: About, link: Link, asked: Logs | null): void {
+function handOut(about: HandoutSubject, link: HandoutLink, asked: PrintedLogsState | null): void {
   handed?.();
   const state = useStore.getState();
   const { scenario, lesson, size, clock, headline } = state;
@@ -87,9 +87,9 @@ function handOut(about: About, link: Link, asked: Logs | null): void {
       <Handout
         {...link}
         about={about}
-        title={(lesson?.lesson ?? scenario)?.title || words.cluster(size)}
+        title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(size)}
         steps={steps}
-        headline={words.picture(formatClock(clock), headline.text)}
+        headline={handoutText.picture(formatClock(clock), headline.text)}
         cluster={state}
         diagram={asks ? null : drawPicture('spaceTime', { patterns: true, caption: null })}
         logs={asks ? asked : state}
@@ -106,23 +106,23 @@ function handOut(about: About, link: Link, asked: Logs | null): void {
   window.addEventListener('afterprint', takeAway);
 }
 
-function stepsIn({ lesson, scenario, run, clock }: State): readonly Step[] {
-  if (lesson) return stepsOfLesson(lesson.lesson);
-  return stepsOfStory(scenario?.story ?? (run ? stepsOf(run, clock) : []));
+function stepsIn({ lesson, scenario, run, clock }: State): readonly HandoutStep[] {
+  if (lesson) return handoutStepsOfLesson(lesson.lesson);
+  return handoutStepsOfScenario(scenario?.story ?? (run ? handoutStepsOfRun(run, clock) : []));
 }
 
-const aboutLesson = ({ lesson }: OpenLesson): About => ({ ...lesson, correction: '' });
+const aboutLesson = ({ lesson }: OpenLesson): HandoutSubject => ({ ...lesson, correction: '' });
 
 /** From the library where it is one of those. */
-async function aboutScenario({ name, text }: OpenScenario): Promise<About> {
-  if (name === '') return aboutText(text);
+async function aboutScenario({ name, text }: OpenScenario): Promise<HandoutSubject> {
+  if (name === '') return subjectFromScenarioText(text);
   const library = await actions.fetchLibrary().catch(() => null);
-  return library?.cards.find((card) => card.name === name) ?? aboutText(text);
+  return library?.cards.find((card) => card.name === name) ?? subjectFromScenarioText(text);
 }
 
 /** What a scenario's own text tells of it, at once; nothing where it has none. */
-export function aboutText(text: string): About {
-  const file = text === '' ? null : (parse(plain(text)) as unknown);
+export function subjectFromScenarioText(text: string): HandoutSubject {
+  const file = text === '' ? null : (parse(toPlainText(text)) as unknown);
   const fields = typeof file === 'object' && file !== null ? (file as Readonly<Record<string, unknown>>) : {};
   const line = (name: string) => (typeof fields[name] === 'string' ? fields[name] : '');
   const { minutes, sections } = fields;
@@ -137,13 +137,13 @@ export function aboutText(text: string): About {
 }
 
 /** What was done up to a moment of a run that no scenario tells. */
-export function stepsOf(run: Run, until: Micros): OpenScenario['story'] {
+export function handoutStepsOfRun(run: Run, until: Micros): OpenScenario['story'] {
   return run.commands
     .filter(({ at }) => at <= until)
     .map((act, index) => ({
       index,
       moment: { events: act.after, now: act.at },
-      note: `${actName(act)}.`,
+      note: `${actionName(act)}.`,
       question: null,
     }));
 }

@@ -1,21 +1,21 @@
 /** What stands on which sheet: students are told and asked, and only the teacher's sheet says what is right and why. */
-import type { Lesson, LessonStep, Prompt, Question, Wrong } from '../../lessons/types.ts';
+import type { Lesson, LessonStep, AnswerPrompt, LessonQuestion, WrongAnswerFeedback } from '../../lessons/types.ts';
 import { formatClock } from '../../narration/numbers.ts';
 import type { OpenScenario } from '../../store/index.ts';
 import { optionText } from '../../lessons/choices.ts';
-import { rightText } from '../../components/question/answers.ts';
-import { words as asking } from '../../components/question/words.ts';
-import { unspelt } from '../../components/text/Prose.tsx';
-import { words } from './words.ts';
+import { correctAnswerText } from '../../components/question/answers.ts';
+import { questionText as asking } from '../../components/question/words.ts';
+import { proseToPlainText } from '../../components/text/Prose.tsx';
+import { handoutText } from './words.ts';
 
-export interface Step {
+export interface HandoutStep {
   /** '' in a lesson, which has no times. */
   readonly time: string;
   readonly note: string;
-  readonly question: Asked | null;
+  readonly question: HandoutQuestion | null;
 }
 
-export interface Asked {
+export interface HandoutQuestion {
   readonly text: string;
   /** Empty where the answer is written down. */
   readonly options: readonly string[];
@@ -29,13 +29,13 @@ interface Judged {
 }
 
 /** Nothing in it says what is right. */
-export interface ForStudents {
+export interface StudentSheet {
   /** Up to the first question: what comes after it would answer it. */
-  readonly told: readonly Pick<Step, 'time' | 'note'>[];
-  readonly asked: readonly Pick<Asked, 'text' | 'options'>[];
+  readonly told: readonly Pick<HandoutStep, 'time' | 'note'>[];
+  readonly asked: readonly Pick<HandoutQuestion, 'text' | 'options'>[];
 }
 
-export function forStudents(steps: readonly Step[]): ForStudents {
+export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
   const first = steps.findIndex(({ question }) => question !== null);
   const seen = first === -1 ? steps : steps.slice(0, first + 1);
   return {
@@ -44,39 +44,40 @@ export function forStudents(steps: readonly Step[]): ForStudents {
   };
 }
 
-export function stepsOfStory(story: OpenScenario['story']): readonly Step[] {
+export function handoutStepsOfScenario(story: OpenScenario['story']): readonly HandoutStep[] {
   return story.map(({ moment, note, question }) => ({
-    time: words.at(formatClock(moment.now)),
+    time: handoutText.at(formatClock(moment.now)),
     note,
     question: question && { ...question, options: question.answers.map(({ text }) => text) },
   }));
 }
 
-export const stepsOfLesson = ({ steps }: Pick<Lesson, 'steps'>): readonly Step[] => steps.map(stepOfLesson);
+export const handoutStepsOfLesson = ({ steps }: Pick<Lesson, 'steps'>): readonly HandoutStep[] =>
+  steps.map(stepOfLesson);
 
-function stepOfLesson({ text, task, question }: LessonStep): Step {
+function stepOfLesson({ text, task, question }: LessonStep): HandoutStep {
   return {
     time: '',
-    note: unspelt([text, task?.does].filter(Boolean).join(' ')),
+    note: proseToPlainText([text, task?.does].filter(Boolean).join(' ')),
     question: question ? askedOnPaper(question) : null,
   };
 }
 
-function askedOnPaper({ ask, prompt, because }: Question): Asked {
+function askedOnPaper({ ask, prompt, because }: LessonQuestion): HandoutQuestion {
   const answers = answersOf(prompt, because).map((answer) => ({
     ...answer,
-    text: unspelt(answer.text),
-    because: unspelt(answer.because),
+    text: proseToPlainText(answer.text),
+    because: proseToPlainText(answer.because),
   }));
   return {
     // Nothing can be clicked on paper.
-    text: unspelt(ask).replaceAll(/\bClick\b/g, 'Name'),
+    text: proseToPlainText(ask).replaceAll(/\bClick\b/g, 'Name'),
     options: prompt.kind === 'choice' ? answers.map(({ text }) => text) : [],
     answers,
   };
 }
 
-function answersOf(prompt: Prompt, because: string): readonly Judged[] {
+function answersOf(prompt: AnswerPrompt, because: string): readonly Judged[] {
   if (prompt.kind === 'choice')
     return prompt.options.map(({ wrong, ...option }) => ({
       text: optionText(option),
@@ -84,18 +85,18 @@ function answersOf(prompt: Prompt, because: string): readonly Judged[] {
     }));
   const foreseen = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
   return [
-    { text: rightText(prompt), right: true, because },
+    { text: correctAnswerText(prompt), right: true, because },
     ...foreseen.map(({ answer, ...wrong }) => ({ text: textOf(prompt, answer), ...mistaken(wrong) })),
-    { text: words.otherwise, ...mistaken(prompt.otherwise) },
+    { text: handoutText.otherwise, ...mistaken(prompt.otherwise) },
   ];
 }
 
-const mistaken = ({ misconception, because }: Wrong) => ({
+const mistaken = ({ misconception, because }: WrongAnswerFeedback) => ({
   right: false,
   because: [misconception && `${asking.behind} ${misconception}`, because].filter(Boolean).join(' '),
 });
 
-function textOf(prompt: Prompt, answer: string | number | readonly number[]): string {
+function textOf(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
   if (prompt.kind === 'server') return asking.servers([answer].flat().map(Number));
   return prompt.kind === 'number' ? asking.amount(Number(answer), prompt.unit) : String(answer);
 }

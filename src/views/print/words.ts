@@ -1,10 +1,10 @@
 /** Words of the handout. */
-import { counted, formatUpTo } from '../../narration/index.ts';
+import { pluralize, formatUpTo } from '../../narration/index.ts';
 
-export const words = {
+export const handoutText = {
   made: 'Raftarium',
-  cluster: (servers: number) => `Raft, ${counted(servers, 'server', 'servers')}`,
-  minutes: (minutes: number) => counted(minutes, 'minute', 'minutes'),
+  cluster: (servers: number) => `Raft, ${pluralize(servers, 'server', 'servers')}`,
+  minutes: (minutes: number) => pluralize(minutes, 'minute', 'minutes'),
   name: 'Name',
   goal: 'Goal',
   misconception: 'Many think …',

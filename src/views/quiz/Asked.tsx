@@ -1,14 +1,14 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
 import { optionText } from '../../lessons/choices.ts';
-import type { QuizForm } from '../../lessons/types.ts';
+import type { QuizVariant } from '../../lessons/types.ts';
 import type { Due } from '../../store/index.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
-import { Mistake, Verdict } from '../../components/question/Verdict.tsx';
-import { words as asking } from '../../components/question/words.ts';
+import { MisconceptionNote, AnswerVerdict } from '../../components/question/Verdict.tsx';
+import { questionText as asking } from '../../components/question/words.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import { RuleCard } from './RuleCard.tsx';
-import { words } from './words.ts';
+import { QuizRuleCard } from './RuleCard.tsx';
+import { quizText } from './words.ts';
 import styles from './Quiz.module.css';
 
 interface Props {
@@ -29,7 +29,7 @@ interface Props {
 }
 
 /** One question: choose, lock in, and see what lies behind the answer. Digits choose, Enter locks in and goes on. */
-export function Asked({ question, place, given, note, next, onAnswer, onNext, onPrevious, onProof }: Props) {
+export function QuizQuestionCard({ question, place, given, note, next, onAnswer, onNext, onPrevious, onProof }: Props) {
   const [chosen, setChosen] = useState(-1);
   const isLocked = given >= 0;
   const heading = useRef<HTMLHeadingElement>(null);
@@ -67,23 +67,23 @@ export function Asked({ question, place, given, note, next, onAnswer, onNext, on
             </Button>
             <Button onClick={onProof}>
               <icons.Play />
-              {words.proof}
+              {quizText.proof}
             </Button>
           </>
         ) : (
           <>
             <Button look="primary" unavailable={chosen < 0} aria-describedby="to-do" onClick={lockIn}>
-              {words.lockIn}
+              {quizText.lockIn}
             </Button>
             <Button onClick={onNext}>{next}</Button>
           </>
         )}
-        {onPrevious && <Button onClick={onPrevious}>{words.previous}</Button>}
+        {onPrevious && <Button onClick={onPrevious}>{quizText.previous}</Button>}
       </div>
       {/* Below the buttons, and always there: nothing moves when an answer is chosen. */}
       {!isLocked && (
         <p id="to-do" className={styles.small}>
-          {chosen < 0 ? words.chooseFirst : words.thenLock}
+          {chosen < 0 ? quizText.chooseFirst : quizText.thenLock}
         </p>
       )}
       {note !== '' && <p className={styles.small}>{note}</p>}
@@ -92,7 +92,7 @@ export function Asked({ question, place, given, note, next, onAnswer, onNext, on
 }
 
 /** What was answered beside what is so, what lies behind a wrong answer, and why the right one is right. */
-function Answered({ asked, chosen }: { readonly asked: QuizForm; readonly chosen: number }) {
+function Answered({ asked, chosen }: { readonly asked: QuizVariant; readonly chosen: number }) {
   const verdict = useRef<HTMLDivElement>(null);
   const { options, because } = asked;
   const given = options[chosen]!;
@@ -102,14 +102,14 @@ function Answered({ asked, chosen }: { readonly asked: QuizForm; readonly chosen
   useEffect(() => verdict.current?.focus(), []);
   return (
     <div ref={verdict} className={styles.verdict} tabIndex={-1}>
-      <Verdict right={!wrong} label={wrong ? asking.wrong : asking.right} strong text={optionText(given)} />
-      {wrong && <Mistake wrong={wrong} />}
-      {wrong && right.map((option) => <Verdict key={option} right label={words.itWas} strong text={option} />)}
+      <AnswerVerdict right={!wrong} label={wrong ? asking.wrong : asking.right} strong text={optionText(given)} />
+      {wrong && <MisconceptionNote wrong={wrong} />}
+      {wrong && right.map((option) => <AnswerVerdict key={option} right label={quizText.itWas} strong text={option} />)}
       <div>
         <p>
           <Prose text={because} />
         </p>
-        <RuleCard />
+        <QuizRuleCard />
       </div>
     </div>
   );

@@ -2,13 +2,21 @@ import { sum } from 'd3';
 import { useEffect, useMemo, useState } from 'react';
 import { Button, cx } from '../../design/controls/index.ts';
 import { actions, type Due, type State, type Syllabus, useStore } from '../../store/index.ts';
-import { OverPage, useAsked, Waiting } from '../../components/page/OverPage.tsx';
-import { ShelfRow } from '../../components/page/ShelfRow.tsx';
-import { Asked } from './Asked.tsx';
-import { dismissWayBack, showProof, type Standing, takeStanding } from './proof.ts';
-import { beginningOf, DUE, nextAfter, type Place, placeOf, type Section, sectionsOf } from './questions.ts';
-import { QuestionList, Results } from './Results.tsx';
-import { words } from './words.ts';
+import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverPage.tsx';
+import { SidebarRow } from '../../components/page/ShelfRow.tsx';
+import { QuizQuestionCard } from './Asked.tsx';
+import { dismissReturnNotice, openProofRun, type QuizViewState, takeSavedQuizView } from './proof.ts';
+import {
+  firstQuestionOf,
+  DUE_SECTION_ID,
+  nextQuestionAfter,
+  type QuizPosition,
+  positionOfQuestion,
+  type QuizSection,
+  quizSections,
+} from './questions.ts';
+import { QuestionList, QuizResults } from './Results.tsx';
+import { quizText } from './words.ts';
 import page from '../../components/page/Page.module.css';
 import shelf from '../../components/page/Shelf.module.css';
 import styles from './Quiz.module.css';
@@ -30,31 +38,35 @@ const ALL = 'all';
 
 /** Questions apart from lessons, and what was answered so far; over the run. */
 export function Quiz() {
-  const [content, again] = useAsked(fetchContent);
+  const [content, again] = useLoaded(fetchContent);
   const wanted = useStore((state) => state.asked);
-  useEffect(dismissWayBack, []);
+  useEffect(dismissReturnNotice, []);
   const others = (
     <Button look="headline" className={page.roomy} onClick={toLessons}>
-      {words.lessons}
+      {quizText.lessons}
     </Button>
   );
   return (
-    <OverPage title={words.title} sentence={words.sentence} navigation={others}>
+    <OverlayPage title={quizText.title} sentence={quizText.sentence} navigation={others}>
       {content ? (
         <Questions key={wanted ? `${wanted.item}/${wanted.form}` : ''} {...content} wanted={wanted} />
       ) : (
-        <Waiting text={content === null ? words.failed : words.loading} failed={content === null} onAgain={again} />
+        <PageLoadStatus
+          text={content === null ? quizText.failed : quizText.loading}
+          failed={content === null}
+          onAgain={again}
+        />
       )}
-    </OverPage>
+    </OverlayPage>
   );
 }
 
 /** Where the reader stands who comes to the page. */
-function begin({ syllabus, due }: Content, wanted: State['asked']): Standing {
-  const before = takeStanding();
+function begin({ syllabus, due }: Content, wanted: State['asked']): QuizViewState {
+  const before = takeSavedQuizView();
   if (before) return before;
-  const place = wanted ? placeOf(sectionsOf(syllabus, due), wanted.item, wanted.form) : null;
-  const first = place ?? (due.length > 0 ? { section: DUE, at: 0 } : null);
+  const place = wanted ? positionOfQuestion(quizSections(syllabus, due), wanted.item, wanted.form) : null;
+  const first = place ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
   return { due, visits: first ? [{ ...first, given: -1 }] : [] };
 }
 
@@ -64,16 +76,17 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['a
   const progress = useStore((state) => state.progress);
   const [standing, setStanding] = useState(() => begin(content, wanted));
   const { due, visits } = standing;
-  const sections = useMemo(() => sectionsOf(syllabus, due), [syllabus, due]);
+  const sections = useMemo(() => quizSections(syllabus, due), [syllabus, due]);
   const visit = visits.at(-1);
   const section = sections.find(({ id }) => id === visit?.section);
   const question = visit && section?.asked[visit.at];
-  const next = nextAfter(sections, visit ?? { section: ALL, at: -1 }, progress);
+  const next = nextQuestionAfter(sections, visit ?? { section: ALL, at: -1 }, progress);
 
-  const go = ({ section: to, at }: Place) => setStanding({ due, visits: [...visits, { section: to, at, given: -1 }] });
+  const go = ({ section: to, at }: QuizPosition) =>
+    setStanding({ due, visits: [...visits, { section: to, at, given: -1 }] });
   const choose = (id: string) => {
     const chosen = sections.find((one) => one.id === id);
-    if (chosen) go(beginningOf(chosen, progress));
+    if (chosen) go(firstQuestionOf(chosen, progress));
     else setStanding({ due, visits: [] });
   };
   return (
@@ -81,20 +94,24 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['a
       <QuizShelf sections={sections} chosen={section?.id ?? ALL} onChoose={choose} />
       <div className={page.middle}>
         {section && visit && question ? (
-          <Asked
+          <QuizQuestionCard
             key={visits.length}
             question={question}
-            place={words.place(visit.at + 1, section.asked.length)}
+            place={quizText.place(visit.at + 1, section.asked.length)}
             given={visit.given}
-            note={visit.given >= 0 && section.id === DUE && visit.at === section.asked.length - 1 ? words.dueDone : ''}
-            next={words.next[next.how](sections.find(({ id }) => id === next.section)!.title)}
+            note={
+              visit.given >= 0 && section.id === DUE_SECTION_ID && visit.at === section.asked.length - 1
+                ? quizText.dueDone
+                : ''
+            }
+            next={quizText.next[next.how](sections.find(({ id }) => id === next.section)!.title)}
             onAnswer={(given) => {
               setStanding({ due, visits: [...visits.slice(0, -1), { ...visit, given }] });
               actions.answerQuiz(question, given);
             }}
             onNext={() => go(next)}
             onPrevious={visits.length > 1 ? () => setStanding({ due, visits: visits.slice(0, -1) }) : null}
-            onProof={() => void showProof(question, standing)}
+            onProof={() => void openProofRun(question, standing)}
           />
         ) : (
           <div className={styles.topics}>
@@ -110,24 +127,24 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['a
           </div>
         )}
       </div>
-      <aside className={styles.aside} aria-label={words.results}>
+      <aside className={styles.aside} aria-label={quizText.results}>
         {section && (
           <QuestionList
-            title={words.list}
+            title={quizText.list}
             asked={section.asked}
             place={visit?.at}
             progress={progress}
             onGo={(at) => go({ section: section.id, at })}
           />
         )}
-        <Results items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
+        <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
       </aside>
     </div>
   );
 }
 
 interface ShelfProps {
-  readonly sections: readonly Section[];
+  readonly sections: readonly QuizSection[];
   readonly chosen: string;
   readonly onChoose: (section: string) => void;
 }
@@ -135,31 +152,31 @@ interface ShelfProps {
 /** What is due, all questions at a glance, and the topics. */
 function QuizShelf({ sections, chosen, onChoose }: ShelfProps) {
   const row = (id: string, title: string, count: number) => (
-    <ShelfRow
+    <SidebarRow
       key={id}
       title={title}
       count={count}
-      name={words.sectionName(title, count)}
+      name={quizText.sectionName(title, count)}
       isChosen={id === chosen}
       onChoose={() => onChoose(id)}
     />
   );
-  const due = sections.find(({ id }) => id === DUE);
-  const topics = sections.filter(({ id }) => id !== DUE);
+  const due = sections.find(({ id }) => id === DUE_SECTION_ID);
+  const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   return (
-    <nav className={shelf.shelf} aria-label={words.shelf}>
+    <nav className={shelf.shelf} aria-label={quizText.shelf}>
       <div className={shelf.rows}>
         {due && (
           <>
-            <h2>{words.now}</h2>
-            <ul className={shelf.packs}>{row(DUE, due.title, due.asked.length)}</ul>
+            <h2>{quizText.now}</h2>
+            <ul className={shelf.packs}>{row(DUE_SECTION_ID, due.title, due.asked.length)}</ul>
           </>
         )}
-        <h2>{words.topics}</h2>
+        <h2>{quizText.topics}</h2>
         <ul className={shelf.packs}>
           {row(
             ALL,
-            words.all,
+            quizText.all,
             sum(topics, ({ asked }) => asked.length),
           )}
           {topics.map(({ id, title, asked }) => row(id, title, asked.length))}

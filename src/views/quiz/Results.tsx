@@ -1,10 +1,10 @@
 import { useId, useState } from 'react';
-import { Button, rove } from '../../design/controls/index.ts';
-import { actions, type Due, type Progress } from '../../store/index.ts';
+import { Button, moveRovingFocus } from '../../design/controls/index.ts';
+import { actions, type Due, type LessonProgress } from '../../store/index.ts';
 import { saveFile } from '../../components/pictures/files.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import { countOf, countsOf } from './questions.ts';
-import { words } from './words.ts';
+import { tallyForQuestion, tallyAnswers } from './questions.ts';
+import { quizText } from './words.ts';
 import styles from './Quiz.module.css';
 
 interface ListProps {
@@ -12,7 +12,7 @@ interface ListProps {
   readonly asked: readonly Due[];
   /** Of the one that is asked; none without it. */
   readonly place?: number | undefined;
-  readonly progress: Progress;
+  readonly progress: LessonProgress;
   readonly onGo: (place: number) => void;
 }
 
@@ -22,9 +22,9 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
   return (
     <section aria-labelledby={heading}>
       <h2 id={heading}>{title}</h2>
-      <ol className={styles.list} onKeyDown={(event) => void rove(event, 'button', 'vertical')}>
+      <ol className={styles.list} onKeyDown={(event) => void moveRovingFocus(event, 'button', 'vertical')}>
         {asked.map((question, i) => {
-          const { right, of } = countOf(question, progress);
+          const { right, of } = tallyForQuestion(question, progress);
           return (
             <li key={`${question.item.id}/${question.form}`}>
               <button
@@ -38,9 +38,9 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
                 </span>
                 {/* Said of each of all questions it would be all that one reads. */}
                 {of > 0 ? (
-                  <small>{words.times(right, of)}</small>
+                  <small>{quizText.times(right, of)}</small>
                 ) : (
-                  place !== undefined && <small>{words.notYet}</small>
+                  place !== undefined && <small>{quizText.notYet}</small>
                 )}
               </button>
             </li>
@@ -54,14 +54,14 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
 async function exportResults(): Promise<void> {
   const table = await actions.fetchResults();
   // Spreadsheets take a file without a mark for another encoding.
-  saveFile(new Blob(['\uFEFF', table], { type: 'text/csv;charset=utf-8' }), words.fileName);
+  saveFile(new Blob(['\uFEFF', table], { type: 'text/csv;charset=utf-8' }), quizText.fileName);
 }
 
 /** All that is kept of the reader, to take along and to erase. */
-export function Results(props: { readonly items: readonly string[]; readonly progress: Progress }) {
+export function QuizResults(props: { readonly items: readonly string[]; readonly progress: LessonProgress }) {
   const { items, progress } = props;
   const [isAsked, setAsked] = useState(false);
-  const { quiz, lessons } = countsOf(items, progress);
+  const { quiz, lessons } = tallyAnswers(items, progress);
   const begun = Object.keys(progress.lessons).length;
   const isEmpty = begun === 0 && progress.answers.length === 0;
   const erase = () => {
@@ -70,24 +70,24 @@ export function Results(props: { readonly items: readonly string[]; readonly pro
   };
   return (
     <section className={styles.results} aria-labelledby="results">
-      <h2 id="results">{words.results}</h2>
-      <p>{words.answered(quiz.right, quiz.of)}</p>
-      <p>{words.predictions(lessons.right, lessons.of)}</p>
-      <p className={styles.small}>{words.kept}</p>
+      <h2 id="results">{quizText.results}</h2>
+      <p>{quizText.answered(quiz.right, quiz.of)}</p>
+      <p>{quizText.predictions(lessons.right, lessons.of)}</p>
+      <p className={styles.small}>{quizText.kept}</p>
       {!isEmpty && (
         <div className={styles.acts}>
-          <Button onClick={() => void exportResults()}>{words.export}</Button>
-          {!isAsked && <Button onClick={() => setAsked(true)}>{words.erase}</Button>}
+          <Button onClick={() => void exportResults()}>{quizText.export}</Button>
+          {!isAsked && <Button onClick={() => setAsked(true)}>{quizText.erase}</Button>}
         </div>
       )}
       {isAsked && (
         <div role="group" aria-labelledby="erase-what" className={styles.erase}>
-          <p id="erase-what">{words.eraseWhat(begun, progress.answers.length)}</p>
+          <p id="erase-what">{quizText.eraseWhat(begun, progress.answers.length)}</p>
           <Button look="danger" onClick={erase}>
-            {words.eraseNow}
+            {quizText.eraseNow}
           </Button>
           <Button autoFocus onClick={() => setAsked(false)}>
-            {words.keep}
+            {quizText.keep}
           </Button>
         </div>
       )}

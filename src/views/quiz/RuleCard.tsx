@@ -2,13 +2,13 @@ import { useEffect } from 'react';
 import { IconButton, icons } from '../../design/controls/index.ts';
 import { ruleText } from '../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { words } from './words.ts';
+import { quizText } from './words.ts';
 import styles from './Quiz.module.css';
 
 const close = () => actions.openRule('');
 
 /** The rule whose id was pressed in an explanation, in one sentence, with its section. */
-export function RuleCard() {
+export function QuizRuleCard() {
   const id = useStore((state) => state.rule);
   const rule = ruleText(id);
   // One that is open in the panel of the run was not asked for here.
@@ -18,9 +18,9 @@ export function RuleCard() {
       {rule && (
         <div className={styles.rule}>
           <p>
-            <b>{words.rule(id, rule.section)}</b> {rule.line}
+            <b>{quizText.rule(id, rule.section)}</b> {rule.line}
           </p>
-          <IconButton look="quiet" label={words.closeRule} onClick={close}>
+          <IconButton look="quiet" label={quizText.closeRule} onClick={close}>
             <icons.Cross />
           </IconButton>
         </div>

@@ -1,33 +1,33 @@
 /** Which questions there are to choose from, how they were answered so far, and which one comes next. */
-import { askedAs } from '../../lessons/quiz/due.ts';
+import { quizVariantKey } from '../../lessons/quiz/due.ts';
 import type { QuizItem } from '../../lessons/types.ts';
-import type { Due, GivenAnswer, Progress, Syllabus } from '../../store/index.ts';
-import { words } from './words.ts';
+import type { Due, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
+import { quizText } from './words.ts';
 
-export interface Section {
+export interface QuizSection {
   readonly id: string;
   readonly title: string;
   readonly asked: readonly Due[];
 }
 
 /** Where a question stands: in which section, and which of its questions, from 0. */
-export interface Place {
+export interface QuizPosition {
   readonly section: string;
   readonly at: number;
 }
 
-export const DUE = 'due';
+export const DUE_SECTION_ID = 'due';
 const OTHER = 'other';
 
 /** What is due, if anything is, then all questions by topic: nobody has to earn them. */
-export function sectionsOf({ parts, lessons, quiz }: Syllabus, due: readonly Due[]): readonly Section[] {
+export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly Due[]): readonly QuizSection[] {
   const partOf = ({ id }: QuizItem): string => lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER;
-  const topics = [...parts, { id: OTHER, title: words.other }].map(({ id, title }) => ({
+  const topics = [...parts, { id: OTHER, title: quizText.other }].map(({ id, title }) => ({
     id,
     title,
     asked: guisesOf(quiz.filter((item) => partOf(item) === id)),
   }));
-  return [{ id: DUE, title: words.due, asked: due }, ...topics].filter(({ asked }) => asked.length > 0);
+  return [{ id: DUE_SECTION_ID, title: quizText.due, asked: due }, ...topics].filter(({ asked }) => asked.length > 0);
 }
 
 /** Each guise is a question of its own; those of one item stand far from each other. */
@@ -37,32 +37,36 @@ function guisesOf(items: readonly QuizItem[]): readonly Due[] {
 }
 
 /** Of a question in this guise, from 0 on. */
-export function placeOf(sections: readonly Section[], item: string, form: number): Place | null {
+export function positionOfQuestion(sections: readonly QuizSection[], item: string, form: number): QuizPosition | null {
   const is = (one: Due) => one.item.id === item && one.form === form;
-  const section = sections.find(({ id, asked }) => id !== DUE && asked.some(is));
+  const section = sections.find(({ id, asked }) => id !== DUE_SECTION_ID && asked.some(is));
   return section ? { section: section.id, at: section.asked.findIndex(is) } : null;
 }
 
 /** In the order in which they are offered. */
 const OFFERS = ['new', 'wrong', 'topic', 'again'] as const;
 
-export interface Next extends Place {
+export interface NextQuizQuestion extends QuizPosition {
   /** Not answered yet; not right the last time; the first of another topic; all were right, and they begin again. */
   readonly how: (typeof OFFERS)[number];
 }
 
 /** After this one there always is another. `at` -1: the first of its section. */
-export function nextAfter(sections: readonly Section[], { section, at }: Place, { answers }: Progress): Next {
-  const due = sections.find(({ id }) => id === DUE);
-  if (section === DUE && due && at + 1 < due.asked.length) return { section, at: at + 1, how: 'new' };
-  const topics = sections.filter(({ id }) => id !== DUE);
+export function nextQuestionAfter(
+  sections: readonly QuizSection[],
+  { section, at }: QuizPosition,
+  { answers }: LessonProgress,
+): NextQuizQuestion {
+  const due = sections.find(({ id }) => id === DUE_SECTION_ID);
+  if (section === DUE_SECTION_ID && due && at + 1 < due.asked.length) return { section, at: at + 1, how: 'new' };
+  const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   const here = topics.findIndex(({ id }) => id === section);
   const others = [...topics.slice(here + 1), ...topics.slice(0, Math.max(0, here))];
-  const offered = (topic: Section) =>
+  const offered = (topic: QuizSection) =>
     topic.asked.map((question, i) => {
       const last = answers.findLastIndex(isTo(question));
       const unseen = topic.id === section ? 'new' : 'topic';
-      const how: Next['how'] = last < 0 ? unseen : answers[last]!.right ? 'again' : 'wrong';
+      const how: NextQuizQuestion['how'] = last < 0 ? unseen : answers[last]!.right ? 'again' : 'wrong';
       return { section: topic.id, at: i, how, last };
     });
   const own = here < 0 ? [] : offered(topics[here]!);
@@ -73,10 +77,10 @@ export function nextAfter(sections: readonly Section[], { section, at }: Place, 
 }
 
 /** Where a section begins for whoever comes to it: with what is new there, then with what was not right. */
-export const beginningOf = (section: Section, progress: Progress): Place =>
-  nextAfter([section], { section: section.id, at: -1 }, progress);
+export const firstQuestionOf = (section: QuizSection, progress: LessonProgress): QuizPosition =>
+  nextQuestionAfter([section], { section: section.id, at: -1 }, progress);
 
-export interface Count {
+export interface AnswerTally {
   readonly right: number;
   readonly of: number;
 }
@@ -85,19 +89,20 @@ export interface Count {
 const isTo =
   ({ item, form }: Due) =>
   ({ question }: GivenAnswer): boolean =>
-    question === askedAs(item.id, form);
+    question === quizVariantKey(item.id, form);
 
-const count = (answers: readonly GivenAnswer[]): Count => ({
+const count = (answers: readonly GivenAnswer[]): AnswerTally => ({
   right: answers.filter(({ right }) => right).length,
   of: answers.length,
 });
 
-export const countOf = (question: Due, { answers }: Progress): Count => count(answers.filter(isTo(question)));
+export const tallyForQuestion = (question: Due, { answers }: LessonProgress): AnswerTally =>
+  count(answers.filter(isTo(question)));
 
-export function countsOf(
+export function tallyAnswers(
   items: readonly string[],
-  { answers }: Progress,
-): { readonly quiz: Count; readonly lessons: Count } {
+  { answers }: LessonProgress,
+): { readonly quiz: AnswerTally; readonly lessons: AnswerTally } {
   const isQuiz = ({ question }: GivenAnswer) => items.includes(question.split('/')[0]!);
   return {
     quiz: count(answers.filter(isQuiz)),

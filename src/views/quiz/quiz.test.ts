@@ -1,7 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import type { Lesson, QuizItem } from '../../lessons/types.ts';
-import type { Due, Progress, Syllabus } from '../../store/index.ts';
-import { beginningOf, countOf, countsOf, nextAfter, type Place, placeOf, sectionsOf } from './questions.ts';
+import type { Due, LessonProgress, Syllabus } from '../../store/index.ts';
+import {
+  firstQuestionOf,
+  tallyForQuestion,
+  tallyAnswers,
+  nextQuestionAfter,
+  type QuizPosition,
+  positionOfQuestion,
+  quizSections,
+} from './questions.ts';
 
 const item = (id: string): QuizItem => ({
   id,
@@ -23,13 +31,13 @@ const syllabus: Syllabus = {
   quiz: [item('q01'), item('q02'), item('q05'), item('q18')],
 };
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
-const answered = (...answers: Progress['answers']): Progress => ({ lessons: {}, answers });
+const answered = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
 const due = (id: string, form: number): Due => ({ item: item(id), form, asked: item(id).forms[form]! });
-const sections = sectionsOf(syllabus, []);
+const sections = quizSections(syllabus, []);
 
 describe('questions', () => {
   const asked = (due: readonly Due[]) =>
-    sectionsOf(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.ask).join(', ')]);
+    quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.ask).join(', ')]);
   const topics = [
     ['elections', 'q01 one, q02 one, q01 two, q02 two'],
     ['safety', 'q05 one, q05 two'],
@@ -38,16 +46,16 @@ describe('questions', () => {
   test('are all there for everybody, by topic, each in all its guises', () => expect(asked([])).toEqual(topics));
   test('that are due come first', () => expect(asked([due('q05', 1)])).toEqual([['due', 'q05 two'], ...topics]));
   test('are found in the guise that is looked for', () => {
-    expect(placeOf(sections, 'q02', 1)).toEqual({ section: 'elections', at: 3 });
-    expect(placeOf(sections, 'q99', 0)).toBeNull();
+    expect(positionOfQuestion(sections, 'q02', 1)).toEqual({ section: 'elections', at: 3 });
+    expect(positionOfQuestion(sections, 'q99', 0)).toBeNull();
   });
 });
 
 describe('after a question comes', () => {
   const first = [answer('q01/1', false), answer('q02/1', true)];
   const elections = [...first, answer('q01/2', true), answer('q02/2', false)];
-  const after = (at: number, progress: Progress, section = 'elections') => {
-    const { how, ...place } = nextAfter(sections, { section, at }, progress);
+  const after = (at: number, progress: LessonProgress, section = 'elections') => {
+    const { how, ...place } = nextQuestionAfter(sections, { section, at }, progress);
     return `${how}: ${place.section} ${place.at}`;
   };
   test('what was not seen, round the topic', () => {
@@ -65,28 +73,31 @@ describe('after a question comes', () => {
     expect(after(1, answered(...further), 'safety')).toBe('wrong: elections 3');
   });
   test('always one more, for as long as anybody likes', () => {
-    let place: Place = beginningOf(sections[0]!, answered());
+    let place: QuizPosition = firstQuestionOf(sections[0]!, answered());
     let progress = answered();
     const seen: string[] = [];
     for (let i = 0; i < 24; i++) {
       const { item, form } = sections.find(({ id }) => id === place.section)!.asked[place.at]!;
       seen.push(`${item.id}/${form + 1}`);
       progress = answered(...progress.answers, answer(seen.at(-1)!, true));
-      place = nextAfter(sections, place, progress);
+      place = nextQuestionAfter(sections, place, progress);
     }
     expect(new Set(seen.slice(0, 8)).size).toBe(8);
     expect(seen.slice(8, 16)).toEqual(seen.slice(0, 8));
   });
   test('the next one that is due, and then a topic', () => {
-    const withDue = sectionsOf(syllabus, [due('q05', 1), due('q01', 0)]);
-    expect(nextAfter(withDue, { section: 'due', at: 0 }, answered())).toMatchObject({ section: 'due', at: 1 });
-    expect(nextAfter(withDue, { section: 'due', at: 1 }, answered())).toMatchObject({ section: 'elections', at: 0 });
+    const withDue = quizSections(syllabus, [due('q05', 1), due('q01', 0)]);
+    expect(nextQuestionAfter(withDue, { section: 'due', at: 0 }, answered())).toMatchObject({ section: 'due', at: 1 });
+    expect(nextQuestionAfter(withDue, { section: 'due', at: 1 }, answered())).toMatchObject({
+      section: 'elections',
+      at: 0,
+    });
   });
 });
 
 test('a topic begins with what is new in it, though another one has wrong answers', () => {
   const progress = answered(answer('q05/1', false), answer('q01/1', true));
-  expect(beginningOf(sections[0]!, progress)).toMatchObject({ section: 'elections', at: 1 });
+  expect(firstQuestionOf(sections[0]!, progress)).toMatchObject({ section: 'elections', at: 1 });
 });
 
 test('answers are counted by question, and those of lessons apart', () => {
@@ -96,7 +107,7 @@ test('answers are counted by question, and those of lessons apart', () => {
     answer('q010/1', true),
     answer('q01/2', true),
   );
-  expect(countOf(due('q01', 0), progress)).toEqual({ right: 0, of: 1 });
-  expect(countOf(due('q01', 1), progress)).toEqual({ right: 1, of: 1 });
-  expect(countsOf(['q01', 'q02'], progress)).toEqual({ quiz: { right: 1, of: 2 }, lessons: { right: 2, of: 2 } });
+  expect(tallyForQuestion(due('q01', 0), progress)).toEqual({ right: 0, of: 1 });
+  expect(tallyForQuestion(due('q01', 1), progress)).toEqual({ right: 1, of: 1 });
+  expect(tallyAnswers(['q01', 'q02'], progress)).toEqual({ quiz: { right: 1, of: 2 }, lessons: { right: 2, of: 2 } });
 });

@@ -1,9 +1,9 @@
 /** Every word of the page of questions. */
-import { counted } from '../../narration/index.ts';
+import { pluralize } from '../../narration/index.ts';
 
-const questions = (n: number) => counted(n, 'question', 'questions');
+const questions = (n: number) => pluralize(n, 'question', 'questions');
 
-export const words = {
+export const quizText = {
   title: 'Check yourself',
   sentence: 'Choose a question, answer it, and read why.',
   loading: 'Opening the questions…',
@@ -52,7 +52,7 @@ export const words = {
   fileName: 'raftarium-results.csv',
   erase: 'Erase …',
   eraseWhat: (lessons: number, answers: number) =>
-    `This erases ${counted(answers, 'answer', 'answers')} and how far you came in ${counted(lessons, 'lesson', 'lessons')}. It cannot be undone.`,
+    `This erases ${pluralize(answers, 'answer', 'answers')} and how far you came in ${pluralize(lessons, 'lesson', 'lessons')}. It cannot be undone.`,
   eraseNow: 'Erase it all',
   keep: 'Keep it',
 } as const;

@@ -1,23 +1,28 @@
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { TickOrCross } from '../../components/question/TickOrCross.tsx';
 import { OptionsChip } from '../../components/rules/OptionsChip.tsx';
-import { RuleChip } from '../../components/rules/RuleChip.tsx';
-import { useFields } from '../../components/useFields.ts';
+import { DisabledRuleChip } from '../../components/rules/RuleChip.tsx';
+import { useStoreFields } from '../../components/useFields.ts';
 import { Button, IconButton, icons } from '../../design/controls/index.ts';
-import { actions, type Library } from '../../store/index.ts';
+import { actions, type ScenarioLibrary } from '../../store/index.ts';
 import styles from './Scenario.module.css';
-import { backToStory, goToStep, type Story, useStory } from '../../components/useStory.ts';
-import { words } from './words.ts';
+import {
+  returnToStory,
+  goToStoryStep,
+  type ScenarioStoryPosition,
+  useScenarioStory,
+} from '../../components/useStory.ts';
+import { scenarioStripText } from './words.ts';
 
 /**
  * Above the stage: what runs, and what there is to see now. What there is to choose from at a question stands below and
  * covers nothing of what is asked about.
  */
 export function ScenarioStrip() {
-  const story = useStory();
+  const story = useScenarioStory();
   const answers = useAnswers(story);
   return (
-    <section className={styles.region} aria-label={words.region} onKeyDown={answers.onKeyDown}>
+    <section className={styles.region} aria-label={scenarioStripText.region} onKeyDown={answers.onKeyDown}>
       <div className={styles.place}>
         <div className={styles.strip}>
           <Title />
@@ -25,7 +30,7 @@ export function ScenarioStrip() {
             className={styles.text}
             tabIndex={0}
             role="group"
-            aria-label={words.countName(story.at + 1, story.steps.length)}
+            aria-label={scenarioStripText.countName(story.at + 1, story.steps.length)}
           >
             <StoryText {...story} />
           </div>
@@ -41,11 +46,11 @@ export function ScenarioStrip() {
 
 /** The same on a phone, in the sheet below the timeline. */
 export function ScenarioSheet() {
-  const story = useStory();
+  const story = useScenarioStory();
   const answers = useAnswers(story);
   const tells = story.steps.length > 0;
   return (
-    <section className={styles.sheet} aria-label={words.region} onKeyDown={answers.onKeyDown}>
+    <section className={styles.sheet} aria-label={scenarioStripText.region} onKeyDown={answers.onKeyDown}>
       <div className={styles.head}>
         <Title />
         {tells && <StoryButtons {...story} />}
@@ -53,7 +58,7 @@ export function ScenarioSheet() {
       {tells && <StoryText {...story} />}
       <Answers {...answers} />
       <AnswerButton {...answers} />
-      <RuleChip />
+      <DisabledRuleChip />
       <OptionsChip />
       <Spoken {...story} />
     </section>
@@ -62,19 +67,19 @@ export function ScenarioSheet() {
 
 /** What runs here: "Figure 8", "Scenario 8 · 5 servers". */
 function Title() {
-  const { scenario, size } = useFields('scenario', 'size');
+  const { scenario, size } = useStoreFields('scenario', 'size');
   const number = useNumber(scenario?.name ?? '');
   return (
     <div className={styles.title}>
       <b>{scenario?.title}</b>
-      <span>{words.facts(number, size)}</span>
+      <span>{scenarioStripText.facts(number, size)}</span>
     </div>
   );
 }
 
 /** Of a scenario in the library; 0 for one that is not in it, and until that is known. */
 function useNumber(name: string): number {
-  const [cards, setCards] = useState<Library['cards']>([]);
+  const [cards, setCards] = useState<ScenarioLibrary['cards']>([]);
   useEffect(() => {
     if (name !== '')
       void actions.fetchLibrary().then(
@@ -86,37 +91,41 @@ function useNumber(name: string): number {
 }
 
 /** What there is to see at this step, and what is asked; on a branch of the reader's own, the way back. */
-function StoryText({ step, steps, left, replayed }: Story) {
+function StoryText({ step, steps, left, replayed }: ScenarioStoryPosition) {
   if (left)
     return (
       <div className={styles.left}>
-        <p>{words.left}</p>
-        <Button onClick={() => backToStory(step ?? steps[0]!)}>{words.back}</Button>
+        <p>{scenarioStripText.left}</p>
+        <Button onClick={() => returnToStory(step ?? steps[0]!)}>{scenarioStripText.back}</Button>
       </div>
     );
-  if (!step) return <p className={styles.quiet}>{words.notYet(steps.length)}</p>;
+  if (!step) return <p className={styles.quiet}>{scenarioStripText.notYet(steps.length)}</p>;
   return (
     <p>
-      {replayed && <span className={styles.quiet}>{words.replayed} </span>}
+      {replayed && <span className={styles.quiet}>{scenarioStripText.replayed} </span>}
       {step.note} {step.question && <b>{step.question.text}</b>}
     </p>
   );
 }
 
 /** "3 of 9", one back, one on. */
-function StoryButtons({ steps, at }: Story) {
+function StoryButtons({ steps, at }: ScenarioStoryPosition) {
   const before = steps[at - 1];
   const after = steps[at + 1];
   return (
     <div className={styles.buttons}>
       <span className={styles.count}>
-        <span aria-hidden="true">{words.count(at + 1, steps.length)}</span>
-        <span className="visually-hidden">{words.countName(at + 1, steps.length)}</span>
+        <span aria-hidden="true">{scenarioStripText.count(at + 1, steps.length)}</span>
+        <span className="visually-hidden">{scenarioStripText.countName(at + 1, steps.length)}</span>
       </span>
-      <IconButton label={words.previous} unavailable={!before} onClick={() => before && goToStep(before)}>
+      <IconButton
+        label={scenarioStripText.previous}
+        unavailable={!before}
+        onClick={() => before && goToStoryStep(before)}
+      >
         <icons.Left />
       </IconButton>
-      <IconButton label={words.next} unavailable={!after} onClick={() => after && goToStep(after)}>
+      <IconButton label={scenarioStripText.next} unavailable={!after} onClick={() => after && goToStoryStep(after)}>
         <icons.Right />
       </IconButton>
     </div>
@@ -124,8 +133,8 @@ function StoryButtons({ steps, at }: Story) {
 }
 
 /** Says a step's note when the reader has stepped or jumped to it; while time goes on the narration has the word. */
-function Spoken({ step, left }: Story) {
-  const { playing } = useFields('playing');
+function Spoken({ step, left }: ScenarioStoryPosition) {
+  const { playing } = useStoreFields('playing');
   const said = playing || left || !step ? '' : [step.note, step.question?.text].filter(Boolean).join(' ');
   return (
     <p role="status" className="visually-hidden">
@@ -137,7 +146,7 @@ function Spoken({ step, left }: Story) {
 type Answering = ReturnType<typeof useAnswers>;
 
 /** Whether the question that stands is answered on the page; the next question is not. */
-function useAnswers({ step, left }: Story) {
+function useAnswers({ step, left }: ScenarioStoryPosition) {
   const id = useId();
   const [answered, setAnswered] = useState<number | null>(null);
   const question = left ? null : (step?.question ?? null);
@@ -160,7 +169,7 @@ function AnswerButton({ id, question, shown, onToggle }: Answering) {
   if (!question) return null;
   return (
     <Button className={styles.answering} aria-expanded={shown} aria-controls={id} onClick={onToggle}>
-      {shown ? words.hide : words.show}
+      {shown ? scenarioStripText.hide : scenarioStripText.show}
     </Button>
   );
 }
@@ -169,13 +178,18 @@ function AnswerButton({ id, question, shown, onToggle }: Answering) {
 function Answers({ id, question, shown }: Answering) {
   if (!question) return null;
   return (
-    <ol id={id} className={styles.answers} aria-label={shown ? words.answers : words.options} data-shown={shown}>
+    <ol
+      id={id}
+      className={styles.answers}
+      aria-label={shown ? scenarioStripText.answers : scenarioStripText.options}
+      data-shown={shown}
+    >
       {question.answers.map(({ text, right, because }, i) => (
         <li key={i} data-right={right}>
           {shown ? (
-            <TickOrCross right={right} label={right ? words.right : words.wrong} />
+            <TickOrCross right={right} label={right ? scenarioStripText.right : scenarioStripText.wrong} />
           ) : (
-            <b aria-hidden="true">{words.letter(i)}</b>
+            <b aria-hidden="true">{scenarioStripText.letter(i)}</b>
           )}
           <span>
             {shown ? <b>{text}</b> : text} {shown && because}

@@ -1,59 +1,65 @@
 import { useId } from 'react';
-import { Marked } from '../../components/page/Search.tsx';
+import { HighlightedText } from '../../components/page/Search.tsx';
 import { cx } from '../../design/controls/index.ts';
-import type { Concept } from '../../lessons/topics/index.ts';
-import type { Kind } from './entries.ts';
-import { type Hit, type Results, sharesOf } from './results.ts';
-import { words } from './words.ts';
+import type { GlossarySection } from '../../lessons/topics/index.ts';
+import type { SearchEntryKind } from './entries.ts';
+import { type SearchHit, type SearchResults, rowsPerGroup } from './results.ts';
+import { searchText } from './words.ts';
 import styles from './Search.module.css';
 
 /** What the arrows go through and Enter takes. */
-export type Choice =
-  | { readonly kind: 'hit'; readonly hit: Hit }
+export type SearchOption =
+  | { readonly kind: 'hit'; readonly hit: SearchHit }
   /** To be looked for instead. */
   | { readonly kind: 'word'; readonly word: string }
   /** Everything of this kind; null: of all kinds again. */
-  | { readonly kind: 'more'; readonly only: Kind | null; readonly label: string };
+  | { readonly kind: 'more'; readonly only: SearchEntryKind | null; readonly label: string };
 
-export interface ChoiceGroup {
+export interface SearchOptionGroup {
   readonly title: string;
-  readonly choices: readonly Choice[];
+  readonly choices: readonly SearchOption[];
 }
 
-const word = (one: string): Choice => ({ kind: 'word', word: one });
+const word = (one: string): SearchOption => ({ kind: 'word', word: one });
 
 /** Before anything is typed. */
-export const topicChoices = (concepts: readonly Concept[]): readonly ChoiceGroup[] =>
+export const topicOptions = (concepts: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
   concepts.map(({ title, topics }) => ({ title, choices: topics.map(({ name }) => word(name)) }));
 
 /** @param room for so many results; `only`: all of this kind, however many */
-export function choicesOf({ groups, topic, near }: Results, room: number, only: Kind | null): readonly ChoiceGroup[] {
+export function optionsForResults(
+  { groups, topic, near }: SearchResults,
+  room: number,
+  only: SearchEntryKind | null,
+): readonly SearchOptionGroup[] {
   if (groups.length === 0 && !topic)
-    return [{ title: words.near, choices: (near.length > 0 ? near : words.examples).map(word) }];
-  const shares = sharesOf(groups, room);
+    return [{ title: searchText.near, choices: (near.length > 0 ? near : searchText.examples).map(word) }];
+  const shares = rowsPerGroup(groups, room);
   return groups.flatMap(({ kind, hits }, i) => {
     if (only !== null && only !== kind) return [];
     const shown = only ? hits : hits.slice(0, shares[i]);
-    const label = only ? words.everything : words.all(hits.length);
-    const more: Choice = { kind: 'more', only: only ? null : kind, label };
-    const choices = shown.map((hit): Choice => ({ kind: 'hit', hit }));
-    return [{ title: words.kinds[kind], choices: only || shown.length < hits.length ? [...choices, more] : choices }];
+    const label = only ? searchText.everything : searchText.all(hits.length);
+    const more: SearchOption = { kind: 'more', only: only ? null : kind, label };
+    const choices = shown.map((hit): SearchOption => ({ kind: 'hit', hit }));
+    return [
+      { title: searchText.kinds[kind], choices: only || shown.length < hits.length ? [...choices, more] : choices },
+    ];
   });
 }
 
 interface Props {
   readonly id: string;
-  readonly groups: readonly ChoiceGroup[];
+  readonly groups: readonly SearchOptionGroup[];
   readonly terms: readonly string[];
-  readonly active: Choice | undefined;
-  readonly idOf: (choice: Choice) => string;
-  readonly onChoose: (choice: Choice) => void;
+  readonly active: SearchOption | undefined;
+  readonly idOf: (choice: SearchOption) => string;
+  readonly onChoose: (choice: SearchOption) => void;
 }
 
 /** The focus stays in the field, which names the active one. */
-export function Choices({ id, groups, ...choosing }: Props) {
+export function SearchOptions({ id, groups, ...choosing }: Props) {
   return (
-    <div id={id} role="listbox" aria-label={words.results} className={styles.list}>
+    <div id={id} role="listbox" aria-label={searchText.results} className={styles.list}>
       {groups.map((group) => (
         <Group key={group.title} group={group} {...choosing} />
       ))}
@@ -67,9 +73,9 @@ function Group({
   active,
   idOf,
   onChoose,
-}: Omit<Props, 'id' | 'groups'> & { readonly group: ChoiceGroup }) {
+}: Omit<Props, 'id' | 'groups'> & { readonly group: SearchOptionGroup }) {
   const title = useId();
-  const option = (choice: Choice) => (
+  const option = (choice: SearchOption) => (
     <div
       key={idOf(choice)}
       id={idOf(choice)}
@@ -103,18 +109,18 @@ function Group({
 }
 
 /** Its title, and the line that says why it is here. */
-function Found({ hit: { entry, why, topic }, terms }: { readonly hit: Hit; readonly terms: readonly string[] }) {
+function Found({ hit: { entry, why, topic }, terms }: { readonly hit: SearchHit; readonly terms: readonly string[] }) {
   return (
     <>
       <span className={styles.head}>
         <b>
-          <Marked text={entry.title} terms={terms} />
+          <HighlightedText text={entry.title} terms={terms} />
         </b>
         {entry.aside !== '' && <span>{entry.aside}</span>}
       </span>
       <span className={styles.why}>
         {topic !== '' && <b>{why === '' ? topic : `${topic}: `}</b>}
-        <Marked text={why} terms={terms} />
+        <HighlightedText text={why} terms={terms} />
       </span>
     </>
   );

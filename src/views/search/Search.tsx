@@ -1,15 +1,15 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useNarrow } from '../../components/measuring/useScreen.ts';
-import { useAsked, Waiting } from '../../components/page/OverPage.tsx';
+import { useLoaded, PageLoadStatus } from '../../components/page/OverPage.tsx';
 import { SearchField } from '../../components/page/Search.tsx';
 import { Dialog } from '../../design/controls/index.ts';
-import { CONCEPTS } from '../../lessons/topics/index.ts';
+import { GLOSSARY } from '../../lessons/topics/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { type Act, entriesOf, type Kind } from './entries.ts';
-import { type Choice, Choices, choicesOf, topicChoices } from './Choices.tsx';
-import { finderIn } from './results.ts';
-import { Told } from './Told.tsx';
-import { words } from './words.ts';
+import { type SearchableAction, buildSearchEntries, type SearchEntryKind } from './entries.ts';
+import { type SearchOption, SearchOptions, optionsForResults, topicOptions } from './Choices.tsx';
+import { createSearch } from './results.ts';
+import { SearchSummary } from './Told.tsx';
+import { searchText } from './words.ts';
 import styles from './Search.module.css';
 
 const fetchContent = async () => {
@@ -22,26 +22,32 @@ const SIZES = { wide: { row: 52, around: 270 }, narrow: { row: 84, around: 420 }
 const FEWEST = 5;
 
 /** Lessons, scenarios, questions, rules and actions by any word of the textbook. */
-export function Search({ acts, onClose }: { readonly acts: readonly Act[]; readonly onClose: () => void }) {
-  const [content, again] = useAsked(fetchContent);
+export function SearchDialog({
+  acts,
+  onClose,
+}: {
+  readonly acts: readonly SearchableAction[];
+  readonly onClose: () => void;
+}) {
+  const [content, again] = useLoaded(fetchContent);
   const [text, setText] = useState('');
   /** Of this kind everything is shown, and nothing else. */
-  const [only, setOnly] = useState<Kind | null>(null);
+  const [only, setOnly] = useState<SearchEntryKind | null>(null);
   const [at, setAt] = useState(-1);
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
 
   const find = useMemo(() => {
     const { lesson } = useStore.getState();
-    return content ? finderIn(entriesOf({ ...content, acts, lesson }), CONCEPTS) : null;
+    return content ? createSearch(buildSearchEntries({ ...content, acts, lesson }), GLOSSARY) : null;
   }, [content, acts]);
   const typed = text.trim();
   const results = useMemo(() => (find && typed !== '' ? find(typed) : null), [find, typed]);
   const { row, around } = SIZES[useNarrow() ? 'narrow' : 'wide'];
   const room = Math.max(FEWEST, Math.floor((window.innerHeight - around) / row));
-  const groups = results ? choicesOf(results, room, only) : topicChoices(CONCEPTS);
+  const groups = results ? optionsForResults(results, room, only) : topicOptions(GLOSSARY);
   const choices = groups.flatMap((group) => group.choices);
-  const idOf = (choice: Choice) => `${list}-${choices.indexOf(choice)}`;
+  const idOf = (choice: SearchOption) => `${list}-${choices.indexOf(choice)}`;
   const active = choices[at];
 
   useEffect(() => field.current?.focus(), []);
@@ -55,7 +61,7 @@ export function Search({ acts, onClose }: { readonly acts: readonly Act[]; reado
     setOnly(null);
     setAt(next.trim() === '' ? -1 : 0);
   };
-  const choose = (choice: Choice) => {
+  const choose = (choice: SearchOption) => {
     if (choice.kind === 'word') search(choice.word);
     else if (choice.kind === 'hit') {
       onClose();
@@ -82,7 +88,7 @@ export function Search({ acts, onClose }: { readonly acts: readonly Act[]; reado
     event.preventDefault();
   };
   return (
-    <Dialog title={words.title} closeLabel={words.close} className={styles.search} onClose={onClose}>
+    <Dialog title={searchText.title} closeLabel={searchText.close} className={styles.search} onClose={onClose}>
       <SearchField
         field={field}
         text={text}
@@ -94,13 +100,13 @@ export function Search({ acts, onClose }: { readonly acts: readonly Act[]; reado
         aria-controls={list}
         aria-autocomplete="list"
         aria-activedescendant={activeId}
-        placeholder={words.field}
+        placeholder={searchText.field}
         onKeyDown={onKeyDown}
       />
       {content ? (
         <>
-          <Told typed={typed} results={results} />
-          <Choices
+          <SearchSummary typed={typed} results={results} />
+          <SearchOptions
             id={list}
             groups={groups}
             terms={results?.terms ?? []}
@@ -110,7 +116,11 @@ export function Search({ acts, onClose }: { readonly acts: readonly Act[]; reado
           />
         </>
       ) : (
-        <Waiting text={content === null ? words.failed : words.loading} failed={content === null} onAgain={again} />
+        <PageLoadStatus
+          text={content === null ? searchText.failed : searchText.loading}
+          failed={content === null}
+          onAgain={again}
+        />
       )}
     </Dialog>
   );

@@ -1,13 +1,13 @@
 /** All that can be found, each with the texts it is found by and with what opens it. */
 import type { Lesson, QuizItem } from '../../lessons/types.ts';
 import { rulesByBox } from '../../narration/index.ts';
-import { actions, type Library, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
-import { words } from './words.ts';
+import { actions, type ScenarioLibrary, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
+import { searchText } from './words.ts';
 
-export type Kind = 'lesson' | 'scenario' | 'question' | 'rule' | 'act';
+export type SearchEntryKind = 'lesson' | 'scenario' | 'question' | 'rule' | 'act';
 
-export interface Entry {
-  readonly kind: Kind;
+export interface SearchEntry {
+  readonly kind: SearchEntryKind;
   /** As topics name it: "lesson/figure-8/counts". */
   readonly id: string;
   readonly title: string;
@@ -21,7 +21,7 @@ export interface Entry {
 }
 
 /** Something that can be done; whoever puts the page together knows what there is. */
-export interface Act {
+export interface SearchableAction {
   readonly id: string;
   readonly title: string;
   readonly help: string;
@@ -32,18 +32,18 @@ export interface Act {
 
 interface Content {
   readonly syllabus: Syllabus;
-  readonly library: Library;
-  readonly acts: readonly Act[];
+  readonly library: ScenarioLibrary;
+  readonly acts: readonly SearchableAction[];
   /** What comes after the step where its reader stands is not told before. */
   readonly lesson: OpenLesson | null;
 }
 
-export const entriesOf = ({ syllabus, library, acts, lesson }: Content): readonly Entry[] => [
+export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content): readonly SearchEntry[] => [
   ...syllabus.lessons.flatMap((one) => ofLesson(one, lesson?.lesson.id === one.id ? lesson.standing.step : Infinity)),
   ...library.cards.map(ofScenario),
   ...syllabus.quiz.flatMap(ofQuestion),
   ...rulesByBox().flatMap(({ box, rules }) =>
-    rules.map(({ id, line, section }): Entry => {
+    rules.map(({ id, line, section }): SearchEntry => {
       const open = () => {
         actions.setPage('run');
         actions.openRule(id);
@@ -51,12 +51,12 @@ export const entriesOf = ({ syllabus, library, acts, lesson }: Content): readonl
       return { kind: 'rule', id: `rule/${id}`, title: id, aside: box, texts: [line, section], of: id, open };
     }),
   ),
-  ...acts.map(({ id, title, help, key, run }): Entry => {
+  ...acts.map(({ id, title, help, key, run }): SearchEntry => {
     const open = () => {
       actions.setPage('run');
       run();
     };
-    return { kind: 'act', id: `act/${id}`, title, aside: key, texts: [words.acts[id] ?? help], of: id, open };
+    return { kind: 'act', id: `act/${id}`, title, aside: key, texts: [searchText.acts[id] ?? help], of: id, open };
   }),
 ];
 
@@ -66,21 +66,21 @@ export const entriesOf = ({ syllabus, library, acts, lesson }: Content): readonl
  */
 
 /** The lesson, and each of its steps up to this one. */
-function ofLesson({ id, title, goal, minutes, sections, steps }: Lesson, upTo: number): readonly Entry[] {
-  const lesson: Entry = {
+function ofLesson({ id, title, goal, minutes, sections, steps }: Lesson, upTo: number): readonly SearchEntry[] {
+  const lesson: SearchEntry = {
     kind: 'lesson',
     id: `lesson/${id}`,
     title,
-    aside: words.minutes(minutes),
+    aside: searchText.minutes(minutes),
     texts: [goal, sections.join(', ')],
     of: id,
     open: () => void actions.openLesson(id),
   };
-  const ofSteps = steps.slice(0, upTo + 1).map((step, i): Entry => ({
+  const ofSteps = steps.slice(0, upTo + 1).map((step, i): SearchEntry => ({
     kind: 'lesson',
     id: `lesson/${id}/${step.id}`,
     title,
-    aside: words.step(i + 1, steps.length),
+    aside: searchText.step(i + 1, steps.length),
     texts: [...sentencesOf(step.text), ...(step.question ? [step.question.ask] : [])],
     of: id,
     open: () => void actions.openLesson(id, step.id),
@@ -88,18 +88,18 @@ function ofLesson({ id, title, goal, minutes, sections, steps }: Lesson, upTo: n
   return [lesson, ...ofSteps];
 }
 
-const ofScenario = ({ name, title, goal, minutes, correction, sections, rules }: LibraryCard): Entry => ({
+const ofScenario = ({ name, title, goal, minutes, correction, sections, rules }: LibraryCard): SearchEntry => ({
   kind: 'scenario',
   id: `scenario/${name}`,
   title,
-  aside: words.minutes(minutes),
+  aside: searchText.minutes(minutes),
   texts: [goal, ...sentencesOf(correction), [...sections, ...rules].join(', ')],
   of: name,
   open: () => void actions.openScenario(name, { playing: true }),
 });
 
 /** Every guise in which it is asked. */
-const ofQuestion = ({ id, forms }: QuizItem): readonly Entry[] =>
+const ofQuestion = ({ id, forms }: QuizItem): readonly SearchEntry[] =>
   forms.map(({ ask }, form) => ({
     kind: 'question',
     id: form === 0 ? `question/${id}` : `question/${id}/${form + 1}`,

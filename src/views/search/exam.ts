@@ -1,5 +1,5 @@
 /** What an exam asks of logs: who can win with them, and which entries are safe. One page answers that for any logs. */
-import { saysAll } from '../../components/page/finding.ts';
+import { containsAllTerms } from '../../components/page/finding.ts';
 
 /** "1 1 2" or "1, 1, 2": the terms of a log. */
 const LOG = /\b\d{1,2}(?:[\s,|]+\d{1,2}){2}/;
@@ -12,5 +12,6 @@ const ASKED = [
   ...['log win', 'log elected', 'log leader', 'log committed', 'log safe', 'log lost', 'log overwritten'],
 ];
 
-export const asksOfLogs = (typed: string): boolean =>
-  LOG.test(typed) || (typed.split(/\s+/).length >= FEWEST && ASKED.some((words) => saysAll([typed], words.split(' '))));
+export const isQuestionAboutLogs = (typed: string): boolean =>
+  LOG.test(typed) ||
+  (typed.split(/\s+/).length >= FEWEST && ASKED.some((words) => containsAllTerms([typed], words.split(' '))));

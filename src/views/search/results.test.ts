@@ -1,22 +1,22 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { LESSONS, PARTS, PLAYLISTS, QUIZ } from '../../lessons/index.ts';
-import { CONCEPTS } from '../../lessons/topics/index.ts';
-import { libraryOf } from '../../store/scenarios/library.ts';
-import { choicesOf } from './Choices.tsx';
-import { entriesOf } from './entries.ts';
-import { type Finder, finderIn } from './results.ts';
+import { LESSONS, SYLLABUS_PARTS, PLAYLISTS, QUIZ } from '../../lessons/index.ts';
+import { GLOSSARY } from '../../lessons/topics/index.ts';
+import { loadLibrary } from '../../store/scenarios/library.ts';
+import { optionsForResults } from './Choices.tsx';
+import { buildSearchEntries } from './entries.ts';
+import { type SearchFunction, createSearch } from './results.ts';
 
-let find: Finder;
+let find: SearchFunction;
 
 beforeAll(async () => {
-  const syllabus = { parts: PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
   const acts = ['setLogs', 'crash'].map((id) => ({ id, title: id, help: '', key: '', run: () => undefined }));
-  find = finderIn(entriesOf({ syllabus, library: await libraryOf(), acts, lesson: null }), CONCEPTS);
+  find = createSearch(buildSearchEntries({ syllabus, library: await loadLibrary(), acts, lesson: null }), GLOSSARY);
 });
 
 /** As they stand in the dialog, of whatever kind. */
 const shownFor = (typed: string): readonly string[] =>
-  choicesOf(find(typed), 12, null).flatMap(({ choices }) =>
+  optionsForResults(find(typed), 12, null).flatMap(({ choices }) =>
     choices.flatMap((choice) => (choice.kind === 'hit' ? choice.hit.entry.id : [])),
   );
 

@@ -1,6 +1,6 @@
 /** What somebody meant to type: words that stand nowhere are read as the nearest that does. */
-import { saysAll } from '../../components/page/finding.ts';
-import { changes } from '../../scenarios/format/nearest.ts';
+import { containsAllTerms } from '../../components/page/finding.ts';
+import { editDistance } from '../../scenarios/format/nearest.ts';
 
 /** So many are offered where nothing was found. */
 const OFFERED = 3;
@@ -13,10 +13,10 @@ export interface Speller {
 }
 
 /** @param names what may be offered; of two words as near, one of these is meant */
-export function speller(names: readonly string[], texts: readonly string[]): Speller {
+export function createSpeller(names: readonly string[], texts: readonly string[]): Speller {
   const said = [...new Set(texts)].join('\n');
   const known = [...new Set(said.toLowerCase().match(/\p{L}{3,}/gu))];
-  const distance = (a: string, b: string) => changes(a.toLowerCase(), b.toLowerCase());
+  const distance = (a: string, b: string) => editDistance(a.toLowerCase(), b.toLowerCase());
   const nearestOf = (words: readonly string[], typed: string, most: number) =>
     words
       .filter((word) => Math.abs(word.length - typed.length) <= most)
@@ -26,7 +26,7 @@ export function speller(names: readonly string[], texts: readonly string[]): Spe
       .map(({ word }) => word);
   return {
     corrected(term) {
-      if (!/^\p{L}{4,40}$/u.test(term) || saysAll([said], [term])) return term;
+      if (!/^\p{L}{4,40}$/u.test(term) || containsAllTerms([said], [term])) return term;
       return nearestOf(known, term, term.length < 8 ? 1 : 2)[0] ?? term;
     },
     near(typed) {

@@ -1,6 +1,6 @@
 /** For whole questions: which words say what they are about, and what has the most of them. */
-import { saysAll } from '../../components/page/finding.ts';
-import type { Entry } from './entries.ts';
+import { containsAllTerms } from '../../components/page/finding.ts';
+import type { SearchEntry } from './entries.ts';
 
 /** They stand in any question. */
 const COMMON = new Set(
@@ -11,20 +11,20 @@ const COMMON = new Set(
 );
 
 /** Each once, without common words and bare numbers. */
-export const tellingOf = (terms: readonly string[]): readonly string[] =>
+export const keywordsOf = (terms: readonly string[]): readonly string[] =>
   [...new Set(terms)].filter((term) => /\p{L}{2}/u.test(term) && !COMMON.has(term));
 
 /** Of what is found so little of the best is enough. */
 const ENOUGH = 0.6;
 
 /** What has the most of these words; rare words count more. `rank`: 4 for the best, up to 5. */
-export function mostOf(
-  entries: readonly Entry[],
+export function rankByKeywords(
+  entries: readonly SearchEntry[],
   words: readonly string[],
-): readonly { readonly entry: Entry; readonly rank: number }[] {
+): readonly { readonly entry: SearchEntry; readonly rank: number }[] {
   const counts = new Map(entries.map((entry) => [entry, 0]));
   for (const word of words) {
-    const having = entries.filter(({ title, texts }) => saysAll([title, ...texts], [word]));
+    const having = entries.filter(({ title, texts }) => containsAllTerms([title, ...texts], [word]));
     for (const entry of having) counts.set(entry, counts.get(entry)! + Math.log(1 + entries.length / having.length));
   }
   const best = Math.max(...counts.values());

@@ -1,7 +1,7 @@
 /** Every word of the search. */
-import { counted } from '../../narration/index.ts';
+import { pluralize } from '../../narration/index.ts';
 
-export const words = {
+export const searchText = {
   title: 'Search',
   close: 'Close',
   field: 'A word of the textbook, a rule, an act',
@@ -18,7 +18,7 @@ export const words = {
   step: (n: number, of: number) => `Step ${n} of ${of}`,
   all: (n: number) => `All ${n}`,
   everything: 'Show everything',
-  found: (n: number) => counted(n, 'result', 'results'),
+  found: (n: number) => pluralize(n, 'result', 'results'),
   instead: (typed: string, instead: string) => `Nothing has “${typed}”. This is for “${instead}”.`,
   partly: 'Nothing has all these words. These have the most of them.',
   nothing: (typed: string) => `Nothing about “${typed}”.`,

@@ -1,38 +1,38 @@
 import { Fragment, type ReactNode, type Ref } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import type { Electable, Holder, Stretch } from '../../narration/logs.ts';
-import { Cell } from './Cell.tsx';
-import type { Judgement, LogProblem } from './draft.ts';
+import type { Electability, ServerLog, EntrySafetyRange } from '../../narration/logs.ts';
+import { DraftCell } from './Cell.tsx';
+import type { DraftAnalysis, DraftProblem } from './draft.ts';
 import { actions } from '../../store/index.ts';
-import { refusalText } from './refusals.ts';
-import { lines, words } from './words.ts';
+import { voteRejectionText } from './refusals.ts';
+import { analysisLines, logEditorText } from './words.ts';
 import styles from './Answers.module.css';
 
 /** Who can win, with whose votes, and what becomes of the entries; or why nothing can be said. */
-export function Answers(props: {
-  readonly judgement: Judgement;
+export function LogAnalysis(props: {
+  readonly judgement: DraftAnalysis;
   readonly ref: Ref<HTMLElement>;
   /** Said before the answer. */
   readonly children: ReactNode;
 }) {
   const { answer, problems, holders } = props.judgement;
   return (
-    <section ref={props.ref} className={styles.answers} aria-label={words.answers} tabIndex={-1}>
+    <section ref={props.ref} className={styles.answers} aria-label={logEditorText.answers} tabIndex={-1}>
       {props.children}
       {problems.length > 0 && <NoAnswer problems={problems} />}
       {answer && (
         <>
-          <h2>{words.winners(answer.electable)}</h2>
-          <p className={styles.support}>{words.when(answer.electable)}</p>
+          <h2>{logEditorText.winners(answer.electable)}</h2>
+          <p className={styles.support}>{logEditorText.when(answer.electable)}</p>
           <Votes electable={answer.electable} holders={holders} />
-          <h3>{words.fates}</h3>
+          <h3>{logEditorText.fates}</h3>
           <Fates stretches={answer.stretches} />
           {answer.stretches.length > 0 && (
             <Button
               className={styles.comeAbout}
               onClick={() => actions.askAllRuns({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
             >
-              {words.comeAbout}
+              {logEditorText.comeAbout}
             </Button>
           )}
         </>
@@ -42,18 +42,18 @@ export function Answers(props: {
 }
 
 /** Names each rule that the logs violate once. */
-function NoAnswer({ problems }: { readonly problems: readonly LogProblem[] }) {
+function NoAnswer({ problems }: { readonly problems: readonly DraftProblem[] }) {
   const unreadable = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
   const violated = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
   return (
     <>
-      <h2>{words.noAnswer}</h2>
-      {unreadable.length > 0 && <p className={styles.support}>{words.unread(unreadable)}</p>}
-      {violated.length > 0 && <p className={styles.support}>{words.impossible}</p>}
+      <h2>{logEditorText.noAnswer}</h2>
+      {unreadable.length > 0 && <p className={styles.support}>{logEditorText.unread(unreadable)}</p>}
+      {violated.length > 0 && <p className={styles.support}>{logEditorText.impossible}</p>}
       {violated.map((kind) => (
         <p key={kind} className={styles.rule}>
-          <b>{words.rules[kind][0]}</b>
-          {words.rules[kind][1]}
+          <b>{logEditorText.rules[kind][0]}</b>
+          {logEditorText.rules[kind][1]}
         </p>
       ))}
     </>
@@ -61,7 +61,7 @@ function NoAnswer({ problems }: { readonly problems: readonly LogProblem[] }) {
 }
 
 /** A row for each server that could ask, a column for each that could answer; below it, why some refuse. */
-function Votes({ electable, holders }: { readonly electable: Electable; readonly holders: readonly Holder[] }) {
+function Votes({ electable, holders }: { readonly electable: Electability; readonly holders: readonly ServerLog[] }) {
   const { candidates, needed } = electable;
   const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
   const vote = (voters: readonly number[], id: number) => (!isUp(id) ? 'isDown' : voters.includes(id) ? 'yes' : 'no');
@@ -70,7 +70,7 @@ function Votes({ electable, holders }: { readonly electable: Electable; readonly
   return (
     <>
       <table className={styles.votes}>
-        <caption className="visually-hidden">{words.votesFor}</caption>
+        <caption className="visually-hidden">{logEditorText.votesFor}</caption>
         <thead>
           <tr>
             <td />
@@ -80,7 +80,7 @@ function Votes({ electable, holders }: { readonly electable: Electable; readonly
               </th>
             ))}
             <th scope="col">
-              <span className="visually-hidden">{words.votesFor}</span>
+              <span className="visually-hidden">{logEditorText.votesFor}</span>
             </th>
           </tr>
         </thead>
@@ -88,19 +88,21 @@ function Votes({ electable, holders }: { readonly electable: Electable; readonly
           {candidates.map(({ id, voters }) => (
             <Fragment key={id}>
               <tr>
-                <th scope="row">{words.asks(id)}</th>
+                <th scope="row">{logEditorText.asks(id)}</th>
                 {holders.map((voter) => (
                   <td key={voter.id}>
                     <Vote is={vote(voters, voter.id)} />
                   </td>
                 ))}
                 <td data-wins={voters.length >= needed || undefined}>
-                  {voters.length >= needed ? words.wins(voters.length) : words.fails(voters.length, needed)}
+                  {voters.length >= needed
+                    ? logEditorText.wins(voters.length)
+                    : logEditorText.fails(voters.length, needed)}
                 </td>
               </tr>
               {refusing(voters).length > 0 && (
                 <tr className={styles.why}>
-                  <td colSpan={holders.length + 2}>{refusalText(holders[id - 1]!, refusing(voters))}</td>
+                  <td colSpan={holders.length + 2}>{voteRejectionText(holders[id - 1]!, refusing(voters))}</td>
                 </tr>
               )}
             </Fragment>
@@ -109,10 +111,10 @@ function Votes({ electable, holders }: { readonly electable: Electable; readonly
       </table>
       {candidates.some(({ voters }) => refusing(voters).length > 0) && (
         <p className={styles.restriction}>
-          <Button aria-label={words.openRule} onClick={openRule}>
-            {words.rule}
+          <Button aria-label={logEditorText.openRule} onClick={openRule}>
+            {logEditorText.rule}
           </Button>
-          {words.restriction}
+          {logEditorText.restriction}
         </p>
       )}
     </>
@@ -121,37 +123,37 @@ function Votes({ electable, holders }: { readonly electable: Electable; readonly
 
 /** What is typed stays while the rule is read beside the run. */
 function openRule(): void {
-  actions.openRule(words.rule);
+  actions.openRule(logEditorText.rule);
   actions.setPage('run');
 }
 
 const STROKES = { yes: 'M-4.5,0.5 -1.5,3.5 4.5,-3.5', no: 'M-3.5,-3.5 3.5,3.5M3.5,-3.5 -3.5,3.5', isDown: 'M-4,0 4,0' };
 
 const Vote = ({ is }: { readonly is: keyof typeof STROKES }) => (
-  <svg className={styles.vote} data-vote={is} viewBox="-11 -11 22 22" role="img" aria-label={words[is]}>
+  <svg className={styles.vote} data-vote={is} viewBox="-11 -11 22 22" role="img" aria-label={logEditorText[is]}>
     <rect x="-10" y="-10" width="20" height="20" rx="3" />
     <path d={STROKES[is]} />
   </svg>
 );
 
-function Fates({ stretches }: { readonly stretches: readonly Stretch[] }) {
-  if (stretches.length === 0) return <p className={styles.support}>{words.noEntries}</p>;
+function Fates({ stretches }: { readonly stretches: readonly EntrySafetyRange[] }) {
+  if (stretches.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
   return (
     <>
       <ul className={styles.fates}>
-        {lines(stretches).map((stretch) => (
+        {analysisLines(stretches).map((stretch) => (
           <li key={`${stretch.first} ${stretch.holders.join(' ')}`}>
             <span aria-hidden="true">
-              <Cell term={stretch.term} stretch={stretch} />
+              <DraftCell term={stretch.term} stretch={stretch} />
             </span>
             <p>
-              <b>{words.fate[stretch.fate]}:</b> {words.about(stretch)}
+              <b>{logEditorText.fate[stretch.fate]}:</b> {logEditorText.about(stretch)}
             </p>
           </li>
         ))}
       </ul>
       <p className={styles.drawn} aria-hidden="true">
-        {words.drawn}
+        {logEditorText.drawn}
       </p>
     </>
   );

@@ -1,17 +1,17 @@
 import type { Term } from '../../raft/types.ts';
 import { FaultGlyph } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import type { Stretch } from '../../narration/logs.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import type { EntrySafetyRange } from '../../narration/logs.ts';
 import styles from './SetLogs.module.css';
 
 /**
  * An entry by its term, drawn as in the run: with a foot on a majority, dashed on fewer servers. What will become of it is
  * another question, and has marks of its own: a frame around what is safe, a stop on the corner of what will be removed.
  */
-export function Cell(props: {
+export function DraftCell(props: {
   readonly term: Term;
   /** The one that it is part of; undefined: nothing can be said of it. */
-  readonly stretch: Pick<Stretch, 'fate' | 'majority'> | undefined;
+  readonly stretch: Pick<EntrySafetyRange, 'fate' | 'majority'> | undefined;
   /** It is what cannot be. */
   readonly wrong?: boolean;
 }) {
@@ -19,7 +19,7 @@ export function Cell(props: {
   return (
     <span
       className={styles.cell}
-      data-term={termSlot(term)}
+      data-term={termColorSlot(term)}
       data-fate={stretch?.fate}
       data-majority={stretch?.majority}
       data-wrong={wrong || undefined}

@@ -1,18 +1,18 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import type { Paste } from './paste.ts';
-import { words } from './words.ts';
+import type { PastedLogs } from './paste.ts';
+import { logEditorText } from './words.ts';
 import styles from './SetLogs.module.css';
 
 interface Props {
   /** The last change, if it was a paste. */
-  readonly paste: Paste | null;
-  readonly onChoose: (alternative: Paste) => void;
+  readonly paste: PastedLogs | null;
+  readonly onChoose: (alternative: PastedLogs) => void;
 }
 
 /** Says how pasted text was read or why it was rejected, and offers the other reading of ambiguous text. */
 export function PasteNotice({ paste, onChoose }: Props) {
-  const text = paste?.problem ? words.notPasted(paste.problem) : (paste?.notes.join(' ') ?? '');
+  const text = paste?.problem ? logEditorText.notPasted(paste.problem) : (paste?.notes.join(' ') ?? '');
   const alternative = paste?.alternative;
   const element = useRef<HTMLDivElement>(null);
   // The paste may have been in a row further down.

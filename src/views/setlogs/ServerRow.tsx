@@ -1,31 +1,31 @@
 import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useRef, useState } from 'react';
-import { takesFocus } from '../../components/keyboard/takesFocus.ts';
+import { markInitialFocus } from '../../components/keyboard/takesFocus.ts';
 import { Button, ToggleGroup } from '../../design/controls/index.ts';
 import { RoleGlyph } from '../../design/glyphs/index.ts';
 import { MAX_TYPED_TERM } from '../../narration/log-text.ts';
-import type { Holder, Stretch } from '../../narration/logs.ts';
-import { Cell } from './Cell.tsx';
-import type { LogProblem, Row } from './draft.ts';
-import { words } from './words.ts';
+import type { ServerLog, EntrySafetyRange } from '../../narration/logs.ts';
+import { DraftCell } from './Cell.tsx';
+import type { DraftProblem, DraftRow } from './draft.ts';
+import { logEditorText } from './words.ts';
 import styles from './SetLogs.module.css';
 
 interface Props {
-  readonly row: Row;
-  readonly holder: Holder;
-  readonly stretches: readonly Stretch[];
+  readonly row: DraftRow;
+  readonly holder: ServerLog;
+  readonly stretches: readonly EntrySafetyRange[];
   /** Entries before this index are not drawn. */
   readonly firstIndex: number;
-  readonly problem: LogProblem | undefined;
+  readonly problem: DraftProblem | undefined;
   /** How an ambiguous text was read, or ''. */
   readonly note: string;
-  readonly onChange: (changes: Partial<Row>) => void;
+  readonly onChange: (changes: Partial<DraftRow>) => void;
   /** Returns false to let the field insert the text. */
   readonly onPaste: (text: string, replacesField: boolean) => boolean;
 }
 
 const STATES = [
-  { value: 'up', label: words.up },
-  { value: 'down', label: words.down },
+  { value: 'up', label: logEditorText.up },
+  { value: 'down', label: logEditorText.down },
 ] as const;
 
 /** One server: its log to type and to see, its term, and whether it is down. */
@@ -52,8 +52,8 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
       <input
         className={styles.log}
         data-log
-        ref={id === 1 ? takesFocus : undefined}
-        aria-label={words.logOf(id)}
+        ref={id === 1 ? markInitialFocus : undefined}
+        aria-label={logEditorText.logOf(id)}
         aria-invalid={problem !== undefined}
         aria-describedby={sentence ? sentenceId : undefined}
         value={row.text}
@@ -69,7 +69,7 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
       />
       <span className={styles.cells} aria-hidden="true">
         {log.slice(firstIndex - 1).map((term, i) => (
-          <Cell
+          <DraftCell
             key={i}
             term={term}
             stretch={stretchAt(stretches, id, firstIndex + i)}
@@ -80,7 +80,7 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
       <TermField id={id} term={currentTerm} onChange={(term) => onChange({ term })} />
       <ToggleGroup
         className={styles.state}
-        label={words.stateOf(id)}
+        label={logEditorText.stateOf(id)}
         choices={STATES}
         value={row.down ? 'down' : 'up'}
         onChange={(state) => onChange({ down: state === 'down' })}
@@ -92,7 +92,7 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
   );
 }
 
-const stretchAt = (stretches: readonly Stretch[], id: number, index: number) =>
+const stretchAt = (stretches: readonly EntrySafetyRange[], id: number, index: number) =>
   stretches.find(({ first, last, holders }) => first <= index && index <= last && holders.includes(id));
 
 /** Arrows and buttons change it by one; an empty field stands for the latest term of all logs. */
@@ -116,14 +116,14 @@ function TermField(props: {
   return (
     <span className={styles.term}>
       <span className={styles.termLabel} aria-hidden="true">
-        {words.currentTerm}
+        {logEditorText.currentTerm}
       </span>
-      <Button tabIndex={-1} aria-label={words.lower(id)} onClick={() => turn(-1)}>
+      <Button tabIndex={-1} aria-label={logEditorText.lower(id)} onClick={() => turn(-1)}>
         −
       </Button>
       <input
         role="spinbutton"
-        aria-label={words.termOf(id)}
+        aria-label={logEditorText.termOf(id)}
         aria-valuenow={term}
         aria-valuemin={0}
         aria-valuemax={MAX_TYPED_TERM}
@@ -140,7 +140,7 @@ function TermField(props: {
           onChange(text === '' ? null : Number(text));
         }}
       />
-      <Button tabIndex={-1} aria-label={words.raise(id)} onClick={() => turn(1)}>
+      <Button tabIndex={-1} aria-label={logEditorText.raise(id)} onClick={() => turn(1)}>
         +
       </Button>
     </span>

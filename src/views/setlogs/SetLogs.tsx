@@ -1,48 +1,50 @@
 import { type KeyboardEvent, useMemo, useRef, useState } from 'react';
-import { OverPage } from '../../components/page/OverPage.tsx';
+import { OverlayPage } from '../../components/page/OverPage.tsx';
 import { Button, NumberField, ToggleGroup } from '../../design/controls/index.ts';
 import { MAX_FIRST_INDEX, omittedEntriesText } from '../../narration/log-text.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { Answers } from './Answers.tsx';
+import { LogAnalysis } from './Answers.tsx';
 import {
-  type Draft,
-  emptied,
-  examples,
-  type Form,
-  formWith,
-  judge,
-  type Judgement,
-  keep,
-  keptForm,
-  resized,
-  SIZES,
+  type LogsDraft,
+  createEmptyForm,
+  exampleDrafts,
+  type LogEditorForm,
+  createEditorForm,
+  analyzeDraft,
+  type DraftAnalysis,
+  saveEditorForm,
+  loadEditorForm,
+  resizeForm,
+  DRAFT_SIZES,
 } from './draft.ts';
-import { type Paste, pasteLogs } from './paste.ts';
+import { type PastedLogs, pasteLogs } from './paste.ts';
 import { PasteNotice } from './PasteNotice.tsx';
 import { ServerRow } from './ServerRow.tsx';
-import { Spoken, spokenOf } from './Spoken.tsx';
-import { words } from './words.ts';
+import { AnalysisAnnouncement, analysisSummary } from './Spoken.tsx';
+import { logEditorText } from './words.ts';
 import styles from './SetLogs.module.css';
 
-const EXAMPLES = Object.keys(examples) as (keyof typeof examples)[];
-const CHOICES = Array.from({ length: SIZES.most - SIZES.least + 1 }, (_, i) => String(SIZES.least + i)).map((size) => ({
+const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
+const CHOICES = Array.from({ length: DRAFT_SIZES.most - DRAFT_SIZES.least + 1 }, (_, i) =>
+  String(DRAFT_SIZES.least + i),
+).map((size) => ({
   value: size,
   label: size,
 }));
 
 /** The logs of a figure, typed; the question of the exam, answered; and a run that goes on from there. */
-export function SetLogs() {
-  const [form, setForm] = useState(() => keptForm(useStore.getState().logsToSet));
+export function LogEditor() {
+  const [form, setForm] = useState(() => loadEditorForm(useStore.getState().logsToSet));
   const { draft, firstIndex } = form;
-  const [lastPaste, setLastPaste] = useState<Paste | null>(null);
-  const judgement = useMemo(() => judge(draft, firstIndex), [draft, firstIndex]);
+  const [lastPaste, setLastPaste] = useState<PastedLogs | null>(null);
+  const judgement = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
   const { holders, problems, notes } = judgement;
   const formElement = useRef<HTMLElement>(null);
   const answers = useRef<HTMLElement>(null);
   /** Servers behind the last log that was typed have a vote, too. */
   const typed = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
-  const change = (next: Form, paste: Paste | null = null) => {
-    setForm(keep(next));
+  const change = (next: LogEditorForm, paste: PastedLogs | null = null) => {
+    setForm(saveEditorForm(next));
     actions.setLogsToSet(next.draft.length);
     setLastPaste(paste);
   };
@@ -51,45 +53,46 @@ export function SetLogs() {
     if (paste !== null) change(paste.form, paste);
     return paste !== null;
   };
-  const chooseAlternative = (paste: Paste) => {
+  const chooseAlternative = (paste: PastedLogs) => {
     change(paste.form, paste);
     // The button that had the focus disappears.
     formElement.current!.querySelector<HTMLElement>('[data-log]')!.focus();
   };
   const setFirstIndex = (index: number): string => {
-    if (!Number.isInteger(index) || index < 1 || index > MAX_FIRST_INDEX) return words.firstIndexRange(MAX_FIRST_INDEX);
+    if (!Number.isInteger(index) || index < 1 || index > MAX_FIRST_INDEX)
+      return logEditorText.firstIndexRange(MAX_FIRST_INDEX);
     change({ ...form, firstIndex: index });
     return '';
   };
   return (
-    <OverPage title={words.title} sentence={words.sentence}>
+    <OverlayPage title={logEditorText.title} sentence={logEditorText.sentence}>
       <div className={styles.page}>
         <button type="button" className={styles.inShort} onClick={() => lookAt(answers.current!)}>
-          {words.inShort(judgement.answer?.electable)} <span>{words.why}</span>
+          {logEditorText.inShort(judgement.answer?.electable)} <span>{logEditorText.why}</span>
         </button>
         <section
           ref={formElement}
           className={styles.form}
-          aria-label={words.title}
+          aria-label={logEditorText.title}
           data-many={draft.length >= 7 || undefined}
         >
           <div className={styles.begin}>
-            <span aria-hidden="true">{words.beginWith}</span>
-            <span role="group" aria-label={words.beginWith}>
+            <span aria-hidden="true">{logEditorText.beginWith}</span>
+            <span role="group" aria-label={logEditorText.beginWith}>
               {EXAMPLES.map((name) => (
-                <Button key={name} onClick={() => change(formWith(examples[name]))}>
-                  {words.examples[name]}
+                <Button key={name} onClick={() => change(createEditorForm(exampleDrafts[name]))}>
+                  {logEditorText.examples[name]}
                 </Button>
               ))}
-              <Button onClick={() => change(emptied(draft.length))}>{words.emptyLogs}</Button>
+              <Button onClick={() => change(createEmptyForm(draft.length))}>{logEditorText.emptyLogs}</Button>
             </span>
             <span className={styles.size}>
-              <span aria-hidden="true">{words.servers}</span>
+              <span aria-hidden="true">{logEditorText.servers}</span>
               <ToggleGroup
-                label={words.servers}
+                label={logEditorText.servers}
                 choices={CHOICES}
                 value={String(draft.length)}
-                onChange={(size) => change(resized(form, Number(size)))}
+                onChange={(size) => change(resizeForm(form, Number(size)))}
               />
             </span>
           </div>
@@ -113,22 +116,22 @@ export function SetLogs() {
             ))}
           </Heads>
           <div className={styles.how}>
-            <p>{words.how}</p>
-            <NumberField label={words.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
+            <p>{logEditorText.how}</p>
+            <NumberField label={logEditorText.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
           </div>
         </section>
-        <Answers ref={answers} judgement={judgement}>
+        <LogAnalysis ref={answers} judgement={judgement}>
           {firstIndex > 1 && <p className={styles.notice}>{omittedEntriesText(firstIndex)}</p>}
           {typed > 1 && typed < draft.length && (
             <p className={styles.notice}>
-              {words.empty(
+              {logEditorText.empty(
                 holders.slice(typed).map(({ id }) => id),
                 firstIndex,
               )}
-              <Button onClick={() => change(resized(form, typed))}>{words.onlyTyped(typed)}</Button>
+              <Button onClick={() => change(resizeForm(form, typed))}>{logEditorText.onlyTyped(typed)}</Button>
             </p>
           )}
-        </Answers>
+        </LogAnalysis>
         <footer className={styles.foot}>
           <Button
             look="primary"
@@ -136,17 +139,17 @@ export function SetLogs() {
             aria-describedby="start-note"
             onClick={() => void start(draft, judgement)}
           >
-            {words.start}
+            {logEditorText.start}
           </Button>
           <p id="start-note">
             {problems.length > 0
-              ? words.changeFirst(problems.map(({ server }) => server))
-              : words.startNote(holders.some(({ currentTerm }) => currentTerm > 0))}
+              ? logEditorText.changeFirst(problems.map(({ server }) => server))
+              : logEditorText.startNote(holders.some(({ currentTerm }) => currentTerm > 0))}
           </p>
         </footer>
       </div>
-      <Spoken text={spokenOf(judgement)} />
-    </OverPage>
+      <AnalysisAnnouncement text={analysisSummary(judgement)} />
+    </OverlayPage>
   );
 }
 
@@ -157,7 +160,7 @@ function lookAt(section: HTMLElement): void {
 }
 
 /** The page goes once the run is there. */
-async function start(draft: Draft, { holders }: Judgement): Promise<void> {
+async function start(draft: LogsDraft, { holders }: DraftAnalysis): Promise<void> {
   await actions.startWithLogs(holders.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.down })));
   actions.setPage('run');
 }
@@ -168,15 +171,15 @@ function Heads(props: { readonly firstIndex: number; readonly columns: number; r
   return (
     <div style={{ '--columns': props.columns } as React.CSSProperties}>
       <div className={styles.heads} aria-hidden="true">
-        <span>{words.server}</span>
-        <span>{words.terms}</span>
+        <span>{logEditorText.server}</span>
+        <span>{logEditorText.terms}</span>
         <span className={styles.cells}>
           {indices.map((index) => (
             <span key={index}>{index}</span>
           ))}
         </span>
-        <span>{words.currentTerm}</span>
-        <span>{words.state}</span>
+        <span>{logEditorText.currentTerm}</span>
+        <span>{logEditorText.state}</span>
       </div>
       <ul onKeyDown={move}>{props.children}</ul>
     </div>

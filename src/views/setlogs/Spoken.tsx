@@ -1,22 +1,29 @@
 import { useEffect, useState } from 'react';
-import type { Judgement } from './draft.ts';
-import { lines, words } from './words.ts';
+import type { DraftAnalysis } from './draft.ts';
+import { analysisLines, logEditorText } from './words.ts';
 
 /** Wall milliseconds without a key. */
 const PAUSE = 1000;
 
 /** The answer in one breath. */
-export function spokenOf({ answer, problems }: Judgement): string {
+export function analysisSummary({ answer, problems }: DraftAnalysis): string {
   if (answer === null) return problems.map(({ text }) => text).join(' ');
   const { electable, stretches } = answer;
-  const fates = lines(stretches).map((stretch) => `${words.fate[stretch.fate]}: ${words.about(stretch)}`);
-  return [`${words.winners(electable)}.`, words.when(electable), words.votes(electable), ...fates]
+  const fates = analysisLines(stretches).map(
+    (stretch) => `${logEditorText.fate[stretch.fate]}: ${logEditorText.about(stretch)}`,
+  );
+  return [
+    `${logEditorText.winners(electable)}.`,
+    logEditorText.when(electable),
+    logEditorText.votes(electable),
+    ...fates,
+  ]
     .filter(Boolean)
     .join(' ');
 }
 
 /** Says each new answer once nobody has typed for a second; what stood there from the start is there to be read. */
-export function Spoken({ text }: { readonly text: string }) {
+export function AnalysisAnnouncement({ text }: { readonly text: string }) {
   const [said, setSaid] = useState('');
   const [first] = useState(text);
   useEffect(() => {

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { emptied, examples, type Form, judge } from './draft.ts';
+import { createEmptyForm, exampleDrafts, type LogEditorForm, analyzeDraft } from './draft.ts';
 import { pasteLogs } from './paste.ts';
 
-const texts = ({ draft }: Form) => draft.map(({ text }) => text);
-const winners = ({ draft, firstIndex }: Form) => judge(draft, firstIndex).answer?.electable.winners;
-const pasteAtS1 = (text: string, form = emptied(3)) => pasteLogs(form, 0, text, true)!;
+const texts = ({ draft }: LogEditorForm) => draft.map(({ text }) => text);
+const winners = ({ draft, firstIndex }: LogEditorForm) => analyzeDraft(draft, firstIndex).answer?.electable.winners;
+const pasteAtS1 = (text: string, form = createEmptyForm(3)) => pasteLogs(form, 0, text, true)!;
 
 test('rows fill the logs from the focused server on, and servers are added for them', () => {
-  const form = { ...emptied(3), draft: examples.figure8.slice(0, 3) };
+  const form = { ...createEmptyForm(3), draft: exampleDrafts.figure8.slice(0, 3) };
   expect(texts(pasteLogs(form, 1, '1\t2\r\n1\t3\r\n2\r\n', true)!.form)).toEqual(['1 2 4', '1 2', '1 3', '2']);
 });
 
 test('row labels are accepted, and choose the server wherever the focus is', () => {
-  const { form, notes, alternative } = pasteLogs(emptied(3), 2, 'S1: 2 3 4\nS2: 2 6\nS3: 2 6\n', true)!;
+  const { form, notes, alternative } = pasteLogs(createEmptyForm(3), 2, 'S1: 2 3 4\nS2: 2 6\nS3: 2 6\n', true)!;
   expect([texts(form), notes, alternative]).toEqual([['2 3 4', '2 6', '2 6'], [], null]);
   expect(winners(form)).toEqual([2, 3]);
 });
@@ -22,12 +22,12 @@ test('a first row that could list the indexes is offered as the index row', () =
   expect(texts(paste.form)).toEqual(['7 8 9', '2', '2 2 3', '2 2 4']);
   const { form } = paste.alternative!.paste;
   expect([texts(form), form.firstIndex, winners(form)]).toEqual([['2', '2 2 3', '2 2 4'], 7, [2, 3]]);
-  expect(judge(form.draft, form.firstIndex).answer!.stretches.at(-1)).toMatchObject({ first: 9, term: 4 });
+  expect(analyzeDraft(form.draft, form.firstIndex).answer!.stretches.at(-1)).toMatchObject({ first: 9, term: 4 });
   expect(pasteAtS1('1 1\n1 1\n1', form).form.firstIndex).toBe(1);
 });
 
 test('too many rows are rejected, but the offer stays if the index row is the one too many', () => {
-  const form = emptied(3);
+  const form = createEmptyForm(3);
   const paste = pasteAtS1(`1 2${'\n1'.repeat(9)}`, form);
   expect(paste).toMatchObject({ form, problem: expect.stringContaining('S10') });
   expect(paste.alternative!.paste.form.draft).toHaveLength(9);
@@ -37,11 +37,11 @@ test('one line is split into logs as on the command line', () => {
   expect(texts(pasteAtS1('1,1,2; 1,1,2; 1').form)).toEqual(['1 1 2', '1 1 2', '1']);
   const paste = pasteAtS1('12, 12, 13');
   expect(texts(paste.form)).toEqual(['12 12 13', '', '']);
-  const { holders } = judge(paste.alternative!.paste.form.draft);
+  const { holders } = analyzeDraft(paste.alternative!.paste.form.draft);
   expect(holders.map(({ log }) => log.join(' '))).toEqual(['1 2', '1 2', '1 3']);
 });
 
 test('a part of one log is left to the field', () => {
-  expect(pasteLogs(emptied(3), 0, '1 1 2\n', true)).toBeNull();
-  expect(pasteLogs(emptied(3), 0, '1,1', false)).toBeNull();
+  expect(pasteLogs(createEmptyForm(3), 0, '1 1 2\n', true)).toBeNull();
+  expect(pasteLogs(createEmptyForm(3), 0, '1,1', false)).toBeNull();
 });

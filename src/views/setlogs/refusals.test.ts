@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { refusalText } from './refusals.ts';
+import { voteRejectionText } from './refusals.ts';
 
 /** What S1 with the first log hears from the others. */
 const answer = (...logs: readonly (readonly number[])[]) => {
   const [asking, ...refusing] = logs.map((log, i) => ({ id: i + 1, currentTerm: 9, log }));
-  return refusalText(asking!, refusing);
+  return voteRejectionText(asking!, refusing);
 };
 
 test('a refusal tells how the two logs end', () => {

@@ -1,10 +1,10 @@
 /** Why a candidate does not get a vote (RV-3). */
 import { plural } from '../../narration/index.ts';
-import type { Holder } from '../../narration/logs.ts';
-import { names } from './words.ts';
+import type { ServerLog } from '../../narration/logs.ts';
+import { serverNames } from './words.ts';
 
 /** `refusing`: all who refuse the candidate for its log. Theirs end in a later term, or in the same one and are longer. */
-export function refusalText({ id, log }: Holder, refusing: readonly Holder[]): string {
+export function voteRejectionText({ id, log }: ServerLog, refusing: readonly ServerLog[]): string {
   const term = log.at(-1);
   if (term === undefined) return `${refuse(refusing)} S${id}, whose log is empty.`;
   const later = refusing.filter((holder) => holder.log.at(-1) !== term);
@@ -17,6 +17,6 @@ export function refusalText({ id, log }: Holder, refusing: readonly Holder[]): s
   return longer.length === 0 ? why : `${why} ${refuse(longer)}, too: the same term, but longer.`;
 }
 
-const refuse = (holders: readonly Holder[]) =>
-  `${names(holders.map(({ id }) => id))} ${plural(holders.length, 'refuses', 'refuse')}`;
-const ownLogs = ({ length }: readonly Holder[]) => plural(length, 'its own log ends', 'their logs end');
+const refuse = (holders: readonly ServerLog[]) =>
+  `${serverNames(holders.map(({ id }) => id))} ${plural(holders.length, 'refuses', 'refuse')}`;
+const ownLogs = ({ length }: readonly ServerLog[]) => plural(length, 'its own log ends', 'their logs end');

@@ -1,20 +1,20 @@
 /** Every word of this page, its answers among them. */
-import type { Electable, Fate, Stretch } from '../../narration/logs.ts';
-import { counted, listed, plural } from '../../narration/index.ts';
-import type { LogProblem } from './draft.ts';
+import type { Electability, EntrySafetyStatus, EntrySafetyRange } from '../../narration/logs.ts';
+import { pluralize, formatList, plural } from '../../narration/index.ts';
+import type { DraftProblem } from './draft.ts';
 
-export const names = (ids: readonly number[], word: 'and' | 'or' = 'and'): string =>
-  listed(
+export const serverNames = (ids: readonly number[], word: 'and' | 'or' = 'and'): string =>
+  formatList(
     ids.map((id) => `S${id}`),
     word,
   );
 
-const entries = ({ first, last, term }: Pick<Stretch, 'first' | 'last' | 'term'>): string => {
+const entries = ({ first, last, term }: Pick<EntrySafetyRange, 'first' | 'last' | 'term'>): string => {
   if (first === last) return `entry ${first} of term ${term}`;
   return `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 };
 
-export const words = {
+export const logEditorText = {
   title: 'Set the logs',
   sentence: 'Type the term of each entry. The answers follow as you type.',
   beginWith: 'Begin with',
@@ -50,16 +50,16 @@ export const words = {
   startNote: (voted: boolean) =>
     `The run opens paused. All servers follow${voted ? ', and have voted in their terms' : ''}. Undo leads back.`,
   changeFirst: (ids: readonly number[]) =>
-    `Fix the ${plural(ids.length, 'problem', 'problems')} shown at ${names(ids)} first.`,
+    `Fix the ${plural(ids.length, 'problem', 'problems')} shown at ${serverNames(ids)} first.`,
 
   empty: (ids: readonly number[], firstIndex: number) => {
     const logs =
       firstIndex > 1 ? `no entries after index ${firstIndex - 1}` : plural(ids.length, 'an empty log', 'empty logs');
-    return `${names(ids)} ${plural(ids.length, 'takes', 'take')} part with ${logs}.`;
+    return `${serverNames(ids)} ${plural(ids.length, 'takes', 'take')} part with ${logs}.`;
   },
   onlyTyped: (servers: number) => `There are only ${servers}`,
   noAnswer: 'No answer yet',
-  unread: (ids: readonly number[]) => `The ${plural(ids.length, 'log', 'logs')} of ${names(ids)} cannot be read.`,
+  unread: (ids: readonly number[]) => `The ${plural(ids.length, 'log', 'logs')} of ${serverNames(ids)} cannot be read.`,
   impossible: 'No run of Raft leads to these logs and current terms.',
   rules: {
     falls: ['Terms (§5.1)', 'A leader adds entries of its own term, which is later than all terms before it.'],
@@ -73,29 +73,29 @@ export const words = {
       'Election restriction (§5.4.1)',
       'A leader has the votes of a majority. Nobody votes for a log that is less up-to-date than its own.',
     ],
-  } satisfies Record<Exclude<LogProblem['kind'], 'text'>, readonly [string, string]>,
+  } satisfies Record<Exclude<DraftProblem['kind'], 'text'>, readonly [string, string]>,
 
-  winners: ({ winners }: Electable) => {
+  winners: ({ winners }: Electability) => {
     if (winners.length === 0) return 'Nobody can win an election now';
-    return `${winners.length === 1 ? 'Only ' : ''}${names(winners)} can win an election now`;
+    return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners)} can win an election now`;
   },
   /** In sight while one types. */
-  inShort: (electable: Electable | undefined) => {
-    if (electable === undefined) return words.noAnswer;
+  inShort: (electable: Electability | undefined) => {
+    if (electable === undefined) return logEditorText.noAnswer;
     const { winners } = electable;
     if (winners.length === 0) return 'Nobody can win';
-    return `${winners.length === 1 ? 'Only ' : ''}${names(winners, 'or')} can win`;
+    return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners, 'or')} can win`;
   },
   why: 'Why?',
-  when: ({ winners, candidates, needed, term }: Electable) =>
+  when: ({ winners, candidates, needed, term }: Electability) =>
     winners.length === 0
-      ? `${counted(candidates.length, 'server is', 'servers are')} up, and ${needed} votes are needed.`
+      ? `${pluralize(candidates.length, 'server is', 'servers are')} up, and ${needed} votes are needed.`
       : `In term ${term}, where every server has a new vote.`,
   /** For the ear, which has no table. */
-  votes: ({ winners, candidates }: Electable) =>
+  votes: ({ winners, candidates }: Electability) =>
     candidates
       .filter(({ id }) => winners.includes(id))
-      .map(({ id, voters }) => `S${id} with the votes of ${names(voters)}.`)
+      .map(({ id, voters }) => `S${id} with the votes of ${serverNames(voters)}.`)
       .join(' '),
   asks: (id: number) => `S${id} asks`,
   votesFor: 'Votes',
@@ -111,25 +111,25 @@ export const words = {
 
   answers: 'Answers',
   fates: 'What becomes of the entries',
-  fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be removed' } satisfies Record<Fate, string>,
+  fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be removed' } satisfies Record<EntrySafetyStatus, string>,
   drawn:
     'An entry is safe if no future leader can overwrite it. A colored base marks an entry that is on a majority, and a dashed border one that is not.',
   noEntries: 'There are no entries yet.',
-  about: (stretch: Stretch) => {
+  about: (stretch: EntrySafetyRange) => {
     const { fate, first, last, holders, majority, rivals } = stretch;
     if (fate === 'safe') return `${entries(stretch)}. Every later leader has ${first === last ? 'it' : 'them'}.`;
-    const where = `${entries(stretch)}, on ${names(holders)}.`;
+    const where = `${entries(stretch)}, on ${serverNames(holders)}.`;
     if (fate === 'removed') return `${where} Another entry ${stretch.parts} is safe.`;
     if (!majority) return where;
     const them = first === last ? 'it' : 'them';
     const who = rivals.length === 1 ? `lacks ${them} and ends` : `lack ${them} and end`;
-    return `${where} That is a majority, but ${names(rivals)} ${who} in a later term.`;
+    return `${where} That is a majority, but ${serverNames(rivals)} ${who} in a later term.`;
   },
 } as const;
 
 /** All that is safe lies in one log: one line says it. */
-export function lines(stretches: readonly Stretch[]): readonly Stretch[] {
-  const of = (fate: Fate) => stretches.filter((stretch) => stretch.fate === fate);
+export function analysisLines(stretches: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
+  const of = (fate: EntrySafetyStatus) => stretches.filter((stretch) => stretch.fate === fate);
   const [safe, last] = [of('safe')[0], of('safe').at(-1)];
   return [...(safe && last ? [{ ...last, first: safe.first }] : []), ...of('open'), ...of('removed')];
 }

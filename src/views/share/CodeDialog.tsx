@@ -1,19 +1,19 @@
 import { type CSSProperties, useCallback, useLayoutEffect, useMemo, useState } from 'react';
 import { Button, Dialog } from '../../design/controls/index.ts';
 import { formatClock } from '../../narration/numbers.ts';
-import { actions, type OpensAt, useStore } from '../../store/index.ts';
-import { DENSEST, type QrCode, qrCode } from '../../components/sharing/qr.ts';
-import { FileInstead } from './ExportPart.tsx';
-import { AddressPart, Places } from './LinkPart.tsx';
-import { useLink } from '../../components/sharing/useLink.ts';
-import { placesIn, project, projected } from './places.ts';
-import { useClicker } from './useClicker.ts';
-import { words } from './words.ts';
+import { actions, type LinkStart, useStore } from '../../store/index.ts';
+import { QR_MAX_READABLE_VERSION, type QrCode, encodeQrCode } from '../../components/sharing/qr.ts';
+import { DownloadFallback } from './ExportPart.tsx';
+import { BaseUrlSection, LinkTargetPicker } from './LinkPart.tsx';
+import { useShareLink } from '../../components/sharing/useLink.ts';
+import { linkTargetsIn, setProjectedTarget, projectedTarget } from './places.ts';
+import { useCloseOnClicker } from './useClicker.ts';
+import { shareText } from './words.ts';
 import styles from './share.module.css';
 
 /** The link for those who have a phone in their hand. */
-export function CodePart({ link, opensAt }: { readonly link: string; readonly opensAt: OpensAt }) {
-  const code = useMemo(() => (link === '' ? null : qrCode(link)), [link]);
+export function QrCodeSection({ link, opensAt }: { readonly link: string; readonly opensAt: LinkStart }) {
+  const code = useMemo(() => (link === '' ? null : encodeQrCode(link)), [link]);
   const unavailable = code === null;
   // With the picture and not after it: the button says that the key is there.
   useLayoutEffect(() => {
@@ -33,57 +33,62 @@ export function CodePart({ link, opensAt }: { readonly link: string; readonly op
   return (
     <div className={styles.codePart}>
       <div className={styles.card} aria-busy={link === ''}>
-        {code ? <QrPicture code={code} /> : link !== '' && <p>{words.noCode}</p>}
+        {code ? <QrPicture code={code} /> : link !== '' && <p>{shareText.noCode}</p>}
       </div>
       <Button unavailable={unavailable} aria-keyshortcuts="A" onClick={() => showLarge(opensAt)}>
-        {words.project}
+        {shareText.project}
         <kbd className={styles.key} aria-hidden>
           A
         </kbd>
       </Button>
-      {code && code.version > DENSEST && <p className={styles.note}>{words.dense}</p>}
+      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
     </div>
   );
 }
 
-function showLarge(opensAt: OpensAt): void {
-  project(opensAt);
+function showLarge(opensAt: LinkStart): void {
+  setProjectedTarget(opensAt);
   actions.openDialog('code');
 }
 
 /** The code for a whole room: as high as 70 % of the screen, the address below it, and what it opens. */
-export function CodeDialog({ onClose }: { readonly onClose: () => void }) {
-  const [opensAt, setOpensAt] = useState(() => projected(useStore.getState()));
+export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
+  const [opensAt, setOpensAt] = useState(() => projectedTarget(useStore.getState()));
   const [setsAddress, setSetsAddress] = useState(false);
-  const asks = useStore((state) => placesIn(state).some((place) => place === 'step' || place === 'question'));
-  const { link, waits, renew } = useLink(opensAt);
+  const asks = useStore((state) => linkTargetsIn(state).some((place) => place === 'step' || place === 'question'));
+  const { link, waits, renew } = useShareLink(opensAt);
   const title = useStore((state) => state.scenario?.title ?? '');
   const clock = formatClock(useStore((state) => state.clock));
   const text = link?.link ?? '';
   const onDisk = text.startsWith('file:');
-  const code = useMemo(() => (text === '' || onDisk ? null : qrCode(text)), [text, onDisk]);
+  const code = useMemo(() => (text === '' || onDisk ? null : encodeQrCode(text)), [text, onDisk]);
   const close = useCallback(() => {
     // Opened by its key it is of what comes first again.
-    project(null);
+    setProjectedTarget(null);
     onClose();
   }, [onClose]);
-  useClicker(close);
+  useCloseOnClicker(close);
   return (
-    <Dialog title={title || words.codeTitle} closeLabel={words.close} onClose={close} className={styles.codeDialog}>
+    <Dialog
+      title={title || shareText.codeTitle}
+      closeLabel={shareText.close}
+      onClose={close}
+      className={styles.codeDialog}
+    >
       <div className={styles.large} aria-busy={waits}>
         {code && <QrPicture code={code} />}
         {!code && text !== '' && (
           <>
-            <p>{onDisk ? words.file : words.noCode}</p>
-            <FileInstead />
+            <p>{onDisk ? shareText.file : shareText.noCode}</p>
+            <DownloadFallback />
           </>
         )}
-        {!waits && !link && <p>{words.noLink}</p>}
+        {!waits && !link && <p>{shareText.noLink}</p>}
       </div>
       <div className={styles.opens}>
-        <p>{words.codeOpens[opensAt](clock)}</p>
-        {asks && <Places opensAt={opensAt} onOpensAt={setOpensAt} />}
-        <Button onClick={() => actions.openDialog('share')}>{words.toShare}</Button>
+        <p>{shareText.codeOpens[opensAt](clock)}</p>
+        {asks && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
+        <Button onClick={() => actions.openDialog('share')}>{shareText.toShare}</Button>
       </div>
       <p className={styles.readable} data-length={text.length > 60 ? 'long' : 'short'}>
         {text}
@@ -91,13 +96,13 @@ export function CodeDialog({ onClose }: { readonly onClose: () => void }) {
       {link?.local && !onDisk && !setsAddress && (
         <div className={styles.opens}>
           <p className={styles.note} data-problem>
-            {words.local(text)}
+            {shareText.local(text)}
           </p>
-          <Button onClick={() => setSetsAddress(true)}>{words.setAddress}</Button>
+          <Button onClick={() => setSetsAddress(true)}>{shareText.setAddress}</Button>
         </div>
       )}
-      {setsAddress && <AddressPart link={link} onChanged={renew} />}
-      {code && code.version > DENSEST && <p className={styles.note}>{words.dense}</p>}
+      {setsAddress && <BaseUrlSection link={link} onChanged={renew} />}
+      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
     </Dialog>
   );
 }
@@ -108,7 +113,7 @@ export function CodeDialog({ onClose }: { readonly onClose: () => void }) {
  */
 function QrPicture({ code }: { readonly code: QrCode }) {
   return (
-    <div className={styles.qr} role="img" aria-label={words.code}>
+    <div className={styles.qr} role="img" aria-label={shareText.code}>
       <svg
         viewBox={`0 0 ${code.size} ${code.size}`}
         shapeRendering="crispEdges"

@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest';
-import { embedAddress, embedCode, markdownLink } from './EmbedPart.tsx';
+import { embedUrl, embedCode, markdownLink } from './EmbedPart.tsx';
 
 test('an embed is the same address, asked for as an embed', () => {
-  expect(embedAddress('https://example.org/raft/#1abc')).toBe('https://example.org/raft/?embed#1abc');
-  expect(embedAddress('https://example.org/')).toBe('https://example.org/?embed');
-  expect(embedAddress('https://example.org/?theme=dark#1abc')).toBe('https://example.org/?theme=dark&embed#1abc');
-  expect(embedAddress('https://example.org/#figure-8?at=1.288.2')).toBe(
-    'https://example.org/?embed#figure-8?at=1.288.2',
-  );
+  expect(embedUrl('https://example.org/raft/#1abc')).toBe('https://example.org/raft/?embed#1abc');
+  expect(embedUrl('https://example.org/')).toBe('https://example.org/?embed');
+  expect(embedUrl('https://example.org/?theme=dark#1abc')).toBe('https://example.org/?theme=dark&embed#1abc');
+  expect(embedUrl('https://example.org/#figure-8?at=1.288.2')).toBe('https://example.org/?embed#figure-8?at=1.288.2');
 });
 
 test('the frame names itself, has a size and loads when it is scrolled to', () => {

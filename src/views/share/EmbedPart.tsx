@@ -1,18 +1,18 @@
 import { useId, useRef, useState } from 'react';
 import { Button } from '../../design/controls/index.ts';
 import { useCopy } from '../../components/sharing/useCopy.ts';
-import { Said } from './LinkPart.tsx';
-import { words } from './words.ts';
+import { CopyFeedback } from './LinkPart.tsx';
+import { shareText } from './words.ts';
 import styles from './share.module.css';
 
 const kinds = {
-  embed: { name: words.embedName, button: words.copyEmbed, text: embedCode },
-  markdown: { name: words.markdownName, button: words.copyMarkdown, text: markdownLink },
+  embed: { name: shareText.embedName, button: shareText.copyEmbed, text: embedCode },
+  markdown: { name: shareText.markdownName, button: shareText.copyMarkdown, text: markdownLink },
 } as const;
 type Kind = keyof typeof kinds;
 
 /** For somebody else's page: what is copied last is what the box shows. */
-export function EmbedPart({ link, title }: { readonly link: string; readonly title: string }) {
+export function EmbedSection({ link, title }: { readonly link: string; readonly title: string }) {
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
   const [shown, setShown] = useState<Kind>('embed');
@@ -21,7 +21,7 @@ export function EmbedPart({ link, title }: { readonly link: string; readonly tit
   const copied = of === text(shown) ? outcome : 'no';
   return (
     <div className={styles.part}>
-      <label htmlFor={id}>{words.embed}</label>
+      <label htmlFor={id}>{shareText.embed}</label>
       <textarea
         ref={box}
         id={id}
@@ -43,11 +43,11 @@ export function EmbedPart({ link, title }: { readonly link: string; readonly tit
               void copy(text(kind));
             }}
           >
-            {copied === 'yes' && shown === kind ? words.copied : kinds[kind].button}
+            {copied === 'yes' && shown === kind ? shareText.copied : kinds[kind].button}
           </Button>
         ))}
       </div>
-      <Said copied={copied} />
+      <CopyFeedback copied={copied} />
     </div>
   );
 }
@@ -59,7 +59,7 @@ const WIDTH = 720;
 const HEIGHT = 420;
 
 /** The address of the same run as a compact picture. */
-export function embedAddress(link: string): string {
+export function embedUrl(link: string): string {
   const at = link.indexOf('#');
   const [page, hash] = at < 0 ? [link, ''] : [link.slice(0, at), link.slice(at)];
   return `${page}${page.includes('?') ? '&' : '?'}embed${hash}`;
@@ -68,7 +68,7 @@ export function embedAddress(link: string): string {
 /** An `iframe` for a page of HTML. */
 export function embedCode(link: string, title: string): string {
   return [
-    `<iframe src="${escapeHtml(embedAddress(link))}"`,
+    `<iframe src="${escapeHtml(embedUrl(link))}"`,
     `  width="${WIDTH}" height="${HEIGHT}" title="${escapeHtml(title)}"`,
     `  loading="lazy"></iframe>`,
   ].join('\n');

@@ -3,27 +3,27 @@ import { Button, ToggleGroup } from '../../design/controls/index.ts';
 import { formatClock } from '../../narration/numbers.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { drawPicture } from '../../components/pictures/compose.ts';
-import { fileName, pngFile, saveFile, svgFile } from '../../components/pictures/files.ts';
-import { type Motif, motifs } from '../../components/pictures/parts.ts';
-import { KeepAsScenario } from '../../components/sharing/KeepAsScenario.tsx';
-import { titleOf } from '../../components/sharing/titleOf.ts';
-import { words } from './words.ts';
+import { exportFileName, pngFile, saveFile, svgFile } from '../../components/pictures/files.ts';
+import { type ExportSubject, availableSubjects } from '../../components/pictures/parts.ts';
+import { SaveAsScenario } from '../../components/sharing/KeepAsScenario.tsx';
+import { runTitle } from '../../components/sharing/titleOf.ts';
+import { shareText } from './words.ts';
 import styles from './share.module.css';
 
 /** The run as files: pictures of what is on the screen, the run itself, and all that happened in it. */
-export function ExportPart() {
-  const [offered] = useState(motifs);
-  const [motif, setMotif] = useState<Motif>(offered.at(-1) ?? 'all');
+export function ExportSection() {
+  const [offered] = useState(availableSubjects);
+  const [motif, setMotif] = useState<ExportSubject>(offered.at(-1) ?? 'all');
   const { said, busy, act } = useSaving();
   const hasHistory = useStore((state) => state.clients.length > 0);
   return (
     <div className={styles.part}>
-      <h3>{words.export}</h3>
+      <h3>{shareText.export}</h3>
       {offered.length > 1 && (
         <ToggleGroup
-          label={words.picture}
+          label={shareText.picture}
           className={styles.motifs}
-          choices={offered.map((value) => ({ value, label: words.motifs[value] }))}
+          choices={offered.map((value) => ({ value, label: shareText.motifs[value] }))}
           value={motif}
           onChange={setMotif}
         />
@@ -31,32 +31,32 @@ export function ExportPart() {
       <div className={styles.files} aria-busy={busy}>
         {offered.length > 0 && (
           <>
-            <Button onClick={act(() => savePicture(motif, 'png'))}>{words.png}</Button>
-            <Button onClick={act(() => savePicture(motif, 'svg'))}>{words.svg}</Button>
+            <Button onClick={act(() => savePicture(motif, 'png'))}>{shareText.png}</Button>
+            <Button onClick={act(() => savePicture(motif, 'svg'))}>{shareText.svg}</Button>
           </>
         )}
-        <Button onClick={act(saveScenario)}>{words.scenario}</Button>
-        <Button onClick={act(saveTable)}>{words.table}</Button>
-        <Button onClick={act(saveTrace)}>{words.trace}</Button>
-        {hasHistory && <Button onClick={act(saveHistory)}>{words.history}</Button>}
-        <Button onClick={act(handout)}>{words.handout}</Button>
+        <Button onClick={act(saveScenario)}>{shareText.scenario}</Button>
+        <Button onClick={act(saveTable)}>{shareText.table}</Button>
+        <Button onClick={act(saveTrace)}>{shareText.trace}</Button>
+        {hasHistory && <Button onClick={act(saveHistory)}>{shareText.history}</Button>}
+        <Button onClick={act(handout)}>{shareText.handout}</Button>
       </div>
       <p role="status" className={styles.note}>
         {said}
       </p>
       <div className={styles.line}>
-        <KeepAsScenario />
+        <SaveAsScenario />
       </div>
     </div>
   );
 }
 
 /** The way out where a link would not reach anybody: the run as a file. */
-export function FileInstead() {
+export function DownloadFallback() {
   const { said, act } = useSaving();
   return (
     <div className={styles.line}>
-      <Button onClick={act(saveScenario)}>{words.scenario}</Button>
+      <Button onClick={act(saveScenario)}>{shareText.scenario}</Button>
       <p role="status" className={styles.note}>
         {said}
       </p>
@@ -74,7 +74,7 @@ function useSaving() {
     setSaid('');
     save()
       .then(
-        (name) => setSaid(name && words.saved(name)),
+        (name) => setSaid(name && shareText.saved(name)),
         (error: Error) => setSaid(error.message),
       )
       .finally(() => setBusy(false));
@@ -84,13 +84,13 @@ function useSaving() {
 
 // Each of these answers with the name of its file, or throws a sentence that says why there is none.
 
-function savePicture(motif: Motif, kind: 'png' | 'svg'): Promise<string> {
+function savePicture(motif: ExportSubject, kind: 'png' | 'svg'): Promise<string> {
   const draw = async () => {
     const { headline, clock, scenario } = useStore.getState();
     const link = await actions.fetchLink('moment');
     const { term, text, support } = headline;
     const address = link && !link.local ? link.link : '';
-    const time = words.pictureTime(scenario?.title ?? '', formatClock(clock));
+    const time = shareText.pictureTime(scenario?.title ?? '', formatClock(clock));
     const picture = drawPicture(motif, { caption: { term, text, support, link: address, time } });
     return picture && [await (kind === 'svg' ? svgFile(picture) : pngFile(picture))];
   };
@@ -98,7 +98,7 @@ function savePicture(motif: Motif, kind: 'png' | 'svg'): Promise<string> {
 }
 
 const saveScenario = (): Promise<string> =>
-  save('json', async () => [await actions.fetchScenarioText(titleOf(useStore.getState()))]);
+  save('json', async () => [await actions.fetchScenarioText(runTitle(useStore.getState()))]);
 
 const saveTable = (): Promise<string> =>
   save('csv', async () => {
@@ -138,13 +138,13 @@ const TYPES = {
 async function save(
   ending: keyof typeof TYPES,
   make: () => Promise<BlobPart[] | null>,
-  motif?: Motif,
+  motif?: ExportSubject,
 ): Promise<string> {
-  const name = fileName(useStore.getState(), ending, motif);
+  const name = exportFileName(useStore.getState(), ending, motif);
   const content = await make().catch((error: unknown) => {
-    throw new Error(words.notSaved(name, error instanceof Error ? error.message : ''));
+    throw new Error(shareText.notSaved(name, error instanceof Error ? error.message : ''));
   });
-  if (!content) throw new Error(words.notSaved(name, words.nothing));
+  if (!content) throw new Error(shareText.notSaved(name, shareText.nothing));
   saveFile(new Blob(content, { type: TYPES[ending] }), name);
   return name;
 }

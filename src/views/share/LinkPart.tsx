@@ -1,20 +1,20 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { Button, ToggleGroup } from '../../design/controls/index.ts';
 import { formatClock } from '../../narration/numbers.ts';
-import { actions, type OpensAt, type ShareLink, useStore } from '../../store/index.ts';
-import { takesFocus } from '../../components/keyboard/takesFocus.ts';
-import { onMac, useCopy } from '../../components/sharing/useCopy.ts';
-import { FileInstead } from './ExportPart.tsx';
-import type { Linked } from '../../components/sharing/useLink.ts';
-import { placesIn } from './places.ts';
-import { words } from './words.ts';
+import { actions, type LinkStart, type ShareLink, useStore } from '../../store/index.ts';
+import { markInitialFocus } from '../../components/keyboard/takesFocus.ts';
+import { isMac, useCopy } from '../../components/sharing/useCopy.ts';
+import { DownloadFallback } from './ExportPart.tsx';
+import type { ShareLinkState } from '../../components/sharing/useLink.ts';
+import { linkTargetsIn } from './places.ts';
+import { shareText } from './words.ts';
 import styles from './share.module.css';
 
 /** Where it opens, which changes the link; and the link. */
-export function LinkPart(props: {
-  readonly opensAt: OpensAt;
-  readonly onOpensAt: (opensAt: OpensAt) => void;
-  readonly linked: Linked;
+export function LinkSection(props: {
+  readonly opensAt: LinkStart;
+  readonly onOpensAt: (opensAt: LinkStart) => void;
+  readonly linked: ShareLinkState;
   readonly title: string;
 }) {
   const { opensAt, onOpensAt, linked, title } = props;
@@ -28,11 +28,11 @@ export function LinkPart(props: {
   return (
     <>
       <div className={styles.part}>
-        <h3>{words.opensAt}</h3>
-        <Places opensAt={opensAt} onOpensAt={onOpensAt} />
+        <h3>{shareText.opensAt}</h3>
+        <LinkTargetPicker opensAt={opensAt} onOpensAt={onOpensAt} />
       </div>
       <div className={styles.part}>
-        <label htmlFor={id}>{words.link}</label>
+        <label htmlFor={id}>{shareText.link}</label>
         <div className={styles.line}>
           <input
             ref={field}
@@ -44,34 +44,37 @@ export function LinkPart(props: {
             aria-describedby={`${id}-note`}
             onFocus={(event) => event.currentTarget.select()}
           />
-          <Button look="primary" ref={takesFocus} unavailable={text === ''} onClick={() => void copy(text)}>
-            {copied === 'yes' ? words.copied : words.copyLink}
+          <Button look="primary" ref={markInitialFocus} unavailable={text === ''} onClick={() => void copy(text)}>
+            {copied === 'yes' ? shareText.copied : shareText.copyLink}
           </Button>
           {canSend() && (
             <Button unavailable={text === ''} onClick={() => void send(text, title)}>
-              {words.send}
+              {shareText.send}
             </Button>
           )}
         </div>
         <p id={`${id}-note`} className={styles.note} data-problem={link?.tooLong || undefined}>
-          {link ? words.inLink(link, opensAt) : waits ? words.making : words.noLink}
+          {link ? shareText.inLink(link, opensAt) : waits ? shareText.making : shareText.noLink}
         </p>
-        {link?.tooLong && <FileInstead />}
-        <Said copied={copied} />
+        {link?.tooLong && <DownloadFallback />}
+        <CopyFeedback copied={copied} />
       </div>
     </>
   );
 }
 
 /** What a link can open. */
-export function Places(props: { readonly opensAt: OpensAt; readonly onOpensAt: (opensAt: OpensAt) => void }) {
+export function LinkTargetPicker(props: {
+  readonly opensAt: LinkStart;
+  readonly onOpensAt: (opensAt: LinkStart) => void;
+}) {
   const clock = formatClock(useStore((state) => state.clock));
-  const places = useStore(placesIn);
+  const places = useStore(linkTargetsIn);
   return (
     <ToggleGroup
-      label={words.opensAt}
+      label={shareText.opensAt}
       className={styles.places}
-      choices={places.map((value) => ({ value, label: words.places[value](clock) }))}
+      choices={places.map((value) => ({ value, label: shareText.places[value](clock) }))}
       value={props.opensAt}
       onChange={props.onOpensAt}
     />
@@ -79,7 +82,13 @@ export function Places(props: { readonly opensAt: OpensAt; readonly onOpensAt: (
 }
 
 /** Where others find this page: part of the link, the code and the embed, and not always where it is for its reader. */
-export function AddressPart({ link, onChanged }: { readonly link: ShareLink | null; readonly onChanged: () => void }) {
+export function BaseUrlSection({
+  link,
+  onChanged,
+}: {
+  readonly link: ShareLink | null;
+  readonly onChanged: () => void;
+}) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   /** Null while it stands as it is. */
@@ -98,7 +107,7 @@ export function AddressPart({ link, onChanged }: { readonly link: ShareLink | nu
   };
   const page = link ? link.link.slice(0, link.link.indexOf('#')) : actions.addressForOthers();
   const onDisk = link?.link.startsWith('file:');
-  const warning = link?.local && !edits ? (onDisk ? words.file : words.local(link.link)) : '';
+  const warning = link?.local && !edits ? (onDisk ? shareText.file : shareText.local(link.link)) : '';
   return (
     <form
       className={styles.part}
@@ -115,7 +124,7 @@ export function AddressPart({ link, onChanged }: { readonly link: ShareLink | nu
         setProblem('');
       }}
     >
-      <label htmlFor={id}>{words.address}</label>
+      <label htmlFor={id}>{shareText.address}</label>
       <div className={styles.line}>
         <input
           ref={field}
@@ -133,7 +142,7 @@ export function AddressPart({ link, onChanged }: { readonly link: ShareLink | nu
             setProblem('');
           }}
         />
-        <Button type="submit">{edits ? words.keep : words.change}</Button>
+        <Button type="submit">{edits ? shareText.keep : shareText.change}</Button>
       </div>
       <p
         id={`${id}-note`}
@@ -141,17 +150,17 @@ export function AddressPart({ link, onChanged }: { readonly link: ShareLink | nu
         data-problem={problem !== '' || warning !== '' || undefined}
         role={problem ? 'alert' : undefined}
       >
-        {problem || warning || (edits ? words.addressHow : words.addressNote)}
+        {problem || warning || (edits ? shareText.addressHow : shareText.addressNote)}
       </p>
     </form>
   );
 }
 
 /** What became of a copy: aloud, and for the eye where a hand is needed. */
-export function Said({ copied }: { readonly copied: ReturnType<typeof useCopy>['copied'] }) {
+export function CopyFeedback({ copied }: { readonly copied: ReturnType<typeof useCopy>['copied'] }) {
   return (
     <p role="status" className={copied === 'refused' ? styles.press : 'visually-hidden'}>
-      {copied === 'refused' ? words.press(onMac()) : copied === 'yes' ? words.copied : ''}
+      {copied === 'refused' ? shareText.press(isMac()) : copied === 'yes' ? shareText.copied : ''}
     </p>
   );
 }

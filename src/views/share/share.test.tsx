@@ -1,15 +1,15 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import type { OpenLesson, ShareLink } from '../../store/index.ts';
-import { startScene } from '../../store/testing/scene.ts';
+import { startTestStore } from '../../store/testing/scene.ts';
 import { scene } from '../../components/testing/scene.ts';
-import { show } from '../../components/testing/show.ts';
-import { CodePart } from './CodeDialog.tsx';
-import { EmbedPart } from './EmbedPart.tsx';
-import { LinkPart } from './LinkPart.tsx';
-import { placesIn, projected } from './places.ts';
-import { titleOf } from '../../components/sharing/titleOf.ts';
-import { words } from './words.ts';
+import { showScene } from '../../components/testing/show.ts';
+import { QrCodeSection } from './CodeDialog.tsx';
+import { EmbedSection } from './EmbedPart.tsx';
+import { LinkSection } from './LinkPart.tsx';
+import { linkTargetsIn, projectedTarget } from './places.ts';
+import { runTitle } from '../../components/sharing/titleOf.ts';
+import { shareText } from './words.ts';
 
 const nothing = () => undefined;
 const linkOf = (length: number) => `https://example.org/#1${'aB3_'.repeat(length)}`.slice(0, length);
@@ -24,9 +24,9 @@ const shared = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
   ...changes,
 });
 const linkPart = (link: ShareLink | null, waits = false) => {
-  show();
+  showScene();
   return renderToStaticMarkup(
-    <LinkPart opensAt="moment" onOpensAt={nothing} linked={{ link, waits, renew: nothing }} title="" />,
+    <LinkSection opensAt="moment" onOpensAt={nothing} linked={{ link, waits, renew: nothing }} title="" />,
   );
 };
 
@@ -40,50 +40,50 @@ test('of a lesson its step comes first, and the bare moment second', () => {
   const standing = { phase: 'reading', step: 0 };
   const open = { ofScenario: false, standing, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
   const shown = (lesson: OpenLesson | null) => ({ ...scene, lesson });
-  expect(placesIn(shown(open))).toEqual(['step', 'moment']);
-  expect(placesIn(shown({ ...open, ofScenario: true }))).not.toContain('step');
-  expect(projected(shown(open))).toBe('step');
-  expect(projected(shown(null))).toBe('moment');
+  expect(linkTargetsIn(shown(open))).toEqual(['step', 'moment']);
+  expect(linkTargetsIn(shown({ ...open, ofScenario: true }))).not.toContain('step');
+  expect(projectedTarget(shown(open))).toBe('step');
+  expect(projectedTarget(shown(null))).toBe('moment');
 });
 
 test('after a student acts at a question, the default link includes those actions', async () => {
-  const { actions, state } = await startScene();
+  const { actions, state } = await startTestStore();
   const ask = { question: 'Can S2 win?', answers: [{ text: 'Yes', right: true }, { text: 'No' }] };
   await actions.openScenarioText(JSON.stringify({ raftarium: 1, title: 'A task', steps: [{ ask }] }));
-  expect(placesIn(state())[0]).toBe('question');
+  expect(linkTargetsIn(state())[0]).toBe('question');
   await actions.command('timeout', { server: 2 });
-  expect(placesIn(state()).slice(0, 2)).toEqual(['moment', 'question']);
+  expect(linkTargetsIn(state()).slice(0, 2)).toEqual(['moment', 'question']);
 });
 
 test('where a link reaches nobody the file is offered', () => {
-  expect(linkPart(shared(linkOf(412)))).not.toContain(words.scenario);
+  expect(linkPart(shared(linkOf(412)))).not.toContain(shareText.scenario);
   const long = linkPart(shared(linkOf(9120), { tooLong: true }));
   expect(long).toContain('9,120 characters');
-  expect(long).toContain(words.scenario);
+  expect(long).toContain(shareText.scenario);
 });
 
 test('there is nothing to copy while there is no link', () => {
-  expect(linkPart(null, true)).toContain(words.making);
-  expect(linkPart(null)).toContain(words.noLink);
+  expect(linkPart(null, true)).toContain(shareText.making);
+  expect(linkPart(null)).toContain(shareText.noLink);
   expect(linkPart(null).match(/aria-disabled="true"/g)).toHaveLength(1);
 });
 
 test('a code that is too dense says so, and one that is impossible says what to do', () => {
-  const part = (length: number) => renderToStaticMarkup(<CodePart link={linkOf(length)} opensAt="moment" />);
-  expect(part(300)).not.toContain(words.dense);
-  expect(part(900)).toContain(words.dense);
-  expect(part(3000)).toContain(words.noCode);
+  const part = (length: number) => renderToStaticMarkup(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
+  expect(part(300)).not.toContain(shareText.dense);
+  expect(part(900)).toContain(shareText.dense);
+  expect(part(3000)).toContain(shareText.noCode);
   expect(part(3000)).not.toContain('<path');
 });
 
 test('a title with markup stays text in the embed code', () => {
-  const html = renderToStaticMarkup(<EmbedPart link={linkOf(60)} title={'</textarea><img src=x>'} />);
+  const html = renderToStaticMarkup(<EmbedSection link={linkOf(60)} title={'</textarea><img src=x>'} />);
   expect(html.match(/<\/textarea>/g)).toHaveLength(1);
   expect(html).not.toContain('<img');
 });
 
 test('a run is called after its scenario or its cluster, never after a moment of it', () => {
   const scenario = { name: '', title: 'Figure 8', story: [], acts: [], text: '' };
-  expect(titleOf({ scenario: null, size: 5 })).toBe('Raft: 5 servers');
-  expect(titleOf({ scenario, size: 5 })).toBe('Figure 8');
+  expect(runTitle({ scenario: null, size: 5 })).toBe('Raft: 5 servers');
+  expect(runTitle({ scenario, size: 5 })).toBe('Figure 8');
 });

@@ -9,7 +9,7 @@ const FIELDS = 'input, select, textarea';
 const BUTTONS = 'button, a';
 
 /** Whoever holds a clicker has no other key: in front of a class each of its keys closes what lies over the picture. */
-export function useClicker(close: () => void): void {
+export function useCloseOnClicker(close: () => void): void {
   const presenting = useStore((state) => state.presenting);
   useEffect(() => {
     if (!presenting) return undefined;

@@ -1,13 +1,13 @@
 /** Every word of what is given to others. */
 import { formatCount } from '../../narration/numbers.ts';
-import type { OpensAt, ShareLink } from '../../store/index.ts';
-import type { Motif } from '../../components/pictures/parts.ts';
-import { copyByHand } from '../../components/sharing/useCopy.ts';
+import type { LinkStart, ShareLink } from '../../store/index.ts';
+import type { ExportSubject } from '../../components/pictures/parts.ts';
+import { manualCopyHint } from '../../components/sharing/useCopy.ts';
 
 const counted = (n: number, one: string, many: string) => `${formatCount(n)} ${n === 1 ? one : many}`;
 const hostOf = (link: string): string => new URL(link).hostname.replace(/^\[|\]$/g, '');
 
-export const words = {
+export const shareText = {
   title: 'Share this moment',
   close: 'Close',
 
@@ -18,17 +18,17 @@ export const words = {
     moment: (clock: string) => `This moment, ${clock} s`,
     start: () => 'The start',
     blank: () => 'Blank cluster',
-  } satisfies Record<OpensAt, (clock: string) => string>,
+  } satisfies Record<LinkStart, (clock: string) => string>,
 
   link: 'Link',
   copyLink: 'Copy link',
   copied: 'Copied',
-  press: copyByHand,
+  press: manualCopyHint,
   send: 'Send…',
   making: 'Making the link…',
   noLink: 'There is no run yet.',
   /** What is in the link, and that nobody else has it. */
-  inLink: ({ link, hash, servers, acts, branches, tooLong }: ShareLink, opensAt: OpensAt) => {
+  inLink: ({ link, hash, servers, acts, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
     const length = counted(link.length, 'character', 'characters');
     if (tooLong) return `With ${length} the link is too long for some chat programs. Send the scenario file.`;
     if (opensAt === 'question')
@@ -77,7 +77,7 @@ export const words = {
     moment: (clock: string) => `Opens this run at ${clock} s, paused.`,
     start: () => 'Opens this run at its start.',
     blank: () => 'Opens a fresh cluster.',
-  } satisfies Record<OpensAt, (clock: string) => string>,
+  } satisfies Record<LinkStart, (clock: string) => string>,
 
   export: 'Export',
   picture: 'Picture of',
@@ -87,7 +87,7 @@ export const words = {
     timeline: 'Timeline',
     logs: 'Logs',
     all: 'All',
-  } satisfies Record<Motif, string>,
+  } satisfies Record<ExportSubject, string>,
   png: 'PNG',
   svg: 'SVG',
   scenario: 'Scenario file',

@@ -1,12 +1,12 @@
 import { memo } from 'react';
-import { clientLine, selectClientName } from '../../components/client.ts';
-import { clientMiddle, type DiagramLayout } from '../../geometry/spacetime-rows.ts';
+import { clientStatusLine, selectClientName } from '../../components/client.ts';
+import { clientLineY, type DiagramLayout } from '../../geometry/spacetime-rows.ts';
 import { firstThatFits } from '../../geometry/text.ts';
 import type { Micros } from '../../sim/types.ts';
 import { type State, useStore } from '../../store/index.ts';
-import type { Drawing } from './diagram.ts';
+import type { DiagramLayerProps } from './diagram.ts';
 import styles from './SpaceTime.module.css';
-import { words } from './words.ts';
+import { spaceTimeText } from './words.ts';
 
 /** When a lone writer first writes on this branch; null: never, or the clients have rows of bars. */
 export const selectFirstWrite = ({ run, verdict }: State): Micros | null =>
@@ -16,7 +16,7 @@ const SIZE = 13.5;
 /** Between the words of one moment and the next. */
 const GAP = 14;
 
-interface ClientRowProps extends Drawing {
+interface ClientRowProps extends DiagramLayerProps {
   /** Nothing is said. */
   readonly bare: boolean;
 }
@@ -30,7 +30,7 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
   return (
     <g
       className={styles.client}
-      transform={`translate(0 ${clientMiddle(layout, ids.length)})`}
+      transform={`translate(0 ${clientLineY(layout, ids.length)})`}
       data-unknown={viewAs > 0 || undefined}
     >
       {known.map(({ event, x, client }, i) => (
@@ -38,7 +38,7 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
           <circle r="5" data-state={client.state} />
           {!bare && viewAs === 0 && (
             <text x="9" y="18" fontSize={SIZE} data-judges="">
-              {firstThatFits(clientLine(client), (known[i + 1]?.x ?? Infinity) - x - GAP, SIZE)}
+              {firstThatFits(clientStatusLine(client), (known[i + 1]?.x ?? Infinity) - x - GAP, SIZE)}
             </text>
           )}
         </g>
@@ -52,14 +52,14 @@ export function ClientHead({ layout }: { readonly layout: DiagramLayout }) {
   const name = useStore(selectClientName);
   const selected = useStore((state) => state.selection.kind === 'client');
   const { gutter, clientRow, row } = layout;
-  const y = clientMiddle({ row, clientRow }, 0);
+  const y = clientLineY({ row, clientRow }, 0);
   return (
     <>
       <span className="visually-hidden">{name}</span>
       <svg className={styles.clientHead} width={gutter} height={clientRow} aria-hidden="true">
         <g transform={`translate(${gutter / 2} ${y})`} textAnchor="middle" data-selected={selected || undefined}>
           <rect x="-25" y={-0.28 * clientRow} width="50" height={0.56 * clientRow} rx="4" />
-          <text y="4.8">{words.client}</text>
+          <text y="4.8">{spaceTimeText.client}</text>
         </g>
       </svg>
     </>

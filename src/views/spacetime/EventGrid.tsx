@@ -1,31 +1,31 @@
 import { bisector, least, range } from 'd3';
 import { memo, useEffect, useMemo } from 'react';
 import { RoleShape } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { isKey } from '../../geometry/spacetime-marks.ts';
-import { CLIENT, type DiagramLayout } from '../../geometry/spacetime-rows.ts';
-import { plain, sentenceOf, spoken } from '../../narration/index.ts';
-import { actions, type Dot, type Selection, useStore } from '../../store/index.ts';
-import { type Cell, useNamedCells } from '../../components/keyboard/useRoving.ts';
-import { useHead } from '../../components/timeline/Rows.tsx';
-import { words as timelineWords } from '../../components/timeline/words.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { isKeyEvent } from '../../geometry/spacetime-marks.ts';
+import { CLIENT_ROW_ID, type DiagramLayout } from '../../geometry/spacetime-rows.ts';
+import { plainText, sentenceOf, spokenSentence } from '../../narration/index.ts';
+import { actions, type TimelineEvent, type Selection, useStore } from '../../store/index.ts';
+import { type RovingCell, useSparseRovingGrid } from '../../components/keyboard/useRoving.ts';
+import { useRowHeader } from '../../components/timeline/Rows.tsx';
+import { timelineText as timelineWords } from '../../components/timeline/words.ts';
 import { ClientHead } from './ClientRow.tsx';
-import type { Diagram, Happened } from './diagram.ts';
-import { bringIntoView, holdWindow, panBy, seenWindow } from './look.ts';
+import type { SpaceTimeData, DiagramEvent } from './diagram.ts';
+import { bringIntoView, holdWindow, panBy, visibleWindow } from './look.ts';
 import lines from '../../components/timeline/Lines.module.css';
 import styles from './SpaceTime.module.css';
-import { useRows } from './useStory.ts';
-import { words } from './words.ts';
+import { useEventRows } from './useStory.ts';
+import { spaceTimeText } from './words.ts';
 
 interface Props {
-  readonly diagram: Diagram;
+  readonly diagram: SpaceTimeData;
   /** Of servers, and `CLIENT` when it has a row. */
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
   /** The sides of a partition cannot be hatched. */
   readonly letters: boolean;
   /** Tells where the focus is, to be drawn. */
-  readonly onRing: (ring: Happened | null) => void;
+  readonly onRing: (ring: DiagramEvent | null) => void;
 }
 
 /** More events in a row than this are not walked one by one: the telling ones are. */
@@ -37,7 +37,7 @@ const AHEAD = 3;
 /** A cell's row is its server, its column its event; this one is the server itself, at the head of its row. */
 const HEAD = -1;
 
-const byEvent = bisector((dot: Dot) => dot.event);
+const byEvent = bisector((dot: TimelineEvent) => dot.event);
 
 /**
  * Names and focus of the diagram: a grid with one tab stop, a row for each server with a cell for each event in view.
@@ -47,7 +47,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
   const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const most = useStore((state) => state.playing) ? MOST_WHILE_PLAYING : MOST_CELLS;
   const rows = useMemo(() => cellsOf(diagram.dots, ids, most), [diagram, ids, most]);
-  const { focused, gridProps, cellProps, ...roving } = useNamedCells(
+  const { focused, gridProps, cellProps, ...roving } = useSparseRovingGrid(
     (wanted) => nearestCell(wanted, rows, ids),
     ({ key }, from) => press(key, from, rows, ids),
   );
@@ -56,20 +56,22 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
   const place = byEvent.left(cells, here.column);
   const near =
     here.column === HEAD ? [] : range(place - AHEAD, place + AHEAD + 1).flatMap((i) => cells[i]?.event ?? []);
-  const known = useRows(focused ? near : []);
+  const known = useEventRows(focused ? near : []);
 
   const at = cells[place]?.event === here.column ? cells[place]!.at : null;
   useEffect(() => onRing(focused && at !== null ? { server: here.row, at } : null), [focused, at, here.row, onRing]);
 
-  const name = (dot: Dot): string => {
+  const name = (dot: TimelineEvent): string => {
     const row = known.get(dot.event);
-    return row ? words.told(plain(spoken(sentenceOf(row))), row.at) : words.event(dot.event, dot.server, dot.at);
+    return row
+      ? spaceTimeText.told(plainText(spokenSentence(sentenceOf(row))), row.at)
+      : spaceTimeText.event(dot.event, dot.server, dot.at);
   };
   return (
     <div
       {...gridProps}
       role="grid"
-      aria-label={words.grid}
+      aria-label={spaceTimeText.grid}
       className={lines.grid}
       style={{ width: layout.gutter, paddingTop: layout.header }}
     >
@@ -78,7 +80,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
           key={id}
           role="row"
           className={lines.row}
-          style={{ height: id === CLIENT ? layout.clientRow : layout.row }}
+          style={{ height: id === CLIENT_ROW_ID ? layout.clientRow : layout.row }}
         >
           <span
             role="rowheader"
@@ -86,7 +88,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
             onClick={() => actions.select(selectionOf(id))}
             {...cellProps(id, HEAD)}
           >
-            {id === CLIENT ? <ClientHead layout={layout} /> : <Head id={id} layout={layout} letters={letters} />}
+            {id === CLIENT_ROW_ID ? <ClientHead layout={layout} /> : <Head id={id} layout={layout} letters={letters} />}
           </span>
           {(rows.get(id) ?? []).map((dot) => (
             <span
@@ -107,17 +109,17 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
 });
 
 const selectionOf = (row: number): Selection =>
-  row === CLIENT ? { kind: 'client', client: 1 } : { kind: 'server', server: row };
+  row === CLIENT_ROW_ID ? { kind: 'client', client: 1 } : { kind: 'server', server: row };
 
-type Rows = ReadonlyMap<number, readonly Dot[]>;
+type Rows = ReadonlyMap<number, readonly TimelineEvent[]>;
 
-function cellsOf(dots: readonly Dot[], ids: readonly number[], most: number): Rows {
-  const few = (own: readonly Dot[]) => (own.length <= most ? own : own.filter(isKey).slice(-most));
+function cellsOf(dots: readonly TimelineEvent[], ids: readonly number[], most: number): Rows {
+  const few = (own: readonly TimelineEvent[]) => (own.length <= most ? own : own.filter(isKeyEvent).slice(-most));
   return new Map(ids.map((id) => [id, few(dots.filter(({ server }) => server === id))]));
 }
 
 /** What has gone from view gives the focus to the event that is nearest, or to its row's head. */
-function nearestCell({ row: server, column }: Cell, rows: Rows, ids: readonly number[]): Cell {
+function nearestCell({ row: server, column }: RovingCell, rows: Rows, ids: readonly number[]): RovingCell {
   const row = rows.has(server) ? server : (ids[0] ?? 1);
   const cells = rows.get(row) ?? [];
   if (column === HEAD || cells.length === 0) return { row, column: HEAD };
@@ -125,10 +127,10 @@ function nearestCell({ row: server, column }: Cell, rows: Rows, ids: readonly nu
 }
 
 /** Where a key leads; true when it did all there is to do, false when it is none of the grid's. */
-function press(key: string, { row, column }: Cell, rows: Rows, ids: readonly number[]): boolean | Cell {
+function press(key: string, { row, column }: RovingCell, rows: Rows, ids: readonly number[]): boolean | RovingCell {
   const cells = rows.get(row) ?? [];
   const place = column === HEAD ? -1 : byEvent.left(cells, column);
-  const to = (dot: Dot): Cell => {
+  const to = (dot: TimelineEvent): RovingCell => {
     bringIntoView(dot.at);
     return { row: dot.server, column: dot.event };
   };
@@ -138,9 +140,9 @@ function press(key: string, { row, column }: Cell, rows: Rows, ids: readonly num
       const by = key === 'ArrowRight' ? 1 : -1;
       const next = cells[place + by];
       if (next) return to(next);
-      if (place === 0 && by < 0 && seenWindow().from <= 0) return { row, column: HEAD };
+      if (place === 0 && by < 0 && visibleWindow().from <= 0) return { row, column: HEAD };
       // What lies beyond is fetched, and the next press goes on.
-      if (place >= 0) panBy(0.5 * by * seenWindow().span);
+      if (place >= 0) panBy(0.5 * by * visibleWindow().span);
       return true;
     }
     case 'ArrowUp':
@@ -171,7 +173,7 @@ function press(key: string, { row, column }: Cell, rows: Rows, ids: readonly num
 /** The server of a row as it is now: its role's outline with its id inside, its side before it. */
 const Head = memo(function Head(props: { id: number; layout: DiagramLayout; letters: boolean }) {
   const { id, layout, letters } = props;
-  const { role, standing, status, term, letter, selected, unknown } = useHead(id);
+  const { role, standing, status, term, letter, selected, unknown } = useRowHeader(id);
   const { token, gutter, row } = layout;
   return (
     <>
@@ -182,7 +184,7 @@ const Head = memo(function Head(props: { id: number; layout: DiagramLayout; lett
             {letter}
           </text>
         )}
-        <g transform={`translate(${gutter / 2} ${row / 2})`} data-term={termSlot(term)}>
+        <g transform={`translate(${gutter / 2} ${row / 2})`} data-term={termColorSlot(term)}>
           {selected && <circle className={styles.focus} r={token * 1.45} />}
           <g data-unknown={unknown || undefined}>
             <RoleShape role={role} standing={standing} status={status} term={term} radius={token} />

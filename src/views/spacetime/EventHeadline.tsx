@@ -1,9 +1,9 @@
 import { type ReactNode, useMemo } from 'react';
 import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
 import { useEventRow } from '../../components/useEventRow.ts';
-import { plain, sentenceOf } from '../../narration/index.ts';
+import { plainText, sentenceOf } from '../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { words } from './words.ts';
+import { spaceTimeText } from './words.ts';
 
 const selectTerm = (server: number) => (state: State) => state.servers[server]?.currentTerm ?? state.headline.term;
 
@@ -12,5 +12,11 @@ export function EventHeadline({ event, otherwise }: { readonly event: number; re
   const row = useEventRow(event);
   const term = useStore(useMemo(() => selectTerm(row?.server ?? 0), [row]));
   if (!row) return otherwise;
-  return <HeadlineText term={term} text={words.title(plain(sentenceOf(row).headline))} support={words.support} />;
+  return (
+    <HeadlineText
+      term={term}
+      text={spaceTimeText.title(plainText(sentenceOf(row).headline))}
+      support={spaceTimeText.support}
+    />
+  );
 }

@@ -2,30 +2,30 @@ import { memo, useMemo } from 'react';
 import { MessageShape } from '../../design/glyphs/index.ts';
 import type { Box, Point } from '../../geometry/plane.ts';
 import {
-  around,
+  boxAround,
   placeGlyphs,
-  placeWords,
+  placeDiagramLabels,
   type PlacedGlyph,
-  type Spot,
-  type Wordy,
+  type LabelPosition,
+  type LabelRequest,
 } from '../../geometry/spacetime-labels.ts';
-import { CLIENT, clientMiddle, middleOf } from '../../geometry/spacetime-rows.ts';
-import { interestOf } from '../../geometry/interest.ts';
+import { CLIENT_ROW_ID, clientLineY, diagramRowY } from '../../geometry/spacetime-rows.ts';
+import { labelPriorityOf } from '../../geometry/interest.ts';
 import type { PlacedStroke } from '../../geometry/spacetime-strokes.ts';
-import { asksOf, isRoutine } from '../../geometry/timeline-strokes.ts';
-import { plain, sentenceOf } from '../../narration/index.ts';
+import { preVoteSigns, isHeartbeatTraffic } from '../../geometry/timeline-strokes.ts';
+import { plainText, sentenceOf } from '../../narration/index.ts';
 import type { EventRow, Micros } from '../../sim/types.ts';
 import type { TimelineMark } from '../../store/index.ts';
-import { messageWords } from '../../components/text/messageWords.ts';
-import { gapsIn } from '../../components/timeline/handovers.ts';
+import { messageLabel } from '../../components/text/messageWords.ts';
+import { transferGaps } from '../../components/timeline/handovers.ts';
 import { markLabel } from '../../components/timeline/Header.tsx';
-import { Ignored } from '../../components/timeline/Lines.tsx';
-import { pointOf, type Telling } from './diagram.ts';
-import { Commits } from './Lives.tsx';
+import { IgnoredRequestMarks } from '../../components/timeline/Lines.tsx';
+import { diagramPointOf, type AnnotatedLayerProps } from './diagram.ts';
+import { LifelineCommitFlags } from './Lives.tsx';
 import styles from './SpaceTime.module.css';
-import { words } from './words.ts';
+import { spaceTimeText } from './words.ts';
 
-interface FrontProps extends Telling {
+interface FrontProps extends AnnotatedLayerProps {
   readonly told: readonly PlacedStroke[];
   readonly others: readonly PlacedStroke[];
   /** Times at the edges. */
@@ -37,16 +37,17 @@ interface FrontProps extends Telling {
 const MOST_GLYPHS = 40;
 
 /** What is read: glyphs in the middle of messages, words beside them and beside events, the ring of the selection. */
-export const Front = memo(function Front(props: FrontProps) {
+export const Annotations = memo(function Front(props: FrontProps) {
   const { story, ids, layout, compact } = props;
   const size = compact ? 13 : 15;
   const { glyphs, ignored, texts, taken } = useMemo(() => arrange(props, size), [props, size]);
   const event = story?.event;
-  const ring = event && (ids.includes(event.server) || isClients(event)) ? pointOf(props, dotOf(props, event)) : null;
+  const ring =
+    event && (ids.includes(event.server) || isClients(event)) ? diagramPointOf(props, dotOf(props, event)) : null;
   return (
     <g>
-      <Commits {...props} taken={taken} />
-      <Ignored at={ignored} radius={layout.bullet * 0.45} />
+      <LifelineCommitFlags {...props} taken={taken} />
+      <IgnoredRequestMarks at={ignored} radius={layout.bullet * 0.45} />
       {glyphs.map(({ placed, at, angle }) => (
         <g key={placed.stroke.id} transform={`translate(${at.x} ${at.y})`}>
           <MessageShape
@@ -79,7 +80,7 @@ export const Front = memo(function Front(props: FrontProps) {
 interface Text {
   readonly key: string;
   readonly text: string;
-  readonly spot: Spot;
+  readonly spot: LabelPosition;
   readonly strong: boolean;
 }
 
@@ -95,26 +96,26 @@ function arrange(props: FrontProps, size: number) {
     top: -26,
     bottom: row * ids.length + 20,
   };
-  const clientY = clientMiddle(layout, ids.length);
+  const clientY = clientLineY(layout, ids.length);
   const inView = ({ a, b }: PlacedStroke) => b.x > frame.left && a.x < frame.right;
   const where = (server: number, time: Micros): Point => ({
     x: (time - base) * scale,
-    y: ids.includes(server) ? middleOf(ids.indexOf(server), row) : -14,
+    y: ids.includes(server) ? diagramRowY(ids.indexOf(server), row) : -14,
   });
-  const taken: Box[] = bulletsOf(props).map((point) => around(point, bullet));
+  const taken: Box[] = bulletsOf(props).map((point) => boxAround(point, bullet));
   const silent = [...told, ...others].filter((one) => one.stroke.ignored && inView(one) && one.b.x <= now);
   const ignored = silent.map(({ b }) => b);
-  taken.push(...ignored.map((point) => around(point, bullet * 0.45)));
+  taken.push(...ignored.map((point) => boxAround(point, bullet * 0.45)));
 
   const walls: Box[] = ids.map((_, i) => ({
-    ...around({ x: 0, y: middleOf(i, row) }, 4),
+    ...boxAround({ x: 0, y: diagramRowY(i, row) }, 4),
     left: -Infinity,
     right: now,
   }));
   if (firstWrite !== null) walls.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
   if (layout.clients.length > 0) walls.push({ ...frame, top: row * ids.length, bottom: layout.height });
   // Terms at the left edge, and where the now-line says what is dotted.
-  for (let i = 0; i < ids.length; i++) taken.push(around({ x: frame.left + 17, y: middleOf(i, row) }, bullet));
+  for (let i = 0; i < ids.length; i++) taken.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, row) }, bullet));
   for (const { y } of props.bands)
     taken.push({ left: frame.left, right: frame.left + 190, top: y - 24, bottom: y - 4 });
 
@@ -129,12 +130,12 @@ function arrange(props: FrontProps, size: number) {
     .map((one) => ({
       key: `event ${one.id}`,
       strong: one.id === story?.event?.id,
-      text: plain(sentenceOf(one).headline),
-      at: isClients(one) ? pointOf(props, dotOf(props, one)) : where(one.server, one.at),
+      text: plainText(sentenceOf(one).headline),
+      at: isClients(one) ? diagramPointOf(props, dotOf(props, one)) : where(one.server, one.at),
       reach: one.id === story?.event?.id ? bullet * 1.8 : bullet,
       ...level,
     }));
-  const gaps = gapsIn(props.diagram.marks, (server) => props.diagram.lives.get(server) ?? []);
+  const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lives.get(server) ?? []);
   const named = new Set(rows.map(({ id }) => id));
   const happened = props.diagram.marks
     .filter((mark) => mark.at >= seenFrom && mark.at <= Math.min(seenTo, at) && !named.has(mark.event))
@@ -149,18 +150,20 @@ function arrange(props: FrontProps, size: number) {
       ...level,
     }));
   if (story?.event && !isClients(story.event))
-    taken.push(around(where(story.event.server, story.event.at), bullet * 1.7));
+    taken.push(boxAround(where(story.event.server, story.event.at), bullet * 1.7));
 
   const texts: Text[] = [];
-  const say = (things: readonly (Wordy & { readonly key: string; readonly strong: boolean })[]) =>
-    placeWords(things, { size, taken, walls, frame }).forEach((spot, i) => {
+  const say = (things: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
+    placeDiagramLabels(things, { size, taken, walls, frame }).forEach((spot, i) => {
       const { key, text, strong } = things[i]!;
       if (spot && text !== '') texts.push({ key, text, spot, strong });
     });
   const nearest = (a: PlacedStroke, b: PlacedStroke) =>
-    interestOf(a.stroke) - interestOf(b.stroke) || Math.abs(a.b.x - now) - Math.abs(b.b.x - now);
-  const rest = others.filter((one) => one.look !== 'lost' && inView(one) && !(story && isRoutine(one.stroke.kind)));
-  const few = rest.length <= MOST_GLYPHS ? rest : rest.filter(({ stroke }) => !isRoutine(stroke.kind));
+    labelPriorityOf(a.stroke) - labelPriorityOf(b.stroke) || Math.abs(a.b.x - now) - Math.abs(b.b.x - now);
+  const rest = others.filter(
+    (one) => one.look !== 'lost' && inView(one) && !(story && isHeartbeatTraffic(one.stroke.kind)),
+  );
+  const few = rest.length <= MOST_GLYPHS ? rest : rest.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
 
   const first = placeGlyphs([...told].filter(inView).sort(nearest), now, unit, taken);
   say(events);
@@ -170,7 +173,7 @@ function arrange(props: FrontProps, size: number) {
     say(
       silent.map(({ stroke, b }) => ({
         key: `ignored ${stroke.id}`,
-        text: words.noAnswer,
+        text: spaceTimeText.noAnswer,
         at: b,
         reach: 6,
         strong: false,
@@ -188,13 +191,13 @@ function wordsOf(glyphs: readonly PlacedGlyph[], unit: number) {
   const said = new Set<string>();
   return glyphs.flatMap(({ placed: { stroke, a, b }, at, isNow }) => {
     const round = `${stroke.kind} ${stroke.from} ${stroke.sentAt}`;
-    if (isRoutine(stroke.kind) && said.has(round)) return [];
+    if (isHeartbeatTraffic(stroke.kind) && said.has(round)) return [];
     said.add(round);
     const slope = b.y > a.y ? (1 as const) : (-1 as const);
     return [
       {
         key: `stroke ${stroke.id}`,
-        text: messageWords(stroke.kind, stroke.count),
+        text: messageLabel(stroke.kind, stroke.count),
         at,
         reach: unit * 1.4,
         slope,
@@ -207,7 +210,7 @@ function wordsOf(glyphs: readonly PlacedGlyph[], unit: number) {
 
 /** Not about the network, which is no more at a server. */
 const isClients = ({ server, happenings }: EventRow): boolean =>
-  server === CLIENT && happenings.some(({ what }) => what.startsWith('client'));
+  server === CLIENT_ROW_ID && happenings.some(({ what }) => what.startsWith('client'));
 
 /** What the reader chose of what could happen next is told by what happened. */
 const isChoice = ({ name, args }: TimelineMark): boolean => 'message' in args || name === 'completeWrite';
@@ -220,13 +223,13 @@ const rowOf = ({ server, args }: TimelineMark): number => {
 
 /** Where bullets stand: a new term begins there, or somebody asks first. */
 function bulletsOf({ diagram, ids, layout, base, scale }: FrontProps): readonly Point[] {
-  const rowY = (server: number) => (ids.includes(server) ? middleOf(ids.indexOf(server), layout.row) : undefined);
-  const asks = asksOf(diagram.strokes, (at) => (at - base) * scale, rowY);
+  const rowY = (server: number) => (ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.row) : undefined);
+  const asks = preVoteSigns(diagram.strokes, (at) => (at - base) * scale, rowY);
   const terms = ids.flatMap((id, i) => {
     const life = diagram.lives.get(id) ?? [];
     return life.flatMap((piece, j) =>
       j > 0 && life[j - 1]!.term !== piece.term && piece.status !== 'down'
-        ? [{ x: (piece.at - base) * scale, y: middleOf(i, layout.row) }]
+        ? [{ x: (piece.at - base) * scale, y: diagramRowY(i, layout.row) }]
         : [],
     );
   });

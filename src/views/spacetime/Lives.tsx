@@ -1,32 +1,32 @@
 import { memo } from 'react';
-import { bulletReach, TermBulletShape } from '../../design/glyphs/index.ts';
+import { termBulletHalfWidth, TermBulletShape } from '../../design/glyphs/index.ts';
 import type { Box } from '../../geometry/plane.ts';
-import { clearFlags, FLAG_GAP } from '../../geometry/spacetime-labels.ts';
-import { isCommit } from '../../geometry/spacetime-marks.ts';
-import { type DiagramLayout, middleOf } from '../../geometry/spacetime-rows.ts';
-import { pieceAfter, pieceAt, rowPicture } from '../../geometry/timeline-rows.ts';
-import { asksOf } from '../../geometry/timeline-strokes.ts';
+import { chooseUnobstructedFlags, FLAG_GAP } from '../../geometry/spacetime-labels.ts';
+import { isCommitEvent } from '../../geometry/spacetime-marks.ts';
+import { type DiagramLayout, diagramRowY } from '../../geometry/spacetime-rows.ts';
+import { pieceAfter, pieceAt, layOutRow } from '../../geometry/timeline-rows.ts';
+import { preVoteSigns } from '../../geometry/timeline-strokes.ts';
 import type { EventRow, Micros } from '../../sim/types.ts';
-import { Asks, Life, Packs, RowMarks } from '../../components/timeline/Lines.tsx';
+import { PreVoteMarks, Lifeline, CompactionMarks, RowMarks } from '../../components/timeline/Lines.tsx';
 import { isSnapshot } from '../../components/timeline/tiles.ts';
-import type { Drawing } from './diagram.ts';
+import type { DiagramLayerProps } from './diagram.ts';
 import lines from '../../components/timeline/Lines.module.css';
 import styles from './SpaceTime.module.css';
-import { useRows } from './useStory.ts';
-import { words } from './words.ts';
+import { useEventRows } from './useStory.ts';
+import { spaceTimeText } from './words.ts';
 
 /** Steps back where we look through the eyes of another server. */
 const unknown = (id: number, viewAs: number) => ({ 'data-unknown': (viewAs > 0 && viewAs !== id) || undefined });
 
-export type LifeLayout = Pick<DiagramLayout, 'row' | 'leader' | 'candidate' | 'follower'>;
-interface LivesProps extends Omit<Drawing, 'layout'> {
-  readonly layout: LifeLayout;
+export type LifelineLayout = Pick<DiagramLayout, 'row' | 'leader' | 'candidate' | 'follower'>;
+interface LivesProps extends Omit<DiagramLayerProps, 'layout'> {
+  readonly layout: LifelineLayout;
   /** What is known last goes on until then. */
   readonly until: Micros;
 }
 
 /** The lives of the servers. */
-export const Lives = memo(function Lives(props: LivesProps) {
+export const Lifelines = memo(function Lives(props: LivesProps) {
   const { diagram, ids, layout, base, scale, until, viewAs } = props;
   const { from, lives } = diagram;
   const heights = { ...layout, paused: layout.candidate / 2 };
@@ -34,8 +34,8 @@ export const Lives = memo(function Lives(props: LivesProps) {
     <g className={styles.lives} transform={`translate(${(from - base) * scale} 0)`}>
       {ids.map((id, i) => (
         <g key={id} {...unknown(id, viewAs)}>
-          {rowPicture(lives.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
-            <Life key={j} bar={bar} y={middleOf(i, layout.row)} heights={heights} />
+          {layOutRow(lives.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
+            <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.row)} heights={heights} />
           ))}
         </g>
       ))}
@@ -44,24 +44,27 @@ export const Lives = memo(function Lives(props: LivesProps) {
 });
 
 /** What stands on the lives: new terms and faults, who asks first, and snapshots. */
-export const Marks = memo(function Marks({ diagram, ids, layout, base, scale, viewAs }: Drawing) {
+export const LifelineMarks = memo(function Marks({ diagram, ids, layout, base, scale, viewAs }: DiagramLayerProps) {
   const { from, to, lives, marks, strokes } = diagram;
   const { bullet, row } = layout;
   const x = (at: Micros) => (at - base) * scale;
   const packed = marks.filter(isSnapshot);
   return ids.map((id, i) => (
     <g key={id} {...unknown(id, viewAs)}>
-      <Asks asks={asksOf(strokes, x, (server) => (server === id ? middleOf(i, row) : undefined))} radius={bullet} />
-      <Packs
+      <PreVoteMarks
+        asks={preVoteSigns(strokes, x, (server) => (server === id ? diagramRowY(i, row) : undefined))}
+        radius={bullet}
+      />
+      <CompactionMarks
         packs={packed
           .filter(({ server }) => server === id)
-          .map(({ at }) => ({ x: x(at), y: middleOf(i, row), term: pieceAt(lives.get(id) ?? [], at)?.term ?? 0 }))}
+          .map(({ at }) => ({ x: x(at), y: diagramRowY(i, row), term: pieceAt(lives.get(id) ?? [], at)?.term ?? 0 }))}
         unit={bullet * 0.8}
       />
       <RowMarks
-        row={rowPicture(lives.get(id) ?? [], { from, to, scale })}
+        row={layOutRow(lives.get(id) ?? [], { from, to, scale })}
         x={(from - base) * scale}
-        y={middleOf(i, row)}
+        y={diagramRowY(i, row)}
         radius={bullet}
         candidate={bullet * 1.1}
         unit={bullet * 0.75}
@@ -74,32 +77,40 @@ export const Marks = memo(function Marks({ diagram, ids, layout, base, scale, vi
 const MOST_FLAGS = 24;
 const FLAG_SIZE = 13;
 
-interface CommitsProps extends Drawing {
+interface CommitsProps extends DiagramLayerProps {
   /** Glyphs and words that tell more. */
   readonly taken: readonly Box[];
 }
 
 /** A flag where a server learnt that entries are committed, with the index while there is room. */
-export const Commits = memo(function Commits({ diagram, ids, layout, base, scale, viewAs, taken }: CommitsProps) {
-  const commits = diagram.dots.filter((dot) => isCommit(dot) && ids.includes(dot.server));
+export const LifelineCommitFlags = memo(function Commits({
+  diagram,
+  ids,
+  layout,
+  base,
+  scale,
+  viewAs,
+  taken,
+}: CommitsProps) {
+  const commits = diagram.dots.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
   const named = commits.length <= MOST_FLAGS ? commits : [];
-  const rows = useRows(named.map(({ event }) => event));
+  const rows = useEventRows(named.map(({ event }) => event));
   // Clear of the bar of a leader, across the line of a follower.
   const top = layout.leader / 2 - 4;
   const baseline = top + 16;
   const placed = commits.map(({ event, server, at }) => {
     const row = rows.get(event);
     const index = row ? committedTo(row) : 0;
-    const y = middleOf(ids.indexOf(server), layout.row) + baseline;
-    return { event, server, x: (at - base) * scale, y, text: index > 0 ? words.commit(index) : '' };
+    const y = diagramRowY(ids.indexOf(server), layout.row) + baseline;
+    return { event, server, x: (at - base) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
   });
-  const clear = clearFlags(placed, FLAG_SIZE, taken);
+  const clear = chooseUnobstructedFlags(placed, FLAG_SIZE, taken);
   return placed.map(({ event, server, x, text }, i) => {
     return (
       <g
         key={event}
         className={styles.commit}
-        transform={`translate(${x} ${middleOf(ids.indexOf(server), layout.row)})`}
+        transform={`translate(${x} ${diagramRowY(ids.indexOf(server), layout.row)})`}
         {...unknown(server, viewAs)}
       >
         <path d={`M0,${top}v${layout.row * 0.14}`} />
@@ -123,7 +134,7 @@ function committedTo({ happenings }: EventRow): number {
 const INSIDE = 21;
 
 /** The term of each row where it comes into view at the time `left`, unless another bullet stands there. */
-export const EdgeTerms = memo(function EdgeTerms(props: Omit<Drawing, 'base'> & { readonly left: Micros }) {
+export const EdgeTerms = memo(function EdgeTerms(props: Omit<DiagramLayerProps, 'base'> & { readonly left: Micros }) {
   const { diagram, ids, layout, left, scale, viewAs } = props;
   const { bullet, header, height, row } = layout;
   const edge = left + INSIDE / scale;
@@ -141,8 +152,8 @@ export const EdgeTerms = memo(function EdgeTerms(props: Omit<Drawing, 'base'> & 
             <TermBulletShape
               term={piece.term}
               radius={bullet}
-              x={Math.max(INSIDE, bulletReach(piece.term, bullet))}
-              y={header + middleOf(i, row)}
+              x={Math.max(INSIDE, termBulletHalfWidth(piece.term, bullet))}
+              y={header + diagramRowY(i, row)}
             />
           </g>
         );

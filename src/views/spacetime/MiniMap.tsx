@@ -2,16 +2,16 @@ import { memo, useCallback, useEffect, useMemo } from 'react';
 import { formatClock } from '../../narration/index.ts';
 import type { Micros } from '../../sim/types.ts';
 import { live, useStore } from '../../store/index.ts';
-import { requestFrame } from '../../components/motion.ts';
-import { useWholeRun } from '../../components/timeline/asking.ts';
-import { Bands } from '../../components/timeline/Lines.tsx';
-import { useMoving } from '../../components/timeline/standing.ts';
-import { FRAME, timeSlider, useDragAlong } from '../../components/timeline/timeSlider.ts';
-import { diagramOf, usePlacing } from './diagram.ts';
-import { type LifeLayout, Lives } from './Lives.tsx';
-import { panBy, seenWindow, useLook } from './look.ts';
-import { Strokes } from './Strokes.tsx';
-import { words } from './words.ts';
+import { wakeAnimationLoop } from '../../components/motion.ts';
+import { useWholeRunTimeline } from '../../components/timeline/asking.ts';
+import { PartitionBands } from '../../components/timeline/Lines.tsx';
+import { useTranslateX } from '../../components/timeline/standing.ts';
+import { OVERVIEW_MOVING_PARTS, timeSliderProps, useSliderDrag } from '../../components/timeline/timeSlider.ts';
+import { diagramOf, useStrokePlacement } from './diagram.ts';
+import { type LifelineLayout, Lifelines } from './Lives.tsx';
+import { panBy, visibleWindow, useDiagramViewport } from './look.ts';
+import { MessageStrokes } from './Strokes.tsx';
+import { spaceTimeText } from './words.ts';
 import lines from '../../components/timeline/Lines.module.css';
 import styles from './MiniMap.module.css';
 
@@ -33,8 +33,8 @@ const LEAST_FRAME = 10;
 export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props) {
   const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
-  const place = words.place(formatClock(clock), formatClock(end));
-  const slider = timeSlider({ label: words.wholeRun, clock, end, place });
+  const place = spaceTimeText.place(formatClock(clock), formatClock(end));
+  const slider = timeSliderProps({ label: spaceTimeText.wholeRun, clock, end, place });
   // Room for what is ahead.
   const scale = (width * 0.86) / end;
   const row = Math.min(MOST_ROW, HEIGHT / Math.max(1, ids.length));
@@ -42,16 +42,16 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
   const most = width - wide;
   const places = useCallback(
     () => ({
-      frame: tenths(Math.max(-4, Math.min(most, seenWindow().from * scale))),
+      frame: tenths(Math.max(-4, Math.min(most, visibleWindow().from * scale))),
       now: tenths(live.playhead * scale),
     }),
     [scale, most],
   );
-  const { frame, now } = useMoving(FRAME, places);
-  useEffect(() => useLook.subscribe(requestFrame), []);
+  const { frame, now } = useTranslateX(OVERVIEW_MOVING_PARTS, places);
+  useEffect(() => useDiagramViewport.subscribe(wakeAnimationLoop), []);
   // A drag from the frame slides the window; elsewhere the window first jumps there.
-  const drag = useDragAlong((x, before) => {
-    const { from, span: seen } = seenWindow();
+  const drag = useSliderDrag((x, before) => {
+    const { from, span: seen } = visibleWindow();
     const at = x / scale;
     if (before !== null) panBy((x - before) / scale);
     else if (at < from || at > from + seen) panBy(at - from - seen / 2);
@@ -61,9 +61,9 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
       <span className={styles.label} style={{ width: gutter }}>
         {gutter > 80 && (
           <>
-            {words.wholeRun}
+            {spaceTimeText.wholeRun}
             <br />
-            <span className="mono">{words.length(end)}</span>
+            <span className="mono">{spaceTimeText.length(end)}</span>
           </>
         )}
       </span>
@@ -95,27 +95,27 @@ const MOST_STROKES = 400;
 
 /** All that is known of the run in rows of a few pixels: who was what, what was sent, what was cut. */
 export const SmallRun = memo(function SmallRun({ ids, width, row, top, until, scale }: SmallRunProps) {
-  const timeline = useWholeRun(MOST_STROKES);
+  const timeline = useWholeRunTimeline(MOST_STROKES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: until }] : []), [timeline, until]);
   const place = { diagram, ids, row, base: 0, scale };
-  const { bands, placed } = usePlacing({ ...place, fold: false, tick: row * 0.3, next: null });
+  const { bands, placed } = useStrokePlacement({ ...place, fold: false, tick: row * 0.3, next: null });
   return (
     <svg width={width} height={row * ids.length + 2 * top} aria-hidden="true">
       <g transform={`translate(0 ${top})`}>
         {ids.map((id) => (
           <path key={id} className={lines.dotted} d={`M${until * scale},${(id - 0.5) * row}H${width}`} />
         ))}
-        <Bands bands={bands} from={0} to={width / scale} scale={scale} row={row} />
+        <PartitionBands bands={bands} from={0} to={width / scale} scale={scale} row={row} />
         <g className={styles.strokes}>
-          <Strokes strokes={placed.strokes} look="plain" ahead={false} />
+          <MessageStrokes strokes={placed.strokes} look="plain" ahead={false} />
         </g>
-        <Lives diagram={diagram} ids={ids} layout={small(row)} base={0} scale={scale} until={until} viewAs={0} />
+        <Lifelines diagram={diagram} ids={ids} layout={small(row)} base={0} scale={scale} until={until} viewAs={0} />
       </g>
     </svg>
   );
 });
 
-const small = (row: number): LifeLayout => ({
+const small = (row: number): LifelineLayout => ({
   row,
   leader: row * 0.4,
   candidate: row * 0.32,

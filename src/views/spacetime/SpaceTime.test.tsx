@@ -1,23 +1,23 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { CLIENT, diagramLayout } from '../../geometry/spacetime-rows.ts';
+import { CLIENT_ROW_ID, diagramLayout } from '../../geometry/spacetime-rows.ts';
 import { placeStrokes } from '../../geometry/spacetime-strokes.ts';
-import type { ClientKnows } from '../../sim/index.ts';
-import type { Dot, Explanation, Stroke, Timeline } from '../../store/index.ts';
+import type { ClientStatus } from '../../sim/index.ts';
+import type { TimelineEvent, Explanation, TimelineMessage, TimelineData } from '../../store/index.ts';
 import { scene } from '../../components/testing/scene.ts';
-import { show } from '../../components/testing/show.ts';
+import { showScene } from '../../components/testing/show.ts';
 import { diagramOf } from './diagram.ts';
 import { EventGrid } from './EventGrid.tsx';
-import { Plot, type PlotProps } from './Plot.tsx';
+import { SpaceTimePlot, type SpaceTimePlotProps } from './Plot.tsx';
 import { SpaceTime } from './SpaceTime.tsx';
-import { Toolbar } from './Toolbar.tsx';
-import { isTold, storyOf } from './useStory.ts';
-import { words } from './words.ts';
+import { SpaceTimeToolbar } from './Toolbar.tsx';
+import { isInChain, highlightedChainOf } from './useStory.ts';
+import { spaceTimeText } from './words.ts';
 
 const MS = 1000;
 const IDS = [1, 2, 3, 4, 5];
 const life = { at: 0, role: 'follower', term: 3, status: 'up' } as const;
-const stroke = (changes: Partial<Stroke>): Stroke => ({
+const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   id: 5,
   from: 4,
   to: 3,
@@ -69,7 +69,7 @@ const strokes = [
     endedBy: 131,
   }),
 ];
-const tile = (from: number, to: number): Timeline => ({
+const tile = (from: number, to: number): TimelineData => ({
   from: from * MS,
   to: to * MS,
   tracks: [
@@ -114,9 +114,9 @@ const explanation: Explanation = {
   clashes: [],
   now: 0,
 };
-const story = storyOf(explanation, { kind: 'event', event: 140 })!;
+const story = highlightedChainOf(explanation, { kind: 'event', event: 140 })!;
 
-function plot(changes: Partial<PlotProps> = {}): string {
+function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
   const [base, scale] = [1250 * MS, 0.012];
   const placed = placeStrokes({
     strokes: diagram.strokes,
@@ -128,7 +128,7 @@ function plot(changes: Partial<PlotProps> = {}): string {
     tick: 10,
     next: null,
   });
-  const props: PlotProps = {
+  const props: SpaceTimePlotProps = {
     diagram,
     placed,
     bands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.row }],
@@ -147,11 +147,11 @@ function plot(changes: Partial<PlotProps> = {}): string {
     focusRing: null,
     firstWrite: null,
   };
-  return renderToStaticMarkup(<Plot {...props} {...changes} />);
+  return renderToStaticMarkup(<SpaceTimePlot {...props} {...changes} />);
 }
 const count = (text: string, part: RegExp) => text.match(part)?.length ?? 0;
 
-beforeEach(() => show());
+beforeEach(() => showScene());
 
 describe('tiles side by side', () => {
   test('tell each message, event, mark and cut once', () => {
@@ -169,16 +169,16 @@ describe('tiles side by side', () => {
 describe('the story of an event', () => {
   test('is its causes, its effects, and what is under way from it', () => {
     expect([...story.events.keys()]).toEqual([133, 140]);
-    expect(strokes.map((one) => isTold(story, one))).toEqual([true, true, false, false]);
+    expect(strokes.map((one) => isInChain(story, one))).toEqual([true, true, false, false]);
   });
 
   test('of a message is that message with what led to it', () => {
-    const about = storyOf(explanation, { kind: 'message', message: 9 })!;
+    const about = highlightedChainOf(explanation, { kind: 'message', message: 9 })!;
     expect([...about.onTheirWay]).toEqual([9]);
   });
 
   test('is none where nothing answers', () =>
-    expect(storyOf({ ...explanation, event: null }, { kind: 'none' })).toBeNull());
+    expect(highlightedChainOf({ ...explanation, event: null }, { kind: 'none' })).toBeNull());
 });
 
 describe('the picture', () => {
@@ -191,7 +191,14 @@ describe('the picture', () => {
 
   test('names messages, what happened, and the cut', () => {
     const html = plot();
-    for (const text of ['Vote for me?', 'Vote granted', 'Heartbeat', 'S4 times out', words.cut, 'if nothing changes'])
+    for (const text of [
+      'Vote for me?',
+      'Vote granted',
+      'Heartbeat',
+      'S4 times out',
+      spaceTimeText.cut,
+      'if nothing changes',
+    ])
       expect(html).toContain(text);
   });
 
@@ -209,21 +216,21 @@ describe('the picture', () => {
     expect(html).toMatch(/data-of="unknown"[^>]*><g data-term="3"/);
     expect(html).toMatch(/data-of="plain"[^>]*><g data-term="4"/);
     expect(html).not.toContain('S4 times out');
-    expect(html).not.toContain(words.cut);
+    expect(html).not.toContain(spaceTimeText.cut);
     expect(html).toContain('data-unknown="true"');
   });
 
   test('says that what lies ahead is known when it is', () => {
-    show({ end: { events: 900, now: 3000 * MS } });
-    expect(plot()).toContain(words.known[0]);
+    showScene({ end: { events: 900, now: 3000 * MS } });
+    expect(plot()).toContain(spaceTimeText.known[0]);
   });
 });
 
 describe('the row of the client', () => {
-  const at = (ms: number, state: ClientKnows['state'], event: number): Dot => ({
+  const at = (ms: number, state: ClientStatus['state'], event: number): TimelineEvent => ({
     event,
     at: ms * MS,
-    server: CLIENT,
+    server: CLIENT_ROW_ID,
     marks: 512,
     client: { state, target: 2, command: 'x=8' },
   });
@@ -240,7 +247,7 @@ describe('the row of the client', () => {
 
   test('has its name and its events in the grid, and what it knows now', () => {
     const html = renderToStaticMarkup(
-      <EventGrid diagram={written} ids={[...IDS, CLIENT]} layout={layout} letters={false} onRing={() => {}} />,
+      <EventGrid diagram={written} ids={[...IDS, CLIENT_ROW_ID]} layout={layout} letters={false} onRing={() => {}} />,
     );
     expect(html).toContain('Client, asks S1 for q=1, no answer yet.');
     expect(html).toContain('Event 143 at the client, 1.280 s.');
@@ -265,19 +272,19 @@ describe('the grid', () => {
   });
 
   test('tells the selected event', () => {
-    show({ selection: { kind: 'event', event: 140 } });
+    showScene({ selection: { kind: 'event', event: 140 } });
     expect(count(html(), /aria-selected="true"/g)).toBe(1);
   });
 });
 
 test('causes can be fitted when there are some', () => {
-  const html = () => renderToStaticMarkup(<Toolbar headline={false} />);
+  const html = () => renderToStaticMarkup(<SpaceTimeToolbar headline={false} />);
   expect(html()).toContain('aria-disabled="true"');
-  show({ selection: { kind: 'event', event: 140 } });
+  showScene({ selection: { kind: 'event', event: 140 } });
   expect(html()).not.toContain('aria-disabled="true"');
 });
 
 test('the whole view renders before any history has come', () => {
   const html = renderToStaticMarkup(<SpaceTime />);
-  for (const text of [words.diagram, words.back, words.wholeRun]) expect(html).toContain(text);
+  for (const text of [spaceTimeText.diagram, spaceTimeText.back, spaceTimeText.wholeRun]) expect(html).toContain(text);
 });

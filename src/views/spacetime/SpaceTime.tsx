@@ -1,27 +1,27 @@
 import { range } from 'd3';
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
-import { CLIENT, clientLevel, clientRowsIn, diagramLayout } from '../../geometry/spacetime-rows.ts';
-import { strokeAt } from '../../geometry/spacetime-strokes.ts';
-import { following, NOW_SHARE } from '../../geometry/spacetime-window.ts';
+import { CLIENT_ROW_ID, clientMessageY, clientRowCount, diagramLayout } from '../../geometry/spacetime-rows.ts';
+import { placedStrokeAt } from '../../geometry/spacetime-strokes.ts';
+import { windowFollowing, NOW_SHARE } from '../../geometry/spacetime-window.ts';
 import { WINDOW_STEPS } from '../../geometry/timeline-window.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { ClientRows } from '../../components/bars/ClientRows.tsx';
-import { useShownClients } from '../../components/bars/shown.ts';
+import { useVisibleClients } from '../../components/bars/shown.ts';
 import { useAutomaticStep } from '../../components/timeline/standing.ts';
-import { baseOf } from '../../components/timeline/tiles.ts';
+import { stripOrigin } from '../../components/timeline/tiles.ts';
 import { selectFirstWrite } from './ClientRow.tsx';
-import { type Happened, pointOf, useDiagram, usePlacing } from './diagram.ts';
+import { type DiagramEvent, diagramPointOf, useDiagram, useStrokePlacement } from './diagram.ts';
 import { EventGrid } from './EventGrid.tsx';
-import { holdWindow, setAutomaticSpan, useFollowing, useLook } from './look.ts';
+import { holdWindow, setAutomaticSpan, useFollowPlayhead, useDiagramViewport } from './look.ts';
 import { MiniMap } from './MiniMap.tsx';
-import { Plot } from './Plot.tsx';
+import { SpaceTimePlot } from './Plot.tsx';
 import styles from './SpaceTime.module.css';
-import { BackToNow, Toolbar } from './Toolbar.tsx';
-import { usePointer } from './usePointer.ts';
+import { BackToNow, SpaceTimeToolbar } from './Toolbar.tsx';
+import { useDiagramPointer } from './usePointer.ts';
 import { useSize } from '../../components/measuring/useSize.ts';
-import { useStory } from './useStory.ts';
-import { words } from './words.ts';
+import { useCausalChain } from './useStory.ts';
+import { spaceTimeText } from './words.ts';
 
 /** Where the diagram stands on a desk of 1440 x 900: what is drawn before the box has been measured. */
 const UNMEASURED = { width: 1020, height: 640 };
@@ -54,32 +54,42 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const ids = useMemo(() => range(1, size + 1), [size]);
   const firstWrite = useStore(selectFirstWrite);
   const hasClient = firstWrite !== null;
-  const rows = useMemo(() => (hasClient ? [...ids, CLIENT] : ids), [ids, hasClient]);
-  const clients = useShownClients(useStore((state) => clientRowsIn(height, state.verdict.clients)));
+  const rows = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
+  const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.verdict.clients)));
   const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
   const width = Math.max(120, whole - layout.gutter - (compact ? 8 : MARGIN));
 
   const automatic = Math.max(CLOSEST_SPAN, WINDOW_STEPS[useAutomaticStep()]! / CLOSER);
   useEffect(() => setAutomaticSpan(automatic), [automatic]);
-  const { window: fixed, span, collapsed } = useLook();
-  useFollowing();
+  const { window: fixed, span, collapsed } = useDiagramViewport();
+  useFollowPlayhead();
   const { diagram, tile, at } = useDiagram();
-  const window = useMemo(() => fixed ?? following(at, span ?? automatic), [fixed, at, span, automatic]);
+  const window = useMemo(() => fixed ?? windowFollowing(at, span ?? automatic), [fixed, at, span, automatic]);
   const scale = width / window.span;
   const leftEdge = useCallback(() => fixed?.from ?? live.playhead - NOW_SHARE * window.span, [fixed, window.span]);
-  const base = baseOf(diagram.from, tile);
+  const base = stripOrigin(diagram.from, tile);
 
-  const story = useStory();
+  const story = useCausalChain();
   const fold = collapsed || diagram.strokes.length > MOST_UNFOLDED;
   const [row, next] = [layout.row, manual ? at + STEP : null];
   const clientY = useCallback(
-    (client: number) => (hasClient || layout.clients.length > 0 ? clientLevel(layout, size, client) : undefined),
+    (client: number) => (hasClient || layout.clients.length > 0 ? clientMessageY(layout, size, client) : undefined),
     [hasClient, layout, size],
   );
-  const { bands, placed } = usePlacing({ diagram, ids, row, clientY, base, scale, fold, tick: row * 0.2, next });
+  const { bands, placed } = useStrokePlacement({
+    diagram,
+    ids,
+    row,
+    clientY,
+    base,
+    scale,
+    fold,
+    tick: row * 0.2,
+    next,
+  });
   const sides = useStore((state) => state.network.sides);
   const letters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
-  const [focusRing, setFocusRing] = useState<Happened | null>(null);
+  const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
 
   /** What lies under the pointer: an event on its row, else a message, else a server's life. */
   const under = ({ x, y }: Point) => {
@@ -87,22 +97,22 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
     const point = { x: x + left * scale, y: y - layout.header };
     const server = rows[Math.min(size, Math.floor(point.y / layout.row))] ?? -1;
     const time = base + point.x / scale;
-    const { y: middle } = pointOf({ ids, layout, base, scale }, { server, at: time });
+    const { y: middle } = diagramPointOf({ ids, layout, base, scale }, { server, at: time });
     const onRow = Math.abs(point.y - middle) < Math.max(NEAR, layout.row * 0.2);
     const near = diagram.dots.filter((dot) => dot.server === server && Math.abs(dot.at - time) * scale < NEAR);
     const event = onRow ? near.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event : undefined;
-    const message = event === undefined ? strokeAt(placed.strokes, point, NEAR)?.stroke : undefined;
+    const message = event === undefined ? placedStrokeAt(placed.strokes, point, NEAR)?.stroke : undefined;
     const arrival = message && message.end !== 'flying' ? message.endedBy : undefined;
     return { event: event ?? arrival, message, server, onRow, time };
   };
-  const pointer = usePointer(scroller, {
+  const pointer = useDiagramPointer(scroller, {
     gutter: layout.gutter,
     width,
     onClick: (point) => {
       const { event, message, server, onRow } = under(point);
       if (event !== undefined) actions.select({ kind: 'event', event });
       else if (message) actions.select({ kind: 'message', message: message.id });
-      else if (onRow && server === CLIENT) actions.select({ kind: 'client', client: 1 });
+      else if (onRow && server === CLIENT_ROW_ID) actions.select({ kind: 'client', client: 1 });
       else if (onRow && ids.includes(server)) actions.select({ kind: 'server', server });
       else actions.select({ kind: 'none' });
     },
@@ -117,15 +127,15 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   return (
     <section
       className={styles.spaceTime}
-      aria-label={words.diagram}
+      aria-label={spaceTimeText.diagram}
       data-compact={compact || undefined}
       data-bare={bare || undefined}
       data-picture="spaceTime"
     >
-      <div className={styles.toolbar}>{bare ? <BackToNow look="plain" /> : <Toolbar headline={false} />}</div>
+      <div className={styles.toolbar}>{bare ? <BackToNow look="plain" /> : <SpaceTimeToolbar headline={false} />}</div>
       <div ref={scroller} className={styles.scroller} {...pointer}>
         <div className={styles.canvas} style={{ height: layout.height }} data-story={story !== null || undefined}>
-          <Plot
+          <SpaceTimePlot
             {...{ diagram, ids, layout, base, scale, viewAs, bands, story, at, compact, bare, firstWrite }}
             placed={placed}
             width={width}
@@ -150,11 +160,11 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={window.span} />}
       <p className={styles.hintLine} role="status">
         {diagram.strokesLeftOut
-          ? words.tooMany
+          ? spaceTimeText.tooMany
           : diagram.dotsLeftOut
-            ? words.walkedOnly
+            ? spaceTimeText.walkedOnly
             : !collapsed && placed.rounds.ticks.length + placed.rounds.brackets.length > 0
-              ? words.folded
+              ? spaceTimeText.folded
               : ''}
       </p>
     </section>

@@ -1,14 +1,14 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import { segmentsPath } from '../../geometry/paths.ts';
-import { middleOf } from '../../geometry/spacetime-rows.ts';
+import { diagramRowY } from '../../geometry/spacetime-rows.ts';
 import { type PlacedStroke, strokeCrosses, strokePaths } from '../../geometry/spacetime-strokes.ts';
 import type { EventRow, Micros } from '../../sim/types.ts';
 import { live, type State, useStore } from '../../store/index.ts';
-import { Crosses, StrokePaths } from '../../components/timeline/Lines.tsx';
-import { type Places, pointOf } from './diagram.ts';
+import { LostMessageMarks, StrokePaths } from '../../components/timeline/Lines.tsx';
+import { type DiagramCoordinates, diagramPointOf } from './diagram.ts';
 import styles from './SpaceTime.module.css';
-import type { Story } from './useStory.ts';
-import { words } from './words.ts';
+import type { HighlightedChain } from './useStory.ts';
+import { spaceTimeText } from './words.ts';
 
 interface StrokesProps {
   readonly strokes: readonly PlacedStroke[];
@@ -19,19 +19,21 @@ interface StrokesProps {
 }
 
 /** Messages, and where they were lost. */
-export const Strokes = memo(function Strokes({ strokes, look, ahead }: StrokesProps) {
+export const MessageStrokes = memo(function Strokes({ strokes, look, ahead }: StrokesProps) {
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
   const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
   return (
     <g className={styles.strokes} data-of={look} data-ahead={ahead || undefined}>
       <StrokePaths paths={paths} looks={styles} />
-      <Crosses path={crosses} />
+      <LostMessageMarks path={crosses} />
     </g>
   );
 });
 
 /** The highlight of a story: around its messages, and around events that no message of it leads to. */
-export const Halo = memo(function Halo(props: Places & { told: readonly PlacedStroke[]; story: Story | null }) {
+export const CausalChainHalo = memo(function Halo(
+  props: DiagramCoordinates & { told: readonly PlacedStroke[]; story: HighlightedChain | null },
+) {
   const { told, story, ids, layout } = props;
   const met = new Set(told.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
   const alone = [...(story?.events.values() ?? [])].filter(({ id, server }) => !met.has(id) && ids.includes(server));
@@ -39,7 +41,7 @@ export const Halo = memo(function Halo(props: Places & { told: readonly PlacedSt
     <>
       <path className={styles.halo} strokeWidth={layout.unit * 1.25} d={segmentsPath(told)} />
       {alone.map((event) => {
-        const { x, y } = pointOf(props, event);
+        const { x, y } = diagramPointOf(props, event);
         return <circle key={event.id} className={styles.haloDot} cx={x} cy={y} r={layout.bullet * 0.8} />;
       })}
     </>
@@ -56,7 +58,9 @@ interface Timer {
 const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : 0);
 
 /** Election timers of whom the reader looks at: from where it was set to where it runs out, a line below the life. */
-export const Timers = memo(function Timers(props: Places & { readonly story: Story | null; readonly at: Micros }) {
+export const ElectionTimerLines = memo(function Timers(
+  props: DiagramCoordinates & { readonly story: HighlightedChain | null; readonly at: Micros },
+) {
   const { ids, layout, base, scale, story, at } = props;
   const chosen = useStore(selectServer) || (story?.event?.server ?? 0);
   const running = useRunning(chosen, at);
@@ -67,7 +71,7 @@ export const Timers = memo(function Timers(props: Places & { readonly story: Sto
   return timers
     .filter(({ server }) => ids.includes(server))
     .map(({ server, setAt, endsAt, ran }) => {
-      const y = middleOf(ids.indexOf(server), layout.row) + layout.row * 0.3;
+      const y = diagramRowY(ids.indexOf(server), layout.row) + layout.row * 0.3;
       const [x0, x1] = [(setAt - base) * scale, (endsAt - base) * scale];
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
@@ -77,10 +81,10 @@ export const Timers = memo(function Timers(props: Places & { readonly story: Sto
           {layout.row >= 60 && story === null && (
             <>
               <text x={x0 + 5} y={y + 14}>
-                {x1 - x0 > 160 ? words.timerSet : ''}
+                {x1 - x0 > 160 ? spaceTimeText.timerSet : ''}
               </text>
               <text x={x1 - 6} y={y + 14} textAnchor="end">
-                {ran ? words.timerRanOut : words.runsOut(endsAt)}
+                {ran ? spaceTimeText.timerRanOut : spaceTimeText.runsOut(endsAt)}
               </text>
             </>
           )}

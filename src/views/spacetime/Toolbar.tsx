@@ -1,34 +1,34 @@
 import { Button } from '../../design/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { fitTo, followNow, toggleCollapsed, useLook } from './look.ts';
-import { questionAbout } from './useStory.ts';
-import { words } from './words.ts';
+import { fitTo, followNow, toggleHeartbeatsCollapsed, useDiagramViewport } from './look.ts';
+import { chainQueryFor } from './useStory.ts';
+import { spaceTimeText } from './words.ts';
 
 const selectPanned = (look: { readonly window: unknown }) => look.window !== null;
 const selectCollapsed = (look: { readonly collapsed: boolean }) => look.collapsed;
 
 /** How the diagram is looked at; on the headline where it has room, else above the diagram. */
-export function Toolbar({ headline }: { readonly headline: boolean }) {
+export function SpaceTimeToolbar({ headline }: { readonly headline: boolean }) {
   const selection = useStore((state) => state.selection);
-  const collapsed = useLook(selectCollapsed);
+  const collapsed = useDiagramViewport(selectCollapsed);
   const look = headline ? 'headline' : 'plain';
-  const question = questionAbout(selection);
+  const question = chainQueryFor(selection);
   return (
     <>
       <BackToNow look={look} />
-      <Button look={look} aria-pressed={collapsed} onClick={toggleCollapsed}>
-        {words.collapse}
+      <Button look={look} aria-pressed={collapsed} onClick={toggleHeartbeatsCollapsed}>
+        {spaceTimeText.collapse}
       </Button>
       <Button
         look={look}
         unavailable={question === null}
-        tip={question === null ? words.nothingToFit : ''}
+        tip={question === null ? spaceTimeText.nothingToFit : ''}
         onClick={() => question && void fitCauses(question)}
       >
-        {words.fit}
+        {spaceTimeText.fit}
       </Button>
       <Button look={headline ? 'headline' : 'primary'} data-strong="" onClick={() => actions.setDock('timeline')}>
-        {words.back}
+        {spaceTimeText.back}
       </Button>
     </>
   );
@@ -37,16 +37,16 @@ export function Toolbar({ headline }: { readonly headline: boolean }) {
 /** The way back for who has slid the window away. */
 export function BackToNow({ look }: { readonly look: 'headline' | 'plain' }) {
   return (
-    useLook(selectPanned) && (
+    useDiagramViewport(selectPanned) && (
       <Button look={look} onClick={followNow}>
-        {words.backToNow}
+        {spaceTimeText.backToNow}
       </Button>
     )
   );
 }
 
 /** From the first cause to the last effect. */
-async function fitCauses(question: NonNullable<ReturnType<typeof questionAbout>>): Promise<void> {
+async function fitCauses(question: NonNullable<ReturnType<typeof chainQueryFor>>): Promise<void> {
   const explanation = await actions.fetchExplanation(question);
   if (!explanation) return;
   const { causes, event, effects, onTheirWay } = explanation;

@@ -1,42 +1,47 @@
 /** What is known of the stretch in view, as one diagram: whole lives, each message once, each event once. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
-import { CLIENT, clientLevel, type DiagramLayout, middleOf } from '../../geometry/spacetime-rows.ts';
-import { type PlaceInput, placeStrokes } from '../../geometry/spacetime-strokes.ts';
+import { CLIENT_ROW_ID, clientMessageY, type DiagramLayout, diagramRowY } from '../../geometry/spacetime-rows.ts';
+import { type StrokePlacementInput, placeStrokes } from '../../geometry/spacetime-strokes.ts';
 import { tilingOf } from '../../geometry/spacetime-window.ts';
-import { type Band, bandsOf, type CutFacts, stopAtBands } from '../../geometry/timeline-hatching.ts';
-import { joinPieces, type Piece } from '../../geometry/timeline-rows.ts';
+import {
+  type TimelineBand,
+  partitionBandsOf,
+  type LinkCutInterval,
+  stopAtBands,
+} from '../../geometry/timeline-hatching.ts';
+import { joinPieces, type RolePiece } from '../../geometry/timeline-rows.ts';
 import type { Micros } from '../../sim/types.ts';
 import {
   actions,
-  type Dot,
+  type TimelineEvent,
   type State,
-  type Stroke,
-  type Timeline,
+  type TimelineMessage,
+  type TimelineData,
   type TimelineMark,
   useStore,
 } from '../../store/index.ts';
-import { keepAsking, paceAt } from '../../components/timeline/asking.ts';
-import { areSame, type Tile, TileCache } from '../../components/timeline/tiles.ts';
-import { seenWindow, useLook } from './look.ts';
-import type { Story } from './useStory.ts';
+import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/asking.ts';
+import { areSameTiles, type TimelineTile, TileCache } from '../../components/timeline/tiles.ts';
+import { visibleWindow, useDiagramViewport } from './look.ts';
+import type { HighlightedChain } from './useStory.ts';
 
-export interface Diagram {
+export interface SpaceTimeData {
   readonly from: Micros;
   readonly to: Micros;
   /** By server id. */
-  readonly lives: ReadonlyMap<number, readonly Piece[]>;
-  readonly strokes: readonly Stroke[];
+  readonly lives: ReadonlyMap<number, readonly RolePiece[]>;
+  readonly strokes: readonly TimelineMessage[];
   readonly marks: readonly TimelineMark[];
-  readonly cuts: readonly CutFacts[];
+  readonly cuts: readonly LinkCutInterval[];
   /** In the order of time. */
-  readonly dots: readonly Dot[];
+  readonly dots: readonly TimelineEvent[];
   readonly strokesLeftOut: boolean;
   readonly dotsLeftOut: boolean;
 }
 
 /** Where things stand on the diagram. */
-export interface Places {
+export interface DiagramCoordinates {
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
   /** Time at x = 0. */
@@ -45,29 +50,32 @@ export interface Places {
   readonly scale: number;
 }
 /** Where on its server's row, or on the client's, something stands that happened then. */
-export const pointOf = ({ ids, layout, base, scale }: Places, { server, at, atClient = 0 }: Happened): Point => ({
+export const diagramPointOf = (
+  { ids, layout, base, scale }: DiagramCoordinates,
+  { server, at, atClient = 0 }: DiagramEvent,
+): Point => ({
   x: (at - base) * scale,
   y:
-    server === CLIENT
-      ? (clientLevel(layout, ids.length, atClient) ?? ids.length * layout.row)
-      : middleOf(ids.indexOf(server), layout.row),
+    server === CLIENT_ROW_ID
+      ? (clientMessageY(layout, ids.length, atClient) ?? ids.length * layout.row)
+      : diagramRowY(ids.indexOf(server), layout.row),
 });
-export interface Happened {
+export interface DiagramEvent {
   /** Or `CLIENT`. */
   readonly server: number;
   readonly atClient?: number;
   readonly at: Micros;
 }
 
-export interface Drawing extends Places {
-  readonly diagram: Diagram;
+export interface DiagramLayerProps extends DiagramCoordinates {
+  readonly diagram: SpaceTimeData;
   /** The server through whose eyes we look; 0 = nobody's. */
   readonly viewAs: number;
 }
 /** A diagram with what is said of it. */
-export interface Telling extends Drawing {
-  readonly bands: readonly Band[];
-  readonly story: Story | null;
+export interface AnnotatedLayerProps extends DiagramLayerProps {
+  readonly bands: readonly TimelineBand[];
+  readonly story: HighlightedChain | null;
   /** The present, when the diagram was made. */
   readonly at: Micros;
   readonly compact: boolean;
@@ -77,12 +85,12 @@ export interface Telling extends Drawing {
   readonly bare: boolean;
 }
 
-export function diagramOf(timelines: readonly Timeline[]): Diagram {
-  const strokes = new Map<number, Stroke>();
-  const cuts = new Map<Micros, CutFacts>();
+export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
+  const strokes = new Map<number, TimelineMessage>();
+  const cuts = new Map<Micros, LinkCutInterval>();
   const marks = new Map<string, TimelineMark>();
-  const dots = new Map<number, Dot>();
-  const parts = new Map<number, (readonly Piece[])[]>();
+  const dots = new Map<number, TimelineEvent>();
+  const parts = new Map<number, (readonly RolePiece[])[]>();
   for (const timeline of timelines) {
     for (const stroke of timeline.strokes) strokes.set(stroke.id, stroke);
     for (const cut of timeline.cuts) cuts.set(cut.at, cut);
@@ -105,7 +113,7 @@ export function diagramOf(timelines: readonly Timeline[]): Diagram {
 
 /** Stretches of history one after the other, and the time at which they were looked at. */
 interface Shown {
-  readonly tiles: readonly Tile[];
+  readonly tiles: readonly TimelineTile[];
   readonly at: Micros;
 }
 
@@ -119,7 +127,7 @@ const isSameMoment = (a: State, b: State) =>
 const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MOST_STROKES, MOST_DOTS);
 
 /** The diagram of the window, `at` the present; `tile` is the length of the stretches that it is put together of. */
-export function useDiagram(): { readonly diagram: Diagram; readonly tile: Micros; readonly at: Micros } {
+export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: Micros; readonly at: Micros } {
   const epoch = useStore((state) => state.epoch);
   const [{ tiles, at }, setShown] = useState(NOTHING);
   const last = useRef(NOTHING);
@@ -128,11 +136,11 @@ export function useDiagram(): { readonly diagram: Diagram; readonly tile: Micros
     const cache = new TileCache(fetchTile, true);
     const ask = async (stopped: () => boolean) => {
       const { clock, end } = useStore.getState();
-      await cache.refresh(tilingOf(seenWindow()), Math.max(clock, end.now), stopped);
+      await cache.refresh(tilingOf(visibleWindow()), Math.max(clock, end.now), stopped);
       if (stopped()) return;
-      const next = { tiles: cache.tiles(tilingOf(seenWindow()), false), at: useStore.getState().clock };
+      const next = { tiles: cache.tiles(tilingOf(visibleWindow()), false), at: useStore.getState().clock };
       const before = last.current;
-      const equal = areSame(next.tiles, before.tiles);
+      const equal = areSameTiles(next.tiles, before.tiles);
       // A zoom whose own tiles have not come keeps the picture of the old ones.
       if ((equal && next.at === before.at) || (next.tiles.length === 0 && before.tiles.length > 0)) return;
       last.current = equal ? { ...next, tiles: before.tiles } : next;
@@ -140,11 +148,11 @@ export function useDiagram(): { readonly diagram: Diagram; readonly tile: Micros
     };
     const pace = () => {
       const { playing, speed } = useStore.getState();
-      return playing ? paceAt(speed) : 0;
+      return playing ? refreshIntervalAt(speed) : 0;
     };
-    const stop = keepAsking(ask, pace, (onChange) => [
+    const stop = keepRefreshing(ask, pace, (onChange) => [
       useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
-      useLook.subscribe(onChange),
+      useDiagramViewport.subscribe(onChange),
     ]);
     return () => {
       stop();
@@ -156,8 +164,8 @@ export function useDiagram(): { readonly diagram: Diagram; readonly tile: Micros
   return { diagram, tile: tiles[0] ? tiles[0].to - tiles[0].from : 1, at };
 }
 
-interface PlacingInput extends Omit<PlaceInput, 'strokes' | 'rowY' | 'stopY'> {
-  readonly diagram: Diagram;
+interface PlacingInput extends Omit<StrokePlacementInput, 'strokes' | 'rowY' | 'stopY'> {
+  readonly diagram: SpaceTimeData;
   readonly ids: readonly number[];
   readonly row: number;
   /** y of a client's row; without one its messages are not drawn. */
@@ -165,11 +173,11 @@ interface PlacingInput extends Omit<PlaceInput, 'strokes' | 'rowY' | 'stopY'> {
 }
 
 /** Where cuts, messages and folded heartbeats lie between rows. */
-export function usePlacing({ diagram, ids, row, clientY, base, scale, fold, tick, next }: PlacingInput) {
-  const bands = useMemo(() => bandsOf(diagram.cuts, ids, row), [diagram, ids, row]);
+export function useStrokePlacement({ diagram, ids, row, clientY, base, scale, fold, tick, next }: PlacingInput) {
+  const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, row), [diagram, ids, row]);
   const placed = useMemo(() => {
     const rowY = (server: number, client = 0) =>
-      server === CLIENT ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * row : undefined;
+      server === CLIENT_ROW_ID ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * row : undefined;
     return placeStrokes({
       strokes: diagram.strokes,
       base,

@@ -1,7 +1,7 @@
 /** How the reader looks at the diagram: which time, how wide, with or without heartbeats. It lasts as long as the page. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { fitted, following, panned, type TimeWindow, zoomed } from '../../geometry/spacetime-window.ts';
+import { fitWindow, windowFollowing, panWindow, type TimeWindow, zoomWindow } from '../../geometry/spacetime-window.ts';
 import type { Micros } from '../../sim/types.ts';
 import { live, useStore } from '../../store/index.ts';
 
@@ -20,7 +20,7 @@ const USUAL_SPAN = 50_000;
 const WIDEST = 1.6;
 const MOST_EMPTY = 200_000;
 
-export const useLook = create<Look>()(() => ({ window: null, span: null, collapsed: false }));
+export const useDiagramViewport = create<Look>()(() => ({ window: null, span: null, collapsed: false }));
 let automaticSpan = USUAL_SPAN;
 
 /** The span while nobody has chosen one. */
@@ -29,53 +29,54 @@ export const setAutomaticSpan = (span: Micros): void => {
 };
 
 /** What is seen at this instant. */
-export function seenWindow(): TimeWindow {
-  const { window, span } = useLook.getState();
-  return window ?? following(live.playhead, span ?? automaticSpan);
+export function visibleWindow(): TimeWindow {
+  const { window, span } = useDiagramViewport.getState();
+  return window ?? windowFollowing(live.playhead, span ?? automaticSpan);
 }
 
-export const panBy = (by: Micros): void => useLook.setState({ window: panned(seenWindow(), by) });
+export const panBy = (by: Micros): void => useDiagramViewport.setState({ window: panWindow(visibleWindow(), by) });
 
 /** Zooms about a time; while the window follows the present it goes on doing so. */
 export function zoomBy(factor: number, at: Micros = live.playhead): void {
-  const { window } = useLook.getState();
-  const seen = seenWindow();
+  const { window } = useDiagramViewport.getState();
+  const seen = visibleWindow();
   // Wider than the run there is nothing to see.
   const most = Math.max(seen.span, WIDEST * Math.max(MOST_EMPTY, useStore.getState().end.now));
-  const next = zoomed(seen, at, Math.min(factor, most / seen.span));
-  useLook.setState(window === null ? { span: next.span } : { window: next, span: next.span });
+  const next = zoomWindow(seen, at, Math.min(factor, most / seen.span));
+  useDiagramViewport.setState(window === null ? { span: next.span } : { window: next, span: next.span });
 }
 
 export function fitTo(from: Micros, to: Micros): void {
-  const window = fitted(from, to);
-  useLook.setState({ window, span: window.span });
+  const window = fitWindow(from, to);
+  useDiagramViewport.setState({ window, span: window.span });
 }
 
 /** Stays where it is although the present moves. */
-export const holdWindow = (): void => useLook.setState({ window: seenWindow() });
-export const followNow = (): void => useLook.setState({ window: null });
+export const holdWindow = (): void => useDiagramViewport.setState({ window: visibleWindow() });
+export const followNow = (): void => useDiagramViewport.setState({ window: null });
 
 /** Brings a time into view with as little movement as can be. */
 export function bringIntoView(at: Micros): void {
-  const { from, span } = seenWindow();
+  const { from, span } = visibleWindow();
   const margin = span * 0.1;
   if (at < from + margin) panBy(at - margin - from);
   else if (at > from + span - margin) panBy(at + margin - from - span);
 }
 
-export const toggleCollapsed = (): void => useLook.setState(({ collapsed }) => ({ collapsed: !collapsed }));
+export const toggleHeartbeatsCollapsed = (): void =>
+  useDiagramViewport.setState(({ collapsed }) => ({ collapsed: !collapsed }));
 
 /** Play goes on with the present in view; a step or a jump out of view takes the window along. */
-export function useFollowing(): void {
+export function useFollowPlayhead(): void {
   useEffect(
     () =>
       useStore.subscribe((state, before) => {
         if (state.playing && !before.playing) followNow();
-        const { window } = useLook.getState();
+        const { window } = useDiagramViewport.getState();
         if (window === null || state.playing || state.clock === before.clock) return;
         const { clock } = state;
         if (clock < window.from || clock > window.from + window.span)
-          useLook.setState({ window: following(clock, window.span) });
+          useDiagramViewport.setState({ window: windowFollowing(clock, window.span) });
       }),
     [],
   );

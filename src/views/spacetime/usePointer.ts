@@ -1,8 +1,8 @@
 /** What the pointer means on the diagram: drag and wheel pan, Ctrl with the wheel and a pinch zoom, a click selects. */
 import { type MouseEvent, type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import type { Point } from '../../geometry/plane.ts';
-import { placeIn } from '../../components/measuring/placeIn.ts';
-import { panBy, seenWindow, zoomBy } from './look.ts';
+import { pointerPositionIn } from '../../components/measuring/placeIn.ts';
+import { panBy, visibleWindow, zoomBy } from './look.ts';
 
 interface PointerInput {
   /** Pixels left of the plot. */
@@ -18,7 +18,7 @@ const STILL = 5;
 /** Pixels of wheel that double the span. */
 const DOUBLING = 320;
 
-export function usePointer(
+export function useDiagramPointer(
   element: RefObject<HTMLElement | null>,
   { gutter, width, onClick, onDoubleClick }: PointerInput,
 ) {
@@ -29,7 +29,7 @@ export function usePointer(
     const target = element.current;
     if (!target) return undefined;
     const onWheel = (event: WheelEvent) => {
-      const { from, span } = seenWindow();
+      const { from, span } = visibleWindow();
       const perPixel = span / width;
       if (event.ctrlKey) {
         const x = event.clientX - target.getBoundingClientRect().left - gutter;
@@ -45,7 +45,7 @@ export function usePointer(
   }, [element, gutter, width]);
 
   const pointOf = (event: MouseEvent): Point => {
-    const { x, y } = placeIn(event);
+    const { x, y } = pointerPositionIn(event);
     return { x: x - gutter, y: y + event.currentTarget.scrollTop };
   };
   const release = (event: PointerEvent) => void pressed.current.delete(event.pointerId);
@@ -62,12 +62,12 @@ export function usePointer(
       if (!moved.current && Math.abs(here.x - before.x) < STILL && pressed.current.size === 1) return;
       if (!moved.current) event.currentTarget.setPointerCapture(event.pointerId);
       moved.current = true;
-      const perPixel = seenWindow().span / width;
+      const perPixel = visibleWindow().span / width;
       const other = [...pressed.current].find(([id]) => id !== event.pointerId)?.[1];
       if (other) {
         const [was, is] = [Math.abs(before.x - other.x), Math.abs(here.x - other.x)];
         const middle = (here.x + other.x) / 2 - event.currentTarget.getBoundingClientRect().left - gutter;
-        if (was > 8 && is > 8) zoomBy(was / is, seenWindow().from + middle * perPixel);
+        if (was > 8 && is > 8) zoomBy(was / is, visibleWindow().from + middle * perPixel);
       } else panBy((before.x - here.x) * perPixel);
       pressed.current.set(event.pointerId, here);
     },

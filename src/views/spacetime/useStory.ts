@@ -1,11 +1,18 @@
 /** Of what is selected: what brought it about and what came of it, as the diagram marks it. */
 import { useEffect, useMemo, useState } from 'react';
 import type { EventRow } from '../../sim/types.ts';
-import { actions, type Explanation, type Question, type Selection, type Stroke, useStore } from '../../store/index.ts';
-import { questionOf } from '../../components/questionOf.ts';
-import { useAnswer } from '../../components/useAnswer.ts';
+import {
+  actions,
+  type Explanation,
+  type ExplanationQuery,
+  type Selection,
+  type TimelineMessage,
+  useStore,
+} from '../../store/index.ts';
+import { whyQueryFor } from '../../components/questionOf.ts';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
 
-export interface Story {
+export interface HighlightedChain {
   /** The event in question; null for a message that flies, which is marked alone. */
   readonly event: EventRow | null;
   /** Causes and effects, with the event itself. */
@@ -14,18 +21,18 @@ export interface Story {
   readonly onTheirWay: ReadonlySet<number>;
 }
 
-export function useStory(): Story | null {
+export function useCausalChain(): HighlightedChain | null {
   const selection = useStore((state) => state.selection);
-  const question = useMemo(() => questionAbout(selection), [selection]);
-  const explanation = useAnswer(actions.fetchExplanation, question);
-  return useMemo(() => (explanation ? storyOf(explanation, selection) : null), [explanation, selection]);
+  const question = useMemo(() => chainQueryFor(selection), [selection]);
+  const explanation = useWorkerQuery(actions.fetchExplanation, question);
+  return useMemo(() => (explanation ? highlightedChainOf(explanation, selection) : null), [explanation, selection]);
 }
 
 /** A server is no event: its story would be that of its role, which the diagram shows anyway. */
-export const questionAbout = (selection: Selection): Question | null =>
-  selection.kind === 'server' ? null : questionOf(selection);
+export const chainQueryFor = (selection: Selection): ExplanationQuery | null =>
+  selection.kind === 'server' ? null : whyQueryFor(selection);
 
-export function storyOf(explanation: Explanation, selection: Selection): Story | null {
+export function highlightedChainOf(explanation: Explanation, selection: Selection): HighlightedChain | null {
   const { event, causes, effects, onTheirWay } = explanation;
   if (event === null) return null;
   const rows = [...causes.map(({ row }) => row), event, ...effects];
@@ -34,15 +41,17 @@ export function storyOf(explanation: Explanation, selection: Selection): Story |
 }
 
 /** Whether a message is part of the story: it led from one of its events to another, or is still under way from it. */
-export const isTold = ({ events, onTheirWay }: Story, { id, sentBy, endedBy }: Stroke): boolean =>
-  onTheirWay.has(id) || (events.has(sentBy) && events.has(endedBy));
+export const isInChain = (
+  { events, onTheirWay }: HighlightedChain,
+  { id, sentBy, endedBy }: TimelineMessage,
+): boolean => onTheirWay.has(id) || (events.has(sentBy) && events.has(endedBy));
 
 /** Rows asked for at once, and kept. */
 const MOST = 24;
 const KEPT = 400;
 
 /** The rows of some events, as far as they have come. */
-export function useRows(events: readonly number[]): ReadonlyMap<number, EventRow> {
+export function useEventRows(events: readonly number[]): ReadonlyMap<number, EventRow> {
   const epoch = useStore((state) => state.epoch);
   const [known, setKnown] = useState({ epoch, rows: NO_ROWS });
   const rows = known.epoch === epoch ? known.rows : NO_ROWS;

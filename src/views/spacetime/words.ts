@@ -1,11 +1,11 @@
 /** Every word of the space-time diagram. */
-import { CLIENT } from '../../geometry/spacetime-rows.ts';
+import { CLIENT_ROW_ID } from '../../geometry/spacetime-rows.ts';
 import { formatClock } from '../../narration/index.ts';
 import type { Micros } from '../../sim/types.ts';
 
 const seconds = (at: Micros) => `${formatClock(at)} s`;
 
-export const words = {
+export const spaceTimeText = {
   diagram: 'Space-time diagram',
   grid: 'Events by server and time',
   title: (event: string) => `Space-time: ${event}`,
@@ -34,6 +34,6 @@ export const words = {
   runsOut: (at: number) => `runs out at ${seconds(at)}`,
   client: 'Client',
   event: (id: number, server: number, at: number) =>
-    `Event ${id} at ${server === CLIENT ? 'the client' : `S${server}`}, ${seconds(at)}.`,
+    `Event ${id} at ${server === CLIENT_ROW_ID ? 'the client' : `S${server}`}, ${seconds(at)}.`,
   told: (sentence: string, at: number) => `${sentence} At ${seconds(at)}.`,
 } as const;

@@ -1,33 +1,33 @@
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
 import { Button } from '../../design/controls/index.ts';
-import { isPresentationName, openLine } from '../../store/presenting/line.ts';
-import type { Note } from '../../store/presenting/messages.ts';
-import { ASKING, createSpeaking, type Speaking } from '../../store/presenting/speaking.ts';
-import { Asked } from './Asked.tsx';
+import { isPresentationName, openPresentationChannel } from '../../store/presenting/line.ts';
+import type { SpeakerNotes } from '../../store/presenting/messages.ts';
+import { POLL_INTERVAL_MS, createNotesConnection, type NotesConnection } from '../../store/presenting/speaking.ts';
+import { QuestionNotes } from './Asked.tsx';
 import styles from './Speaker.module.css';
-import { words } from './words.ts';
+import { notesWindowText } from './words.ts';
 
 /** The window beside the presentation of that name, for which it asks until it is closed. */
-export function speakerOf(presentation: string): ReactNode {
-  const line = isPresentationName(presentation) ? openLine(presentation) : null;
+export function connectNotesWindow(presentation: string): ReactNode {
+  const line = isPresentationName(presentation) ? openPresentationChannel(presentation) : null;
   if (line === null)
     return (
       <main>
-        <h1>{words.title}</h1>
-        <p role="alert">{words.broken}</p>
+        <h1>{notesWindowText.title}</h1>
+        <p role="alert">{notesWindowText.broken}</p>
       </main>
     );
-  const speaking = createSpeaking(line, () => performance.now());
-  window.setInterval(speaking.tick, ASKING);
+  const speaking = createNotesConnection(line, () => performance.now());
+  window.setInterval(speaking.tick, POLL_INTERVAL_MS);
   window.addEventListener('pagehide', speaking.leave);
-  return <Speaker speaking={speaking} />;
+  return <NotesWindow speaking={speaking} />;
 }
 
 /** What the lecturer sees and the presentation does not: notes, the next step, clocks, the hands; and the presentation's remote control. */
-function Speaker({ speaking }: { readonly speaking: Speaking }) {
+function NotesWindow({ speaking }: { readonly speaking: NotesConnection }) {
   const { presentation, note } = useSyncExternalStore(speaking.onChange, speaking.heard);
   useEffect(() => {
-    document.title = words.documentTitle(note?.title ?? '');
+    document.title = notesWindowText.documentTitle(note?.title ?? '');
   }, [note?.title]);
   const theme = note?.theme ?? 'system';
   useEffect(() => {
@@ -40,17 +40,21 @@ function Speaker({ speaking }: { readonly speaking: Speaking }) {
     <main className={styles.speaker} data-presentation={presentation}>
       {presentation !== 'open' && (
         <p className={styles.told} role="status">
-          {presentation === 'closed' ? words.closed : words.waiting}
+          {presentation === 'closed' ? notesWindowText.closed : notesWindowText.waiting}
         </p>
       )}
-      {note ? <Notes note={note} speaking={speaking} open={presentation === 'open'} /> : <h1>{words.title}</h1>}
+      {note ? (
+        <Notes note={note} speaking={speaking} open={presentation === 'open'} />
+      ) : (
+        <h1>{notesWindowText.title}</h1>
+      )}
     </main>
   );
 }
 
 interface Props {
-  readonly note: Note;
-  readonly speaking: Speaking;
+  readonly note: SpeakerNotes;
+  readonly speaking: NotesConnection;
   /** The presentation is there and does what it is asked. */
   readonly open: boolean;
 }
@@ -61,60 +65,64 @@ function Notes({ note, speaking, open }: Props) {
   return (
     <>
       <header className={styles.head}>
-        <h1>{title || words.title}</h1>
-        <p>{words.step(step, of)}</p>
+        <h1>{title || notesWindowText.title}</h1>
+        <p>{notesWindowText.step(step, of)}</p>
         <Clocks note={note} speaking={speaking} open={open} />
       </header>
       <div className={styles.columns}>
         <div>
-          <section aria-label={words.now}>
-            <h2>{words.now}</h2>
+          <section aria-label={notesWindowText.now}>
+            <h2>{notesWindowText.now}</h2>
             <p>{text || headline}</p>
-            {words.phase[phase] !== '' && <p role="status">{words.phase[phase]}</p>}
+            {notesWindowText.phase[phase] !== '' && <p role="status">{notesWindowText.phase[phase]}</p>}
           </section>
           {own !== '' && (
-            <section className={styles.own} aria-label={words.notes}>
-              <h2>{words.notes}</h2>
+            <section className={styles.own} aria-label={notesWindowText.notes}>
+              <h2>{notesWindowText.notes}</h2>
               <p>{own}</p>
             </section>
           )}
           {(next !== '' || nextAsks !== '') && (
-            <section className={styles.next} aria-label={words.next}>
-              <h2>{words.next}</h2>
+            <section className={styles.next} aria-label={notesWindowText.next}>
+              <h2>{notesWindowText.next}</h2>
               {next !== '' && next !== nextAsks && <p>{next}</p>}
-              {nextAsks !== '' && <p>{words.asks(nextAsks)}</p>}
+              {nextAsks !== '' && <p>{notesWindowText.asks(nextAsks)}</p>}
             </section>
           )}
           {teacher !== '' && (
-            <section className={styles.next} aria-label={words.teacher}>
-              <h2>{words.teacher}</h2>
+            <section className={styles.next} aria-label={notesWindowText.teacher}>
+              <h2>{notesWindowText.teacher}</h2>
               <p>{teacher}</p>
             </section>
           )}
         </div>
         <div>
-          {question && <Asked {...{ question, seen, phase, speaking, open }} />}
-          <section className={styles.card} aria-label={words.presentation}>
-            <h2>{words.presentation}</h2>
+          {question && <QuestionNotes {...{ question, seen, phase, speaking, open }} />}
+          <section className={styles.card} aria-label={notesWindowText.presentation}>
+            <h2>{notesWindowText.presentation}</h2>
             <p>
               <b>{headline}</b> {support}
             </p>
-            <p>{blank ? words.blank : clock}</p>
+            <p>{blank ? notesWindowText.blank : clock}</p>
           </section>
         </div>
       </div>
-      <nav className={styles.remote} aria-label={words.remote}>
+      <nav className={styles.remote} aria-label={notesWindowText.remote}>
         <Button unavailable={!open} onClick={() => speaking.act('previous')}>
-          {phase === 'free' ? words.previousKey : words.previous}
+          {phase === 'free' ? notesWindowText.previousKey : notesWindowText.previous}
         </Button>
         <Button look="primary" unavailable={!open} onClick={() => speaking.act('next')}>
-          {phase === 'free' ? words.nextKey : phase === 'ended' ? words.nextLesson : words.forward}
+          {phase === 'free'
+            ? notesWindowText.nextKey
+            : phase === 'ended'
+              ? notesWindowText.nextLesson
+              : notesWindowText.forward}
         </Button>
         <Button aria-pressed={blank} unavailable={!open} onClick={() => speaking.act('blank')}>
-          {blank ? words.show : words.hide}
+          {blank ? notesWindowText.show : notesWindowText.hide}
         </Button>
         <Button unavailable={!open} onClick={() => speaking.act('code')}>
-          {words.code}
+          {notesWindowText.code}
         </Button>
       </nav>
     </>
@@ -127,18 +135,18 @@ function Clocks({ note: { talk }, speaking, open }: Props) {
   const { since, before } = talk;
   const next = since === null ? 'start' : 'stop';
   return (
-    <section className={styles.clocks} aria-label={words.clocks}>
+    <section className={styles.clocks} aria-label={notesWindowText.clocks}>
       <p>
-        {words.time} <b>{words.hour(new Date(now))}</b>
+        {notesWindowText.time} <b>{notesWindowText.hour(new Date(now))}</b>
       </p>
       <p>
-        {words.talk} <b>{words.elapsed(before + (since === null ? 0 : now - since))}</b>
+        {notesWindowText.talk} <b>{notesWindowText.elapsed(before + (since === null ? 0 : now - since))}</b>
       </p>
       <Button look={next === 'start' ? 'primary' : 'plain'} unavailable={!open} onClick={() => speaking.act(next)}>
-        {words[next]}
+        {notesWindowText[next]}
       </Button>
       <Button unavailable={!open} onClick={() => speaking.act('reset')}>
-        {words.reset}
+        {notesWindowText.reset}
       </Button>
     </section>
   );
@@ -161,7 +169,7 @@ const CLICKS: Readonly<Record<string, 'next' | 'previous' | 'blank'>> = {
 };
 
 /** A clicker sends its keys to the window that has the focus: to this one as well as to the presentation. */
-function useClicker(speaking: Speaking): void {
+function useClicker(speaking: NotesConnection): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
       const act = CLICKS[event.key];

@@ -1,7 +1,7 @@
 /** Every word of the lecturer's own window. */
 const pad = (n: number) => String(n).padStart(2, '0');
 
-export const words = {
+export const notesWindowText = {
   title: 'Notes',
   documentTitle: (title: string) => (title === '' ? 'Notes' : `Notes: ${title}`),
   waiting: 'No presentation answers yet. Press F in the other window to present.',

@@ -1,19 +1,19 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { scene } from '../../components/testing/scene.ts';
-import { show } from '../../components/testing/show.ts';
+import { showScene } from '../../components/testing/show.ts';
 import type { Selection, State } from '../../store/index.ts';
-import { arrange } from './arrangement.ts';
-import { AtHand } from './AtHand.tsx';
+import { arrangeStage } from './arrangement.ts';
+import { ContextActions } from './AtHand.tsx';
 
 /** In which nothing is cut. */
 const network = { ...scene.network, cuts: [], sides: [] };
 
 function draw(selection: Selection, state: Partial<State> = {}, width = 1020): string {
   const shown = { ...scene, network, ...state, selection };
-  show(shown);
+  showScene(shown);
   const { cuts, sides } = shown.network;
-  const arrangement = arrange({ width, height: 520, size: 5, cuts, sides, moved: new Map(), labelled: [] });
+  const arrangement = arrangeStage({ width, height: 520, size: 5, cuts, sides, moved: new Map(), labelled: [] });
   const props = {
     arrangement,
     selection,
@@ -22,7 +22,7 @@ function draw(selection: Selection, state: Partial<State> = {}, width = 1020): s
     say: () => undefined,
     onPlace: () => undefined,
   };
-  return renderToStaticMarkup(<AtHand {...props} flaws={[]} />);
+  return renderToStaticMarkup(<ContextActions {...props} flaws={[]} />);
 }
 const labels = (html: string) => [...html.matchAll(/<button[^>]*>([^<]*)/g)].map(([, label]) => label);
 const follower: Selection = { kind: 'server', server: 2 };

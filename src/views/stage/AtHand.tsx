@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import { useWindow } from '../../components/measuring/useScreen.ts';
-import { type State, useStore, whyNoAct } from '../../store/index.ts';
+import { useWindowValue } from '../../components/measuring/useScreen.ts';
+import { type State, useStore, whyNoCommand } from '../../store/index.ts';
 import { barriersOf } from './barriers.ts';
-import type { Flaw } from './flaws.ts';
-import { Heals } from './Heals.tsx';
-import { SelectionActs, type SelectionActsProps } from './SelectionActs.tsx';
+import type { LinkFaultArrow } from './flaws.ts';
+import { HealButtons } from './Heals.tsx';
+import { SelectionActions, type SelectionActionsProps } from './SelectionActs.tsx';
 
 /** In front of a class the picture stands alone, and a question is answered before, not by trying. */
-const selectCanAct = (state: State): boolean => !state.presenting && whyNoAct(state) === '';
+const selectCanAct = (state: State): boolean => !state.presenting && whyNoCommand(state) === '';
 /** A smaller embedded picture has room for itself alone. */
 const LEAST_EMBED = 500;
 
@@ -16,14 +16,14 @@ const HEAL = { width: 54, height: 30 };
 const HEAL_TOUCHED = { width: 56, height: 46 };
 
 /** What can be done where one looks: to the selection, and to what is cut. */
-export function AtHand({
+export function ContextActions({
   flaws,
   ...props
-}: Omit<SelectionActsProps, 'barriers'> & { readonly flaws: readonly Flaw[] }) {
+}: Omit<SelectionActionsProps, 'barriers'> & { readonly flaws: readonly LinkFaultArrow[] }) {
   const { arrangement, world } = props;
   const canAct = useStore(selectCanAct);
   const embedded = useStore((state) => state.embedded);
-  const touched = useWindow(isTouched, false);
+  const touched = useWindowValue(isTouched, false);
   const { network } = world;
   const barriers = useMemo(
     () => barriersOf(network, arrangement, touched ? HEAL_TOUCHED : HEAL, flaws),
@@ -32,8 +32,8 @@ export function AtHand({
   if (!canAct || (embedded && arrangement.frame.right < LEAST_EMBED)) return null;
   return (
     <>
-      <SelectionActs {...props} barriers={barriers} />
-      <Heals barriers={barriers} say={props.say} />
+      <SelectionActions {...props} barriers={barriers} />
+      <HealButtons barriers={barriers} say={props.say} />
     </>
   );
 }

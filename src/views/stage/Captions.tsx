@@ -1,35 +1,38 @@
 import { memo } from 'react';
 import { OptionsChip } from '../../components/rules/OptionsChip.tsx';
-import { RuleChip } from '../../components/rules/RuleChip.tsx';
-import { useFields } from '../../components/useFields.ts';
+import { DisabledRuleChip } from '../../components/rules/RuleChip.tsx';
+import { useStoreFields } from '../../components/useFields.ts';
 import { Button } from '../../design/controls/index.ts';
 import { branchName, quorumOf } from '../../narration/index.ts';
 import { agreementNow } from '../../narration/view.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { sideLetter } from './arrangement.ts';
-import type { Picture } from './Scene.tsx';
+import type { StageContent } from './Scene.tsx';
 import styles from './Stage.module.css';
-import { sideLine } from './statusLines.ts';
-import { words } from './words.ts';
+import { partitionSideLine } from './statusLines.ts';
+import { stageText } from './words.ts';
 
 /** A scenario with steps to tell of is open: the strip above the stage says what runs. */
-export const selectTold = ({ scenario }: State): boolean => scenario !== null && scenario.story.length > 0;
+export const selectHasNarratedScenario = ({ scenario }: State): boolean =>
+  scenario !== null && scenario.story.length > 0;
 
 /** The scenario or the shared run. Empty where the strip shows it, and in a lesson, where it could give an answer away. */
 const selectTitle = (state: State): string =>
-  selectTold(state) || state.lesson !== null ? '' : state.scenario?.title || words.caption(state.size);
+  selectHasNarratedScenario(state) || state.lesson !== null
+    ? ''
+    : state.scenario?.title || stageText.caption(state.size);
 
 /** What is special about the run now, its branch or its clock; else its size, with the seed of a fresh cluster. */
 const selectFacts = (state: State): string | null => {
   const { run, scenario, branch, branches, manual, size, members } = state;
   if (run === null) return null;
   const shown = branches.length > 1 ? branches.find(({ id }) => id === branch) : undefined;
-  if (shown) return words.branch(branch, branchName(shown));
-  if (manual) return words.manualClock(size);
-  if (selectTold(state)) return '';
+  if (shown) return stageText.branch(branch, branchName(shown));
+  if (manual) return stageText.manualClock(size);
+  if (selectHasNarratedScenario(state)) return '';
   return scenario?.title
-    ? words.servers(size)
-    : words.seed(run.seed, quorumOf({ size, members }), members.now.voters.length);
+    ? stageText.servers(size)
+    : stageText.seed(run.seed, quorumOf({ size, members }), members.now.voters.length);
 };
 
 interface RunCaptionProps {
@@ -42,7 +45,7 @@ interface RunCaptionProps {
 
 /** What runs here, at the top left. */
 export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunCaptionProps) {
-  const { viewAs } = useFields('viewAs');
+  const { viewAs } = useStoreFields('viewAs');
   const title = useStore(selectTitle);
   const facts = useStore(selectFacts);
   const unsafe = useStore((state) => state.unsafe.length > 0);
@@ -50,12 +53,12 @@ export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunC
     <div className={styles.caption}>
       {!bare && title !== '' && <b>{title}</b>}
       {!bare && note === '' && viewAs === 0 && facts !== null && <span>{facts}</span>}
-      {!bare && unsafe && <RuleChip />}
+      {!bare && unsafe && <DisabledRuleChip />}
       {!bare && <OptionsChip />}
       {viewAs !== 0 && (
         <div className={styles.seen} data-control="">
-          <b>{words.seenBy(viewAs)}</b>
-          <Button onClick={() => actions.setViewAs(0)}>{words.seeAll}</Button>
+          <b>{stageText.seenBy(viewAs)}</b>
+          <Button onClick={() => actions.setViewAs(0)}>{stageText.seeAll}</Button>
         </div>
       )}
       <p role="status" data-refuses={refuses || undefined}>
@@ -66,7 +69,7 @@ export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunC
 });
 
 /** Each side of a partition: its size and what it can do now. */
-export const SideCaptions = memo(function SideCaptions(props: Pick<Picture, 'arrangement' | 'cluster'>) {
+export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent, 'arrangement' | 'cluster'>) {
   const { arrangement, cluster } = props;
   const { size, members, network } = cluster;
   return network.sides.map((side, i) => {
@@ -76,8 +79,8 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<Picture, 'arr
     const major = agreed >= needed;
     // The band tells the sides apart; without it their letters do.
     const { band, compact } = arrangement;
-    const names = band ? words.side[major ? 'majority' : 'minority'] : words.side.lettered(sideLetter(i));
-    const name = arrangement.astray[i] ? words.side.named(side) : names.at(compact ? -1 : 0)!;
+    const names = band ? stageText.side[major ? 'majority' : 'minority'] : stageText.side.lettered(sideLetter(i));
+    const name = arrangement.astray[i] ? stageText.side.named(side) : names.at(compact ? -1 : 0)!;
     return (
       <div
         key={i}
@@ -86,8 +89,8 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<Picture, 'arr
         data-majority={major}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
-        <b>{words.side.title(name, agreed, of)}</b>
-        {!compact && <span data-judges="">{sideLine(side, cluster)}</span>}
+        <b>{stageText.side.title(name, agreed, of)}</b>
+        {!compact && <span data-judges="">{partitionSideLine(side, cluster)}</span>}
       </div>
     );
   });

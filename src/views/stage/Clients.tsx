@@ -1,29 +1,29 @@
 import { memo } from 'react';
 import {
-  awaitedBy,
-  clientLine,
+  serversAwaitedBy,
+  clientStatusLine,
   selectClient,
   selectConflict,
-  selectNumbered,
-  wrongLine,
+  selectClientsAreNumbered,
+  wrongResponseLine,
 } from '../../components/client.ts';
-import type { ClientPlace } from '../../geometry/client.ts';
+import type { ClientPlacement } from '../../geometry/client.ts';
 import { segmentsPath } from '../../geometry/paths.ts';
-import { type Box, middleOf } from '../../geometry/plane.ts';
-import { wayPath } from '../../geometry/routes.ts';
+import { type Box, boxCenter } from '../../geometry/plane.ts';
+import { routePath } from '../../geometry/routes.ts';
 import { firstThatFits } from '../../geometry/text.ts';
-import { type ClientOperation, type State, useStore } from '../../store/index.ts';
+import { type ClientOperationState, type State, useStore } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
 import styles from './Clients.module.css';
-import { wayOf } from './Flights.tsx';
-import { words } from './words.ts';
+import { routeBetween } from './Flights.tsx';
+import { stageText } from './words.ts';
 
 /** A lone client appears when it is first needed. Those that the dial has sent away stay while they wait or are selected. */
-export function selectClients(state: State): number {
+export function selectStageClients(state: State): number {
   const { clients, selection, network } = state;
   const chosen = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
   const waiting = clients.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
-  const isNeeded = clients.length > 0 || selectNumbered(state) || network.clients[0]?.cutFrom !== undefined;
+  const isNeeded = clients.length > 0 || selectClientsAreNumbered(state) || network.clients[0]?.cutFrom !== undefined;
   return Math.max(isNeeded ? network.dials.clients : 0, chosen, ...waiting);
 }
 
@@ -38,14 +38,14 @@ interface ClientsProps {
 /** Whoever writes and reads, outside of the cluster: in ink, since they have no term. */
 export const Clients = memo(function Clients({ arrangement, selected, unknown }: ClientsProps) {
   const clients = useStore((state) => state.clients);
-  const isAlone = !useStore(selectNumbered);
+  const isAlone = !useStore(selectClientsAreNumbered);
   const conflict = useStore(selectConflict);
   return arrangement.clients.map((place) => {
     const { id, token } = place;
     const knows = unknown ? undefined : selectClient({ clients }, id);
-    const wrong = wrongLine(conflict, knows);
+    const wrong = wrongResponseLine(conflict, knows);
     const isWrong = wrong !== undefined;
-    const { x, y } = middleOf(token);
+    const { x, y } = boxCenter(token);
     const size = Math.max(place.lines === 2 ? 16 : 14, (token.bottom - token.top) * 0.46);
     return (
       <g
@@ -60,7 +60,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
         <rect className={styles.token} {...rectOf(token, 0)} />
         {selected === id && <rect className={styles.selected} {...rectOf(token, 4)} />}
         <text className={styles.name} x={x} y={y + size * 0.35} fontSize={size}>
-          {isAlone ? words.client : words.thing({ kind: 'client', client: id })}
+          {isAlone ? stageText.client : stageText.thing({ kind: 'client', client: id })}
         </text>
         {isWrong && (
           <g className={styles.alarm} transform={`translate(${token.right - 1} ${token.top + 1})`}>
@@ -68,7 +68,7 @@ export const Clients = memo(function Clients({ arrangement, selected, unknown }:
             <path d="M0,-4.5v5.5m0,1.5v2" />
           </g>
         )}
-        {knows && <Lines place={place} lines={[clientLine(knows), wrong ?? sourceOf(knows)]} />}
+        {knows && <Lines place={place} lines={[clientStatusLine(knows), wrong ?? sourceOf(knows)]} />}
       </g>
     );
   });
@@ -82,20 +82,20 @@ const rectOf = ({ left, top, right, bottom }: Box, margin: number) => ({
   rx: 5 + margin,
 });
 
-function sourceOf({ outcome, target }: ClientOperation): readonly string[] {
-  if (outcome === 'done') return words.answeredBy(target);
-  return outcome === 'pending' ? words.noAnswerYet : [];
+function sourceOf({ outcome, target }: ClientOperationState): readonly string[] {
+  if (outcome === 'done') return stageText.answeredBy(target);
+  return outcome === 'pending' ? stageText.noAnswerYet : [];
 }
 
 const LINE = 18;
 const GAP = 10;
 
 /** As many as have room, each as the first of its texts that fits. */
-function Lines({ place, lines }: { readonly place: ClientPlace; readonly lines: readonly (readonly string[])[] }) {
+function Lines({ place, lines }: { readonly place: ClientPlacement; readonly lines: readonly (readonly string[])[] }) {
   const { token, right, bottom } = place;
   const beside = place.port !== undefined;
   const left = beside ? token.right + GAP : place.left;
-  const top = beside ? middleOf(token).y - (place.lines * LINE) / 2 : bottom - place.lines * LINE;
+  const top = beside ? boxCenter(token).y - (place.lines * LINE) / 2 : bottom - place.lines * LINE;
   const size = beside ? 13.5 : 14.5;
   return lines.slice(0, place.lines).map((texts, i) => (
     <text
@@ -114,14 +114,14 @@ function Lines({ place, lines }: { readonly place: ClientPlace; readonly lines: 
 }
 
 /** Dotted from each client to the servers from which it waits for an answer. */
-export const Waits = memo(function Waits({ arrangement }: Pick<ClientsProps, 'arrangement'>) {
+export const PendingRequestLines = memo(function Waits({ arrangement }: Pick<ClientsProps, 'arrangement'>) {
   const operations = useStore((state) => state.clients);
   const ways = arrangement.clients.flatMap(({ id, token, port }) =>
-    awaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
-      const way = wayOf({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
+    serversAwaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
+      const way = routeBetween({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, arrangement);
       // From a second column it leads out of the list first.
       const out = port && port.x < token.left ? segmentsPath([{ a: { ...port, x: token.left }, b: port }]) : '';
-      return way ? [out + wayPath(way)] : [];
+      return way ? [out + routePath(way)] : [];
     }),
   );
   return ways.length > 0 && <path className={styles.waits} d={ways.join('')} />;

@@ -1,9 +1,9 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { distance, distanceToSegment, segmentMeetsBox } from '../../geometry/plane.ts';
-import { piecesOf, pointOn } from '../../geometry/routes.ts';
-import { arrange, edgeOf } from './arrangement.ts';
-import { wayOf } from './Flights.tsx';
+import { routeSegments, pointOnRoute } from '../../geometry/routes.ts';
+import { arrangeStage, serverClearance } from './arrangement.ts';
+import { routeBetween } from './Flights.tsx';
 
 const QUIET = { size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], numbered: true };
 const ARRIVES = { fate: 'arrive', duplicate: false } as const;
@@ -16,14 +16,14 @@ const stages = {
 
 describe.each(Object.entries(stages))('on %s', (_, stage) => {
   test.each([2, 5, 20])('the ways of %i clients end at the server that they ask, and cross no other', (clients) => {
-    const arrangement = arrange({ ...QUIET, ...stage, clients });
+    const arrangement = arrangeStage({ ...QUIET, ...stage, clients });
     const { positions, ring } = arrangement;
     for (const client of range(1, clients + 1))
       for (const to of range(1, 6)) {
-        const way = wayOf({ ...ARRIVES, from: 0, to, client }, arrangement)!;
-        expect(distance(pointOn(way, way.length), positions[to]!)).toBeCloseTo(edgeOf(arrangement, to));
+        const way = routeBetween({ ...ARRIVES, from: 0, to, client }, arrangement)!;
+        expect(distance(pointOnRoute(way, way.length), positions[to]!)).toBeCloseTo(serverClearance(arrangement, to));
         const crossed = range(1, 6).filter((id) =>
-          piecesOf(way).some(({ a, b }) => distanceToSegment(positions[id]!, a, b) < ring.radius),
+          routeSegments(way).some(({ a, b }) => distanceToSegment(positions[id]!, a, b) < ring.radius),
         );
         expect(crossed, `C${client} to S${to}`).toEqual([]);
       }
@@ -31,19 +31,19 @@ describe.each(Object.entries(stages))('on %s', (_, stage) => {
 });
 
 test('a free way is straight; an answer comes back along the bow, and what is lost ends on it', () => {
-  const arrangement = arrange({ ...QUIET, ...stages['a desk'], clients: 5 });
+  const arrangement = arrangeStage({ ...QUIET, ...stages['a desk'], clients: 5 });
   const asks = { ...ARRIVES, from: 0, to: 5, client: 2 };
-  expect(wayOf({ ...asks, to: 2 }, arrangement)!.bow).toBeUndefined();
-  const there = wayOf(asks, arrangement)!;
-  const back = wayOf({ ...asks, from: 5, to: 0 }, arrangement)!;
-  const lost = wayOf({ ...asks, fate: 'lose' }, arrangement)!;
+  expect(routeBetween({ ...asks, to: 2 }, arrangement)!.bow).toBeUndefined();
+  const there = routeBetween(asks, arrangement)!;
+  const back = routeBetween({ ...asks, from: 5, to: 0 }, arrangement)!;
+  const lost = routeBetween({ ...asks, fate: 'lose' }, arrangement)!;
   expect(there.bow).toBeDefined();
-  expect(distance(pointOn(there, 100), pointOn(back, back.length - 100))).toBeCloseTo(0);
-  expect(pointOn(lost, lost.length)).toEqual(pointOn(there, there.length / 2));
+  expect(distance(pointOnRoute(there, 100), pointOnRoute(back, back.length - 100))).toBeCloseTo(0);
+  expect(pointOnRoute(lost, lost.length)).toEqual(pointOnRoute(there, there.length / 2));
 });
 
 test('the lines of a second column of clients leave between the tokens of the first', () => {
-  const { clients } = arrange({ ...QUIET, ...stages['a low laptop'], clients: 20 });
+  const { clients } = arrangeStage({ ...QUIET, ...stages['a low laptop'], clients: 20 });
   const behind = clients.filter(({ port, token }) => port!.x < token.left);
   expect(behind).toHaveLength(10);
   for (const { id, port, token } of behind) {

@@ -1,33 +1,33 @@
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
-import { flightWords } from '../../components/text/messageWords.ts';
-import { useFields } from '../../components/useFields.ts';
+import { inFlightMessageLabel } from '../../components/text/messageWords.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import { FaultShape, MessageShape } from '../../design/glyphs/index.ts';
-import { termOfMessage, termSlot } from '../../design/terms.ts';
-import { detour, wayBack } from '../../geometry/detour.ts';
-import { byInterest, labelled } from '../../geometry/interest.ts';
-import type { ClientPlace } from '../../geometry/client.ts';
-import { middleOf, type Point } from '../../geometry/plane.ts';
-import { queues } from '../../geometry/queues.ts';
+import { colorTermOfMessage, termColorSlot } from '../../design/terms.ts';
+import { detour, reverseDetour } from '../../geometry/detour.ts';
+import { byLabelPriority, chooseLabeledMessages } from '../../geometry/interest.ts';
+import type { ClientPlacement } from '../../geometry/client.ts';
+import { boxCenter, type Point } from '../../geometry/plane.ts';
+import { layOutQueues } from '../../geometry/queues.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
 import {
-  asideAt,
-  HALF_WAY,
-  ownPath,
-  progress,
-  route as routeOf,
-  shortened,
-  type Route,
-  wayPath,
+  routeOffsetAt,
+  ROUTE_MIDPOINT,
+  localRoutePath,
+  flightProgress,
+  createRoute as routeOf,
+  shortenRoute,
+  type MessageRoute,
+  routePath,
 } from '../../geometry/routes.ts';
 import { textWidth } from '../../geometry/text.ts';
-import { wordsAtRest } from '../../geometry/words-at-rest.ts';
-import { type WordsAside, wordsAside } from '../../geometry/words-aside.ts';
-import { type MessageState, useStore } from '../../store/index.ts';
-import { type Arrangement, edgeOf } from './arrangement.ts';
-import type { Mover } from './movers.ts';
+import { placeRestingLabels } from '../../geometry/words-at-rest.ts';
+import { type MessageLabelPlacement, placeMessageLabel } from '../../geometry/words-aside.ts';
+import { type MessageInFlight, useStore } from '../../store/index.ts';
+import { type Arrangement, serverClearance } from './arrangement.ts';
+import type { StageAnimator } from './movers.ts';
 import styles from './Network.module.css';
 import type { SnapshotNote } from './snapshots.ts';
-import { selectRest } from './useMessages.ts';
+import { selectPausedTime } from './useMessages.ts';
 
 const WORDS_SIZE = 13.5;
 /** Half the height of a box. */
@@ -41,7 +41,7 @@ const ASIDE = 10;
 
 interface FlightsProps {
   readonly arrangement: Arrangement;
-  readonly messages: readonly MessageState[];
+  readonly messages: readonly MessageInFlight[];
   /** What is said beside the link is not said again beside the glyph. */
   readonly snapshots: readonly SnapshotNote[];
   readonly selected: number;
@@ -49,48 +49,48 @@ interface FlightsProps {
   readonly viewAs: number;
   /** Above 20x: lines alone. */
   readonly glyphs: boolean;
-  readonly movers: Mover;
+  readonly movers: StageAnimator;
 }
 
 /** The messages on their way: solid behind, dotted ahead, one glyph each (design §4.2). */
-export const Flights = memo(function Flights(props: FlightsProps) {
+export const MessagesInFlight = memo(function Flights(props: FlightsProps) {
   const { arrangement, messages, snapshots, selected, viewAs, glyphs, movers } = props;
   // On a phone there is no room for words.
   const named = !arrangement.compact && arrangement.ring.mode === 'ring';
   // Under the manual clock nothing moves by itself: what waits is not held back by anyone.
-  const { manual, reducedMotion: still } = useFields('manual', 'reducedMotion');
-  const rest = useStore(selectRest);
-  const withWords = useMemo(() => labelled(messages), [messages]);
+  const { manual, reducedMotion: still } = useStoreFields('manual', 'reducedMotion');
+  const rest = useStore(selectPausedTime);
+  const withWords = useMemo(() => chooseLabeledMessages(messages), [messages]);
   const { stands, counts, folded } = useMemo(() => {
     const waiting = messages.filter(({ deliverAt }) => still || !Number.isFinite(deliverAt));
     const list = waiting.map((message) => {
       // Each client has ways of its own.
       const { id, from, to, client = 0 } = message;
-      return { id, from: from || -client, to: to || -client, length: wayOf(message, arrangement)?.length ?? 0 };
+      return { id, from: from || -client, to: to || -client, length: routeBetween(message, arrangement)?.length ?? 0 };
     });
-    return queues(list, selected);
+    return layOutQueues(list, selected);
   }, [messages, arrangement, still, selected]);
   // While nothing moves the words of all are placed together: none meets a token, a line or other words.
   const resting = useMemo(() => {
     if (Number.isNaN(rest) || !glyphs || !named) return null;
-    const list = byInterest(messages).flatMap((message) => {
+    const list = byLabelPriority(messages).flatMap((message) => {
       const { id, from, kind, sentAt, deliverAt } = message;
-      const way = wayOf(message, arrangement);
+      const way = routeBetween(message, arrangement);
       // Of those that are folded the number alone takes room.
       if (!way || (folded.has(id) && !counts.has(id))) return [];
-      const along = way.length * (stands.get(id) ?? progress(sentAt, deliverAt, rest));
+      const along = way.length * (stands.get(id) ?? flightProgress(sentAt, deliverAt, rest));
       const width =
-        folded.has(id) || isTold(message, snapshots) ? 0 : textWidth(flightWords(message), WORDS_SIZE, true);
+        folded.has(id) || isTold(message, snapshots) ? 0 : textWidth(inFlightMessageLabel(message), WORDS_SIZE, true);
       return [{ id, group: `${from} ${kind}`, way, along, width }];
     });
     const { positions, ring, texts } = arrangement;
-    return wordsAtRest(list, { tokens: positions.slice(1), reach: ring.radius * TOKEN_REACH, boxes: texts });
+    return placeRestingLabels(list, { tokens: positions.slice(1), reach: ring.radius * TOKEN_REACH, boxes: texts });
   }, [messages, snapshots, arrangement, glyphs, named, stands, counts, folded, rest]);
   // Numbers lie over the lines of those that have a glyph.
   const inOrder = [...messages.filter(({ id }) => !folded.has(id)), ...messages.filter(({ id }) => folded.has(id))];
   return inOrder.map((message) => {
     const { id, from } = message;
-    if (!wayOf(message, arrangement)) return null;
+    if (!routeBetween(message, arrangement)) return null;
     const common = { arrangement, message, unknown: viewAs !== 0 && from !== viewAs };
     if (!glyphs) return <LineView key={id} {...common} />;
     return (
@@ -114,53 +114,56 @@ export const Flights = memo(function Flights(props: FlightsProps) {
   });
 });
 
-const isTold = ({ kind, from, to }: MessageState, snapshots: readonly SnapshotNote[]): boolean =>
+const isTold = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotNote[]): boolean =>
   kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
 
-type Ends = Pick<MessageState, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
+type Ends = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
 
 /** From token to token, or to a client; null when one of the two is not there. */
-export function wayOf({ from, to, fate, duplicate, client: number = 1 }: Ends, arrangement: Arrangement): Route | null {
+export function routeBetween(
+  { from, to, fate, duplicate, client: number = 1 }: Ends,
+  arrangement: Arrangement,
+): MessageRoute | null {
   const client = arrangement.clients.find(({ id }) => id === number);
   const [a, b] = [placeOf(from, to, arrangement, client), placeOf(to, from, arrangement, client)];
   if (!a || !b) return null;
   const aside = duplicate ? ASIDE : 0;
-  const [there, here] = [edgeOf(arrangement, from), edgeOf(arrangement, to)];
+  const [there, here] = [serverClearance(arrangement, from), serverClearance(arrangement, to)];
   const whole = !isClients({ from, to })
-    ? shortened(routeOf(a, b, 0, LANE + aside), there, here)
+    ? shortenRoute(routeOf(a, b, 0, LANE + aside), there, here)
     : client
       ? (bowOf(client, from, to, arrangement) ??
-        shortened(
+        shortenRoute(
           routeOf(a, b, 0, aside),
           from === 0 ? edgeOfClient(client, a, b) : there,
           to === 0 ? edgeOfClient(client, b, a) : here,
         ))
-      : shortened(routeOf(a, b, 0), from === 0 ? 0 : there + UNIT, to === 0 ? 0 : here + UNIT);
-  return fate === 'lose' ? { ...whole, length: whole.length * HALF_WAY } : whole;
+      : shortenRoute(routeOf(a, b, 0), from === 0 ? 0 : there + UNIT, to === 0 ? 0 : here + UNIT);
+  return fate === 'lose' ? { ...whole, length: whole.length * ROUTE_MIDPOINT } : whole;
 }
 
 /** Ways are asked for with every frame, and a bow takes some searching. */
-const bows = new WeakMap<Arrangement, Map<string, Route | null>>();
+const bows = new WeakMap<Arrangement, Map<string, MessageRoute | null>>();
 
 /** Between a client and a server, around the servers that stand between them; null where none does. */
-function bowOf(client: ClientPlace, from: number, to: number, arrangement: Arrangement): Route | null {
-  const known = bows.get(arrangement) ?? new Map<string, Route | null>();
+function bowOf(client: ClientPlacement, from: number, to: number, arrangement: Arrangement): MessageRoute | null {
+  const known = bows.get(arrangement) ?? new Map<string, MessageRoute | null>();
   bows.set(arrangement, known);
   const key = `${client.id} ${from || to}`;
   if (!known.has(key)) known.set(key, bowTo(from || to, client, arrangement));
   const way = known.get(key) ?? null;
-  return way && to === 0 ? wayBack(way) : way;
+  return way && to === 0 ? reverseDetour(way) : way;
 }
 
-function bowTo(server: number, client: ClientPlace, arrangement: Arrangement): Route | null {
+function bowTo(server: number, client: ClientPlacement, arrangement: Arrangement): MessageRoute | null {
   const { positions, ring, slots, clients, foot, frame } = arrangement;
   // A grid has no way between its servers.
   if (ring.mode === 'grid') return null;
-  const [middle, to] = [client.port ?? middleOf(client.token), positions[server]!];
+  const [middle, to] = [client.port ?? boxCenter(client.token), positions[server]!];
   return detour({
     from: routeOf(middle, to, edgeOfClient(client, middle, to)).from,
     to,
-    edge: edgeOf(arrangement, server),
+    edge: serverClearance(arrangement, server),
     tokens: positions.filter((_, id) => id > 0 && id !== server),
     radius: ring.radius,
     boxes: [
@@ -173,7 +176,7 @@ function bowTo(server: number, client: ClientPlace, arrangement: Arrangement): R
 }
 
 /** How far the client reaches towards a server: below its token stands what it knows. */
-function edgeOfClient({ token, ...whole }: ClientPlace, middle: Point, to: Point): number {
+function edgeOfClient({ token, ...whole }: ClientPlacement, middle: Point, to: Point): number {
   if (whole.port) return 0;
   const [dx, dy] = [to.x - middle.x, to.y - middle.y];
   const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? whole : token;
@@ -187,10 +190,10 @@ function placeOf(
   id: number,
   other: number,
   { positions, ring, frame }: Arrangement,
-  client?: ClientPlace,
+  client?: ClientPlacement,
 ): Point | undefined {
   if (id !== 0) return positions[id];
-  if (client) return client.port ?? middleOf(client.token);
+  if (client) return client.port ?? boxCenter(client.token);
   const p = positions[other] ?? ring.centre;
   const away = Math.atan2(p.y - ring.centre.y, p.x - ring.centre.x);
   const reach = ring.radius * 3;
@@ -204,18 +207,18 @@ function placeOf(
 }
 
 const isClients = ({ from, to }: Pick<Ends, 'from' | 'to'>) => from === 0 || to === 0;
-const slotOf = (message: MessageState) =>
-  isClients(message) ? undefined : termSlot(termOfMessage(message.kind, message.term));
+const slotOf = (message: MessageInFlight) =>
+  isClients(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
 
 interface WayProps {
   readonly arrangement: Arrangement;
-  readonly message: MessageState;
+  readonly message: MessageInFlight;
   readonly unknown: boolean;
 }
 
-function useRoute({ arrangement, message: { from, to, fate, duplicate, client } }: WayProps): Route {
+function useRoute({ arrangement, message: { from, to, fate, duplicate, client } }: WayProps): MessageRoute {
   return useMemo(
-    () => wayOf({ from, to, fate, duplicate, client }, arrangement)!,
+    () => routeBetween({ from, to, fate, duplicate, client }, arrangement)!,
     [arrangement, from, to, fate, duplicate, client],
   );
 }
@@ -231,7 +234,7 @@ const LineView = memo(function LineView(props: WayProps) {
       data-term={slotOf(message)}
       data-unknown={unknown || undefined}
     >
-      <path className={styles.behind} d={wayPath(way)} />
+      <path className={styles.behind} d={routePath(way)} />
     </g>
   );
 });
@@ -241,13 +244,13 @@ interface FlightProps extends WayProps {
   readonly folded: number | null;
   readonly named: boolean;
   /** Where its words stand while nothing moves. */
-  readonly rested: WordsAside | null;
+  readonly rested: MessageLabelPlacement | null;
   readonly selected: boolean;
   readonly manual: boolean;
   readonly still: boolean;
   /** Where on its way it stands, as a share of it; null: it flies. */
   readonly stands: number | null;
-  readonly movers: Mover;
+  readonly movers: StageAnimator;
 }
 
 const FlightView = memo(function FlightView(props: FlightProps) {
@@ -255,13 +258,13 @@ const FlightView = memo(function FlightView(props: FlightProps) {
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
   const isFolded = folded !== null;
   const route = useRoute(props);
-  const text = named ? flightWords(message) : '';
+  const text = named ? inFlightMessageLabel(message) : '';
   const width = useMemo(() => textWidth(text, WORDS_SIZE, true), [text]);
   const aside = useMemo(() => {
     if (text === '' || rested) return rested;
     const { positions, ring, texts } = arrangement;
     // They keep off a candidate's timer ring and its term too.
-    const found = wordsAside(route, width, positions.slice(1), ring.radius * TOKEN_REACH, texts);
+    const found = placeMessageLabel(route, width, positions.slice(1), ring.radius * TOKEN_REACH, texts);
     // Where other words stand they wait until they are asked for.
     return found.isFree || selected ? found : null;
   }, [text, width, rested, route, arrangement, selected]);
@@ -290,7 +293,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
       data-term={slotOf(message)}
       data-unknown={unknown || undefined}
     >
-      {!isFolded && <path className={still ? styles.behind : styles.ahead} d={ownPath(route)} />}
+      {!isFolded && <path className={still ? styles.behind : styles.ahead} d={localRoutePath(route)} />}
       <g ref={behind}>
         {!isFolded && <path className={styles.under} d={unit} />}
         {!isFolded && <path className={styles.behind} d={unit} />}
@@ -316,9 +319,9 @@ const FlightView = memo(function FlightView(props: FlightProps) {
 });
 
 /** The end of a way and its direction there, seen along the straight line. */
-function tipOf(route: Route): string {
-  const aside = asideAt(route, route.length);
-  const degrees = (Math.atan(aside - asideAt(route, route.length - 1)) * 180) / Math.PI;
+function tipOf(route: MessageRoute): string {
+  const aside = routeOffsetAt(route, route.length);
+  const degrees = (Math.atan(aside - routeOffsetAt(route, route.length - 1)) * 180) / Math.PI;
   return `translate(${route.length} ${aside}) rotate(${degrees})`;
 }
 

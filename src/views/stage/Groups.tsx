@@ -1,26 +1,26 @@
 /** Who must agree now, as an outline around each group, with its count in a corner (design: Changing members). */
 import { memo } from 'react';
 import { hullPath, hullSpine } from '../../geometry/hulls.ts';
-import { between, type Point } from '../../geometry/plane.ts';
-import { type Arrangement, WIDEST_HULL } from './arrangement.ts';
-import { agreedNow, type Group } from './groups.ts';
+import { pointBetween, type Point } from '../../geometry/plane.ts';
+import { type Arrangement, MAX_HULL_RADIUS } from './arrangement.ts';
+import { jointQuorumProgress, type ServerGroup } from './groups.ts';
 import styles from './Groups.module.css';
-import type { Cluster } from './statusLines.ts';
-import { words } from './words.ts';
+import type { StageCluster } from './statusLines.ts';
+import { stageText } from './words.ts';
 
 /** In radii of a token. They differ, so that two outlines around one server are both seen. */
-const REACH = { old: 1.52, new: WIDEST_HULL, first: 1.6, second: 1.6 };
+const REACH = { old: 1.52, new: MAX_HULL_RADIUS, first: 1.6, second: 1.6 };
 const CLEARANCE = 1.2;
 /** Held messages lie in a pile in the middle of their link, which may be the middle of the ring. */
 const ABOVE_PILES = 40;
 
-interface Hull extends Group {
+interface Hull extends ServerGroup {
   readonly path: string;
   readonly spine: ReturnType<typeof hullSpine>;
 }
 
 /** The outlines of those groups that can have one. */
-export function hullsOf(groups: readonly Group[], { positions, ring }: Arrangement): readonly Hull[] {
+export function groupOutlinesOf(groups: readonly ServerGroup[], { positions, ring }: Arrangement): readonly Hull[] {
   if (ring.mode !== 'ring') return [];
   return groups.flatMap((group) => {
     const members = group.servers.flatMap((id) => positions[id] ?? []);
@@ -32,7 +32,7 @@ export function hullsOf(groups: readonly Group[], { positions, ring }: Arrangeme
   });
 }
 
-export const Hulls = memo(function Hulls({ hulls }: { readonly hulls: readonly Hull[] }) {
+export const GroupOutlines = memo(function Hulls({ hulls }: { readonly hulls: readonly Hull[] }) {
   return (
     <>
       {hulls.map(({ look, path }) => (
@@ -49,8 +49,8 @@ export const Hulls = memo(function Hulls({ hulls }: { readonly hulls: readonly H
  * The numbers of two majorities that did not meet, and that nobody is in both: in their outlines, or at each of their
  * servers where they have none.
  */
-export const Numbers = memo(function Numbers(props: {
-  readonly groups: readonly Group[];
+export const DisjointMajorityLabels = memo(function Numbers(props: {
+  readonly groups: readonly ServerGroup[];
   readonly hulls: readonly Hull[];
   readonly arrangement: Arrangement;
 }) {
@@ -62,7 +62,9 @@ export const Numbers = memo(function Numbers(props: {
     <>
       {groups.flatMap(({ look, servers }, i) => {
         const way = hulls.find((hull) => hull.look === look)?.spine[0];
-        const places = way ? [between(way.a, way.b, 0.5)] : servers.flatMap((id) => positions[id] ?? []).map(corner);
+        const places = way
+          ? [pointBetween(way.a, way.b, 0.5)]
+          : servers.flatMap((id) => positions[id] ?? []).map(corner);
         return places.map(({ x, y }) => (
           <g key={`${look} ${x} ${y}`} className={styles.number} transform={`translate(${x} ${y})`}>
             <rect x="-11" y="-11" width="22" height="22" rx="3" />
@@ -72,9 +74,9 @@ export const Numbers = memo(function Numbers(props: {
       })}
       {ring.mode === 'ring' && (
         <text className={styles.apart} x={ring.centre.x} y={ring.centre.y - ABOVE_PILES}>
-          {words.groups.noServer}
+          {stageText.groups.noServer}
           <tspan x={ring.centre.x} dy="19">
-            {words.groups.inBoth}
+            {stageText.groups.inBoth}
           </tspan>
         </text>
       )}
@@ -83,10 +85,10 @@ export const Numbers = memo(function Numbers(props: {
 });
 
 /** How many of the old and of the new members agree, each where the arrangement has a corner for it. */
-export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangement; cluster: Cluster }) {
+export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangement; cluster: StageCluster }) {
   const { groupCaptions, compact, frame } = arrangement;
   if (groupCaptions.length === 0) return null;
-  return agreedNow(cluster).map(({ group, members, agreed, needed }, i) => {
+  return jointQuorumProgress(cluster).map(({ group, members, agreed, needed }, i) => {
     const box = groupCaptions[i];
     if (!box || group === 'all') return null;
     const isEnough = agreed.length >= needed;
@@ -99,8 +101,8 @@ export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangeme
         data-right={box.left > frame.right / 2 || undefined}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
-        <b>{words.groups.count(group, agreed.length, members.length, isEnough, compact)}</b>
-        {!compact && <span>{words.groups.outline(group, needed)}</span>}
+        <b>{stageText.groups.count(group, agreed.length, members.length, isEnough, compact)}</b>
+        {!compact && <span>{stageText.groups.outline(group, needed)}</span>}
       </div>
     );
   });

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
-import { Button, focusHome } from '../../design/controls/index.ts';
+import { Button, recoverFocus } from '../../design/controls/index.ts';
 import { actions } from '../../store/index.ts';
 import type { Barrier } from './barriers.ts';
 import styles from './AtHand.module.css';
-import { words } from './words.ts';
+import { stageText } from './words.ts';
 
 interface Props {
   readonly barriers: readonly Barrier[];
@@ -12,21 +12,21 @@ interface Props {
 }
 
 /** On every barrier the button that takes it away. */
-export const Heals = ({ barriers, say }: Props) =>
+export const HealButtons = ({ barriers, say }: Props) =>
   barriers.map((barrier) => <Heal key={`${barrier.kind} ${barrier.cuts.join(' ')}`} barrier={barrier} say={say} />);
 
 const NAMES: Readonly<Record<Barrier['kind'], (a: number, b: number) => string>> = {
-  partition: () => words.healPartition,
-  link: words.healLink,
-  poor: words.healWay,
-  client: words.healClient,
+  partition: () => stageText.healPartition,
+  link: stageText.healLink,
+  poor: stageText.healWay,
+  client: stageText.healClient,
 };
 
 function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props['say'] }) {
   const { kind, only, cuts, box } = barrier;
   const pressed = useRef(false);
   // It goes with its barrier.
-  useEffect(() => () => void (pressed.current && focusHome()), []);
+  useEffect(() => () => void (pressed.current && recoverFocus()), []);
   return (
     <Button
       look="danger"
@@ -40,7 +40,7 @@ function Heal({ barrier, say }: { readonly barrier: Barrier; readonly say: Props
         void heal(barrier).then(say);
       }}
     >
-      {words.heal}
+      {stageText.heal}
     </Button>
   );
 }

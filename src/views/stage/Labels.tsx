@@ -1,16 +1,16 @@
 import { memo } from 'react';
-import { termSlot } from '../../design/terms.ts';
-import type { Slot } from '../../geometry/labels.ts';
-import { boxesOverlap, contains, segmentMeetsBox } from '../../geometry/plane.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import type { LabelSlot } from '../../geometry/labels.ts';
+import { boxesOverlap, boxContains, segmentMeetsBox } from '../../geometry/plane.ts';
 import { firstThatFits, textWidth } from '../../geometry/text.ts';
 import type { Arrangement } from './arrangement.ts';
 import styles from './Servers.module.css';
-import { partsWidth } from './snapshots.ts';
-import { Parts } from './Snapshots.tsx';
-import { words } from './words.ts';
+import { chunksWidth } from './snapshots.ts';
+import { SnapshotChunks } from './Snapshots.tsx';
+import { stageText } from './words.ts';
 
 interface LabelProps {
-  readonly slot: Slot;
+  readonly slot: LabelSlot;
   readonly scale: number;
   /** Joined by newlines: the longest first, the one that fits is shown. */
   readonly role: string;
@@ -35,7 +35,7 @@ interface LabelProps {
 }
 
 /** Role, the line on what matters now, and a candidate's ballots, in the slot that was found for them. */
-export const Label = memo(function Label(props: LabelProps) {
+export const ServerLabel = memo(function Label(props: LabelProps) {
   const { slot, scale, role, line, judges, term, needed, elsewhere } = props;
   const { more = '', ballots = '', areAsked = false, arrived = 0, of = 0 } = props;
   if (slot.lines === 0) return null;
@@ -69,8 +69,8 @@ export const Label = memo(function Label(props: LabelProps) {
         </text>
       )}
       {of > 0 && (
-        <g data-term={termSlot(term)} transform={`translate(${startIn(slot, partsWidth(of))} ${rowTop})`}>
-          <Parts arrived={arrived} of={of} />
+        <g data-term={termColorSlot(term)} transform={`translate(${startIn(slot, chunksWidth(of))} ${rowTop})`}>
+          <SnapshotChunks arrived={arrived} of={of} />
         </g>
       )}
       {second !== '' && hasSecondLine(slot, ballots, elsewhere) && (
@@ -101,11 +101,11 @@ export const Label = memo(function Label(props: LabelProps) {
   );
 });
 
-export const hasSecondLine = ({ lines }: Slot, ballots: string, elsewhere: string): boolean =>
+export const hasSecondLine = ({ lines }: LabelSlot, ballots: string, elsewhere: string): boolean =>
   lines === 3 && ballots === '' && elsewhere === '';
 
 /** Where something so wide begins in a slot; of width 0: where its text is anchored. */
-const startIn = ({ left, right, anchor }: Slot, width: number): number =>
+const startIn = ({ left, right, anchor }: LabelSlot, width: number): number =>
   anchor === 'start' ? left : anchor === 'end' ? right - width : (left + right - width) / 2;
 
 interface BallotsProps extends Pick<LabelProps, 'slot' | 'term' | 'needed'> {
@@ -124,7 +124,7 @@ function Ballots({ slot, top, term, ballots, areAsked, needed }: BallotsProps) {
   const left = startIn(slot, whole);
   const ordered = [...ballots].sort((a, b) => rank(a) - rank(b));
   return (
-    <g data-term={termSlot(term)} data-asked={(areAsked && box > SHORTEST) || undefined}>
+    <g data-term={termColorSlot(term)} data-asked={(areAsked && box > SHORTEST) || undefined}>
       {ordered.map((vote, i) => {
         const x = left + i * (box + gap) + (i >= needed ? barGap : 0);
         return (
@@ -160,19 +160,19 @@ const HINT_SIZE = 15;
 const GLYPH = 11;
 
 /** The only hint of the page: a ring around the leader, and what a double click does (design §10). */
-export function Hint({ leader, arrangement }: { readonly leader: number; readonly arrangement: Arrangement }) {
+export function LeaderHint({ leader, arrangement }: { readonly leader: number; readonly arrangement: Arrangement }) {
   const { frame, positions, ring, slots, texts, links } = arrangement;
   const at = positions[leader]!;
   const slot = slots[leader]!;
   const touch = typeof matchMedia === 'function' && matchMedia('(pointer: coarse)').matches;
-  const text = touch ? words.hintTouch : words.hint;
+  const text = touch ? stageText.hintTouch : stageText.hint;
   const width = textWidth(text, HINT_SIZE, true);
   const left = startIn(slot, width);
   // A leader has no ballots: it says so where their line is, unless a message could pass or other words stand there.
   const box = { left, right: left + width, top: slot.bottom - 4 - HINT_SIZE, bottom: slot.bottom };
   const isFree =
     slot.lines === 3 &&
-    contains(frame, box) &&
+    boxContains(frame, box) &&
     !texts.some((other) => other !== slot && boxesOverlap(other, box)) &&
     !links.some(({ a, b }) => segmentMeetsBox(a, b, box, GLYPH));
   if (!isFree) return null;

@@ -1,4 +1,4 @@
-import { termSlot } from '../../design/terms.ts';
+import { termColorSlot } from '../../design/terms.ts';
 import type { Point } from '../../geometry/plane.ts';
 import { type ServerState, useStore } from '../../store/index.ts';
 import styles from './Servers.module.css';
@@ -11,13 +11,13 @@ interface LeaseProps extends NonNullable<ServerState['lease']> {
 }
 
 /** A bar in the crown that runs out, and is filled again whenever a majority has answered (LL-1). */
-export function Lease({ ends, lasts, term, at, radius }: LeaseProps) {
+export function LeaseBar({ ends, lasts, term, at, radius }: LeaseProps) {
   const share = useStore(({ clock }) => Math.max(0, Math.min(1, (ends - clock) / lasts)));
   const size = { width: 1.1 * radius, height: 0.18 * radius };
   return (
     <g
       className={styles.lease}
-      data-term={termSlot(term)}
+      data-term={termColorSlot(term)}
       data-judges=""
       transform={`translate(${at.x - 0.72 * radius} ${at.y + 0.56 * radius})`}
     >

@@ -1,18 +1,23 @@
 import { Fragment, useEffect, useRef, useState } from 'react';
-import { replacementIn, unawareIn } from '../../components/members/replacement.ts';
-import { waitingText } from '../../components/members/waiting.ts';
-import { verdictOn } from '../../components/members/verdict.ts';
-import { type Members, moved, plannedIn, placeIn } from '../../components/members/wanted.ts';
-import { Button, focusHome, restOn } from '../../design/controls/index.ts';
+import { currentReplacement, unawareRemovedServers } from '../../components/members/replacement.ts';
+import { membershipWaitText } from '../../components/members/waiting.ts';
+import { assessMembershipChange } from '../../components/members/verdict.ts';
+import {
+  type PlannedConfiguration,
+  withMemberKind,
+  plannedConfiguration,
+  memberKindOf,
+} from '../../components/members/wanted.ts';
+import { Button, recoverFocus, focusPassively } from '../../design/controls/index.ts';
 import { leaderOf, serversText } from '../../narration/index.ts';
 import { actions, protectsLeader, type State, useStore } from '../../store/index.ts';
 import styles from './Members.module.css';
-import { words } from './membersWords.ts';
+import { membershipCardText } from './membersWords.ts';
 
 interface MembersCardProps {
   /** The members as they are chosen and not yet asked for; null while nothing is. */
-  readonly wanted: Members | null;
-  readonly onWant: (wanted: Members | null) => void;
+  readonly wanted: PlannedConfiguration | null;
+  readonly onWant: (wanted: PlannedConfiguration | null) => void;
   /** No other tools stand on the stage. */
   readonly bare: boolean;
 }
@@ -22,29 +27,31 @@ const selectWaiting = (state: State): string => {
   const { change, step } = state.members;
   if (change?.catchUp) {
     const { servers, round, upTo } = change.catchUp;
-    return words.catchUp(servers, round, upTo);
+    return membershipCardText.catchUp(servers, round, upTo);
   }
-  if (step?.now === 'both') return words.both;
-  const [unaware] = unawareIn(state);
-  if (unaware !== undefined) return words.unaware(unaware, protectsLeader(state.network.options));
-  if (change) return waitingText(change);
-  const replacement = replacementIn(state);
-  return replacement?.step === 'done' ? words.replaced(replacement.old, replacement.fresh) : '';
+  if (step?.now === 'both') return membershipCardText.both;
+  const [unaware] = unawareRemovedServers(state);
+  if (unaware !== undefined) return membershipCardText.unaware(unaware, protectsLeader(state.network.options));
+  if (change) return membershipWaitText(change);
+  const replacement = currentReplacement(state);
+  return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.fresh) : '';
 };
 
 /** Of those that were removed and run on, the first; 0 for none. */
-const selectUnaware = (state: State): number => unawareIn(state)[0] ?? 0;
+const selectUnaware = (state: State): number => unawareRemovedServers(state)[0] ?? 0;
 const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
 
 /** The only one that leaves while nobody comes; 0 where it is otherwise. */
-function leavingAlone(planned: Members, wanted: Members): number {
-  const all = ({ voters, learners }: Members) => [...voters, ...learners];
-  const [first = 0, ...others] = all(planned).filter((id) => placeIn(wanted, id) === 'none');
-  return others.length === 0 && all(wanted).every((id) => placeIn(planned, id) === placeIn(wanted, id)) ? first : 0;
+function leavingAlone(planned: PlannedConfiguration, wanted: PlannedConfiguration): number {
+  const all = ({ voters, learners }: PlannedConfiguration) => [...voters, ...learners];
+  const [first = 0, ...others] = all(planned).filter((id) => memberKindOf(wanted, id) === 'none');
+  return others.length === 0 && all(wanted).every((id) => memberKindOf(planned, id) === memberKindOf(wanted, id))
+    ? first
+    : 0;
 }
 
 /** The tool Members in hand: one more server by one press, or several changes at once, chosen on the stage (MC-6). */
-export function MembersCard({ wanted, onWant, bare }: MembersCardProps) {
+export function MembershipCard({ wanted, onWant, bare }: MembersCardProps) {
   const card = useRef<HTMLDivElement>(null);
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);
@@ -55,9 +62,9 @@ export function MembersCard({ wanted, onWant, bare }: MembersCardProps) {
   /** Why it was refused, as long as nothing else is chosen and nobody else leads. */
   const [refused, setRefused] = useState({ sentence: '', wanted, leader });
   const refusal = refused.wanted === wanted && refused.leader === leader ? refused.sentence : '';
-  const planned = plannedIn(members);
+  const planned = plannedConfiguration(members);
   const next = Math.max(size, ...(wanted?.voters ?? [])) + 1;
-  const verdict = wanted && verdictOn(planned, wanted, size, atOnce);
+  const verdict = wanted && assessMembershipChange(planned, wanted, size, atOnce);
   const leaves = wanted ? leavingAlone(planned, wanted) : 0;
 
   // What is chosen is given up with the tool.
@@ -65,8 +72,8 @@ export function MembersCard({ wanted, onWant, bare }: MembersCardProps) {
   // Who came by a key goes on by keys.
   useEffect(() => {
     if (document.activeElement?.closest('[data-control]')) return;
-    restOn(card.current!.querySelector('button'));
-    return focusHome;
+    focusPassively(card.current!.querySelector('button'));
+    return recoverFocus;
   }, []);
 
   // Buttons that were pressed by a key may be gone: the first of those in their place is next.
@@ -89,36 +96,42 @@ export function MembersCard({ wanted, onWant, bare }: MembersCardProps) {
       className={styles.card}
       data-bare={bare || undefined}
       role="group"
-      aria-label={words.card}
+      aria-label={membershipCardText.card}
       data-control=""
     >
       {/* Of their own, so that no button becomes another one under the finger. */}
       {wanted && verdict ? (
         <Fragment key="chosen">
-          <b>{words.from(serversText(planned.voters), serversText(wanted.voters))}</b>
+          <b>{membershipCardText.from(serversText(planned.voters), serversText(wanted.voters))}</b>
           <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void ask('changeMembers', wanted)}>
-            {words.change}
+            {membershipCardText.change}
           </Button>
           {leaves > 0 ? (
-            <Button onClick={() => void ask('replaceServer', { server: leaves })}>{words.replace(leaves, next)}</Button>
+            <Button onClick={() => void ask('replaceServer', { server: leaves })}>
+              {membershipCardText.replace(leaves, next)}
+            </Button>
           ) : (
-            <Button onClick={() => onWant(moved(wanted, next, 'voter'))}>{words.oneMore(next)}</Button>
+            <Button onClick={() => onWant(withMemberKind(wanted, next, 'voter'))}>
+              {membershipCardText.oneMore(next)}
+            </Button>
           )}
           <Button look="quiet" onClick={() => onWant(null)}>
-            {words.back}
+            {membershipCardText.back}
           </Button>
         </Fragment>
       ) : (
         <>
           <Button look="primary" onClick={() => void ask('addServer', {})}>
-            {words.add}
+            {membershipCardText.add}
           </Button>
-          <Button onClick={() => void ask('addServer', { as: 'learner' })}>{words.addLearner}</Button>
-          <Button onClick={() => onWant(moved(moved(planned, next, 'voter'), next + 1, 'voter'))}>
-            {words.addTwo}
+          <Button onClick={() => void ask('addServer', { as: 'learner' })}>{membershipCardText.addLearner}</Button>
+          <Button onClick={() => onWant(withMemberKind(withMemberKind(planned, next, 'voter'), next + 1, 'voter'))}>
+            {membershipCardText.addTwo}
           </Button>
           {unaware > 0 && (
-            <Button onClick={() => void ask('crash', { server: unaware })}>{words.switchOff(unaware)}</Button>
+            <Button onClick={() => void ask('crash', { server: unaware })}>
+              {membershipCardText.switchOff(unaware)}
+            </Button>
           )}
         </>
       )}
@@ -127,7 +140,7 @@ export function MembersCard({ wanted, onWant, bare }: MembersCardProps) {
         data-refuses={refusal !== '' || undefined}
         data-waits={(refusal === '' && verdict?.isPossible !== false) || undefined}
       >
-        {refusal || verdict?.text || waiting || words.orClick}
+        {refusal || verdict?.text || waiting || membershipCardText.orClick}
       </p>
     </div>
   );

@@ -1,24 +1,24 @@
 /** The network: its links, and the messages that it does not deliver. */
 import { memo, useEffect, useRef, useState } from 'react';
-import { useFields } from '../../components/useFields.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import { FaultShape } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
-import { BAND_WIDTH, STOP_RADIUS, type Band, bandShare } from '../../geometry/partition.ts';
-import { levelsPath, segmentsPath } from '../../geometry/paths.ts';
-import { between, distance, type Point } from '../../geometry/plane.ts';
-import { route, pointOn, progress, shortened } from '../../geometry/routes.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { BAND_WIDTH, STOP_RADIUS, type PartitionBand, bandShare } from '../../geometry/partition.ts';
+import { horizontalLinesPath, segmentsPath } from '../../geometry/paths.ts';
+import { pointBetween, distance, type Point } from '../../geometry/plane.ts';
+import { createRoute, pointOnRoute, flightProgress, shortenRoute } from '../../geometry/routes.ts';
 import type { Run } from '../../sim/types.ts';
 import {
   actions,
   live,
-  type MessageState,
+  type MessageInFlight,
   type ServerState,
   type State,
-  type Stroke,
+  type TimelineMessage,
   useStore,
 } from '../../store/index.ts';
-import { type Arrangement, edgeOf, type LinkShape } from './arrangement.ts';
-import { wayOf } from './Flights.tsx';
+import { type Arrangement, serverClearance, type LinkShape } from './arrangement.ts';
+import { routeBetween } from './Flights.tsx';
 import styles from './Network.module.css';
 
 interface LinksProps {
@@ -31,7 +31,7 @@ interface LinksProps {
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** Links as hairlines, cuts with their stop discs, the band of a partition (design §4.4). */
-export const Links = memo(function Links({ arrangement, selected, crossed }: LinksProps) {
+export const NetworkLinks = memo(function Links({ arrangement, selected, crossed }: LinksProps) {
   const { ring, links, band } = arrangement;
   const { centre, rx, ry } = ring;
   const those = (state: LinkShape['state']) => links.filter((link) => link.state === state);
@@ -67,9 +67,9 @@ export const Links = memo(function Links({ arrangement, selected, crossed }: Lin
 
 /** The way that works as an arrow, the one that does not as a stub with a stop disc, side by side. */
 function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangement }) {
-  const [there, here] = [edgeOf(arrangement, link.from), edgeOf(arrangement, link.to)];
-  const works = shortened(route(link.b, link.a, 0, 5), here, there);
-  const blocked = shortened(route(link.a, link.b, 0, 5), there, here);
+  const [there, here] = [serverClearance(arrangement, link.from), serverClearance(arrangement, link.to)];
+  const works = shortenRoute(createRoute(link.b, link.a, 0, 5), here, there);
+  const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), there, here);
   const stub = Math.min(60, blocked.length * 0.25);
   const turn = (angle: number) => (angle * 180) / Math.PI;
   return (
@@ -89,14 +89,14 @@ function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangeme
   );
 }
 
-function Hatching({ band }: { band: Band }) {
+function Hatching({ band }: { band: PartitionBand }) {
   const length = Math.hypot(band.b.x - band.a.x, band.b.y - band.a.y);
   const angle = (Math.atan2(band.b.y - band.a.y, band.b.x - band.a.x) * 180) / Math.PI;
   const half = BAND_WIDTH / 2;
   return (
     <g className={styles.band} transform={`translate(${band.a.x} ${band.a.y}) rotate(${angle})`}>
       <rect fill="url(#hatch-danger)" y={-half} width={length} height={BAND_WIDTH} />
-      <path className={styles.keyline} d={levelsPath(0, length, -half, half)} />
+      <path className={styles.keyline} d={horizontalLinesPath(0, length, -half, half)} />
     </g>
   );
 }
@@ -106,12 +106,12 @@ const selectFlightTime = ({ network: { dials } }: State) => Math.max(10_000, dia
 const MOST_BLOCKED = 60;
 
 /** Messages that cut links have just stopped. */
-export function useBlocked(): readonly Stroke[] {
+export function useBlockedMessages(): readonly TimelineMessage[] {
   const cut = useStore((state) => state.network.cuts.length > 0);
   const span = useStore(selectFlightTime);
   const when = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
-  const { epoch } = useFields('epoch');
-  const [strokes, setStrokes] = useState<readonly Stroke[]>([]);
+  const { epoch } = useStoreFields('epoch');
+  const [strokes, setStrokes] = useState<readonly TimelineMessage[]>([]);
 
   useEffect(() => {
     let current = true;
@@ -127,7 +127,7 @@ export function useBlocked(): readonly Stroke[] {
 }
 
 interface BlockedProps {
-  readonly blocked: readonly Stroke[];
+  readonly blocked: readonly TimelineMessage[];
   readonly arrangement: Arrangement;
 }
 
@@ -135,7 +135,7 @@ interface BlockedProps {
  * Dashed from the sender to where a message was stopped, a disc there. One for each way that is blocked: the rounds of a
  * cut-off leader would else lie on top of each other.
  */
-export function Blocked({ blocked, arrangement }: BlockedProps) {
+export function BlockedMessages({ blocked, arrangement }: BlockedProps) {
   const { positions, band, links, ring } = arrangement;
   if (ring.mode !== 'ring') return null;
   const newest = new Map(blocked.map((stroke) => [`${stroke.from} ${stroke.to}`, stroke]));
@@ -146,10 +146,10 @@ export function Blocked({ blocked, arrangement }: BlockedProps) {
     const atBand = band && bandShare(a, b, band, STOP_RADIUS + 9);
     const share = atBand ?? (stop ? distance(a, stop) / distance(a, b) : null);
     if (share === null) return null;
-    const start = between(a, b, Math.min(share, edgeOf(arrangement, from) / distance(a, b)));
-    const end = between(a, b, share);
+    const start = pointBetween(a, b, Math.min(share, serverClearance(arrangement, from) / distance(a, b)));
+    const end = pointBetween(a, b, share);
     return (
-      <g key={key} data-term={termSlot(term)} fill="none">
+      <g key={key} data-term={termColorSlot(term)} fill="none">
         <path className={styles.blocked} d={segmentsPath([{ a: start, b: end }])} />
         <g transform={`translate(${end.x} ${end.y})`}>
           <FaultShape kind="stop" unit={STOP_RADIUS} />
@@ -168,14 +168,14 @@ const MOST_LOST = 12;
 
 interface LossesProps {
   readonly arrangement: Arrangement;
-  readonly messages: readonly MessageState[];
+  readonly messages: readonly MessageInFlight[];
   /** Where messages are lines nobody could tell which was lost. */
   readonly glyphs: boolean;
 }
 
 /** Where a message was lost a cross stands and fades, 600 ms of wall time. */
-export const Losses = memo(function Losses({ arrangement, messages, glyphs }: LossesProps) {
-  const { servers, run, jumps } = useFields('servers', 'run', 'jumps');
+export const LostMessages = memo(function Losses({ arrangement, messages, glyphs }: LossesProps) {
+  const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
   const [losses, setLosses] = useState<readonly Loss[]>([]);
   const [jumped, setJumped] = useState(jumps);
   if (jumps !== jumped) {
@@ -192,8 +192,8 @@ export const Losses = memo(function Losses({ arrangement, messages, glyphs }: Lo
     const there = new Set(messages.map(({ id }) => id));
     const lost = before.messages.flatMap((message) => {
       const { id, sentAt, deliverAt } = message;
-      const way = there.has(id) || !wasLost(message, servers, run) ? null : wayOf(message, arrangement);
-      return way ? [{ id, at: pointOn(way, way.length * progress(sentAt, deliverAt, live.playhead)) }] : [];
+      const way = there.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, arrangement);
+      return way ? [{ id, at: pointOnRoute(way, way.length * flightProgress(sentAt, deliverAt, live.playhead)) }] : [];
     });
     if (lost.length > 0) setLosses((now) => [...now, ...lost].slice(-MOST_LOST));
   }, [arrangement, messages, glyphs, servers, run, jumps]);
@@ -211,7 +211,7 @@ export const Losses = memo(function Losses({ arrangement, messages, glyphs }: Lo
 });
 
 /** It was to be lost, or went before its time and nobody delivered it, or came to a server that is down. */
-function wasLost(message: MessageState, servers: readonly ServerState[], run: Run | null): boolean {
+function wasLost(message: MessageInFlight, servers: readonly ServerState[], run: Run | null): boolean {
   const { id, fate, deliverAt, to } = message;
   if (fate === 'lose' || servers[to]?.status === 'down') return true;
   const delivered = run?.commands.some(({ name, args }) => name === 'deliver' && args['message'] === id);

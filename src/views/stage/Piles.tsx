@@ -1,16 +1,16 @@
 import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { focusHome } from '../../design/controls/index.ts';
-import { type MessageState, type Selection, useStore } from '../../store/index.ts';
+import { recoverFocus } from '../../design/controls/index.ts';
+import { type MessageInFlight, type Selection, useStore } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import { boxOfPile, isOld, type Pile, pileKey, pilesOf, selectOldUntil } from './piles.ts';
+import { boxOfPile, isOldMessage, type MessagePile, pileKey, placePiles, selectOldUntil } from './piles.ts';
 import styles from './Stage.module.css';
-import { words } from './words.ts';
+import { stageText } from './words.ts';
 
 const NONE: readonly never[] = [];
 
 /** The messages without those that lie in piles, and the picture with room for these. A pile stays open for one step. */
-export function usePiles(flying: readonly MessageState[], arrangement: Arrangement, selection: Selection) {
+export function useMessagePiles(flying: readonly MessageInFlight[], arrangement: Arrangement, selection: Selection) {
   const until = useStore(selectOldUntil);
   const acts = useStore((state) => state.scenario?.acts ?? NONE);
   const [opened, setOpened] = useState<{ readonly until: number; readonly links: readonly string[] }>({
@@ -21,22 +21,28 @@ export function usePiles(flying: readonly MessageState[], arrangement: Arrangeme
   const selected = selection.kind === 'message' ? selection.message : 0;
   const sorted = useMemo(() => {
     const old = flying.filter(
-      (message) => message.id !== selected && !open.includes(pileKey(message)) && isOld(message, until, acts),
+      (message) => message.id !== selected && !open.includes(pileKey(message)) && isOldMessage(message, until, acts),
     );
     if (old.length === 0) return { messages: flying, piles: NONE, arrangement };
     const messages = flying.filter((message) => !old.includes(message));
-    const piles = pilesOf(old, messages, arrangement);
+    const piles = placePiles(old, messages, arrangement);
     return { messages, piles, arrangement: { ...arrangement, texts: [...arrangement.texts, ...piles.map(boxOfPile)] } };
   }, [flying, arrangement, until, acts, open, selected]);
-  const onOpen = ({ a, b }: Pile) => setOpened({ until, links: [...open, pileKey({ from: a, to: b })] });
+  const onOpen = ({ a, b }: MessagePile) => setOpened({ until, links: [...open, pileKey({ from: a, to: b })] });
   return { ...sorted, onOpen };
 }
 
 /** One button for each link on which old messages wait: their number; it shows them again. */
-export function Piles({ piles, onOpen }: { readonly piles: readonly Pile[]; readonly onOpen: (pile: Pile) => void }) {
+export function MessagePiles({
+  piles,
+  onOpen,
+}: {
+  readonly piles: readonly MessagePile[];
+  readonly onOpen: (pile: MessagePile) => void;
+}) {
   return piles.map((pile) => {
     const { a, b, count, newest, at } = pile;
-    const name = words.pile(count, a, b);
+    const name = stageText.pile(count, a, b);
     return (
       <button
         key={`${a} ${b}`}
@@ -51,7 +57,7 @@ export function Piles({ piles, onOpen }: { readonly piles: readonly Pile[]; read
           flushSync(() => onOpen(pile));
           const shown = document.querySelector<HTMLElement>(`[data-thing="message ${newest}"]`);
           if (shown) shown.focus();
-          else focusHome();
+          else recoverFocus();
         }}
       >
         {count}

@@ -1,10 +1,10 @@
 /** The election timer of a leader: it has one while it counts who answers it (CQ-1), or hands over (LT-4). */
 import { memo, useEffect, useMemo, useState } from 'react';
-import { quorumRing } from '../../geometry/quorum-ring.ts';
-import type { Mover } from './movers.ts';
+import { quorumRingPaths } from '../../geometry/quorum-ring.ts';
+import type { StageAnimator } from './movers.ts';
 import styles from './Servers.module.css';
 import { quorumAt } from './standings.ts';
-import type { Cluster } from './statusLines.ts';
+import type { StageCluster } from './statusLines.ts';
 
 interface Props {
   readonly id: number;
@@ -14,12 +14,12 @@ interface Props {
   readonly heard: number;
   readonly of: number;
   readonly needed: number;
-  readonly movers: Mover;
+  readonly movers: StageAnimator;
 }
 
 /** An arc for each server, solid if it has answered; they all run out with the timer. A bar stands after the majority. */
 export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, of, needed, movers }: Props) {
-  const ring = useMemo(() => quorumRing(radius, heard, of, needed), [radius, heard, of, needed]);
+  const ring = useMemo(() => quorumRingPaths(radius, heard, of, needed), [radius, heard, of, needed]);
   return (
     <>
       <path className={styles.heard} d={ring.heard.path} />
@@ -43,7 +43,7 @@ export const QuorumRing = memo(function QuorumRing({ id, radius, width, heard, o
 const CALM = 400;
 
 /** How many have answered each leader since its last check, by id; nothing where nobody is counted. */
-export function useHeard(cluster: Cluster, playing: boolean): readonly (number | undefined)[] {
+export function useQuorumResponses(cluster: StageCluster, playing: boolean): readonly (number | undefined)[] {
   // As text, which is equal as long as they are.
   const now = useMemo(() => (cluster.servers.some((server) => server?.heard) ? countHeard(cluster) : ''), [cluster]);
   const [shown, setShown] = useState(now);
@@ -61,7 +61,7 @@ export function useHeard(cluster: Cluster, playing: boolean): readonly (number |
 }
 
 /** Learners answer too, and do not count (LN-1). */
-const countHeard = (cluster: Cluster): string =>
+const countHeard = (cluster: StageCluster): string =>
   cluster.servers
     .map((server) => server?.heard?.filter((id) => quorumAt(cluster, server.id).voters.includes(id)).length)
     .join(' ');

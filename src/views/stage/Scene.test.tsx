@@ -1,12 +1,12 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import type { ServerState, State, Stroke } from '../../store/index.ts';
-import { message, messages, scene, server, servers } from '../../components/testing/scene.ts';
-import { show } from '../../components/testing/show.ts';
-import { arrange, type ArrangementInput } from './arrangement.ts';
-import { createMover } from './movers.ts';
+import type { ServerState, State, TimelineMessage } from '../../store/index.ts';
+import { makeMessage, sceneMessages, scene, makeServer, sceneServers } from '../../components/testing/scene.ts';
+import { showScene } from '../../components/testing/show.ts';
+import { arrangeStage, type ArrangementInput } from './arrangement.ts';
+import { createStageAnimator } from './movers.ts';
 import { Scene, type SceneProps } from './Scene.tsx';
-import { placeSnapshots, snapshotsOnWay } from './snapshots.ts';
+import { placeSnapshotNotes, snapshotTransfersKey } from './snapshots.ts';
 
 const { cuts, sides } = scene.network;
 const input: ArrangementInput = { width: 1020, height: 520, size: 5, cuts, sides, moved: new Map(), labelled: [] };
@@ -17,13 +17,13 @@ interface Changes extends Partial<SceneProps> {
 }
 
 function draw({ state, ...changes }: Changes = {}): string {
-  show(state);
-  const arrangement = arrange({ ...input, ...changes.input });
+  showScene(state);
+  const arrangement = arrangeStage({ ...input, ...changes.input });
   const props: SceneProps = {
     arrangement,
     cluster: scene,
-    messages,
-    inFlight: messages,
+    messages: sceneMessages,
+    inFlight: sceneMessages,
     groups: [],
     blocked: [],
     unanswered: [],
@@ -34,7 +34,7 @@ function draw({ state, ...changes }: Changes = {}): string {
     glyphs: true,
     caught: [],
     crossed: [],
-    movers: createMover(),
+    movers: createStageAnimator(),
     eyes: { viewAs: 0, beliefs: new Map(), elsewhere: new Map() },
   };
   return renderToStaticMarkup(<Scene {...props} {...changes} />);
@@ -42,7 +42,7 @@ function draw({ state, ...changes }: Changes = {}): string {
 
 const count = (text: string, part: string) => text.split(part).length - 1;
 const withServer = (changed: ServerState) => ({
-  cluster: { ...scene, servers: servers.map((one, id) => (id === changed.id ? changed : one)) },
+  cluster: { ...scene, servers: sceneServers.map((one, id) => (id === changed.id ? changed : one)) },
 });
 
 describe('servers', () => {
@@ -55,13 +55,13 @@ describe('servers', () => {
   });
 
   test('have the number of their term beside its colour', () => {
-    const html = draw({ ...withServer(server(5, { currentTerm: 12 })) });
+    const html = draw({ ...withServer(makeServer(5, { currentTerm: 12 })) });
     expect(html).toContain('data-term="4" data-role="follower"');
     expect(html).toContain('>12</text>');
   });
 
   test('that are down are crossed out, have no timer and no role, and say since when', () => {
-    const html = draw(withServer(server(2, { status: 'down', since: 1_200_000 })));
+    const html = draw(withServer(makeServer(2, { status: 'down', since: 1_200_000 })));
     expect(html).toContain('data-status="down"');
     expect(html).toContain('>Down<');
     expect(html).toContain('crashed at 1.200 s');
@@ -69,7 +69,7 @@ describe('servers', () => {
   });
 
   test('that are paused say so', () => {
-    expect(draw(withServer(server(2, { status: 'paused', since: 1_000_000, inbox: 2 })))).toContain('2 waiting');
+    expect(draw(withServer(makeServer(2, { status: 'paused', since: 1_000_000, inbox: 2 })))).toContain('2 waiting');
   });
 
   test('run no election timer while they lead', () => {
@@ -77,7 +77,7 @@ describe('servers', () => {
   });
 
   test('ask for votes with a box per voter, a cross in the refused, and a bar after the majority', () => {
-    const voting = server(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
+    const voting = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
     const html = draw(withServer(voting));
     expect(count(html, 'rx="2"')).toBeGreaterThanOrEqual(5);
     expect(html).toMatch(/class="[^"]*refused/);
@@ -93,10 +93,10 @@ describe('servers', () => {
 });
 
 describe('beyond Figure 2', () => {
-  const wide = (...ids: readonly number[]) => ({ arrangement: { ...arrange(input), wide: ids } });
+  const wide = (...ids: readonly number[]) => ({ arrangement: { ...arrangeStage(input), wide: ids } });
 
   test('who asks first has dashed ballots: a tick for yes, a cross for no', () => {
-    const html = draw(withServer(server(5, { role: 'preCandidate', votes: [0, 1, 2, 0, 0, 1] })));
+    const html = draw(withServer(makeServer(5, { role: 'preCandidate', votes: [0, 1, 2, 0, 0, 1] })));
     expect(html).toContain('>Pre-candidate<');
     const ballots = /data-asked="true">(.*?)<\/g><path[^>]*bar/.exec(html)![1]!;
     expect(count(ballots, '<rect')).toBe(5);
@@ -104,7 +104,7 @@ describe('beyond Figure 2', () => {
   });
 
   test('a leader that counts who answers has an arc for each server, and a bar after the majority', () => {
-    const leader = server(1, { role: 'leader', heard: [1, 2, 3, 5] });
+    const leader = makeServer(1, { role: 'leader', heard: [1, 2, 3, 5] });
     const html = draw({ ...withServer(leader), ...wide(1) });
     const arcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
     expect([arcs('heard'), arcs('silent'), arcs('majority')]).toEqual([4, 1, 1]);
@@ -114,7 +114,7 @@ describe('beyond Figure 2', () => {
   });
 
   test('a leader that hands over has its timer alone', () => {
-    const html = draw({ ...withServer(server(1, { role: 'leader', transferee: 2 })), ...wide(1) });
+    const html = draw({ ...withServer(makeServer(1, { role: 'leader', transferee: 2 })), ...wide(1) });
     expect(html).toContain('pathLength="100"');
     expect(html).not.toMatch(/class="[^"]*majority/);
     expect(html).toContain('>hands over to S2<');
@@ -122,7 +122,7 @@ describe('beyond Figure 2', () => {
 
   test('requests that get no answer end in a hollow dot, and one word says it for all', () => {
     const when = { sentAt: 0, endAt: 1, sentBy: 7, endedBy: 8 };
-    const ignored = (id: number, to: number): Stroke => ({
+    const ignored = (id: number, to: number): TimelineMessage => ({
       ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, count: 0, end: 'arrived', ignored: true },
       ...when,
     });
@@ -134,10 +134,10 @@ describe('beyond Figure 2', () => {
 
   test('a snapshot on its way is told beside its link, with its parts and what follows them', () => {
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 10 }];
-    const told = withServer(server(1, { role: 'leader', lastIndex: 6, sending }));
-    const arrangement = arrange({ ...input, cuts: [], sides: [] });
+    const told = withServer(makeServer(1, { role: 'leader', lastIndex: 6, sending }));
+    const arrangement = arrangeStage({ ...input, cuts: [], sides: [] });
     const cluster = { ...told.cluster, network: { ...scene.network, cuts: [] } };
-    const snapshots = placeSnapshots(snapshotsOnWay(cluster, { kind: 'none' }), arrangement);
+    const snapshots = placeSnapshotNotes(snapshotTransfersKey(cluster, { kind: 'none' }), arrangement);
     const html = draw({ cluster, arrangement, snapshots });
     for (const text of ['Snapshot 1–4, part 3 of 4', 'then', '5', '6']) expect(html).toContain(`>${text}<`);
   });
@@ -146,7 +146,7 @@ describe('beyond Figure 2', () => {
 describe('messages', () => {
   test('have one glyph each, and words for at most six', () => {
     const many = Array.from({ length: 9 }, (_, i) =>
-      message(i + 1, { from: (i % 5) + 1, to: ((i + 1) % 5) + 1, kind: i < 5 ? 'heartbeat' : 'append', count: 2 }),
+      makeMessage(i + 1, { from: (i % 5) + 1, to: ((i + 1) % 5) + 1, kind: i < 5 ? 'heartbeat' : 'append', count: 2 }),
     );
     const html = draw({ messages: many });
     expect(html.match(/data-kind="(heartbeat|append)" data-term/g)).toHaveLength(9);
@@ -162,12 +162,12 @@ describe('messages', () => {
   });
 
   test('that are held bear a pause mark', () => {
-    const held = message(1, { fate: 'held', deliverAt: Infinity });
-    expect(draw({ messages: [held] }).length).toBeGreaterThan(draw({ messages: [message(1)] }).length);
+    const held = makeMessage(1, { fate: 'held', deliverAt: Infinity });
+    expect(draw({ messages: [held] }).length).toBeGreaterThan(draw({ messages: [makeMessage(1)] }).length);
   });
 
   test('of the client come from its place outside the cluster, where it says what it knows', () => {
-    const asking = { messages: [message(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
+    const asking = { messages: [makeMessage(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
     const html = draw({ ...asking, input: { clients: 1 } });
     for (const text of ['Client', 'asks S1 for q=1', 'Client write']) expect(html).toContain(`>${text}<`);
     expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
@@ -185,7 +185,7 @@ describe('messages', () => {
   });
 
   test('with both ends at unknown servers are left out', () => {
-    expect(draw({ messages: [message(1, { from: 8, to: 9 })] })).not.toContain('Heartbeat');
+    expect(draw({ messages: [makeMessage(1, { from: 8, to: 9 })] })).not.toContain('Heartbeat');
   });
 });
 
@@ -218,7 +218,16 @@ describe('the network', () => {
 
   test('shows where the band has stopped a message', () => {
     const when = { sentAt: 0, endAt: 0, sentBy: 7, endedBy: 8 };
-    const blocked: Stroke = { id: 9, from: 4, to: 1, kind: 'voteRequest', term: 4, count: 0, end: 'cut', ...when };
+    const blocked: TimelineMessage = {
+      id: 9,
+      from: 4,
+      to: 1,
+      kind: 'voteRequest',
+      term: 4,
+      count: 0,
+      end: 'cut',
+      ...when,
+    };
     expect(stops(draw({ blocked: [blocked] }))).toBe(1);
   });
 });
@@ -266,7 +275,7 @@ test('beside another branch servers that differ say what they are there', () => 
 
 test('on a phone too it says so where its own words stand, and covers nothing', () => {
   const phone = { width: 390, height: 300, cuts: [], sides: [], hasButton: true };
-  const { slots } = arrange({ ...input, ...phone });
+  const { slots } = arrangeStage({ ...input, ...phone });
   for (const id of [1, 2, 3, 4, 5]) {
     const { top, bottom } = slots[id]!;
     const elsewhere = new Map([[id, 'In 1: leads']]);
@@ -278,19 +287,19 @@ test('on a phone too it says so where its own words stand, and covers nothing', 
 });
 
 test('a pre-candidate has a short word where there is no room for a long one', () => {
-  const asking = withServer(server(3, { role: 'preCandidate' }));
+  const asking = withServer(makeServer(3, { role: 'preCandidate' }));
   expect(draw(asking)).toContain('>Pre-candidate<');
   const phone = { width: 390, height: 300, cuts: [], sides: [], hasButton: true };
   expect(draw({ ...asking, input: phone })).toContain('>Asks first<');
 });
 
 test('a disk write under way stands beside its server while time stands still', () => {
-  const writing = withServer(server(2, { writesUnderWay: 1 }));
+  const writing = withServer(makeServer(2, { writesUnderWay: 1 }));
   expect(draw(writing)).toMatch(/class="[^"]*write/);
   expect(draw({ ...writing, state: { playing: true } })).not.toMatch(/class="[^"]*write/);
   // S2 has its words on the right, S5 on the left: the headline covers neither.
   const signFrom = (id: number) => {
-    const html = draw(withServer(server(id, { writesUnderWay: 1 })));
+    const html = draw(withServer(makeServer(id, { writesUnderWay: 1 })));
     const xOf = (thing: RegExp) => Number(thing.exec(html)![1]);
     const token = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><path[^>]*></path><text[^>]*>S${id}<`));
     return xOf(/class="[^"]*write[^"]*" transform="translate\(([\d.]+)/) - token;
@@ -300,7 +309,7 @@ test('a disk write under way stands beside its server while time stands still', 
 });
 
 test('under the manual clock a message that waits is not marked as held back', () => {
-  const held = { messages: [message(1, { fate: 'held', deliverAt: Infinity })] };
+  const held = { messages: [makeMessage(1, { fate: 'held', deliverAt: Infinity })] };
   expect(draw(held)).toMatch(/class="[^"]*plate[^"]*" r="8"/);
   expect(draw({ ...held, state: { manual: true } })).not.toMatch(/class="[^"]*plate[^"]*" r="8"/);
 });

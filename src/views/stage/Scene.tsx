@@ -1,50 +1,50 @@
 import { memo, useMemo } from 'react';
-import { useFields } from '../../components/useFields.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import type { RoleName } from '../../raft/types.ts';
-import type { MessageState, Selection, ServerState, Stroke } from '../../store/index.ts';
+import type { MessageInFlight, Selection, ServerState, TimelineMessage } from '../../store/index.ts';
 import type { Arrangement, LinkShape } from './arrangement.ts';
-import { Clients, Waits } from './Clients.tsx';
-import type { Flaw } from './flaws.ts';
-import { Flaws } from './Flaws.tsx';
-import { Flights } from './Flights.tsx';
-import { Hulls, hullsOf, Numbers } from './Groups.tsx';
-import type { Group } from './groups.ts';
-import { Hint } from './Labels.tsx';
-import { Lease } from './Lease.tsx';
-import { Blocked, Links, Losses } from './Network.tsx';
-import type { Mover } from './movers.ts';
-import { useHeard } from './QuorumRing.tsx';
+import { Clients, PendingRequestLines } from './Clients.tsx';
+import type { LinkFaultArrow } from './flaws.ts';
+import { LinkFaults } from './Flaws.tsx';
+import { MessagesInFlight } from './Flights.tsx';
+import { GroupOutlines, groupOutlinesOf, DisjointMajorityLabels } from './Groups.tsx';
+import type { ServerGroup } from './groups.ts';
+import { LeaderHint } from './Labels.tsx';
+import { LeaseBar } from './Lease.tsx';
+import { BlockedMessages, NetworkLinks, LostMessages } from './Network.tsx';
+import type { StageAnimator } from './movers.ts';
+import { useQuorumResponses } from './QuorumRing.tsx';
 import { ServerLabels } from './ServerLabels.tsx';
-import { Ground, Token, Writes } from './Servers.tsx';
+import { TokenBackdrop, ServerToken, DiskWrites } from './Servers.tsx';
 import type { SnapshotNote } from './snapshots.ts';
-import { Snapshots } from './Snapshots.tsx';
+import { SnapshotTransfers } from './Snapshots.tsx';
 import styles from './Stage.module.css';
-import { lookOf, quorumAt } from './standings.ts';
-import type { Cluster } from './statusLines.ts';
-import { placeUnanswered, Unanswered } from './Unanswered.tsx';
-import type { Eyes } from './useEyes.ts';
+import { tokenStyleOf, quorumAt } from './standings.ts';
+import type { StageCluster } from './statusLines.ts';
+import { placeUnanswered, UnansweredRequests } from './Unanswered.tsx';
+import type { ServerPerspective } from './useEyes.ts';
 
 /** What the stage shows, as the picture and its buttons take it. */
-export interface Picture {
+export interface StageContent {
   readonly arrangement: Arrangement;
-  readonly cluster: Cluster;
+  readonly cluster: StageCluster;
   /** As they are drawn, by server id. */
   readonly roles: readonly RoleName[];
-  readonly messages: readonly MessageState[];
+  readonly messages: readonly MessageInFlight[];
   readonly selection: Selection;
-  readonly eyes: Eyes;
-  readonly movers: Mover;
+  readonly eyes: ServerPerspective;
+  readonly movers: StageAnimator;
 }
 
-export interface SceneProps extends Picture {
+export interface SceneProps extends StageContent {
   /** With those that lie in piles. */
-  readonly inFlight: readonly MessageState[];
-  readonly groups: readonly Group[];
-  readonly blocked: readonly Stroke[];
+  readonly inFlight: readonly MessageInFlight[];
+  readonly groups: readonly ServerGroup[];
+  readonly blocked: readonly TimelineMessage[];
   /** Requests that loyal servers do not answer. */
-  readonly unanswered: readonly Stroke[];
+  readonly unanswered: readonly TimelineMessage[];
   readonly snapshots: readonly SnapshotNote[];
-  readonly flaws: readonly Flaw[];
+  readonly flaws: readonly LinkFaultArrow[];
   /** Messages with glyphs; above 20x they are lines. */
   readonly glyphs: boolean;
   /** What the lasso or the cutting stroke holds just now. */
@@ -56,15 +56,15 @@ export interface SceneProps extends Picture {
 export const Scene = memo(function Scene(props: SceneProps) {
   const { arrangement: whole, cluster, roles, messages, inFlight, selection, glyphs, caught, crossed, movers } = props;
   const { groups, blocked, unanswered, snapshots, flaws, eyes } = props;
-  const { playing, hint, lesson, presenting } = useFields('playing', 'hint', 'lesson', 'presenting');
+  const { playing, hint, lesson, presenting } = useStoreFields('playing', 'hint', 'lesson', 'presenting');
   const open = useMemo(() => placeUnanswered(unanswered, whole), [unanswered, whole]);
   const { arrangement } = open;
   const { ring, positions, wide, letters } = arrangement;
-  const hulls = useMemo(() => hullsOf(groups, arrangement), [groups, arrangement]);
+  const hulls = useMemo(() => groupOutlinesOf(groups, arrangement), [groups, arrangement]);
   const servers = cluster.servers.slice(1);
   const hinted = hint === 'crashLeader' && glyphs && lesson === null && !presenting;
   const led = hinted ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
-  const heard = useHeard(cluster, playing);
+  const heard = useQuorumResponses(cluster, playing);
   const { viewAs, elsewhere } = eyes;
   const unknown = (id: number) => viewAs !== 0 && viewAs !== id;
   const placeOf = (server: ServerState) => ({
@@ -74,7 +74,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
     isWide: wide.includes(server.id),
     role: roles[server.id]!,
     status: server.status,
-    look: lookOf(server),
+    look: tokenStyleOf(server),
     unknown: unknown(server.id),
   });
   const ringOf = (id: number) => {
@@ -85,16 +85,20 @@ export const Scene = memo(function Scene(props: SceneProps) {
   return (
     <>
       <svg className={styles.layer} aria-hidden="true">
-        <Hulls hulls={hulls} />
+        <GroupOutlines hulls={hulls} />
         <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
-          <Links arrangement={arrangement} selected={selection.kind === 'link' ? selection : null} crossed={crossed} />
-          <Flaws flaws={flaws} />
-          <Blocked blocked={blocked} arrangement={arrangement} />
-          <Unanswered notes={open.notes} said={open.said} />
-          <Waits arrangement={arrangement} />
+          <NetworkLinks
+            arrangement={arrangement}
+            selected={selection.kind === 'link' ? selection : null}
+            crossed={crossed}
+          />
+          <LinkFaults flaws={flaws} />
+          <BlockedMessages blocked={blocked} arrangement={arrangement} />
+          <UnansweredRequests notes={open.notes} said={open.said} />
+          <PendingRequestLines arrangement={arrangement} />
         </g>
         {servers.map((server) => (
-          <Ground
+          <TokenBackdrop
             key={server.id}
             {...placeOf(server)}
             {...countedBy(server, heard[server.id], quorumAt(cluster, server.id))}
@@ -107,13 +111,15 @@ export const Scene = memo(function Scene(props: SceneProps) {
       </svg>
       <svg className={styles.layer} aria-hidden="true">
         {servers.map((server) => (
-          <Token key={server.id} {...placeOf(server)} term={server.currentTerm} letter={letters[server.id]!} />
+          <ServerToken key={server.id} {...placeOf(server)} term={server.currentTerm} letter={letters[server.id]!} />
         ))}
         {servers.map(
           ({ id, lease, status, currentTerm }) =>
             lease &&
             status === 'up' &&
-            !unknown(id) && <Lease key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.radius} />,
+            !unknown(id) && (
+              <LeaseBar key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.radius} />
+            ),
         )}
         <ServerLabels
           arrangement={arrangement}
@@ -124,12 +130,12 @@ export const Scene = memo(function Scene(props: SceneProps) {
           unanswered={open.notes}
           hinted={led?.id ?? 0}
         />
-        <Snapshots snapshots={snapshots} cluster={cluster} viewAs={viewAs} />
-        <Numbers groups={groups} hulls={hulls} arrangement={arrangement} />
-        {!playing && <Writes servers={servers} arrangement={arrangement} />}
+        <SnapshotTransfers snapshots={snapshots} cluster={cluster} viewAs={viewAs} />
+        <DisjointMajorityLabels groups={groups} hulls={hulls} arrangement={arrangement} />
+        {!playing && <DiskWrites servers={servers} arrangement={arrangement} />}
       </svg>
       <svg className={styles.layer} aria-hidden="true">
-        <Flights
+        <MessagesInFlight
           arrangement={arrangement}
           messages={messages}
           snapshots={snapshots}
@@ -144,8 +150,8 @@ export const Scene = memo(function Scene(props: SceneProps) {
           selected={selection.kind === 'client' ? selection.client : 0}
           unknown={viewAs !== 0}
         />
-        {led && <Hint leader={led.id} arrangement={arrangement} />}
-        <Losses arrangement={arrangement} messages={inFlight} glyphs={glyphs} />
+        {led && <LeaderHint leader={led.id} arrangement={arrangement} />}
+        <LostMessages arrangement={arrangement} messages={inFlight} glyphs={glyphs} />
       </svg>
     </>
   );

@@ -1,25 +1,25 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { commandNamed, shortestFirst } from '../../components/commands.ts';
-import { useWindow } from '../../components/measuring/useScreen.ts';
-import { Button, focusHome, restOn, rove } from '../../design/controls/index.ts';
+import { findCommand, sortByLabelLength } from '../../components/commands.ts';
+import { useWindowValue } from '../../components/measuring/useScreen.ts';
+import { Button, recoverFocus, focusPassively, moveRovingFocus } from '../../design/controls/index.ts';
 import type { Box } from '../../geometry/plane.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { type Offer, offersAt, questionsAt } from './acts.ts';
+import { type StageAction, availableActionsFor, modelCheckQueriesFor } from './acts.ts';
 import type { Barrier } from './barriers.ts';
-import type { Picture } from './Scene.tsx';
+import type { StageContent } from './Scene.tsx';
 import styles from './AtHand.module.css';
-import { type ActsButton, placeActs } from './placeActs.ts';
-import { carryOut } from './ThingMenu.tsx';
-import type { Thing, World } from './things.ts';
-import { selectPace, selectRest } from './useMessages.ts';
-import { words } from './words.ts';
+import { type ActionButtonSize, placeActions } from './placeActs.ts';
+import { runStageAction } from './ThingMenu.tsx';
+import type { StageTarget, StageActionContext } from './things.ts';
+import { selectStagePace, selectPausedTime } from './useMessages.ts';
+import { stageText } from './words.ts';
 
-export interface SelectionActsProps extends Pick<Picture, 'arrangement' | 'selection'> {
-  readonly world: World;
+export interface SelectionActionsProps extends Pick<StageContent, 'arrangement' | 'selection'> {
+  readonly world: StageActionContext;
   /** Their buttons stand already. */
   readonly barriers: readonly Barrier[];
   /** An act that asks for a figure first, and where its button stands. */
-  readonly onAsk: (thing: Thing, button: HTMLElement, offer: Offer) => void;
+  readonly onAsk: (thing: StageTarget, button: HTMLElement, offer: StageAction) => void;
   /** Why an act was refused. */
   readonly say: (sentence: string) => void;
   /** Words of messages give way to them. */
@@ -33,12 +33,12 @@ const selectIsFree = (state: State): boolean => state.tool === 'select';
 
 /** Where no message can be reached its buttons would be gone before the pointer is there. */
 const selectIsReachable = (state: State): boolean =>
-  state.selection.kind !== 'message' || selectPace(state) === 'reachable';
+  state.selection.kind !== 'message' || selectStagePace(state) === 'reachable';
 
 /** What can be done to the selection, as buttons beside it. On small windows and in full pictures Inspect alone has them. */
-export function SelectionActs(props: SelectionActsProps) {
+export function SelectionActions(props: SelectionActionsProps) {
   const { selection, world } = props;
-  const wide = useWindow(isWide, true);
+  const wide = useWindowValue(isWide, true);
   // There Inspect is not at hand.
   const embedded = useStore((state) => state.embedded);
   const reachable = useStore(selectIsReachable);
@@ -47,28 +47,28 @@ export function SelectionActs(props: SelectionActsProps) {
   if (kind === 'none' || kind === 'entry' || kind === 'event' || !(wide || embedded) || !reachable || !free)
     return null;
   // What has no key is wanted rarely: the menu and Inspect have it.
-  const offers = shortestFirst(offersAt(selection, world)).filter(
-    ({ id, key, act }) => (act.kind === 'ask' ? key : commandNamed(id)?.key) !== '',
+  const offers = sortByLabelLength(availableActionsFor(selection, world)).filter(
+    ({ id, key, act }) => (act.kind === 'ask' ? key : findCommand(id)?.key) !== '',
   );
   // The last ones give way where room is short. Reading can: the row of tools has it too.
   if (kind === 'server') offers.sort((a, b) => Number(a.id === 'read') - Number(b.id === 'read'));
-  if (!embedded) offers.push(...questionsAt(selection));
-  return offers.length > 0 && <Acts key={words.thing(selection)} {...props} thing={selection} offers={offers} />;
+  if (!embedded) offers.push(...modelCheckQueriesFor(selection));
+  return offers.length > 0 && <Acts key={stageText.thing(selection)} {...props} thing={selection} offers={offers} />;
 }
 
 /** Its button on the stage. */
 const selectedThing = () => document.querySelector<HTMLElement>('[data-thing][data-selected]');
 
-const NOTHING: readonly ActsButton[] = [];
+const NOTHING: readonly ActionButtonSize[] = [];
 /** As wide as the style sheet makes the cap of a key with the gap before it. */
 const CAP = 24;
 
-function Acts(props: SelectionActsProps & { readonly thing: Thing; readonly offers: readonly Offer[] }) {
+function Acts(props: SelectionActionsProps & { readonly thing: StageTarget; readonly offers: readonly StageAction[] }) {
   const { arrangement, barriers, world, thing, offers, onAsk, say, onPlace } = props;
   const toolbar = useRef<HTMLDivElement>(null);
   const [buttons, setButtons] = useState(NOTHING);
   const { messages } = world;
-  const resting = Number.isNaN(useStore(selectRest)) ? null : messages;
+  const resting = Number.isNaN(useStore(selectPausedTime)) ? null : messages;
   const [stop, setStop] = useState('');
   /** What was pressed last, and what stood beside it then. */
   const pressed = useRef<{ readonly at: number; readonly among: readonly string[] } | null>(null);
@@ -77,7 +77,7 @@ function Acts(props: SelectionActsProps & { readonly thing: Thing; readonly offe
   const message = messages.find(({ id }) => thing.kind === 'message' && id === thing.message);
   const place = useMemo(() => {
     if (buttons.length === 0) return null;
-    return placeActs(thing, buttons, { arrangement, message, resting, taken: barriers.map(({ box }) => box) });
+    return placeActions(thing, buttons, { arrangement, message, resting, taken: barriers.map(({ box }) => box) });
   }, [thing, buttons, arrangement, barriers, message, resting]);
   useEffect(() => {
     onPlace(place);
@@ -101,12 +101,12 @@ function Acts(props: SelectionActsProps & { readonly thing: Thing; readonly offe
     if (at < 0 || document.activeElement !== document.body) return;
     const next = names.split(',')[at];
     if (next !== undefined && !among.includes(next)) toolbar.current?.querySelectorAll('button')[at]?.focus();
-    else restOn(selectedThing());
+    else focusPassively(selectedThing());
   }, [names]);
-  useEffect(() => () => void (pressed.current && focusHome()), []);
+  useEffect(() => () => void (pressed.current && recoverFocus()), []);
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    if (rove(event, 'button:not([data-spare])', 'horizontal') || event.key !== 'Escape') return;
+    if (moveRovingFocus(event, 'button:not([data-spare])', 'horizontal') || event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
     selectedThing()?.focus();
@@ -115,7 +115,7 @@ function Acts(props: SelectionActsProps & { readonly thing: Thing; readonly offe
     <div
       ref={toolbar}
       role="toolbar"
-      aria-label={words.thing(thing)}
+      aria-label={stageText.thing(thing)}
       data-control=""
       className={styles.acts}
       data-anchor={place?.anchor}
@@ -123,7 +123,7 @@ function Acts(props: SelectionActsProps & { readonly thing: Thing; readonly offe
       style={place ? { left: place.left, top: place.top, width: place.right - place.left + 1 } : undefined}
       onKeyDown={onKeyDown}
     >
-      {place?.anchor === 'foot' && <b>{words.brief(thing)}</b>}
+      {place?.anchor === 'foot' && <b>{stageText.brief(thing)}</b>}
       {offers.map((offer, i) => {
         const { id, label, key, act } = offer;
         return (
@@ -131,14 +131,14 @@ function Acts(props: SelectionActsProps & { readonly thing: Thing; readonly offe
             key={id}
             data-spare={place && i >= place.count ? '' : undefined}
             // The run can be paused too.
-            aria-label={`${label}, ${words.thing(thing)}`}
+            aria-label={`${label}, ${stageText.thing(thing)}`}
             aria-keyshortcuts={key || undefined}
             tabIndex={id === (ids.includes(stop) ? stop : ids[0]) ? 0 : -1}
             onFocus={() => setStop(id)}
             onClick={({ currentTarget }) => {
               pressed.current = { at: i, among: ids };
               if (act.kind === 'ask') onAsk(thing, currentTarget, offer);
-              else carryOut(thing, act, say);
+              else runStageAction(thing, act, say);
             }}
           >
             {label}

@@ -1,18 +1,18 @@
 /** What is said beside each server: of itself, or what the server through whose eyes we look believes. */
 import { type ServerState, useStore } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import { hasSecondLine, Label } from './Labels.tsx';
+import { hasSecondLine, ServerLabel } from './Labels.tsx';
 import { isElecting } from './Servers.tsx';
 import { quorumAt } from './standings.ts';
 import type { SnapshotNote } from './snapshots.ts';
-import { type Cluster, roleWord, serverLines, snapshotTo } from './statusLines.ts';
+import { type StageCluster, roleLabel, serverStatusLines, snapshotInFlightTo } from './statusLines.ts';
 import type { UnansweredNote } from './Unanswered.tsx';
-import type { Eyes } from './useEyes.ts';
+import type { ServerPerspective } from './useEyes.ts';
 
 interface Props {
   readonly arrangement: Arrangement;
-  readonly cluster: Cluster;
-  readonly eyes: Eyes;
+  readonly cluster: StageCluster;
+  readonly eyes: ServerPerspective;
   /** How many have answered each leader lately, by id. */
   readonly heard: readonly (number | undefined)[];
   /** Told beside their links. */
@@ -35,19 +35,19 @@ export function ServerLabels({ arrangement, cluster, eyes, heard, snapshots, una
     const common = { slot, scale, needed, term: currentTerm, judges: role === 'leader', elsewhere: there };
     if (viewAs !== 0 && viewAs !== id) {
       const { role = [''], line = [] } = beliefs.get(id) ?? {};
-      return <Label key={id} {...common} role={role.join('\n')} line={line.join('\n')} />;
+      return <ServerLabel key={id} {...common} role={role.join('\n')} line={line.join('\n')} />;
     }
     const ballots = ballotsOf(server, voters);
     const lines = hasSecondLine(slot, ballots, there) ? 2 : 1;
     const note = snapshots.find(({ to }) => to === id);
     const ignores = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
-    const [line, more] = serverLines(server, cluster, { now, lines, heard: heard[id], ignores, note });
-    const gets = lines === 1 || note ? undefined : snapshotTo(server, cluster);
+    const [line, more] = serverStatusLines(server, cluster, { now, lines, heard: heard[id], ignores, note });
+    const gets = lines === 1 || note ? undefined : snapshotInFlightTo(server, cluster);
     return (
-      <Label
+      <ServerLabel
         key={id}
         {...common}
-        role={roleWord(server, cluster, slot.lines)}
+        role={roleLabel(server, cluster, slot.lines)}
         line={line.join('\n')}
         more={gets || id === hinted ? '' : more.join('\n')}
         ballots={ballots}

@@ -1,20 +1,20 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import {
-  dashes,
+  diamondDashes,
   OUTLINE_OF_ROLE,
   outlinePath,
   TermBulletShape,
-  type RoleName,
-  type Status,
-  WriteShape,
+  type GlyphRole,
+  type GlyphStatus,
+  DiskWriteShape,
 } from '../../design/glyphs/index.ts';
-import { termSlot } from '../../design/terms.ts';
+import { termColorSlot } from '../../design/terms.ts';
 import type { ServerState } from '../../store/index.ts';
-import { type Arrangement, edgeOf, ringReach } from './arrangement.ts';
-import type { Mover } from './movers.ts';
+import { type Arrangement, serverClearance, timerRingRadius } from './arrangement.ts';
+import type { StageAnimator } from './movers.ts';
 import { QuorumRing } from './QuorumRing.tsx';
 import styles from './Servers.module.css';
-import type { Look } from './standings.ts';
+import type { TokenStyle } from './standings.ts';
 
 interface PlaceProps {
   readonly id: number;
@@ -23,10 +23,10 @@ interface PlaceProps {
   readonly radius: number;
   /** Its timer ring is a wide one. */
   readonly isWide: boolean;
-  readonly role: RoleName;
-  readonly status: Status;
+  readonly role: GlyphRole;
+  readonly status: GlyphStatus;
   /** It is no member that counts. */
-  readonly look: Look;
+  readonly look: TokenStyle;
   /** The server through whose eyes we look cannot know this. */
   readonly unknown: boolean;
 }
@@ -37,7 +37,7 @@ interface TokenProps extends PlaceProps {
 }
 
 /** A server: the outline is its role, the bullet its term (design §4.1). */
-export const Token = memo(function Token(props: TokenProps) {
+export const ServerToken = memo(function Token(props: TokenProps) {
   const { id, x, y, radius: r, isWide, role, status, term, letter, look, unknown } = props;
   const down = status === 'down';
   // Within a ring a crown is a little smaller.
@@ -48,7 +48,7 @@ export const Token = memo(function Token(props: TokenProps) {
   return (
     <g
       className={styles.token}
-      data-term={termSlot(term)}
+      data-term={termColorSlot(term)}
       data-role={role}
       data-status={status}
       data-look={look}
@@ -59,7 +59,7 @@ export const Token = memo(function Token(props: TokenProps) {
       <path
         className={styles.outline}
         d={outlinePath(down ? 'circle' : OUTLINE_OF_ROLE[role], r * size)}
-        {...(role === 'preCandidate' && !down && dashes(5))}
+        {...(role === 'preCandidate' && !down && diamondDashes(5))}
       />
       {down && (
         <path
@@ -106,14 +106,14 @@ interface GroundProps extends PlaceProps {
   readonly heard: number;
   readonly of: number;
   readonly needed: number;
-  readonly movers: Mover;
+  readonly movers: StageAnimator;
 }
 
 /**
  * What lies under a token: the plate that keeps the lines off, the ring of a selection, the election timer. The timers
  * run at 60 Hz, so they are in another layer than the texts, which then are not painted again.
  */
-export const Ground = memo(function Ground(props: GroundProps) {
+export const TokenBackdrop = memo(function Ground(props: GroundProps) {
   const {
     id,
     x,
@@ -132,7 +132,7 @@ export const Ground = memo(function Ground(props: GroundProps) {
     needed,
     movers,
   } = props;
-  const reach = ringReach(isWide);
+  const reach = timerRingRadius(isWide);
   const timer = { id, radius: r * reach, width: r * 0.13, movers };
   return (
     <g
@@ -144,7 +144,7 @@ export const Ground = memo(function Ground(props: GroundProps) {
       <circle className={styles.plate} data-inside={inside || undefined} r={r * (reach + 0.2)} />
       {ring !== 'none' && <circle className={styles[ring]} r={r * (reach + 0.32)} />}
       {status !== 'down' && role !== 'leader' && look !== 'learner' && <Timer {...timer} />}
-      {look === 'learner' && <circle className={styles.learner} r={timer.radius} data-term={termSlot(term)} />}
+      {look === 'learner' && <circle className={styles.learner} r={timer.radius} data-term={termColorSlot(term)} />}
       {status !== 'down' && role === 'leader' && heard > 0 && (
         // Around the middle of the crown.
         <g transform={`translate(0 ${-0.13 * r})`}>
@@ -161,7 +161,7 @@ const ARCS = [
 ] as const;
 
 /** Full at reset, drains clockwise from twelve o'clock, twice as thick under 20 %: both arcs are moved, never drawn anew. */
-function Timer({ id, radius, width, movers }: { id: number; radius: number; width: number; movers: Mover }) {
+function Timer({ id, radius, width, movers }: { id: number; radius: number; width: number; movers: StageAnimator }) {
   return (
     <g transform="rotate(-90)">
       <circle className={styles.track} r={radius} strokeWidth={width} />
@@ -182,18 +182,18 @@ function Timer({ id, radius, width, movers }: { id: number; radius: number; widt
 }
 
 /** A diamond reaches further than a circle. */
-export const isElecting = (role: RoleName | undefined): boolean => role === 'candidate' || role === 'preCandidate';
+export const isElecting = (role: GlyphRole | undefined): boolean => role === 'candidate' || role === 'preCandidate';
 
 /** Wall milliseconds between two changes of a role that the eye is shown: faster ones are merged into one (design §3.5). */
 const CALM = 400;
 
 interface Shown {
-  readonly role: RoleName;
+  readonly role: GlyphRole;
   readonly since: number;
 }
 
 /** The role of each server, by id, as it is drawn: at once while paused, never twice within 400 ms while playing. */
-export function useCalmRoles(servers: readonly ServerState[], playing: boolean): readonly RoleName[] {
+export function useThrottledRoles(servers: readonly ServerState[], playing: boolean): readonly GlyphRole[] {
   const now = useMemo(() => servers.map((server) => server?.role ?? 'follower'), [servers]);
   const [shown, setShown] = useState<readonly Shown[]>([]);
   const behind = playing && now.some((role, id) => shown[id]?.role !== role);
@@ -213,7 +213,11 @@ export function useCalmRoles(servers: readonly ServerState[], playing: boolean):
 }
 
 /** The picture with a wide ring around each diamond, and around each crown with a timer. */
-export function useRings(arrangement: Arrangement, servers: readonly ServerState[], roles: readonly RoleName[]) {
+export function useTimerRingLayout(
+  arrangement: Arrangement,
+  servers: readonly ServerState[],
+  roles: readonly GlyphRole[],
+) {
   // As text, which is equal as long as they are.
   const wide = useMemo(() => {
     const isWide = ({ id, status, heard, transferee }: ServerState) =>
@@ -226,7 +230,7 @@ export function useRings(arrangement: Arrangement, servers: readonly ServerState
   );
 }
 
-function merge(before: readonly Shown[], now: readonly RoleName[], wall: number): readonly Shown[] {
+function merge(before: readonly Shown[], now: readonly GlyphRole[], wall: number): readonly Shown[] {
   return now.map((role, id) => {
     const drawn = before[id];
     return drawn && (drawn.role === role || wall - drawn.since < CALM) ? drawn : { role, since: wall };
@@ -237,7 +241,7 @@ function merge(before: readonly Shown[], now: readonly RoleName[], wall: number)
 const UNIT = 11;
 
 /** A disk write under way stands beside its server, on the side where its words are not. */
-export const Writes = memo(function Writes(props: {
+export const DiskWrites = memo(function Writes(props: {
   readonly servers: readonly ServerState[];
   readonly arrangement: Arrangement;
 }) {
@@ -245,12 +249,12 @@ export const Writes = memo(function Writes(props: {
   return props.servers.map(({ id, status, writesUnderWay }) => {
     const at = positions[id];
     if (!at || status === 'down' || writesUnderWay === 0) return null;
-    const reach = edgeOf(props.arrangement, id) + 0.1 * ring.radius + UNIT;
+    const reach = serverClearance(props.arrangement, id) + 0.1 * ring.radius + UNIT;
     const x = slots[id]?.anchor === 'end' ? at.x + reach : at.x - reach;
     return (
       <g key={id} className={styles.write} transform={`translate(${x} ${at.y})`}>
         <circle r={UNIT * 1.5} />
-        <WriteShape unit={UNIT} />
+        <DiskWriteShape unit={UNIT} />
       </g>
     );
   });

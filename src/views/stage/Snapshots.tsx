@@ -1,28 +1,28 @@
 import { range } from 'd3';
 import { memo, useMemo } from 'react';
-import { termSlot } from '../../design/terms.ts';
+import { termColorSlot } from '../../design/terms.ts';
 import type { Selection } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
 import styles from './Notes.module.css';
 import {
-  ENTRY,
-  MOST_PARTS,
-  PART,
-  partsWidth,
-  placeSnapshots,
-  rowOf,
+  NOTE_ENTRY_FONT_SIZE,
+  MAX_DRAWN_CHUNKS,
+  NOTE_CHUNK_BOX,
+  chunksWidth,
+  placeSnapshotNotes,
+  snapshotNoteRow,
   type SnapshotNote,
-  snapshotsOnWay,
-  TITLE,
+  snapshotTransfersKey,
+  NOTE_TITLE_FONT_SIZE,
 } from './snapshots.ts';
-import { type Cluster, snapshotTo } from './statusLines.ts';
-import { words } from './words.ts';
+import { type StageCluster, snapshotInFlightTo } from './statusLines.ts';
+import { stageText } from './words.ts';
 
 /** The notes, and the picture with room for them. */
-export function useSnapshots(arrangement: Arrangement, cluster: Cluster, selection: Selection) {
-  const sent = useMemo(() => snapshotsOnWay(cluster, selection), [cluster, selection]);
+export function useSnapshotNotes(arrangement: Arrangement, cluster: StageCluster, selection: Selection) {
+  const sent = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
   return useMemo(() => {
-    const notes = sent === '' ? NONE : placeSnapshots(sent, arrangement);
+    const notes = sent === '' ? NONE : placeSnapshotNotes(sent, arrangement);
     if (notes.length === 0) return { snapshots: NONE, arrangement };
     return {
       snapshots: notes,
@@ -35,15 +35,15 @@ const NONE: readonly SnapshotNote[] = [];
 
 interface SnapshotsProps {
   readonly snapshots: readonly SnapshotNote[];
-  readonly cluster: Cluster;
+  readonly cluster: StageCluster;
   /** The server through whose eyes we look, 0 = nobody's: whoever sends knows how far it is. */
   readonly viewAs: number;
 }
 
-export function Snapshots({ snapshots, cluster, viewAs }: SnapshotsProps) {
+export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotsProps) {
   return snapshots.map((note) => {
     const { from, to, of } = note;
-    const { part = of, arrived = of } = snapshotTo(cluster.servers[to]!, cluster) ?? {};
+    const { part = of, arrived = of } = snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
     const { currentTerm } = cluster.servers[from]!;
     const unknown = viewAs !== 0 && viewAs !== from;
     return <Snapshot key={`${from} ${to}`} {...{ note, part, arrived, unknown }} term={currentTerm} />;
@@ -61,31 +61,31 @@ interface NoteProps extends Pick<PartsProps, 'arrived'> {
 /** What a snapshot covers, its parts, those that have arrived with a tick, and what will follow it. */
 const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: NoteProps) {
   const { box, last, of, isBrief } = note;
-  const { then, behind } = isBrief ? NOTHING_BEHIND : rowOf(note);
-  const { height } = PART;
+  const { then, behind } = isBrief ? NOTHING_BEHIND : snapshotNoteRow(note);
+  const { height } = NOTE_CHUNK_BOX;
   const base = height - 4;
   return (
     <g
       className={styles.snapshot}
-      data-term={termSlot(term)}
+      data-term={termColorSlot(term)}
       data-unknown={unknown || undefined}
       textAnchor="start"
       transform={`translate(${box.left} ${box.top})`}
     >
-      <text className={styles.title} y={TITLE * 0.95} fontSize={TITLE}>
-        {isBrief ? words.part(part, of) : words.snapshot(last, part, of)}
+      <text className={styles.title} y={NOTE_TITLE_FONT_SIZE * 0.95} fontSize={NOTE_TITLE_FONT_SIZE}>
+        {isBrief ? stageText.part(part, of) : stageText.snapshot(last, part, of)}
       </text>
       <g transform="translate(0 25)">
-        <Parts arrived={arrived} of={of} />
+        <SnapshotChunks arrived={arrived} of={of} />
         {behind.length > 0 && (
-          <text className={styles.then} x={then} y={base} fontSize={ENTRY}>
-            {words.then}
+          <text className={styles.then} x={then} y={base} fontSize={NOTE_ENTRY_FONT_SIZE}>
+            {stageText.then}
           </text>
         )}
         {behind.map(({ x, width, text }) => (
           <g key={text} transform={`translate(${x} 0)`}>
             <rect className={styles.entry} width={width} height={height} rx="3" />
-            <text className={styles.index} x={width / 2} y={base} fontSize={ENTRY} textAnchor="middle">
+            <text className={styles.index} x={width / 2} y={base} fontSize={NOTE_ENTRY_FONT_SIZE} textAnchor="middle">
               {text}
             </text>
           </g>
@@ -103,11 +103,11 @@ interface PartsProps {
 }
 
 /** A box for each part of a snapshot: those that have arrived have a tick, the next one is half full. */
-export function Parts({ arrived, of }: PartsProps) {
-  const { width, height, gap } = PART;
-  if (of <= MOST_PARTS)
+export function SnapshotChunks({ arrived, of }: PartsProps) {
+  const { width, height, gap } = NOTE_CHUNK_BOX;
+  if (of <= MAX_DRAWN_CHUNKS)
     return range(of).map((i) => <Part key={i} x={i * (width + gap)} state={Math.sign(arrived - i)} />);
-  const whole = partsWidth(of);
+  const whole = chunksWidth(of);
   return (
     <>
       <rect className={styles.part} width={whole} height={height} rx="3" />
@@ -118,7 +118,7 @@ export function Parts({ arrived, of }: PartsProps) {
 
 /** `state`: 1 it has arrived, 0 it comes next, -1 it waits. */
 function Part({ x, state }: { readonly x: number; readonly state: number }) {
-  const { width: w, height: h } = PART;
+  const { width: w, height: h } = NOTE_CHUNK_BOX;
   return (
     <g transform={`translate(${x} 0)`}>
       <rect

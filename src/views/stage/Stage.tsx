@@ -1,50 +1,50 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { selectNumbered } from '../../components/client.ts';
+import { selectClientsAreNumbered } from '../../components/client.ts';
 import { useSize } from '../../components/measuring/useSize.ts';
-import { type Members, plannedIn, turned } from '../../components/members/wanted.ts';
+import { type PlannedConfiguration, plannedConfiguration, toggleVoter } from '../../components/members/wanted.ts';
 import { later } from '../../components/Later.tsx';
-import { selectGoesBeyond } from '../../components/rules/OptionsChip.tsx';
-import { onFrame, requestFrame } from '../../components/motion.ts';
-import { useFields } from '../../components/useFields.ts';
-import { fetchMenu } from '../../design/controls/later.tsx';
+import { selectUsesExtensions } from '../../components/rules/OptionsChip.tsx';
+import { onAnimationFrame, wakeAnimationLoop } from '../../components/motion.ts';
+import { useStoreFields } from '../../components/useFields.ts';
+import { preloadMenu } from '../../design/controls/later.tsx';
 import type { Box, Point } from '../../geometry/plane.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { ScenarioStrip } from '../scenario/Scenario.tsx';
-import { arrange } from './arrangement.ts';
-import { RunCaption, selectTold, SideCaptions } from './Captions.tsx';
-import { selectClients } from './Clients.tsx';
-import type { Offer } from './acts.ts';
-import { useFlaws } from './Flaws.tsx';
+import { arrangeStage } from './arrangement.ts';
+import { RunCaption, selectHasNarratedScenario, SideCaptions } from './Captions.tsx';
+import { selectStageClients } from './Clients.tsx';
+import type { StageAction } from './acts.ts';
+import { useLinkFaults } from './Flaws.tsx';
 import { GroupCaptions } from './Groups.tsx';
-import { toldCluster, useGroups } from './groups.ts';
-import { createMover, useManualTimers } from './movers.ts';
-import { Piles, usePiles } from './Piles.tsx';
+import { clusterForLabels, useServerGroups } from './groups.ts';
+import { createStageAnimator, useManualTimers } from './movers.ts';
+import { MessagePiles, useMessagePiles } from './Piles.tsx';
 import { Scene } from './Scene.tsx';
-import { signsOf } from './standings.ts';
+import { plannedChangeLabels } from './standings.ts';
 import styles from './Stage.module.css';
-import { useCalmRoles, useRings } from './Servers.tsx';
-import { useSnapshots } from './Snapshots.tsx';
-import { StageMarks } from './StageMarks.tsx';
-import { isSelected, obviousAct, type Thing, type World } from './things.ts';
-import { Things } from './Things.tsx';
-import { PartitionButton, Tools } from './Tools.tsx';
-import { useBlocked } from './Network.tsx';
-import { useUnanswered } from './Unanswered.tsx';
-import { useEyes } from './useEyes.ts';
+import { useThrottledRoles, useTimerRingLayout } from './Servers.tsx';
+import { useSnapshotNotes } from './Snapshots.tsx';
+import { LessonMarks } from './StageMarks.tsx';
+import { isSelected, runDefaultAction, type StageTarget, type StageActionContext } from './things.ts';
+import { KeyboardTargets } from './Things.tsx';
+import { PartitionButton, StageToolbar } from './Tools.tsx';
+import { useBlockedMessages } from './Network.tsx';
+import { useUnansweredRequests } from './Unanswered.tsx';
+import { useServerPerspective } from './useEyes.ts';
 import { useGestures } from './useGestures.ts';
-import { selectMorphs, selectPace, selectRest, useMessages } from './useMessages.ts';
-import { words } from './words.ts';
+import { selectAnimatesRoles, selectStagePace, selectPausedTime, useVisibleMessages } from './useMessages.ts';
+import { stageText } from './words.ts';
 
 /** Fetched as soon as there is time, so that the tool has its card when it is taken. */
-const loadMembersCard = async () => (await import('./MembersCard.tsx')).MembersCard;
+const loadMembersCard = async () => (await import('./MembersCard.tsx')).MembershipCard;
 const MembersCard = later(loadMembersCard);
-const AtHand = later(async () => (await import('./AtHand.tsx')).AtHand);
-const ThingMenu = later(async () => (await import('./ThingMenu.tsx')).ThingMenu);
+const AtHand = later(async () => (await import('./AtHand.tsx')).ContextActions);
+const ThingMenu = later(async () => (await import('./ThingMenu.tsx')).ContextMenu);
 
 /** The stage on a desk of 1440 x 900: what is drawn before the box has been measured. */
 const UNMEASURED = { width: 1020, height: 520 };
-const selectPlanned = ({ members }: State) => plannedIn(members);
+const selectPlanned = ({ members }: State) => plannedConfiguration(members);
 const NO_GROUPS: readonly never[] = [];
 const NOBODY_MOVED: ReadonlyMap<number, Point> = new Map();
 /** Wall milliseconds for which a refusal is told. */
@@ -66,8 +66,8 @@ const selectLabelled = ({ servers, size, selection }: State): readonly number[] 
   });
 
 /** The stage, and above it what the scenario that runs has to say: its place is kept, and it covers nothing. */
-export function ToldStage() {
-  const told = useStore(selectTold);
+export function StageWithScenario() {
+  const told = useStore(selectHasNarratedScenario);
   return (
     <div className={styles.whole}>
       {told && <ScenarioStrip />}
@@ -80,45 +80,45 @@ export function ToldStage() {
 export function Stage() {
   const root = useRef<HTMLElement>(null);
   const { width, height } = useSize(root, UNMEASURED);
-  const situation = useFields('servers', 'size', 'members', 'network', 'logs', 'unsafe');
-  const { selection, tool, playing, presenting, embedded } = useFields(
+  const situation = useStoreFields('servers', 'size', 'members', 'network', 'logs', 'unsafe');
+  const { selection, tool, playing, presenting, embedded } = useStoreFields(
     'selection',
     'tool',
     'playing',
     'presenting',
     'embedded',
   );
-  const groups = useGroups(situation);
-  const cluster = useMemo(() => toldCluster(situation, groups), [situation, groups]);
+  const groups = useServerGroups(situation);
+  const cluster = useMemo(() => clusterForLabels(situation, groups), [situation, groups]);
   const labelled = useStore(useShallow(selectLabelled));
-  const rest = useStore(selectRest);
-  const pace = useStore(selectPace);
-  const flying = useMessages(pace);
-  const blocked = useBlocked();
-  const unanswered = useUnanswered();
-  const eyes = useEyes();
-  const [movers] = useState(createMover);
+  const rest = useStore(selectPausedTime);
+  const pace = useStore(selectStagePace);
+  const flying = useVisibleMessages(pace);
+  const blocked = useBlockedMessages();
+  const unanswered = useUnansweredRequests();
+  const eyes = useServerPerspective();
+  const [movers] = useState(createStageAnimator);
   useManualTimers(movers);
   const { servers, size, network } = cluster;
   const [moved, setMoved] = useState({ size, places: NOBODY_MOVED });
-  const [menu, setMenu] = useState<{ thing: Thing; at: Point; chosen?: Offer | undefined } | null>(null);
+  const [menu, setMenu] = useState<{ thing: StageTarget; at: Point; chosen?: StageAction | undefined } | null>(null);
   const [said, setSaid] = useState({ sentence: '', tool });
   // With another tool in hand it would puzzle.
   const refusal = said.tool === tool ? said.sentence : '';
   const say = (sentence: string) => setSaid({ sentence, tool });
 
   const { cuts, sides } = network;
-  const [wanted, setWanted] = useState<Members | null>(null);
+  const [wanted, setWanted] = useState<PlannedConfiguration | null>(null);
   const changes = tool === 'members';
 
   const places = moved.size === size ? moved.places : NOBODY_MOVED;
-  const chips = Number(cluster.unsafe.length > 0) + Number(useStore(selectGoesBeyond));
+  const chips = Number(cluster.unsafe.length > 0) + Number(useStore(selectUsesExtensions));
   // A client's first message may be seen a little before the state tells of it.
-  const clients = Math.max(useStore(selectClients), ...flying.map(({ client = 0 }) => client));
-  const numbered = useStore(selectNumbered);
+  const clients = Math.max(useStore(selectStageClients), ...flying.map(({ client = 0 }) => client));
+  const numbered = useStore(selectClientsAreNumbered);
   const arranged = useMemo(
     () =>
-      arrange({
+      arrangeStage({
         width,
         height,
         size,
@@ -145,11 +145,11 @@ export function Stage() {
       ({ id, from, to }) => from === chosen || to === chosen || isSelected({ kind: 'message', message: id }, selection),
     );
   }, [flying, size, selection]);
-  const roles = useCalmRoles(servers, playing);
-  const { flaws, arrangement: flawed } = useFlaws(network, useRings(arranged, servers, roles));
-  const { snapshots, arrangement: noted } = useSnapshots(flawed, cluster, selection);
-  const { messages, arrangement, piles, onOpen } = usePiles(inFlight, noted, selection);
-  const world: World = { ...cluster, messages };
+  const roles = useThrottledRoles(servers, playing);
+  const { flaws, arrangement: flawed } = useLinkFaults(network, useTimerRingLayout(arranged, servers, roles));
+  const { snapshots, arrangement: noted } = useSnapshotNotes(flawed, cluster, selection);
+  const { messages, arrangement, piles, onOpen } = useMessagePiles(inFlight, noted, selection);
+  const world: StageActionContext = { ...cluster, messages };
   const [acts, setActs] = useState<Box | null>(null);
   const withActs = useMemo(
     () => (acts ? { ...arrangement, texts: [...arrangement.texts, acts] } : arrangement),
@@ -157,7 +157,7 @@ export function Stage() {
   );
   const planned = useStore(selectPlanned);
   const seen = useMemo(
-    () => (wanted ? { ...eyes, elsewhere: signsOf(planned, wanted, size) } : eyes),
+    () => (wanted ? { ...eyes, elsewhere: plannedChangeLabels(planned, wanted, size) } : eyes),
     [eyes, planned, wanted, size],
   );
   const picture = { arrangement, cluster, roles, messages, selection, eyes: seen, movers };
@@ -170,41 +170,41 @@ export function Stage() {
 
   // When the cluster stands there and nothing else is to do.
   const started = useStore((state) => state.run !== null);
-  useEffect(() => (started ? whenIdle(() => Promise.all([fetchMenu(), loadMembersCard()])) : undefined), [started]);
-  useEffect(() => onFrame(() => movers.write()), [movers]);
-  useEffect(requestFrame, [playing, rest, servers, messages]);
+  useEffect(() => (started ? whenIdle(() => Promise.all([preloadMenu(), loadMembersCard()])) : undefined), [started]);
+  useEffect(() => onAnimationFrame(() => movers.write()), [movers]);
+  useEffect(wakeAnimationLoop, [playing, rest, servers, messages]);
 
   const gestures = useGestures({
     ...picture,
     onMove: (server, to) => setMoved({ size, places: new Map(places).set(server, to) }),
-    onAct: (thing, at) => void obviousAct(thing, world, { at, arrangement, playing }).then(say),
+    onAct: (thing, at) => void runDefaultAction(thing, world, { at, arrangement, playing }).then(say),
     onFit: () => setMoved({ size, places: NOBODY_MOVED }),
     onMenu: (thing, at) => setMenu({ thing, at }),
-    onTurn: (server) => setWanted(turned(wanted ?? planned, server)),
+    onTurn: (server) => setWanted(toggleVoter(wanted ?? planned, server)),
     say,
   });
-  const openMenu = (thing: Thing, element: HTMLElement, chosen?: Offer) => {
+  const openMenu = (thing: StageTarget, element: HTMLElement, chosen?: StageAction) => {
     const { left, top, width, height } = element.getBoundingClientRect();
     actions.select(thing);
     setMenu({ thing, at: { x: left + width * 0.8, y: top + height * 0.8 }, chosen });
   };
 
   const bare = arrangement.compact || presenting;
-  const how = words.how[tool];
-  const note = refusal || how || (size >= BIG && selection.kind !== 'server' ? words.selectionOnly : '');
+  const how = stageText.how[tool];
+  const note = refusal || how || (size >= BIG && selection.kind !== 'server' ? stageText.selectionOnly : '');
   const isBesideTools = how !== '' && !bare;
   return (
     <section
       ref={root}
       data-picture="stage"
-      aria-label={words.stage}
+      aria-label={stageText.stage}
       className={styles.stage}
       data-tool={tool}
-      data-morphs={useStore(selectMorphs)}
+      data-morphs={useStore(selectAnimatesRoles)}
       data-grows={useGrows(size) || undefined}
       {...gestures.handlers}
     >
-      {useStore((state) => state.lesson !== null) && <StageMarks {...picture} />}
+      {useStore((state) => state.lesson !== null) && <LessonMarks {...picture} />}
       <Scene
         {...picture}
         arrangement={withActs}
@@ -228,11 +228,13 @@ export function Stage() {
       {/* What a side can do nobody inside can know. */}
       {eyes.viewAs === 0 && <SideCaptions arrangement={arrangement} cluster={cluster} />}
       {eyes.viewAs === 0 && <GroupCaptions arrangement={arrangement} cluster={cluster} />}
-      <Things
+      <KeyboardTargets
         {...picture}
         pace={pace}
         onMenu={openMenu}
-        onEnter={(thing) => (playing || thing.kind !== 'message' ? null : void obviousAct(thing, world).then(say))}
+        onEnter={(thing) =>
+          playing || thing.kind !== 'message' ? null : void runDefaultAction(thing, world).then(say)
+        }
       />
       <AtHand
         arrangement={arrangement}
@@ -243,12 +245,12 @@ export function Stage() {
         say={say}
         onPlace={setActs}
       />
-      <p className="visually-hidden">{words.inFlight(inFlight.length)}</p>
-      <Piles piles={piles} onOpen={onOpen} />
+      <p className="visually-hidden">{stageText.inFlight(inFlight.length)}</p>
+      <MessagePiles piles={piles} onOpen={onOpen} />
       {arrangement.button && <PartitionButton box={arrangement.button} />}
       {!bare && (
         <div className={styles.foot} data-control="">
-          <Tools note={isBesideTools ? note : ''} />
+          <StageToolbar note={isBesideTools ? note : ''} />
         </div>
       )}
       {changes && <MembersCard wanted={wanted} onWant={setWanted} bare={bare} />}

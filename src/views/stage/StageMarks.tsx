@@ -1,28 +1,28 @@
 import { useLayoutEffect, useRef } from 'react';
-import { onFrame, requestFrame } from '../../components/motion.ts';
-import { findMessage, type MessageRef } from '../../components/question/answers.ts';
-import { selectHighlights, selectPick } from '../../components/question/look.ts';
+import { onAnimationFrame, wakeAnimationLoop } from '../../components/motion.ts';
+import { findMessage, type AnswerMessageRef } from '../../components/question/answers.ts';
+import { selectHighlights, selectPickedAnswer } from '../../components/question/look.ts';
 import { useStore } from '../../store/index.ts';
-import { ringReach } from './arrangement.ts';
-import type { Mover } from './movers.ts';
-import type { Picture } from './Scene.tsx';
+import { timerRingRadius } from './arrangement.ts';
+import type { StageAnimator } from './movers.ts';
+import type { StageContent } from './Scene.tsx';
 import styles from './Stage.module.css';
 
 /** A halo around what a lesson points at, a ring around what is picked. */
 type Look = 'halo' | 'pick';
 
 /** Marks of a lesson, under the servers and messages of the stage. */
-export function StageMarks({ arrangement, messages, movers }: Picture) {
+export function LessonMarks({ arrangement, messages, movers }: StageContent) {
   const highlights = useStore(selectHighlights);
-  const pick = useStore(selectPick);
+  const pick = useStore(selectPickedAnswer);
   const { positions, ring, wide } = arrangement;
   const around = (look: Look, id: number) => {
     const { x, y } = positions[id] ?? ring.centre;
     // Outside the plate that keeps the lines off a token.
-    const reach = ringReach(wide.includes(id)) + (look === 'halo' ? 0.52 : 0.32);
+    const reach = timerRingRadius(wide.includes(id)) + (look === 'halo' ? 0.52 : 0.32);
     return <circle key={`${look} ${id}`} className={styles[look]} cx={x} cy={y} r={ring.radius * reach} />;
   };
-  const behind = (look: Look, ref: MessageRef) => {
+  const behind = (look: Look, ref: AnswerMessageRef) => {
     const id = findMessage(messages, ref)?.id;
     return id !== undefined && <Flying key={`${look} ${id}`} id={id} look={look} movers={movers} />;
   };
@@ -36,11 +36,11 @@ export function StageMarks({ arrangement, messages, movers }: Picture) {
   );
 }
 
-function Flying({ id, look, movers }: { readonly id: number; readonly look: Look; readonly movers: Mover }) {
+function Flying({ id, look, movers }: { readonly id: number; readonly look: Look; readonly movers: StageAnimator }) {
   const circle = useRef<SVGCircleElement>(null);
   useLayoutEffect(
     () =>
-      onFrame(() => {
+      onAnimationFrame(() => {
         const place = movers.place(id);
         const where = place ? `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})` : 'scale(0)';
         circle.current?.setAttribute('transform', where);
@@ -48,6 +48,6 @@ function Flying({ id, look, movers }: { readonly id: number; readonly look: Look
       }),
     [id, movers],
   );
-  useLayoutEffect(requestFrame);
+  useLayoutEffect(wakeAnimationLoop);
   return <circle ref={circle} className={styles[look]} r={look === 'halo' ? 26 : 22} />;
 }

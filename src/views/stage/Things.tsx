@@ -2,18 +2,18 @@ import { range, sort } from 'd3';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectClientName } from '../../components/client.ts';
-import { restOn } from '../../design/controls/index.ts';
+import { focusPassively } from '../../design/controls/index.ts';
 import { nextInDirection } from '../../geometry/hit.ts';
-import { between, middleOf, type Point } from '../../geometry/plane.ts';
-import { timerLeft } from '../../geometry/routes.ts';
+import { pointBetween, boxCenter, type Point } from '../../geometry/plane.ts';
+import { timerFractionLeft } from '../../geometry/routes.ts';
 import { nameOfMessage, nameOfServer } from '../../narration/index.ts';
 import { live, type ServerState, useStore } from '../../store/index.ts';
-import type { Picture } from './Scene.tsx';
+import type { StageContent } from './Scene.tsx';
 import styles from './Stage.module.css';
 import { quorumAt } from './standings.ts';
-import { isSelected, type Thing, thingFromKey, thingKey } from './things.ts';
-import { selectRest, type StagePace } from './useMessages.ts';
-import { words } from './words.ts';
+import { isSelected, type StageTarget, targetFromKey, targetKey } from './things.ts';
+import { selectPausedTime, type StagePace } from './useMessages.ts';
+import { stageText } from './words.ts';
 
 const arrows: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -1, y: 0 },
@@ -22,34 +22,34 @@ const arrows: Readonly<Record<string, Point>> = {
   ArrowDown: { x: 0, y: 1 },
 };
 
-interface ThingsProps extends Picture {
+interface ThingsProps extends StageContent {
   readonly pace: StagePace;
-  readonly onMenu: (thing: Thing, element: HTMLElement) => void;
+  readonly onMenu: (thing: StageTarget, element: HTMLElement) => void;
   /** Enter on what is selected already: its act. */
-  readonly onEnter: (thing: Thing) => void;
+  readonly onEnter: (thing: StageTarget) => void;
 }
 
 /**
  * The stage for keyboard and assistive technology: one tab stop, a real button for each server and, when there is time
  * to reach them, for each message. The picture itself is hidden from them.
  */
-export function Things(props: ThingsProps) {
+export function KeyboardTargets(props: ThingsProps) {
   const { selection, movers, onMenu, onEnter } = props;
   const things = useNamedThings(props);
   const [stop, setStop] = useState('');
-  const keys = things.map(({ thing }) => thingKey(thing));
+  const keys = things.map(({ thing }) => targetKey(thing));
   const tabStop = keys.includes(stop) ? stop : keys[0];
   const group = useRef<HTMLDivElement>(null);
   // Whoever selects another thing by its number means that one with the next key.
   useEffect(() => {
     if (!group.current?.contains(document.activeElement)) return;
     const selected = group.current.querySelector<HTMLElement>('[data-selected]');
-    if (selected && selected !== document.activeElement) restOn(selected);
+    if (selected && selected !== document.activeElement) focusPassively(selected);
   }, [selection]);
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const here = event.target as HTMLElement;
-    const thing = thingFromKey(here.dataset['thing']);
+    const thing = targetFromKey(here.dataset['thing']);
     if (!thing || event.ctrlKey || event.metaKey || event.altKey) return;
     const direction = arrows[event.key];
     // In front of a class the dot is the clicker's, and blanks the screen.
@@ -71,7 +71,7 @@ export function Things(props: ThingsProps) {
   };
 
   return (
-    <div ref={group} role="group" aria-label={words.things} className={styles.things} onKeyDown={onKeyDown}>
+    <div ref={group} role="group" aria-label={stageText.things} className={styles.things} onKeyDown={onKeyDown}>
       {things.map(({ thing, name, at, width, height }, i) => {
         const selected = isSelected(thing, selection);
         return (
@@ -95,7 +95,7 @@ export function Things(props: ThingsProps) {
 }
 
 interface NamedThing {
-  readonly thing: Thing;
+  readonly thing: StageTarget;
   readonly name: string;
   /** Middle of the button. */
   readonly at: Point;
@@ -111,7 +111,7 @@ const ORIGIN: Point = { x: 0, y: 0 };
 /** Servers in id order, the clients, then, while there is time to reach them, messages by arrival; each with its sentence. */
 function useNamedThings(props: ThingsProps): readonly NamedThing[] {
   const { arrangement, cluster, messages, selection, pace, eyes } = props;
-  const rest = useStore(selectRest);
+  const rest = useStore(selectPausedTime);
   const timers = useTimerShares(rest, cluster.servers);
   const clientNames = useStore(useShallow((state) => arrangement.clients.map(({ id }) => selectClientName(state, id))));
   return useMemo(() => {
@@ -124,9 +124,9 @@ function useNamedThings(props: ThingsProps): readonly NamedThing[] {
       const name =
         viewAs === 0 || viewAs === id
           ? nameOfServer(server, quorumAt(cluster, id).needed, timers[id - 1] ?? null)
-          : words.believedName(id, role[0], line[0]);
+          : stageText.believedName(id, role[0], line[0]);
       const size = Math.max(MESSAGE.width, ring.radius * 2.7);
-      const thing: Thing = { kind: 'server', server: id };
+      const thing: StageTarget = { kind: 'server', server: id };
       return { thing, name, at: positions[id] ?? ORIGIN, width: size, height: size };
     });
     for (const [i, client] of clients.entries()) {
@@ -134,21 +134,21 @@ function useNamedThings(props: ThingsProps): readonly NamedThing[] {
       things.push({
         thing: { kind: 'client', client: id },
         name: clientNames[i]!,
-        at: middleOf(client),
+        at: boxCenter(client),
         width: right - left,
         height: Math.max(port ? 0 : MESSAGE.height, bottom - top),
       });
     }
     const seen = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
     for (const message of sort(seen, ({ deliverAt }) => deliverAt)) {
-      const thing: Thing = { kind: 'message', message: message.id };
+      const thing: StageTarget = { kind: 'message', message: message.id };
       if (pace === 'reachable' || isSelected(thing, selection))
         things.push({ thing, name: nameOfMessage(message, rest || 0), at: ORIGIN, ...MESSAGE });
     }
     // A selected link has a button too, so that its menu can be reached.
     const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];
     if (selection.kind === 'link' && a && b) {
-      things.push({ thing: selection, name: words.thing(selection), at: between(a, b, 0.5), ...MESSAGE });
+      things.push({ thing: selection, name: stageText.thing(selection), at: pointBetween(a, b, 0.5), ...MESSAGE });
     }
     return things;
   }, [arrangement, cluster, messages, selection, pace, rest, eyes, timers, clientNames]);
@@ -165,7 +165,7 @@ function useTimerShares(rest: number, servers: readonly ServerState[]): readonly
         Number.isNaN(rest)
           ? NONE
           : range(live.timers.length / 2).map((i) => {
-              const left = timerLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
+              const left = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
               return Number.isNaN(left) ? null : left;
             }),
       ),

@@ -1,12 +1,12 @@
 import { useEffect } from 'react';
-import { useFields } from '../../components/useFields.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import { Button } from '../../design/controls/index.ts';
 import { ButtonRow } from '../../design/controls/ToggleGroup.tsx';
 import type { Box } from '../../geometry/plane.ts';
 import { formatPerMille } from '../../narration/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import styles from './Stage.module.css';
-import { words } from './words.ts';
+import { stageText } from './words.ts';
 
 const DRAWN = ['select', 'partition', 'cut'] as const;
 
@@ -18,36 +18,36 @@ interface ToolsProps {
 }
 
 /** What the pointer does on the stage, a client's write or read, and what the network is like. */
-export function Tools({ note }: ToolsProps) {
-  const { tool: current, network, manual } = useFields('tool', 'network', 'manual');
+export function StageToolbar({ note }: ToolsProps) {
+  const { tool: current, network, manual } = useStoreFields('tool', 'network', 'manual');
   const { latency, jitter, loss } = network.dials;
   const milliseconds = (micros: number) => Math.round(micros / 100) / 10;
-  const delay = words.range(milliseconds(latency), milliseconds(latency + jitter));
+  const delay = stageText.range(milliseconds(latency), milliseconds(latency + jitter));
   const lost = formatPerMille(loss);
   const toolButton = (tool: Tool) => (
     <button key={tool} type="button" aria-pressed={tool === current} onClick={() => actions.setTool(tool)}>
-      {words.tool[tool]}
+      {stageText.tool[tool]}
     </button>
   );
   return (
     <>
-      <ButtonRow label={words.tools} className={styles.tools}>
+      <ButtonRow label={stageText.tools} className={styles.tools}>
         {DRAWN.map(toolButton)}
-        <button type="button" aria-label={words.writeName} onClick={() => actions.openDialog('write')}>
-          {words.write}
+        <button type="button" aria-label={stageText.writeName} onClick={() => actions.openDialog('write')}>
+          {stageText.write}
         </button>
-        <button type="button" aria-label={words.readName} onClick={() => actions.openDialog('read')}>
-          {words.read}
+        <button type="button" aria-label={stageText.readName} onClick={() => actions.openDialog('read')}>
+          {stageText.read}
         </button>
         {toolButton('members')}
         {note === '' && (
           <button
             type="button"
             className={styles.figures}
-            aria-label={words.networkName(delay, lost)}
+            aria-label={stageText.networkName(delay, lost)}
             onClick={() => actions.setPanelTab('network')}
           >
-            {manual ? words.lossIsYours : words.network(delay, lost)}
+            {manual ? stageText.lossIsYours : stageText.network(delay, lost)}
           </button>
         )}
       </ButtonRow>
@@ -73,7 +73,7 @@ export function PartitionButton({ box }: { readonly box: Box }) {
       aria-pressed={isChosen}
       onClick={() => actions.setTool(isChosen ? 'select' : 'partition')}
     >
-      {words.tool.partition}
+      {stageText.tool.partition}
     </Button>
   );
 }

@@ -1,18 +1,25 @@
 /** Requests for votes that loyal servers do not answer (CQ-3): a dashed line to a hollow dot, as long as somebody waits. */
 import { memo, useEffect, useState } from 'react';
-import { termOfMessage, termSlot } from '../../design/terms.ts';
+import { colorTermOfMessage, termColorSlot } from '../../design/terms.ts';
 import { segmentsPath } from '../../geometry/paths.ts';
-import { boxesOverlap, contains, distanceToBox, segmentMeetsBox, type Box, type Point } from '../../geometry/plane.ts';
+import {
+  boxesOverlap,
+  boxContains,
+  distanceToBox,
+  segmentMeetsBox,
+  type Box,
+  type Point,
+} from '../../geometry/plane.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
-import { pointOn } from '../../geometry/routes.ts';
+import { pointOnRoute } from '../../geometry/routes.ts';
 import { textWidth } from '../../geometry/text.ts';
-import { useFields } from '../../components/useFields.ts';
-import { actions, live, type State, type Stroke, useStore } from '../../store/index.ts';
+import { useStoreFields } from '../../components/useFields.ts';
+import { actions, live, type State, type TimelineMessage, useStore } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import { wayOf } from './Flights.tsx';
+import { routeBetween } from './Flights.tsx';
 import styles from './Notes.module.css';
 import { isElecting } from './Servers.tsx';
-import { words } from './words.ts';
+import { stageText } from './words.ts';
 
 /** Those who ask while others may stay silent, as text; '' for nobody. */
 const selectAskers = ({ servers, network }: State): string =>
@@ -25,13 +32,13 @@ const selectAskers = ({ servers, network }: State): string =>
     : '';
 /** In a longer candidacy with more messages none is told. */
 const MOST_STROKES = 300;
-const NONE: readonly Stroke[] = [];
+const NONE: readonly TimelineMessage[] = [];
 
 /** Since the present candidacy of each began, which is when its timer was set. */
-export function useUnanswered(): readonly Stroke[] {
+export function useUnansweredRequests(): readonly TimelineMessage[] {
   const askers = useStore(selectAskers);
   const when = useStore(({ playing, speed, clock }) => (askers === '' || (playing && speed > 1) ? -1 : clock));
-  const { epoch } = useFields('epoch');
+  const { epoch } = useStoreFields('epoch');
   const [strokes, setStrokes] = useState(NONE);
 
   useEffect(() => {
@@ -40,7 +47,7 @@ export function useUnanswered(): readonly Stroke[] {
     const from = Math.min(...since.values());
     if (when >= 0 && Number.isFinite(from))
       void actions.fetchTimeline(from, when, MOST_STROKES).then((timeline) => {
-        const isOpen = ({ ignored, from, sentAt, endAt }: Stroke) =>
+        const isOpen = ({ ignored, from, sentAt, endAt }: TimelineMessage) =>
           ignored === true && sentAt >= (since.get(from) ?? Infinity) && endAt <= when;
         const open = timeline.strokes.filter(isOpen);
         if (current) setStrokes((before) => (idsOf(before) === idsOf(open) ? before : open));
@@ -52,7 +59,7 @@ export function useUnanswered(): readonly Stroke[] {
   return when >= 0 ? strokes : NONE;
 }
 
-const idsOf = (strokes: readonly Stroke[]): string => strokes.map(({ id }) => id).join();
+const idsOf = (strokes: readonly TimelineMessage[]): string => strokes.map(({ id }) => id).join();
 
 export interface UnansweredNote {
   readonly from: number;
@@ -77,13 +84,21 @@ const DOT = 6.5;
 const SIZE = 13.5;
 
 /** One for each that does not answer, words beside the first that has room for them, and the picture that they leave. */
-export function placeUnanswered(strokes: readonly Stroke[], arrangement: Arrangement): Placed {
+export function placeUnanswered(strokes: readonly TimelineMessage[], arrangement: Arrangement): Placed {
   if (strokes.length === 0 || arrangement.ring.mode === 'grid') return { notes: NOTHING, said: null, arrangement };
   const notes = strokes.flatMap(({ from, to, kind, term }): UnansweredNote[] => {
-    const way = wayOf({ from, to, fate: 'arrive', duplicate: false }, arrangement);
-    const dot = way && pointOn(way, way.length - DOT);
+    const way = routeBetween({ from, to, fate: 'arrive', duplicate: false }, arrangement);
+    const dot = way && pointOnRoute(way, way.length - DOT);
     return dot
-      ? [{ from, to, term: termOfMessage(kind, term), start: arrangement.ring.mode === 'ring' ? way.from : null, dot }]
+      ? [
+          {
+            from,
+            to,
+            term: colorTermOfMessage(kind, term),
+            start: arrangement.ring.mode === 'ring' ? way.from : null,
+            dot,
+          },
+        ]
       : [];
   });
   const said = notes.map(({ dot }) => besideDot(dot, notes, arrangement)).find((place) => place !== null) ?? null;
@@ -96,7 +111,7 @@ const NOTHING: readonly UnansweredNote[] = [];
 function besideDot({ x, y }: Point, notes: readonly UnansweredNote[], arrangement: Arrangement): Said | null {
   const { compact, frame, positions, ring, texts, links } = arrangement;
   if (compact || ring.mode !== 'ring') return null;
-  const half = textWidth(words.noAnswer, SIZE, true) / 2;
+  const half = textWidth(stageText.noAnswer, SIZE, true) / 2;
   const aside = half + DOT + 6;
   const places = [
     { x, y: y - DOT - 7 },
@@ -109,7 +124,7 @@ function besideDot({ x, y }: Point, notes: readonly UnansweredNote[], arrangemen
   for (const at of places) {
     const box = { left: at.x - half, right: at.x + half, top: at.y - SIZE, bottom: at.y + 3 };
     const isFree =
-      contains(frame, box) &&
+      boxContains(frame, box) &&
       texts.every((text) => !boxesOverlap(text, box)) &&
       positions.slice(1).every((token) => distanceToBox(token, box) >= ring.radius * TOKEN_REACH) &&
       notes.every(({ start, dot }) => distanceToBox(dot, box) >= DOT && !(start && segmentMeetsBox(start, dot, box))) &&
@@ -120,11 +135,11 @@ function besideDot({ x, y }: Point, notes: readonly UnansweredNote[], arrangemen
 }
 
 /** Below the servers, as all that only the network knows. */
-export const Unanswered = memo(function Unanswered({ notes, said }: Omit<Placed, 'arrangement'>) {
+export const UnansweredRequests = memo(function Unanswered({ notes, said }: Omit<Placed, 'arrangement'>) {
   return (
     <>
       {notes.map(({ from, to, term, start, dot }) => (
-        <g key={`${from} ${to}`} data-term={termSlot(term)}>
+        <g key={`${from} ${to}`} data-term={termColorSlot(term)}>
           {start && <path className={styles.under} d={segmentsPath([{ a: start, b: dot }])} />}
           {start && <path className={styles.ignored} d={segmentsPath([{ a: start, b: dot }])} />}
           <circle className={styles.dot} cx={dot.x} cy={dot.y} r={DOT} />
@@ -132,7 +147,7 @@ export const Unanswered = memo(function Unanswered({ notes, said }: Omit<Placed,
       ))}
       {said && (
         <text className={styles.noAnswer} x={said.at.x} y={said.at.y} textAnchor="middle">
-          {words.noAnswer}
+          {stageText.noAnswer}
         </text>
       )}
     </>

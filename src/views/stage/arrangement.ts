@@ -1,12 +1,12 @@
 /** Everything about the stage that has a place: computed anew when servers, cuts or the size change, never per frame. */
 import { isOnSide, placeCaptions } from '../../geometry/captions.ts';
-import { type ClientPlace, isFreeForClient, placeClient } from '../../geometry/client.ts';
-import { type ClientList, listClients } from '../../geometry/client-list.ts';
+import { type ClientPlacement, isFreeForClient, placeClient } from '../../geometry/client.ts';
+import { type ClientListLayout, layOutClientList } from '../../geometry/client-list.ts';
 import { hullSpine } from '../../geometry/hulls.ts';
-import { placeLabels, type Slot } from '../../geometry/labels.ts';
-import { BAND_WIDTH, separatingBand, type Band } from '../../geometry/partition.ts';
+import { placeServerLabels, type LabelSlot } from '../../geometry/labels.ts';
+import { BAND_WIDTH, separatingBand, type PartitionBand } from '../../geometry/partition.ts';
 import { boxesOverlap, distanceToBox, type Box, type Point } from '../../geometry/plane.ts';
-import { layOut, TOKEN_REACH, type Ring } from '../../geometry/ring.ts';
+import { layOutRing, TOKEN_REACH, type RingLayout } from '../../geometry/ring.ts';
 import { linkShapes } from './linkShapes.ts';
 
 export interface ArrangementInput {
@@ -52,20 +52,20 @@ export interface LinkShape {
 export interface Arrangement {
   readonly frame: Box;
   readonly compact: boolean;
-  readonly ring: Ring;
+  readonly ring: RingLayout;
   readonly positions: readonly Point[];
   /** Servers with a wide timer ring: around a diamond, and around the crown of a leader that has a timer. */
   readonly wide: readonly number[];
-  readonly slots: readonly Slot[];
+  readonly slots: readonly LabelSlot[];
   /** A lone writer is left out where nothing is free for it. */
-  readonly clients: readonly ClientPlace[];
+  readonly clients: readonly ClientPlacement[];
   /** Where words stand: of servers, of sides, of the run, of the tools, and the clients. */
   readonly texts: readonly Box[];
   /** What is free of the row of the tools; null where they do not stand on the stage. */
   readonly foot: Box | null;
   /** The button of the tool Partition on a phone. */
   readonly button: Box | null;
-  readonly band: Band | null;
+  readonly band: PartitionBand | null;
   readonly captions: readonly (Box | null)[];
   /** The same for groups of members. */
   readonly groupCaptions: readonly (Box | null)[];
@@ -102,32 +102,32 @@ const SHORT_CAPTION = { width: 116, height: 20 };
 const MOST_LINKED = 9;
 
 /** Radii of timer rings, in those of the token. */
-export const ringReach = (isWide: boolean): number => (isWide ? 1.62 : 1.3);
+export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.62 : 1.3);
 /** From there to where messages begin and end. */
 const EDGE = 0.2;
 
 /** How far a server keeps messages off, in pixels. */
-export const edgeOf = ({ ring, wide }: Pick<Arrangement, 'ring' | 'wide'>, id: number): number =>
-  ring.radius * (ringReach(wide.includes(id)) + EDGE);
+export const serverClearance = ({ ring, wide }: Pick<Arrangement, 'ring' | 'wide'>, id: number): number =>
+  ring.radius * (timerRingRadius(wide.includes(id)) + EDGE);
 
 /** How far the outline of a group is from the middle of its servers, in radii of a token. */
-export const WIDEST_HULL = 1.65;
+export const MAX_HULL_RADIUS = 1.65;
 
 export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
 
 /** A lone writer takes a free place beside the ring. Numbered clients stand in a list, beyond the end of any partition. */
-export function arrange(input: ArrangementInput): Arrangement {
+export function arrangeStage(input: ArrangementInput): Arrangement {
   const { width, height, clients = 0, numbered = false, hasCard = false } = input;
   if (clients === 0 || (clients === 1 && !numbered)) return arrangeAround(input, clientAtRest(input));
   const compact = width < COMPACT;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   // On a phone the card of the tool Members lies where the list would.
   if (compact && hasCard) return arrangeAround({ ...input, clients: 0 }, null);
-  return arrangeAround(input, null, listClients(clients, frame, compact));
+  return arrangeAround(input, null, layOutClientList(clients, frame, compact));
 }
 
 /** The ring and all around it. `home`: the place that is kept for a lone writer. */
-function arrangeAround(input: ArrangementInput, home: ClientPlace | null, list?: ClientList): Arrangement {
+function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, list?: ClientListLayout): Arrangement {
   const {
     width,
     height,
@@ -148,7 +148,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlace | null, list?:
   const isBare = compact || presentation;
   const cardHeight = compact && !presentation ? TOUCHED_CARD : CARD_HEIGHT;
   const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasCard ? cardHeight : 0);
-  const ring = layOut(size, { ...rest, bottom: rest.bottom - toolsHeight - (compact ? WORDS_BELOW : 0) });
+  const ring = layOutRing(size, { ...rest, bottom: rest.bottom - toolsHeight - (compact ? WORDS_BELOW : 0) });
   const positions = ring.positions.map((p, id) => moved.get(id) ?? p);
   const tokens = positions.slice(1);
   const { radius } = ring;
@@ -194,9 +194,9 @@ function arrangeAround(input: ArrangementInput, home: ClientPlace | null, list?:
   const reserved = stays ? [...obstacles, home] : obstacles;
   const fences = groups.map((ids) => spineOf(positions, ids, ring.centre)).flat();
   // Letters do not fill their line.
-  const fenceReach = WIDEST_HULL * radius - 4;
+  const fenceReach = MAX_HULL_RADIUS * radius - 4;
   const offLinks = compact;
-  const slots = placeLabels({
+  const slots = placeServerLabels({
     ...ring,
     positions,
     ids,
@@ -251,7 +251,7 @@ function spineOf(positions: readonly Point[], ids: readonly number[], centre: Po
 }
 
 /** At the foot of a phone's stage, between two servers or beside the lowest one. */
-function placeButton({ radius }: Ring, tokens: readonly Point[], { right, bottom }: Box): Box | null {
+function placeButton({ radius }: RingLayout, tokens: readonly Point[], { right, bottom }: Box): Box | null {
   const { width, height } = BUTTON;
   const lefts = [(right - width) / 2, right - width - 4, 4];
   const boxes = lefts.map((left) => ({ left, right: left + width, top: bottom - height - 4, bottom: bottom - 4 }));
@@ -266,13 +266,13 @@ function freeOfFoot({ right, bottom }: Box, texts: readonly Box[]): Box {
 }
 
 /** Of the stage that was arranged last: it is asked for again with every cut, and with every step of a drag. */
-let atRest: { readonly stage: string; readonly client: ClientPlace | null } = { stage: '', client: null };
+let atRest: { readonly stage: string; readonly client: ClientPlacement | null } = { stage: '', client: null };
 
 /**
  * Where the client stands, or would, while nothing is cut, moved or said: words and captions keep clear of it, so that it
  * does not jump. Null when this is so now.
  */
-function clientAtRest(input: ArrangementInput): ClientPlace | null {
+function clientAtRest(input: ArrangementInput): ClientPlacement | null {
   const { width, height, size, cuts, moved, labelled, chips, presentation, hasButton } = input;
   if (cuts.length + moved.size + labelled.length === 0) return null;
   const stage = [width, height, size, chips, presentation, hasButton].join();

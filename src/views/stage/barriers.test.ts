@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap, distanceToBox, segmentMeetsBox } from '../../geometry/plane.ts';
-import { arrange } from './arrangement.ts';
+import { arrangeStage } from './arrangement.ts';
 import { barriersOf } from './barriers.ts';
 
 type Cuts = readonly (readonly [number, number])[];
@@ -9,7 +9,7 @@ const size = { width: 54, height: 30 };
 
 function barriers(cuts: Cuts, sides: readonly (readonly number[])[] = [], servers = 5) {
   const stage = { width: 1020, height: 500, size: servers, moved: new Map(), labelled: [] };
-  const arrangement = arrange({ ...stage, cuts, sides });
+  const arrangement = arrangeStage({ ...stage, cuts, sides });
   return { arrangement, found: barriersOf({ cuts, sides }, arrangement, size) };
 }
 const apart = bothWays([1, 3], [1, 4], [1, 5], [2, 3], [2, 4], [2, 5]);

@@ -2,11 +2,11 @@
 import { greatest, groups, range } from 'd3';
 import { STOP_RADIUS } from '../../geometry/partition.ts';
 import {
-  between,
+  pointBetween,
   boxesOverlap,
-  contains,
+  boxContains,
   distanceToBox,
-  middleOf,
+  boxCenter,
   segmentMeetsBox,
   type Box,
   type Point,
@@ -14,7 +14,7 @@ import {
 import { TOKEN_REACH } from '../../geometry/ring.ts';
 import type { NetworkState } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import type { Flaw } from './flaws.ts';
+import type { LinkFaultArrow } from './flaws.ts';
 
 type Pair = readonly [number, number];
 
@@ -42,7 +42,7 @@ export function barriersOf(
   network: Pick<NetworkState, 'cuts' | 'sides'>,
   arrangement: Arrangement,
   size: Size,
-  flaws: readonly Flaw[] = [],
+  flaws: readonly LinkFaultArrow[] = [],
 ): Barrier[] {
   const { cuts, sides } = network;
   const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
@@ -77,7 +77,7 @@ export function barriersOf(
 function placesOn(pairs: readonly Pair[], arrangement: Arrangement, size: Size): Point[] {
   const { band } = arrangement;
   return band
-    ? range(0.04, 0.97, 0.02).map((share) => between(band.a, band.b, share))
+    ? range(0.04, 0.97, 0.02).map((share) => pointBetween(band.a, band.b, share))
     : pairs.flatMap((pair) => placesAt(pair, arrangement, size));
 }
 
@@ -93,7 +93,7 @@ function placesAt([a, b]: Pair, { links }: Arrangement, size: Size): Point[] {
 }
 
 function placesAround(box: Box, { width, height }: Size): Point[] {
-  const { x, y } = middleOf(box);
+  const { x, y } = boxCenter(box);
   const [aside, off] = [width / 2 + box.right - x + GAP, height / 2 + box.bottom - y + GAP];
   return [
     { x: x + aside, y },
@@ -114,7 +114,7 @@ function freest(middles: readonly Point[], { width, height }: Size, arrangement:
   }));
   const free = boxes.filter(
     (box) =>
-      contains(frame, box) &&
+      boxContains(frame, box) &&
       [...texts, ...taken].every((other) => !boxesOverlap(box, other)) &&
       links.every(({ stop }) => !stop || distanceToBox(stop, box) > STOP_RADIUS) &&
       positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_REACH * 0.9),

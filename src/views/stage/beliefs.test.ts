@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Comparison, Knowledge } from '../../store/index.ts';
-import { beliefsOf, elsewhereOf } from './beliefs.ts';
+import type { BranchComparison, ServerKnowledge } from '../../store/index.ts';
+import { beliefsOf, firstDifferencesOf } from './beliefs.ts';
 
 const heard = { event: 12, at: 1_276_000, term: 3, lastIndex: 5 };
-const knowledge: Knowledge = {
+const knowledge: ServerKnowledge = {
   server: 3,
   others: [
     { ...heard, server: 1, role: 'leader' },
@@ -26,7 +26,7 @@ test('of whom it never heard it knows nothing', () =>
   expect(beliefsOf(knowledge, 1_288_000).get(2)).toEqual({ role: ['Never heard'], line: [] }));
 
 test('of what differs in the other branch each server tells what tells most', () => {
-  const comparison: Comparison = {
+  const comparison: BranchComparison = {
     a: 2,
     b: 1,
     at: 1_330_000,
@@ -42,7 +42,7 @@ test('of what differs in the other branch each server tells what tells most', ()
     bEndsAt: null,
     atEnds: [],
   };
-  const lines = elsewhereOf(comparison);
+  const lines = firstDifferencesOf(comparison);
   expect([...lines.keys()].sort()).toEqual([3, 4, 5]);
   expect(lines.get(4)).toMatch(/^In 1: .*lea/);
   expect(lines.get(3)).toBe('In 1: hears S4');

@@ -1,13 +1,13 @@
 /** What a server believes of the others, and what differs in the compared branch, in the words of the stage. */
 import { formatSpan } from '../../narration/index.ts';
-import { otherwiseText } from '../../narration/differences.ts';
+import { otherBranchText } from '../../narration/differences.ts';
 import { believedText } from '../../narration/knowledge.ts';
-import { plain } from '../../narration/parts.ts';
-import type { Comparison, Knowledge } from '../../store/index.ts';
-import { words } from './words.ts';
+import { plainText } from '../../narration/parts.ts';
+import type { BranchComparison, ServerKnowledge } from '../../store/index.ts';
+import { stageText } from './words.ts';
 
 /** What a server is believed to be, and since when: the longest text of each first. */
-export interface Belief {
+export interface ServerBelief {
   readonly role: readonly string[];
   readonly line: readonly string[];
 }
@@ -15,17 +15,21 @@ export interface Belief {
 const NEVER = -1;
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
-export function beliefsOf(knowledge: Knowledge, now: number): ReadonlyMap<number, Belief> {
+export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<number, ServerBelief> {
   return new Map(
     knowledge.others.map((heard) => {
-      const believed = capital(plain(believedText(heard)));
+      const believed = capital(plainText(believedText(heard)));
       if (heard.event === NEVER) return [heard.server, { role: [believed], line: [] }];
       const ago = formatSpan(Math.max(0, now - heard.at));
       return [
         heard.server,
         {
-          role: [words.says(believed, knowledge.server), believed, ...words.believedRole(heard.role, heard.term)],
-          line: words.heard(ago),
+          role: [
+            stageText.says(believed, knowledge.server),
+            believed,
+            ...stageText.believedRole(heard.role, heard.term),
+          ],
+          line: stageText.heard(ago),
         },
       ];
     }),
@@ -33,9 +37,9 @@ export function beliefsOf(knowledge: Knowledge, now: number): ReadonlyMap<number
 }
 
 /** The first difference of each server: they come most telling first. */
-export function elsewhereOf(comparison: Comparison): ReadonlyMap<number, string> {
+export function firstDifferencesOf(comparison: BranchComparison): ReadonlyMap<number, string> {
   const lines = new Map<number, string>();
   for (const { what, servers, b } of comparison.differences)
-    for (const server of servers) if (!lines.has(server)) lines.set(server, otherwiseText(comparison.b, what, b));
+    for (const server of servers) if (!lines.has(server)) lines.set(server, otherBranchText(comparison.b, what, b));
   return lines;
 }

@@ -1,51 +1,54 @@
 /** Faulty links beside the cuts between servers: directions that are flaky or slow, and cut links of clients. */
-import { isCut, poorText } from '../../components/commands.ts';
+import { isDirectionCut, describeDegradation } from '../../components/commands.ts';
 import { type Box, boxesOverlap, distanceToBox } from '../../geometry/plane.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
-import { pointOn, type Route } from '../../geometry/routes.ts';
+import { pointOnRoute, type MessageRoute } from '../../geometry/routes.ts';
 import { textWidth } from '../../geometry/text.ts';
 import type { NetworkState } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import { wayOf } from './Flights.tsx';
+import { routeBetween } from './Flights.tsx';
 
-export interface Flaw {
+export interface LinkFaultArrow {
   readonly from: number;
   readonly to: number;
   /** Whose link is cut; 0 between servers. */
   readonly client: number;
-  readonly way: Route;
+  readonly way: MessageRoute;
   /** What is wrong with it; '' for a cut, which has a stop disc. */
   readonly text: string;
   /** Of these words or that disc. */
   readonly box: Box;
 }
 
-export const FLAW_SIZE = 13;
+export const LINK_FAULT_FONT_SIZE = 13;
 const HALF = 10;
 /** Where on its way a sign may stand, the best first. */
 const SHARES = [0.35, 0.5, 0.2, 0.65, 0.8];
 
-export function flawsOf({ poor, clients, cuts }: NetworkState, arrangement: Arrangement): readonly Flaw[] {
+export function linkFaultArrows(
+  { poor, clients, cuts }: NetworkState,
+  arrangement: Arrangement,
+): readonly LinkFaultArrow[] {
   const { texts, positions, ring } = arrangement;
   const faulty = [
     ...poor
-      .filter(({ from, to }) => !isCut(cuts, from, to))
-      .map((link) => ({ from: link.from, to: link.to, client: 0, text: poorText(link) })),
+      .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
+      .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
     ...clients.flatMap(({ cutFrom = [] }, i) => cutFrom.map((to) => ({ from: 0, to, client: i + 1, text: '' }))),
   ];
-  const flaws: Flaw[] = [];
+  const flaws: LinkFaultArrow[] = [];
   const isFree = (box: Box) =>
     ![...texts, ...flaws.map((flaw) => flaw.box)].some((other) => boxesOverlap(box, other)) &&
     positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_REACH);
   for (const link of faulty) {
-    const way = wayOf({ ...link, fate: 'arrive', duplicate: false }, arrangement);
+    const way = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);
     if (!way) continue;
-    const half = Math.max(HALF, textWidth(link.text, FLAW_SIZE, true) / 2 + 4);
+    const half = Math.max(HALF, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
     // Words stand on the outer side of their lane, so that those of both directions can be told apart.
     const [dx, dy] = [-Math.sin(way.angle), Math.cos(way.angle)];
     const aside = link.text === '' ? 0 : half * Math.abs(dx) + HALF * Math.abs(dy);
     const boxes = SHARES.map((share) => {
-      const on = pointOn(way, way.length * share);
+      const on = pointOnRoute(way, way.length * share);
       const [x, y] = [on.x + dx * aside, on.y + dy * aside];
       return { left: x - half, right: x + half, top: y - HALF, bottom: y + HALF };
     });

@@ -1,12 +1,12 @@
 /** The groups of servers that the stage outlines: old and new members while both decide, or majorities that did not meet. */
 import { useMemo } from 'react';
 import { nextDecision } from '../../components/quorum/deciding.ts';
-import { useAnswer } from '../../components/useAnswer.ts';
-import { decidersAmong, type QuorumRow, quorumRows } from '../../narration/index.ts';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
+import { votersAmong, type QuorumRow, quorumRows } from '../../narration/index.ts';
 import { actions, type Explanation, mainViolation, type State, useStore } from '../../store/index.ts';
-import type { Cluster } from './statusLines.ts';
+import type { StageCluster } from './statusLines.ts';
 
-export interface Group {
+export interface ServerGroup {
   /** Solid and dashed, or numbered. */
   readonly look: 'old' | 'new' | 'first' | 'second';
   readonly servers: readonly number[];
@@ -19,8 +19,8 @@ const askClash = async (event: number): Promise<Clash | null> =>
   (await actions.fetchExplanation({ about: 'event', event }))?.clashes[0] ?? null;
 
 /** What is outlined now; it stays the same as long as its servers do. */
-export function useGroups({ members }: Pick<Cluster, 'members'>): readonly Group[] {
-  const clash = useAnswer(askClash, useStore(selectBroken));
+export function useServerGroups({ members }: Pick<StageCluster, 'members'>): readonly ServerGroup[] {
+  const clash = useWorkerQuery(askClash, useStore(selectBroken));
   const { outgoing, voters } = members.now;
   return useMemo(() => {
     if (clash) return clashing(clash);
@@ -34,10 +34,10 @@ export function useGroups({ members }: Pick<Cluster, 'members'>): readonly Group
 }
 
 /** Two quorums that should have met, and did not (Figure 10). */
-function clashing({ decisions, both }: Clash): readonly Group[] {
+function clashing({ decisions, both }: Clash): readonly ServerGroup[] {
   const [first, second] = decisions;
   if (!first || !second || both.length > 0) return [];
-  const quorum = ({ configuration, agreed }: Clash['decisions'][number]) => decidersAmong(configuration, agreed);
+  const quorum = ({ configuration, agreed }: Clash['decisions'][number]) => votersAmong(configuration, agreed);
   return [
     { look: 'first', servers: quorum(first) },
     { look: 'second', servers: quorum(second) },
@@ -48,7 +48,7 @@ function clashing({ decisions, both }: Clash): readonly Group[] {
  * The cluster as it is told of. Where two majorities did not meet, each leader goes by members of its own: nobody can say
  * then who is none.
  */
-export function toldCluster(cluster: Cluster, groups: readonly Group[]): Cluster {
+export function clusterForLabels(cluster: StageCluster, groups: readonly ServerGroup[]): StageCluster {
   if (groups[0]?.look !== 'first') return cluster;
   const servers = cluster.servers.map((server) => {
     if (server?.standing === undefined) return server!;
@@ -59,7 +59,7 @@ export function toldCluster(cluster: Cluster, groups: readonly Group[]): Cluster
 }
 
 /** Of the old and of the new members, who has agreed to what is decided next. */
-export function agreedNow(cluster: Cluster): readonly QuorumRow[] {
+export function jointQuorumProgress(cluster: StageCluster): readonly QuorumRow[] {
   const { now } = cluster.members;
   return quorumRows(now, nextDecision(cluster)?.agreed ?? []);
 }

@@ -1,7 +1,7 @@
 /** The links between servers as they are drawn. */
-import { isCut } from '../../components/commands.ts';
-import { type Band, placeStops } from '../../geometry/partition.ts';
-import { between, type Box, type Point } from '../../geometry/plane.ts';
+import { isDirectionCut } from '../../components/commands.ts';
+import { type PartitionBand, placeStopSigns } from '../../geometry/partition.ts';
+import { pointBetween, type Box, type Point } from '../../geometry/plane.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
 import type { ArrangementInput, LinkShape } from './arrangement.ts';
 
@@ -9,14 +9,14 @@ export function linkShapes(
   { size, cuts, sides }: ArrangementInput,
   positions: readonly Point[],
   texts: readonly Box[],
-  band: Band | null,
+  band: PartitionBand | null,
   radius: number,
 ): LinkShape[] {
   const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
   const shapes: LinkShape[] = [];
   for (let i = 1; i <= size; i++) {
     for (let j = i + 1; j <= size; j++) {
-      const [there, back] = [isCut(cuts, i, j), isCut(cuts, j, i)];
+      const [there, back] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
       const [from, to] = back && !there ? [j, i] : [i, j];
       const state =
         there && back ? (band && sideOf(i) !== sideOf(j) ? 'crossing' : 'cut') : there || back ? 'oneWay' : 'open';
@@ -24,7 +24,7 @@ export function linkShapes(
     }
   }
   const cut = shapes.filter(({ state }) => state === 'cut');
-  const shares = placeStops(
+  const shares = placeStopSigns(
     cut.map(({ a, b }) => ({ from: a, to: b })),
     positions.slice(1),
     texts,
@@ -32,7 +32,7 @@ export function linkShapes(
   );
   return shapes.map((shape) => {
     const i = cut.indexOf(shape);
-    if (i >= 0) return { ...shape, stop: between(shape.a, shape.b, shares[i]!) };
-    return shape.state === 'oneWay' ? { ...shape, stop: between(shape.a, shape.b, 0.3) } : shape;
+    if (i >= 0) return { ...shape, stop: pointBetween(shape.a, shape.b, shares[i]!) };
+    return shape.state === 'oneWay' ? { ...shape, stop: pointBetween(shape.a, shape.b, 0.3) } : shape;
   });
 }

@@ -1,7 +1,7 @@
 /** What the tool Members says. */
 import { plural, serverNames } from '../../narration/index.ts';
 
-export const words = {
+export const membershipCardText = {
   card: 'Change the members',
   add: 'Add a server',
   addLearner: 'Add a learner',

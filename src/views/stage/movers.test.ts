@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { route } from '../../geometry/routes.ts';
+import { createRoute } from '../../geometry/routes.ts';
 import { live } from '../../store/index.ts';
-import { createMover, type Flight } from './movers.ts';
+import { createStageAnimator, type AnimatedFlight } from './movers.ts';
 
 /** What is written to an element, by attribute. */
 function element() {
@@ -9,11 +9,11 @@ function element() {
   return { written, setAttribute: (name: string, value: string) => void (written[name] = value) };
 }
 const elements = () => ({ whole: element(), behind: element(), glyph: element(), words: element() });
-type Elements = Parameters<ReturnType<typeof createMover>['fly']>[2];
+type Elements = Parameters<ReturnType<typeof createStageAnimator>['fly']>[2];
 
 test('on a bow the glyph leaves the straight line, and the line behind it ends at the glyph', () => {
-  const movers = createMover();
-  const way = { ...route({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
+  const movers = createStageAnimator();
+  const way = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
   const drawn = elements();
   const { playhead } = live;
   live.playhead = 50;
@@ -33,7 +33,7 @@ test.each([
   ['straight', null],
   ['curved', { height: 4, span: 900 }],
 ])('the trail of a %s flight never has a scale of 0, which WebKit does not recover from', (_, bow) => {
-  const way = { ...route({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(bow && { bow }) };
+  const way = { ...createRoute({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(bow && { bow }) };
   const drawn = elements();
   const flight = {
     route: way,
@@ -43,23 +43,23 @@ test.each([
     aside: null,
     width: 0,
   };
-  createMover().fly(1, flight, drawn as unknown as Elements);
+  createStageAnimator().fly(1, flight, drawn as unknown as Elements);
   const numbers = drawn.behind.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
   const scales = bow ? [numbers[0]!, numbers[3]!] : numbers;
   expect(scales.map((scale) => Math.abs(scale) > 0)).toEqual([true, true]);
 });
 
 test('words wait while another message flies over them', () => {
-  const movers = createMover();
+  const movers = createStageAnimator();
   const at = (x: number, y: number) => ({ x, y });
   const common = { sentAt: 0, deliverAt: 100, stands: null, width: 60 };
-  const told: Flight = {
+  const told: AnimatedFlight = {
     ...common,
-    route: route(at(0, 100), at(400, 100), 0),
+    route: createRoute(at(0, 100), at(400, 100), 0),
     aside: { x: 0, y: -23, anchor: 'middle', first: 0, last: 400 },
   };
   // Comes down through the words when both are half-way.
-  const other: Flight = { ...common, route: route(at(200, -60), at(200, 220), 0), aside: null };
+  const other: AnimatedFlight = { ...common, route: createRoute(at(200, -60), at(200, 220), 0), aside: null };
   const drawn = elements();
   movers.fly(1, told, drawn as unknown as Elements);
   movers.fly(2, other, elements() as unknown as Elements);

@@ -4,21 +4,27 @@
  * `deliverAt`, and nothing else.
  */
 import { useEffect } from 'react';
-import { useAnswer } from '../../components/useAnswer.ts';
-import { useFields } from '../../components/useFields.ts';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
+import { useStoreFields } from '../../components/useFields.ts';
 import { distanceToBox, type Point } from '../../geometry/plane.ts';
-import { asideAt, pointOn, progress, timerLeft, type Route } from '../../geometry/routes.ts';
-import { boxOf, type WordsAside } from '../../geometry/words-aside.ts';
+import {
+  routeOffsetAt,
+  pointOnRoute,
+  flightProgress,
+  timerFractionLeft,
+  type MessageRoute,
+} from '../../geometry/routes.ts';
+import { messageLabelBox, type MessageLabelPlacement } from '../../geometry/words-aside.ts';
 import { actions, live } from '../../store/index.ts';
 
-export interface Flight {
-  readonly route: Route;
+export interface AnimatedFlight {
+  readonly route: MessageRoute;
   readonly sentAt: number;
   readonly deliverAt: number;
   /** Stands still at this share of its way: reduced motion, or no time of its arrival is known; null: it flies. */
   readonly stands: number | null;
   /** Where the words stand, and how wide they are. */
-  readonly aside: WordsAside | null;
+  readonly aside: MessageLabelPlacement | null;
   readonly width: number;
 }
 interface FlyingElements {
@@ -33,7 +39,7 @@ interface FlyingElements {
 type Arc = 'rest' | 'last';
 /** `written`: what stands on the screen, NaN when nothing does yet. */
 interface FlightEntry {
-  readonly flight: Flight;
+  readonly flight: AnimatedFlight;
   readonly elements: FlyingElements;
   written: number;
   /** Another message flies over its words: they wait until it has passed. */
@@ -45,8 +51,8 @@ interface TimerEntry {
   written: number;
 }
 
-export interface Mover {
-  fly(id: number, flight: Flight, elements: FlyingElements): void;
+export interface StageAnimator {
+  fly(id: number, flight: AnimatedFlight, elements: FlyingElements): void;
   land(id: number): void;
   /** The button that stands for a message: follows its glyph. */
   follower(id: number, element: HTMLElement | null): void;
@@ -68,14 +74,14 @@ const GLYPH = 12;
 /** In pixels; the message's glyph covers it. */
 const SHORTEST_TRAIL = 1;
 
-export function createMover(): Mover {
+export function createStageAnimator(): StageAnimator {
   const flights = new Map<number, FlightEntry>();
   const followers = new Map<number, HTMLElement>();
   const timers = new Map<number, TimerEntry>();
   let shares: ReadonlyMap<number, number> | null = null;
 
-  const lengthAlong = ({ route, sentAt, deliverAt, stands }: Flight, now: number): number =>
-    route.length * (stands ?? progress(sentAt, deliverAt, now));
+  const lengthAlong = ({ route, sentAt, deliverAt, stands }: AnimatedFlight, now: number): number =>
+    route.length * (stands ?? flightProgress(sentAt, deliverAt, now));
 
   function writeFlight(id: number, entry: FlightEntry): void {
     const { flight, elements } = entry;
@@ -95,9 +101,9 @@ export function createMover(): Mover {
     if (follower) follower.style.transform = positionOn(route, along);
   }
 
-  function placeOf({ route, ...flight }: Flight): Point | null {
+  function placeOf({ route, ...flight }: AnimatedFlight): Point | null {
     const isAway = live.playhead < flight.sentAt || live.playhead >= flight.deliverAt;
-    return isAway ? null : pointOn(route, lengthAlong({ route, ...flight }, live.playhead));
+    return isAway ? null : pointOnRoute(route, lengthAlong({ route, ...flight }, live.playhead));
   }
 
   /** While nothing moves, words have a place that is clear. */
@@ -107,8 +113,8 @@ export function createMover(): Mover {
     const places = named.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
     for (const entry of named) {
       const { flight } = entry;
-      const words = pointOn(flight.route, wordsAlong(flight.aside!, lengthAlong(flight, live.playhead)));
-      const box = boxOf(words, flight.aside!, flight.width);
+      const words = pointOnRoute(flight.route, wordsAlong(flight.aside!, lengthAlong(flight, live.playhead)));
+      const box = messageLabelBox(words, flight.aside!, flight.width);
       const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH;
       const covered = live.playing && places.some((other) => other.entry !== entry && isOver(other.at));
       if (covered === entry.covered) continue;
@@ -123,7 +129,7 @@ export function createMover(): Mover {
     // Without a timer the ring keeps what it last showed: that of a paused server is frozen.
     if (Number.isNaN(setAt)) return;
     const seen = !live.playing || live.speed <= fastestTimer(timers.size);
-    const share = shares ? (shares.get(server) ?? 0) : timerLeft(setAt, deadline, live.playhead);
+    const share = shares ? (shares.get(server) ?? 0) : timerFractionLeft(setAt, deadline, live.playhead);
     const left = seen ? 100 * share : 0;
     if (Math.abs(left - entry.written) < LEAST) return;
     entry.written = left;
@@ -171,21 +177,22 @@ export function createMover(): Mover {
   };
 }
 
-const wordsAlong = ({ first, last }: WordsAside, along: number): number => Math.min(last, Math.max(first, along));
+const wordsAlong = ({ first, last }: MessageLabelPlacement, along: number): number =>
+  Math.min(last, Math.max(first, along));
 
-const movedTo = (route: Route, along: number): string =>
-  `translate(${along.toFixed(1)} ${route.bow ? asideAt(route, along).toFixed(1) : 0})`;
+const movedTo = (route: MessageRoute, along: number): string =>
+  `translate(${along.toFixed(1)} ${route.bow ? routeOffsetAt(route, along).toFixed(1) : 0})`;
 
 /** Of a line that is 1 long, or of y = x² from 0 to 1: it becomes the way so far. */
-function stretchedTo(route: Route, traveled: number): string {
+function stretchedTo(route: MessageRoute, traveled: number): string {
   // After a transform that cannot be inverted, such as a scale of 0, WebKit never draws a non-scaling stroke again.
   const along = Math.max(SHORTEST_TRAIL, traveled);
   if (!route.bow) return `scale(${along.toFixed(1)} 1)`;
   const ahead = (4 * route.bow.height * along) / route.bow.span;
-  return `matrix(${along.toFixed(1)} ${ahead.toFixed(2)} 0 ${(asideAt(route, along) - ahead).toPrecision(6)} 0 0)`;
+  return `matrix(${along.toFixed(1)} ${ahead.toFixed(2)} 0 ${(routeOffsetAt(route, along) - ahead).toPrecision(6)} 0 0)`;
 }
 
-function turn(whole: SVGGElement, { from, angle }: Route, away: boolean): void {
+function turn(whole: SVGGElement, { from, angle }: MessageRoute, away: boolean): void {
   const degrees = ((angle * 180) / Math.PI).toFixed(2);
   whole.setAttribute(
     'transform',
@@ -193,8 +200,8 @@ function turn(whole: SVGGElement, { from, angle }: Route, away: boolean): void {
   );
 }
 
-function positionOn(route: Route, along: number): string {
-  const { x, y } = pointOn(route, along);
+function positionOn(route: MessageRoute, along: number): string {
+  const { x, y } = pointOnRoute(route, along);
   return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 }
 
@@ -205,8 +212,8 @@ const fetchShares = async (): Promise<ReadonlyMap<number, number> | null> => {
 };
 
 /** Under the manual clock the rings show in which order timers would run out, and do not drain. */
-export function useManualTimers(movers: Mover): void {
-  const { manual } = useFields('manual');
-  const shares = useAnswer(fetchShares, manual ? NOW : null);
+export function useManualTimers(movers: StageAnimator): void {
+  const { manual } = useStoreFields('manual');
+  const shares = useWorkerQuery(fetchShares, manual ? NOW : null);
   useEffect(() => movers.order(manual ? (shares ?? null) : null), [manual, shares, movers]);
 }

@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { message } from '../../components/testing/scene.ts';
+import { makeMessage } from '../../components/testing/scene.ts';
 import { distance } from '../../geometry/plane.ts';
-import { arrange } from './arrangement.ts';
-import { isOld, pilesOf } from './piles.ts';
+import { arrangeStage } from './arrangement.ts';
+import { isOldMessage, placePiles } from './piles.ts';
 
 const waiting = (id: number, from: number, to: number, sentAt = 10) =>
-  message(id, { from, to, sentAt, deliverAt: Infinity });
+  makeMessage(id, { from, to, sentAt, deliverAt: Infinity });
 
 describe('a message is old', () => {
   test('when it waits since before the last step', () => {
-    expect(isOld(waiting(1, 1, 2), 20, [])).toBe(true);
-    expect(isOld(waiting(1, 1, 2, 30), 20, [])).toBe(false);
+    expect(isOldMessage(waiting(1, 1, 2), 20, [])).toBe(true);
+    expect(isOldMessage(waiting(1, 1, 2, 30), 20, [])).toBe(false);
   });
 
   test('unless it arrives by itself, is a client’s, or a later act speaks of it', () => {
-    expect(isOld({ ...waiting(1, 1, 2), deliverAt: 99 }, 20, [])).toBe(false);
-    expect(isOld(waiting(1, 0, 2), 20, [])).toBe(false);
-    expect(isOld(waiting(1, 1, 2), 20, [{ args: { message: 1 } }])).toBe(false);
+    expect(isOldMessage({ ...waiting(1, 1, 2), deliverAt: 99 }, 20, [])).toBe(false);
+    expect(isOldMessage(waiting(1, 0, 2), 20, [])).toBe(false);
+    expect(isOldMessage(waiting(1, 1, 2), 20, [{ args: { message: 1 } }])).toBe(false);
   });
 });
 
 test('both ways of a link have one pile, off the message that still counts', () => {
-  const arrangement = arrange({
+  const arrangement = arrangeStage({
     width: 946,
     height: 513,
     size: 5,
@@ -31,7 +31,7 @@ test('both ways of a link have one pile, off the message that still counts', () 
     labelled: [],
   });
   const old = [waiting(1, 1, 4), waiting(2, 4, 1), waiting(3, 1, 4), waiting(4, 2, 3)];
-  const piles = pilesOf(old, [waiting(5, 1, 4, 30)], arrangement);
+  const piles = placePiles(old, [waiting(5, 1, 4, 30)], arrangement);
   expect(piles.map(({ a, b, count }) => [a, b, count])).toEqual([
     [1, 4, 3],
     [2, 3, 1],

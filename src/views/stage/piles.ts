@@ -3,15 +3,15 @@
  * for each link, so that what the present step is about is seen.
  */
 import { group, least, sum } from 'd3';
-import { distance, distanceToBox, between, type Box, type Point } from '../../geometry/plane.ts';
-import { queues } from '../../geometry/queues.ts';
+import { distance, distanceToBox, pointBetween, type Box, type Point } from '../../geometry/plane.ts';
+import { layOutQueues } from '../../geometry/queues.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
-import { pointOn } from '../../geometry/routes.ts';
-import { hasLeft, type MessageState, presentStep, type State } from '../../store/index.ts';
+import { pointOnRoute } from '../../geometry/routes.ts';
+import { hasLeftScenario, type MessageInFlight, getCurrentStep, type State } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import { wayOf } from './Flights.tsx';
+import { routeBetween } from './Flights.tsx';
 
-export interface Pile {
+export interface MessagePile {
   /** The lower id comes first. */
   readonly a: number;
   readonly b: number;
@@ -21,18 +21,18 @@ export interface Pile {
   readonly at: Point;
 }
 
-export const pileKey = ({ from, to }: Pick<MessageState, 'from' | 'to'>): string =>
+export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): string =>
   from < to ? `${from} ${to}` : `${to} ${from}`;
 
 /** Whatever was sent up to here is old; -1 where nobody tells a story, or the reader goes on with it alone. */
 export function selectOldUntil(state: State): number {
   if (state.lesson !== null) return state.lesson.toldUntil ?? -1;
-  if (state.scenario === null || hasLeft(state)) return -1;
-  return state.scenario.story[presentStep(state) - 1]?.moment.now ?? -1;
+  if (state.scenario === null || hasLeftScenario(state)) return -1;
+  return state.scenario.story[getCurrentStep(state) - 1]?.moment.now ?? -1;
 }
 
-export function isOld(
-  { id, from, to, sentAt, deliverAt }: MessageState,
+export function isOldMessage(
+  { id, from, to, sentAt, deliverAt }: MessageInFlight,
   until: number,
   acts: readonly { readonly args: Readonly<Record<string, unknown>> }[],
 ): boolean {
@@ -51,7 +51,7 @@ const COST = 6;
 /** Worse than any glyph. */
 const COVERED = 100;
 
-export const boxOfPile = ({ at: { x, y } }: Pile): Box => ({
+export const boxOfPile = ({ at: { x, y } }: MessagePile): Box => ({
   left: x - REACH.x,
   right: x + REACH.x,
   top: y - REACH.y,
@@ -59,18 +59,18 @@ export const boxOfPile = ({ at: { x, y } }: Pile): Box => ({
 });
 
 /** Each pile on its link or beside it, where it covers the least of tokens, words, glyphs and other piles. */
-export function pilesOf(
-  old: readonly MessageState[],
-  others: readonly MessageState[],
+export function placePiles(
+  old: readonly MessageInFlight[],
+  others: readonly MessageInFlight[],
   arrangement: Arrangement,
-): readonly Pile[] {
+): readonly MessagePile[] {
   const { positions, ring, texts } = arrangement;
   const ways = others.flatMap((message) => {
-    const way = Number.isFinite(message.deliverAt) ? null : wayOf(message, arrangement);
+    const way = Number.isFinite(message.deliverAt) ? null : routeBetween(message, arrangement);
     return way ? [{ ...message, way, length: way.length }] : [];
   });
-  const { stands } = queues(ways, 0);
-  const taken = ways.map(({ id, way }) => pointOn(way, way.length * stands.get(id)!));
+  const { stands } = layOutQueues(ways, 0);
+  const taken = ways.map(({ id, way }) => pointOnRoute(way, way.length * stands.get(id)!));
   return [...group(old, pileKey).values()].map((pile) => {
     const { from, to } = pile[0]!;
     const [a, b] = [Math.min(from, to), Math.max(from, to)];
@@ -78,7 +78,7 @@ export function pilesOf(
     const aside = ASIDE / (distance(one, other) || 1);
     const spots = [0, aside, -aside].flatMap((by) =>
       SHARES.map((share) => {
-        const { x, y } = between(one, other, share);
+        const { x, y } = pointBetween(one, other, share);
         return { x: x - by * (other.y - one.y), y: y + by * (other.x - one.x), cost: by === 0 ? 0 : COST };
       }),
     );

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { boxesOverlap, contains, distanceToBox, segmentMeetsBox, type Box } from '../../geometry/plane.ts';
-import { message } from '../../components/testing/scene.ts';
-import { arrange } from './arrangement.ts';
-import { placeActs } from './placeActs.ts';
-import type { Thing } from './things.ts';
+import { boxesOverlap, boxContains, distanceToBox, segmentMeetsBox, type Box } from '../../geometry/plane.ts';
+import { makeMessage } from '../../components/testing/scene.ts';
+import { arrangeStage } from './arrangement.ts';
+import { placeActions } from './placeActs.ts';
+import type { StageTarget } from './things.ts';
 
 const buttons = [55, 56, 65, 87, 107].map((width) => ({ width, height: 34, cap: width === 65 ? 0 : 24 }));
 const cutBetween = (one: number[], other: number[]) =>
@@ -13,9 +13,9 @@ const sides = [
   [3, 4, 5],
 ];
 const cut = { cuts: cutBetween([1, 2], [3, 4, 5]), sides };
-const arranged = (changes: Partial<Parameters<typeof arrange>[0]> = {}) =>
-  arrange({ width: 1020, height: 520, size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], ...changes });
-const server = (id: number): Thing => ({ kind: 'server', server: id });
+const arranged = (changes: Partial<Parameters<typeof arrangeStage>[0]> = {}) =>
+  arrangeStage({ width: 1020, height: 520, size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], ...changes });
+const server = (id: number): StageTarget => ({ kind: 'server', server: id });
 const nothing = { message: undefined, taken: [], resting: [] };
 
 const sizes = [
@@ -27,9 +27,9 @@ const sizes = [
 describe('the buttons of a selection', () => {
   test.each([1, 2, 3, 4, 5])('S%i: lie on no token, label, caption, barrier or way of a message', (id) => {
     for (const arrangement of sizes.flatMap((size) => [arranged(size), arranged({ ...size, ...cut })])) {
-      const place = placeActs(server(id), buttons, { arrangement, ...nothing })!;
+      const place = placeActions(server(id), buttons, { arrangement, ...nothing })!;
       const { positions, ring, texts, band, frame, links, clients } = arrangement;
-      expect(contains(frame, place)).toBe(true);
+      expect(boxContains(frame, place)).toBe(true);
       const tools = (text: Box) => place.anchor === 'foot' && text.left === 20 && text.bottom === frame.bottom - 14;
       expect(texts.filter((text) => !tools(text) && boxesOverlap(text, place))).toEqual([]);
       expect(band && segmentMeetsBox(band.a, band.b, place)).toBeFalsy();
@@ -41,33 +41,35 @@ describe('the buttons of a selection', () => {
 
   test('stand in the row of the tools where nothing is free beside the server', () => {
     const arrangement = arranged();
-    const place = placeActs(server(1), buttons, { arrangement, ...nothing });
+    const place = placeActions(server(1), buttons, { arrangement, ...nothing });
     expect(place).toMatchObject({ anchor: 'foot', bottom: 506 });
-    expect(placeActs(server(1), buttons, { arrangement, ...nothing, taken: [place!] })).toMatchObject({
+    expect(placeActions(server(1), buttons, { arrangement, ...nothing, taken: [place!] })).toMatchObject({
       anchor: 'start',
       count: 4,
     });
-    expect(placeActs(server(1), buttons, { arrangement, ...nothing, taken: [arrangement.frame] })).toBeNull();
+    expect(placeActions(server(1), buttons, { arrangement, ...nothing, taken: [arrangement.frame] })).toBeNull();
   });
 
   test('stand beside the line of a message, and never on it', () => {
     const arrangement = arranged();
-    const flying = message(7, { from: 3, to: 4 });
-    const thing: Thing = { kind: 'message', message: 7 };
-    const place = placeActs(thing, buttons, { arrangement, ...nothing, message: flying })!;
+    const flying = makeMessage(7, { from: 3, to: 4 });
+    const thing: StageTarget = { kind: 'message', message: 7 };
+    const place = placeActions(thing, buttons, { arrangement, ...nothing, message: flying })!;
     const { positions } = arrangement;
     expect(place.anchor).toBe('middle');
     expect(segmentMeetsBox(positions[3]!, positions[4]!, place, 20)).toBe(false);
     // While others fly there is no such place.
-    expect(placeActs(thing, buttons, { arrangement, taken: [], message: flying, resting: null })?.anchor).toBe('foot');
+    expect(placeActions(thing, buttons, { arrangement, taken: [], message: flying, resting: null })?.anchor).toBe(
+      'foot',
+    );
   });
 
   test('give way to what else stands there, and have no place where nothing is free', () => {
     const arrangement = arranged();
-    const first = placeActs(server(2), buttons, { arrangement, ...nothing })!;
-    const second = placeActs(server(2), buttons, { arrangement, ...nothing, taken: [first] })!;
+    const first = placeActions(server(2), buttons, { arrangement, ...nothing })!;
+    const second = placeActions(server(2), buttons, { arrangement, ...nothing, taken: [first] })!;
     expect(boxesOverlap(first, second)).toBe(false);
     const low = arranged({ width: 620, height: 230 });
-    expect(placeActs(server(2), buttons, { arrangement: low, ...nothing })).toBeNull();
+    expect(placeActions(server(2), buttons, { arrangement: low, ...nothing })).toBeNull();
   });
 });

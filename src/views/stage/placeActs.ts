@@ -1,25 +1,25 @@
 /** Where the buttons of the selection stand: beside its words or its line, and on nothing that says something. */
 import { sum } from 'd3';
-import { placeBeside } from '../../geometry/beside.ts';
-import type { Slot } from '../../geometry/labels.ts';
+import { placeButtons } from '../../geometry/beside.ts';
+import type { LabelSlot } from '../../geometry/labels.ts';
 import { BAND_WIDTH, STOP_RADIUS } from '../../geometry/partition.ts';
 import {
-  between,
+  pointBetween,
   boxesOverlap,
-  contains,
-  distanceBetween,
+  boxContains,
+  distanceBetweenBoxes,
   distanceToBox,
-  middleOf,
+  boxCenter,
   segmentMeetsBox,
   type Box,
   type Point,
 } from '../../geometry/plane.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
-import { pointOn } from '../../geometry/routes.ts';
-import type { MessageState } from '../../store/index.ts';
+import { pointOnRoute } from '../../geometry/routes.ts';
+import type { MessageInFlight } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import { wayOf } from './Flights.tsx';
-import type { Thing } from './things.ts';
+import { routeBetween } from './Flights.tsx';
+import type { StageTarget } from './things.ts';
 
 /** Between the buttons, and between them and all else. */
 const GAP = 6;
@@ -37,23 +37,23 @@ const NAME = { server: 28, client: 36, message: 50, link: 56 };
 interface Around {
   readonly arrangement: Arrangement;
   /** The selected one. */
-  readonly message: MessageState | undefined;
+  readonly message: MessageInFlight | undefined;
   /** What else stands on the stage. */
   readonly taken: readonly Box[];
   /** All messages while they stand still; null: they fly, and none of their lines may be covered. */
-  readonly resting: readonly MessageState[] | null;
+  readonly resting: readonly MessageInFlight[] | null;
 }
 
 /** A button without the cap of its key, and what that adds to its width. */
-export interface ActsButton {
+export interface ActionButtonSize {
   readonly width: number;
   readonly height: number;
   readonly cap: number;
 }
 
 /** Where the buttons wrap, and how they are lined up; at the foot they stand beside the tools, in one row. */
-export interface ActsPlace extends Box {
-  readonly anchor: Slot['anchor'] | 'foot';
+export interface ActionsPlacement extends Box {
+  readonly anchor: LabelSlot['anchor'] | 'foot';
   /** There is room for their keys. */
   readonly caps: boolean;
   /** So many of them, from the first. */
@@ -63,11 +63,15 @@ export interface ActsPlace extends Box {
 const LEAST = 3;
 
 /** Null where nothing is free. */
-export function placeActs(thing: Thing, buttons: readonly ActsButton[], around: Around): ActsPlace | null {
+export function placeActions(
+  thing: StageTarget,
+  buttons: readonly ActionButtonSize[],
+  around: Around,
+): ActionsPlacement | null {
   const whole = buttons.map(({ width, height, cap }) => ({ width: width + cap, height }));
   const shown = (caps: boolean, count: number, place: Place | null) => place && { ...place, caps, count };
   const all = buttons.length;
-  const fewer = (count: number): ActsPlace | null => {
+  const fewer = (count: number): ActionsPlacement | null => {
     if (count < LEAST) return null;
     const first = buttons.slice(0, count);
     return (
@@ -84,10 +88,10 @@ export function placeActs(thing: Thing, buttons: readonly ActsButton[], around: 
   );
 }
 
-type Place = Omit<ActsPlace, 'caps' | 'count'>;
-type Size = Omit<ActsButton, 'cap'>;
+type Place = Omit<ActionsPlacement, 'caps' | 'count'>;
+type Size = Omit<ActionButtonSize, 'cap'>;
 
-function placeAtThing(thing: Thing, buttons: readonly Size[], around: Around): Place | null {
+function placeAtThing(thing: StageTarget, buttons: readonly Size[], around: Around): Place | null {
   const { arrangement, taken } = around;
   const { frame, positions, ring, texts, band, links, clients } = arrangement;
   const tokens = positions.slice(1);
@@ -100,26 +104,26 @@ function placeAtThing(thing: Thing, buttons: readonly Size[], around: Around): P
   const lines =
     around.resting && !own
       ? around.resting.flatMap((message) => lineOfMessage(message, arrangement) ?? [])
-      : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: middleOf(token), b })))];
+      : [...links, ...clients.flatMap(({ token }) => tokens.map((b) => ({ a: boxCenter(token), b })))];
   const stops = links.flatMap(({ stop }) => stop ?? []);
   const others = own ? homesOfOthers(thing, arrangement) : [];
   const problemOf = (home: Box) => ({
     buttons,
     gap: GAP,
     isFree: (box: Box) =>
-      contains(room, box) &&
+      boxContains(room, box) &&
       !boxes.some((other) => boxesOverlap(box, other)) &&
       tokens.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_REACH) &&
       stops.every((p) => distanceToBox(p, box) > STOP_RADIUS + GAP) &&
       !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2 + GAP)) &&
       !(line && segmentMeetsBox(...line, box, LANE)) &&
       // As near to another server they would be read as its own.
-      !others.some((other) => distanceBetween(other, box) < distanceBetween(home, box) + APART) &&
+      !others.some((other) => distanceBetweenBoxes(other, box) < distanceBetweenBoxes(home, box) + APART) &&
       !lines.some(({ a, b }) => segmentMeetsBox(a, b, box, MESSAGE)),
     burden: (box: Box) => LINE * links.filter(({ a, b }) => segmentMeetsBox(a, b, box)).length,
   });
   for (const home of homes) {
-    const box = placeBeside({ ...home, ...problemOf(home.home) });
+    const box = placeButtons({ ...home, ...problemOf(home.home) });
     if (box) return { ...box, anchor: home.anchor };
   }
   return null;
@@ -127,7 +131,7 @@ function placeAtThing(thing: Thing, buttons: readonly Size[], around: Around): P
 
 /** In one row beside the tools, with the name of what they belong to; null where that is taken too. */
 function placeAtFoot(
-  thing: Thing,
+  thing: StageTarget,
   buttons: readonly Size[],
   { arrangement: { foot, band }, taken }: Around,
 ): Place | null {
@@ -143,11 +147,11 @@ function placeAtFoot(
 
 interface Home {
   readonly home: Box;
-  readonly anchor: Slot['anchor'];
+  readonly anchor: LabelSlot['anchor'];
 }
 
 /** Labels and tokens of all others. */
-const homesOfOthers = (thing: Thing, arrangement: Arrangement): Box[] =>
+const homesOfOthers = (thing: StageTarget, arrangement: Arrangement): Box[] =>
   arrangement.positions.flatMap((_, server) =>
     server === 0 || (thing.kind === 'server' && server === thing.server)
       ? []
@@ -155,7 +159,7 @@ const homesOfOthers = (thing: Thing, arrangement: Arrangement): Box[] =>
   );
 
 /** The label of a server; where that leaves no room or is not there, its token. */
-function homesOf(thing: Thing, { positions, slots, ring }: Arrangement): Home[] {
+function homesOf(thing: StageTarget, { positions, slots, ring }: Arrangement): Home[] {
   // Among more servers messages fly everywhere.
   if (thing.kind !== 'server' || ring.mode !== 'ring') return [];
   const slot = slots[thing.server];
@@ -168,7 +172,7 @@ function homesOf(thing: Thing, { positions, slots, ring }: Arrangement): Home[] 
   return slot && slot.lines > 0 ? [{ home: slot, anchor: slot.anchor }, token] : [token];
 }
 
-function lineOf(thing: Thing, { arrangement, message }: Around): [Point, Point] | null {
+function lineOf(thing: StageTarget, { arrangement, message }: Around): [Point, Point] | null {
   if (thing.kind === 'link') {
     const [a, b] = [arrangement.positions[thing.from], arrangement.positions[thing.to]];
     return a && b ? [a, b] : null;
@@ -177,12 +181,12 @@ function lineOf(thing: Thing, { arrangement, message }: Around): [Point, Point] 
   return way ? [way.a, way.b] : null;
 }
 
-function lineOfMessage(message: MessageState, arrangement: Arrangement) {
-  const way = wayOf(message, arrangement);
-  return way && { a: way.from, b: pointOn(way, way.length) };
+function lineOfMessage(message: MessageInFlight, arrangement: Arrangement) {
+  const way = routeBetween(message, arrangement);
+  return way && { a: way.from, b: pointOnRoute(way, way.length) };
 }
 
 function pointOf([a, b]: readonly [Point, Point]): Home {
-  const { x, y } = between(a, b, 0.5);
+  const { x, y } = pointBetween(a, b, 0.5);
   return { home: { left: x, right: x, top: y, bottom: y }, anchor: 'middle' };
 }

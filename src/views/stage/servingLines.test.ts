@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { scene, server } from '../../components/testing/scene.ts';
-import { servingLines } from './servingLines.ts';
-import { serverLines } from './statusLines.ts';
+import { scene, makeServer } from '../../components/testing/scene.ts';
+import { readStatusLines } from './servingLines.ts';
+import { serverStatusLines } from './statusLines.ts';
 
 const reads = { count: 2, waitsFor: 'apply', readIndex: 7, round: 0 } as const;
 
 test('a lease has run out at the instant at which it ends (LL-1)', () => {
-  const leader = server(1, { lease: { ends: 5000, lasts: 5000 } });
-  expect(servingLines(leader, 4999)[0]).toContain('lease ends in 1 ms');
-  expect(servingLines(leader, 5000)[0]).toContain('lease has run out');
+  const leader = makeServer(1, { lease: { ends: 5000, lasts: 5000 } });
+  expect(readStatusLines(leader, 4999)[0]).toContain('lease ends in 1 ms');
+  expect(readStatusLines(leader, 5000)[0]).toContain('lease has run out');
 });
 
 test('waiting reads take the second line, or the only one', () => {
-  const follower = server(2, { reads });
-  expect(serverLines(follower, scene, { lines: 2 })[1]).toContain('2 reads await entry 7');
-  expect(serverLines(follower, scene, { lines: 1 })[0]).toContain('2 reads await entry 7');
+  const follower = makeServer(2, { reads });
+  expect(serverStatusLines(follower, scene, { lines: 2 })[1]).toContain('2 reads await entry 7');
+  expect(serverStatusLines(follower, scene, { lines: 1 })[0]).toContain('2 reads await entry 7');
 });

@@ -1,11 +1,11 @@
 /** What a server does for readers, and what its clock does to that. Each line is a list of texts, the longest first. */
-import { counted } from '../../narration/index.ts';
+import { pluralize } from '../../narration/index.ts';
 import type { ServerState } from '../../store/index.ts';
 
 type Line = readonly string[];
 
 /** What matters most comes first; none for most servers. */
-export function servingLines({ reads, lease, clockRate }: ServerState, now: number): readonly Line[] {
+export function readStatusLines({ reads, lease, clockRate }: ServerState, now: number): readonly Line[] {
   const clock = clockRate === undefined ? undefined : [`clock runs at ${clockRate} %`, `clock ${clockRate} %`];
   return [reads && readsLine(reads), lease && leaseLine(lease.ends - now), clock].filter((line) => line !== undefined);
 }
@@ -13,7 +13,7 @@ export function servingLines({ reads, lease, clockRate }: ServerState, now: numb
 function readsLine({ count, waitsFor, readIndex }: NonNullable<ServerState['reads']>): Line {
   const what = { commit: 'commit', round: 'majority', leader: 'leader', apply: `entry ${readIndex}` }[waitsFor];
   const who = count === 1 ? 'read awaits' : `${count} reads await`;
-  return [`${who} ${what}`, counted(count, 'read waits', 'reads wait')];
+  return [`${who} ${what}`, pluralize(count, 'read waits', 'reads wait')];
 }
 
 function leaseLine(left: number): Line {

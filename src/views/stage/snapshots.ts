@@ -1,15 +1,15 @@
 /** What is said of a snapshot on its way: beside the link that it takes, where there is room. */
-import { placeBesideLink } from '../../geometry/beside-link.ts';
+import { placeLinkLabel } from '../../geometry/beside-link.ts';
 import type { Box } from '../../geometry/plane.ts';
 import { TOKEN_REACH } from '../../geometry/ring.ts';
 import { textWidth } from '../../geometry/text.ts';
 import type { Selection } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import { type Cluster, snapshotTo } from './statusLines.ts';
-import { words } from './words.ts';
+import { type StageCluster, snapshotInFlightTo } from './statusLines.ts';
+import { stageText } from './words.ts';
 
 /** What stays the same while its parts are sent. */
-export interface SnapshotOnWay {
+export interface StageSnapshotTransfer {
   readonly from: number;
   readonly to: number;
   /** It covers all entries up to here, in so many parts. */
@@ -18,7 +18,7 @@ export interface SnapshotOnWay {
   /** The last entry of the leader: what lies behind the snapshot is sent after it. */
   readonly lastIndex: number;
 }
-export interface SnapshotNote extends SnapshotOnWay {
+export interface SnapshotNote extends StageSnapshotTransfer {
   readonly box: Box;
   /** There is room for its parts alone. */
   readonly isBrief: boolean;
@@ -28,26 +28,26 @@ export interface SnapshotNote extends SnapshotOnWay {
 const MOST_SERVERS = 5;
 
 /** As text, which is equal as long as they are; '' for none. */
-export function snapshotsOnWay(cluster: Pick<Cluster, 'servers' | 'network'>, selection: Selection): string {
+export function snapshotTransfersKey(cluster: Pick<StageCluster, 'servers' | 'network'>, selection: Selection): string {
   const { servers } = cluster;
   if (!servers.some((leader) => leader?.sending)) return '';
   const chosen = selection.kind === 'server' ? selection.server : 0;
   const told = servers.slice(1).filter(({ id }) => servers.length - 1 <= MOST_SERVERS || id === chosen);
   return told
     .flatMap((server) => {
-      const sent = snapshotTo(server, cluster);
+      const sent = snapshotInFlightTo(server, cluster);
       return sent ? [[sent.from, server.id, sent.last, sent.of, servers[sent.from]!.lastIndex].join(' ')] : [];
     })
     .join('\n');
 }
 
-const readSnapshot = (line: string): SnapshotOnWay => {
+const readSnapshot = (line: string): StageSnapshotTransfer => {
   const [from, to, last, of, lastIndex] = line.split(' ').map(Number) as [number, number, number, number, number];
   return { from, to, last, of, lastIndex };
 };
 
 /** Those of `snapshotsOnWay` for which there is room. */
-export function placeSnapshots(snapshots: string, arrangement: Arrangement): readonly SnapshotNote[] {
+export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement): readonly SnapshotNote[] {
   const { frame, ring, positions, texts, links } = arrangement;
   const notes: SnapshotNote[] = [];
   const stage = { frame, links, centre: ring.centre, tokens: positions.slice(1), reach: ring.radius * TOKEN_REACH };
@@ -55,7 +55,7 @@ export function placeSnapshots(snapshots: string, arrangement: Arrangement): rea
     const ends = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
     const taken = [...texts, ...notes.map(({ box }) => box)];
     for (const isBrief of [false, true]) {
-      const box = placeBesideLink({
+      const box = placeLinkLabel({
         ...stage,
         ...ends,
         width: widthOf(snapshot, isBrief),
@@ -70,21 +70,25 @@ export function placeSnapshots(snapshots: string, arrangement: Arrangement): rea
   return notes;
 }
 
-export const TITLE = 15;
-export const ENTRY = 13;
-export const PART = { width: 22, height: 17, gap: 4 };
+export const NOTE_TITLE_FONT_SIZE = 15;
+export const NOTE_ENTRY_FONT_SIZE = 13;
+export const NOTE_CHUNK_BOX = { width: 22, height: 17, gap: 4 };
 const HEIGHT = 44;
 /** More parts are one bar, more entries are told by their range. */
-export const MOST_PARTS = 8;
+export const MAX_DRAWN_CHUNKS = 8;
 const MOST_ENTRIES = 3;
 
-function widthOf(snapshot: SnapshotOnWay, isBrief: boolean): number {
+function widthOf(snapshot: StageSnapshotTransfer, isBrief: boolean): number {
   const { last, of } = snapshot;
-  const title = isBrief ? words.part(of, of) : words.snapshot(last, of, of);
-  return Math.max(textWidth(title, TITLE, true), isBrief ? partsWidth(of) : rowOf(snapshot).width);
+  const title = isBrief ? stageText.part(of, of) : stageText.snapshot(last, of, of);
+  return Math.max(
+    textWidth(title, NOTE_TITLE_FONT_SIZE, true),
+    isBrief ? chunksWidth(of) : snapshotNoteRow(snapshot).width,
+  );
 }
 
-export const partsWidth = (of: number): number => Math.min(of, MOST_PARTS) * (PART.width + PART.gap) - PART.gap;
+export const chunksWidth = (of: number): number =>
+  Math.min(of, MAX_DRAWN_CHUNKS) * (NOTE_CHUNK_BOX.width + NOTE_CHUNK_BOX.gap) - NOTE_CHUNK_BOX.gap;
 
 interface Behind {
   readonly x: number;
@@ -93,20 +97,20 @@ interface Behind {
 }
 
 /** Below the title: the parts, a word, and the entries that follow. */
-export function rowOf({ last, of, lastIndex }: SnapshotOnWay) {
-  const parts = partsWidth(of);
+export function snapshotNoteRow({ last, of, lastIndex }: StageSnapshotTransfer) {
+  const parts = chunksWidth(of);
   const count = Math.max(0, lastIndex - last);
   const texts =
     count > MOST_ENTRIES
-      ? [words.entries(last + 1, lastIndex)]
+      ? [stageText.entries(last + 1, lastIndex)]
       : Array.from({ length: count }, (_, i) => `${last + 1 + i}`);
   const then = parts + 9;
-  let end = count === 0 ? parts : then + textWidth(words.then, ENTRY) + 7;
+  let end = count === 0 ? parts : then + textWidth(stageText.then, NOTE_ENTRY_FONT_SIZE) + 7;
   const behind = texts.map((text): Behind => {
-    const width = Math.max(PART.width, textWidth(text, ENTRY, true) + 8);
+    const width = Math.max(NOTE_CHUNK_BOX.width, textWidth(text, NOTE_ENTRY_FONT_SIZE, true) + 8);
     const x = end;
-    end += width + PART.gap;
+    end += width + NOTE_CHUNK_BOX.gap;
     return { x, width, text };
   });
-  return { then, behind, width: count === 0 ? end : end - PART.gap };
+  return { then, behind, width: count === 0 ? end : end - NOTE_CHUNK_BOX.gap };
 }

@@ -1,26 +1,30 @@
 import { expect, test } from 'vitest';
-import { scene, server, servers } from '../../components/testing/scene.ts';
+import { scene, makeServer, sceneServers } from '../../components/testing/scene.ts';
 import type { ServerState, State } from '../../store/index.ts';
-import { type Cluster, roleWord, serverLines } from './statusLines.ts';
+import { type StageCluster, roleLabel, serverStatusLines } from './statusLines.ts';
 
 type Members = State['members'];
 
 /** The cluster with one server in another place, and these members. */
-const cluster = (changed: ServerState, members: Partial<Members> = {}): Cluster => ({
+const cluster = (changed: ServerState, members: Partial<Members> = {}): StageCluster => ({
   ...scene,
   network: { ...scene.network, cuts: [] },
-  servers: servers.map((one, id) => (id === changed.id ? changed : one)),
+  servers: sceneServers.map((one, id) => (id === changed.id ? changed : one)),
   members: { ...scene.members, ...members },
 });
 const told = (changed: ServerState, members?: Partial<Members>) => {
   const all = cluster(changed, members);
-  const [line, more] = serverLines(changed, all);
-  return [roleWord(changed, all, 3), line[0], more[0]];
+  const [line, more] = serverStatusLines(changed, all);
+  return [roleLabel(changed, all, 3), line[0], more[0]];
 };
 
 test('a learner is called one, and does not count', () => {
   const now = { voters: [1, 2, 3, 4], outgoing: [], learners: [5] };
-  expect(told(server(5, { standing: 'learner' }), { now })).toEqual(['Learner', 'gets all entries', 'does not count']);
+  expect(told(makeServer(5, { standing: 'learner' }), { now })).toEqual([
+    'Learner',
+    'gets all entries',
+    'does not count',
+  ]);
 });
 
 test('a new server tells how it catches up; one that was removed goes on as before', () => {
@@ -28,11 +32,11 @@ test('a new server tells how it catches up; one that was removed goes on as befo
   const wanted = [{ ...now, voters: [1, 2, 3, 4, 5] }];
   const catchUp = { servers: [5], round: 2, upTo: 7 };
   const change = { leader: 1, wanted, catchUp, waitsFor: 'MC-7' } as const;
-  const stranger = server(5, { standing: 'none' });
+  const stranger = makeServer(5, { standing: 'none' });
   expect(told(stranger, { now, change })).toEqual(['New server', 'catches up, round 2', 'does not count']);
   expect(told(stranger, { now })).toEqual(['No member', 'hears S1', undefined]);
   // Who stands for election is a candidate before anything else.
-  expect(told(server(5, { standing: 'none', role: 'candidate' }), { now })).toEqual([
+  expect(told(makeServer(5, { standing: 'none', role: 'candidate' }), { now })).toEqual([
     'Candidate',
     '0 votes of the 3 it needs',
     'no member',
@@ -41,9 +45,9 @@ test('a new server tells how it catches up; one that was removed goes on as befo
 
 test('while old and new members decide, each says to which it belongs', () => {
   const now = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
-  expect(told(server(2, { standing: 'outgoing' }), { now })[1]).toBe('old member');
-  expect(told(server(3), { now })[1]).toBe('old and new member');
-  expect(told(server(5), { now })[1]).toBe('new member');
-  const leader = server(1, { role: 'leader', standing: 'outgoing', matchIndex: [0, 5, 5, 5, 5, 5] });
+  expect(told(makeServer(2, { standing: 'outgoing' }), { now })[1]).toBe('old member');
+  expect(told(makeServer(3), { now })[1]).toBe('old and new member');
+  expect(told(makeServer(5), { now })[1]).toBe('new member');
+  const leader = makeServer(1, { role: 'leader', standing: 'outgoing', matchIndex: [0, 5, 5, 5, 5, 5] });
   expect(told(leader, { now })).toEqual(['Leader', 'old member, leaves at the end', undefined]);
 });

@@ -1,28 +1,28 @@
 /** What matters now about one server, or about one side of a partition, in one line. */
-import type { Slot } from '../../geometry/labels.ts';
-import { electionOf } from '../../components/quorum/deciding.ts';
-import { formatClock, progressOfLeader, quorumRows, reachOf, whyAlone } from '../../narration/index.ts';
+import type { LabelSlot } from '../../geometry/labels.ts';
+import { pendingElection } from '../../components/quorum/deciding.ts';
+import { formatClock, progressOfLeader, quorumRows, reachOf, whyLeaderIsIsolated } from '../../narration/index.ts';
 import { canWin } from '../../narration/standing.ts';
 import { agreementAt, agreementNow, isCut } from '../../narration/view.ts';
 import type { ServerState, State } from '../../store/index.ts';
-import { servingLines } from './servingLines.ts';
-import { lookOf, quorumAt, standingLine, standingWord } from './standings.ts';
-import { words } from './words.ts';
+import { readStatusLines } from './servingLines.ts';
+import { tokenStyleOf, quorumAt, membershipLine, membershipLabel } from './standings.ts';
+import { stageText } from './words.ts';
 
-export type Cluster = Pick<State, 'servers' | 'size' | 'members' | 'network' | 'logs' | 'unsafe'>;
+export type StageCluster = Pick<State, 'servers' | 'size' | 'members' | 'network' | 'logs' | 'unsafe'>;
 
 /** The role as a word; a server that is down or paused is that before anything else. */
-export function roleWord(server: ServerState, cluster: Cluster, lines: Slot['lines']): string {
-  if (server.status === 'down') return words.down;
-  if (server.status === 'paused') return server.stalled ? words.stalled : words.paused;
-  const standing = standingWord(server, cluster);
+export function roleLabel(server: ServerState, cluster: StageCluster, lines: LabelSlot['lines']): string {
+  if (server.status === 'down') return stageText.down;
+  if (server.status === 'paused') return server.stalled ? stageText.stalled : stageText.paused;
+  const standing = membershipLabel(server, cluster);
   if (standing !== '') return standing;
   // Where there is but one line it is short, too.
-  return lines === 1 && server.role === 'preCandidate' ? words.asks : words.role[server.role];
+  return lines === 1 && server.role === 'preCandidate' ? stageText.asks : stageText.role[server.role];
 }
 
 /** What the stage knows of a server beside its own state. */
-export interface Around {
+export interface ServerStatusContext {
   /** The present, for a lease. */
   readonly now?: number;
   /** Lines for which its slot has room. */
@@ -39,9 +39,13 @@ export interface Around {
 type Line = readonly string[];
 
 /** What matters most, and below it, where there is room, something more; [] for nothing. */
-export function serverLines(server: ServerState, cluster: Cluster, around: Around = {}): readonly [Line, Line] {
+export function serverStatusLines(
+  server: ServerState,
+  cluster: StageCluster,
+  around: ServerStatusContext = {},
+): readonly [Line, Line] {
   const [line, more] = roleLines(server, cluster, around);
-  const [first, second] = servingLines(server, around.now ?? 0);
+  const [first, second] = readStatusLines(server, around.now ?? 0);
   if (!first) return [line, more];
   const isBusy = server.status !== 'up' || server.votes.length > 0;
   if (isBusy) return [line, first];
@@ -50,71 +54,72 @@ export function serverLines(server: ServerState, cluster: Cluster, around: Aroun
   return second || around.lines !== 2 ? [first, second ?? []] : [short, first];
 }
 
-function roleLines(server: ServerState, cluster: Cluster, around: Around): readonly [Line, Line] {
+function roleLines(server: ServerState, cluster: StageCluster, around: ServerStatusContext): readonly [Line, Line] {
   const { status, role, since, inbox, snapshotIndex } = server;
-  if (status === 'down') return [words.crashedAt(`${formatClock(since)} s`), []];
-  if (status === 'paused') return [words.pausedSince(`${formatClock(since)} s`, inbox), []];
-  if (role === 'preCandidate') return [words.asksFirst(server.currentTerm + 1), []];
-  const standing = standingLine(server, cluster);
+  if (status === 'down') return [stageText.crashedAt(`${formatClock(since)} s`), []];
+  if (status === 'paused') return [stageText.pausedSince(`${formatClock(since)} s`, inbox), []];
+  if (role === 'preCandidate') return [stageText.asksFirst(server.currentTerm + 1), []];
+  const standing = membershipLine(server, cluster);
   const { of, needed } = quorumAt(cluster, server.id);
   if (role === 'candidate') return [votesLine(server, cluster), standing];
-  const begins = snapshotIndex === 0 ? [] : words.logBegins(snapshotIndex + 1);
+  const begins = snapshotIndex === 0 ? [] : stageText.logBegins(snapshotIndex + 1);
   const { ignores = [], heard } = around;
   if (role === 'follower') {
     const line = followerLine(server, cluster, around);
-    const more = ignores.length > 0 ? words.ignores(ignores) : begins;
+    const more = ignores.length > 0 ? stageText.ignores(ignores) : begins;
     if (standing.length === 0) return [line, more];
-    return [standing, lookOf(server) ? words.standing.countsNot : more];
+    return [standing, tokenStyleOf(server) ? stageText.standing.countsNot : more];
   }
   const { transferee = 0 } = server;
   if (heard === undefined) {
-    const line = transferee === 0 ? leaderLine(server, cluster) : words.handsOver(transferee);
+    const line = transferee === 0 ? leaderLine(server, cluster) : stageText.handsOver(transferee);
     // The counts of both groups stand in the corners.
-    if (isJoint(cluster)) return [standing, isCommitting(server, cluster) ? words.needsBoth : []];
+    if (isJoint(cluster)) return [standing, isCommitting(server, cluster) ? stageText.needsBoth : []];
     return standing.length === 0 ? [line, begins] : [standing, line];
   }
   // Each check begins a new count (CQ-2): a leader that a majority can answer has not lost it.
-  const isYoung = heard < needed && whyAlone(cluster, server) === '';
-  const counted = isYoung ? words.newCount(heard, of) : words.heardOf(heard, of, needed);
-  if (transferee !== 0) return [words.handsOver(transferee), counted];
+  const isYoung = heard < needed && whyLeaderIsIsolated(cluster, server) === '';
+  const counted = isYoung ? stageText.newCount(heard, of) : stageText.heardOf(heard, of, needed);
+  if (transferee !== 0) return [stageText.handsOver(transferee), counted];
   if (isCommitting(server, cluster)) return [leaderLine(server, cluster), counted];
   if (around.lines !== 2) return [counted, []];
-  return isYoung ? words.countsAnew(heard, of) : words.heardLately(heard, of, needed);
+  return isYoung ? stageText.countsAnew(heard, of) : stageText.heardLately(heard, of, needed);
 }
 
 /** EL-3; while old and new members must both agree, the votes of each. */
-function votesLine(server: ServerState, cluster: Cluster): Line {
-  const { configuration, agreed } = electionOf(cluster, server);
-  if (configuration.outgoing.length === 0) return words.votes(agreed.length, quorumAt(cluster, server.id).needed);
+function votesLine(server: ServerState, cluster: StageCluster): Line {
+  const { configuration, agreed } = pendingElection(cluster, server);
+  if (configuration.outgoing.length === 0) return stageText.votes(agreed.length, quorumAt(cluster, server.id).needed);
   const [before, after] = quorumRows(configuration, agreed).map((row) => row.agreed.length);
-  return words.votesOfBoth(before!, after!);
+  return stageText.votesOfBoth(before!, after!);
 }
 
-const isJoint = ({ members }: Cluster): boolean => members.now.outgoing.length > 0;
+const isJoint = ({ members }: StageCluster): boolean => members.now.outgoing.length > 0;
 
 /** There is an entry for which copies or answers still come. */
-const isCommitting = (server: ServerState, cluster: Cluster): boolean =>
-  whyAlone(cluster, server) === '' && progressOfLeader(cluster, server).needs !== 'nothing';
+const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
+  whyLeaderIsIsolated(cluster, server) === '' && progressOfLeader(cluster, server).needs !== 'nothing';
 
-function leaderLine(server: ServerState, cluster: Cluster): Line {
-  if (whyAlone(cluster, server) !== '') return isOvertaken(server, cluster) ? words.staleAndAlone : words.cannotCommit;
+function leaderLine(server: ServerState, cluster: StageCluster): Line {
+  if (whyLeaderIsIsolated(cluster, server) !== '')
+    return isOvertaken(server, cluster) ? stageText.staleAndAlone : stageText.cannotCommit;
   const progress = progressOfLeader(cluster, server);
   switch (progress.needs) {
     case 'nothing':
-      return server.commitIndex === 0 ? words.nothingCommitted : words.committed(server.commitIndex);
+      return server.commitIndex === 0 ? stageText.nothingCommitted : stageText.committed(server.commitIndex);
     case 'unknown':
-      return words.uncommitted(server.lastIndex - server.commitIndex);
+      return stageText.uncommitted(server.lastIndex - server.commitIndex);
     case 'ownEntry':
-      return words.needsOwnEntry;
+      return stageText.needsOwnEntry;
     case 'copies':
-      return words.copies(progress.next.index, progress.next.agreed, progress.next.needed);
+      return stageText.copies(progress.next.index, progress.next.agreed, progress.next.needed);
     case 'answers':
-      return words.awaitsAnswers(progress.next.index);
+      return stageText.awaitsAnswers(progress.next.index);
   }
 }
 
 /** The snapshot that is on its way to a server, and how many of its parts have arrived. */
-export function snapshotTo(server: ServerState, cluster: Pick<Cluster, 'servers' | 'network'>) {
+export function snapshotInFlightTo(server: ServerState, cluster: Pick<StageCluster, 'servers' | 'network'>) {
   const { id, currentTerm, receiving, snapshotIndex } = server;
   const leader = cluster.servers.find((one) => one?.sending && one.currentTerm >= currentTerm);
   const sent = leader?.sending?.find(({ to }) => to === id);
@@ -124,56 +129,58 @@ export function snapshotTo(server: ServerState, cluster: Pick<Cluster, 'servers'
   return { from: leader.id, last, part, of, arrived: snapshotIndex >= last ? of : got };
 }
 
-function followerLine(server: ServerState, cluster: Cluster, { note, lines }: Around): Line {
+function followerLine(server: ServerState, cluster: StageCluster, { note, lines }: ServerStatusContext): Line {
   const { leaderId, votedFor, currentTerm, id } = server;
   const leader = cluster.servers[leaderId];
-  const snapshot = snapshotTo(server, cluster);
+  const snapshot = snapshotInFlightTo(server, cluster);
   if (snapshot) {
     const { last, part, of } = snapshot;
-    if (note?.isBrief === false) return words.logEnds(server.lastIndex);
+    if (note?.isBrief === false) return stageText.logEnds(server.lastIndex);
     // Its parts stand beside the link, or below where there is room for two lines.
-    return note || lines === 2 ? words.getsSnapshot(last) : words.getsPart(part, of);
+    return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsPart(part, of);
   }
   const hears =
     leader?.role === 'leader' &&
     leader.status === 'up' &&
     leader.currentTerm === currentTerm &&
     !isCut(cluster, leaderId, id);
-  if (hears) return words.hears(leaderId);
-  if (currentTerm < highestTerm(cluster)) return words.stillIn(currentTerm);
-  if (leaderId !== 0) return words.lost(leaderId);
-  return votedFor !== 0 && votedFor !== id ? words.votedFor(votedFor) : words.waits;
+  if (hears) return stageText.hears(leaderId);
+  if (currentTerm < highestTerm(cluster)) return stageText.stillIn(currentTerm);
+  if (leaderId !== 0) return stageText.lost(leaderId);
+  return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waits;
 }
 
 /** A newer term runs somewhere. That alone ends nothing: candidates on a minority side count their terms up for ever. */
-function isOvertaken(leader: ServerState, cluster: Cluster): boolean {
+function isOvertaken(leader: ServerState, cluster: StageCluster): boolean {
   return leader.currentTerm < highestTerm(cluster);
 }
 
-function highestTerm({ servers }: Cluster): number {
+function highestTerm({ servers }: StageCluster): number {
   return Math.max(0, ...servers.slice(1).map(({ currentTerm }) => currentTerm));
 }
 
 /** What one side of a partition can do now. */
-export function sideLine(side: readonly number[], cluster: Cluster): string {
+export function partitionSideLine(side: readonly number[], cluster: StageCluster): string {
   const running = side.map((id) => cluster.servers[id]!).filter(({ status }) => status === 'up');
   const leader = running.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
   // Each server counts by its own configuration, which may differ from the one that the newest leader uses.
-  if (leader && whyAlone(cluster, leader) === '') return words.side.leads(leader.id);
+  if (leader && whyLeaderIsIsolated(cluster, leader) === '') return stageText.side.leads(leader.id);
   if (lackingIn(agreementNow(cluster, side)) > 0) {
-    if (leader) return words.side.stillLeads(leader.id);
-    return running.some((server) => canWin(cluster, server)) ? words.side.canElect : words.side.cannot;
+    if (leader) return stageText.side.stillLeads(leader.id);
+    return running.some((server) => canWin(cluster, server)) ? stageText.side.canElect : stageText.side.cannot;
   }
   const here = agreementNow(
     cluster,
     running.map(({ id }) => id),
   );
   const lacking = lackingIn(here);
-  if (lacking > 0) return words.side.needs(lacking);
-  if (leader && !isOvertaken(leader, cluster)) return words.side.stillLeads(leader.id);
+  if (lacking > 0) return stageText.side.needs(lacking);
+  if (leader && !isOvertaken(leader, cluster)) return stageText.side.stillLeads(leader.id);
   const isAlone = ({ id }: ServerState) => lackingIn(agreementAt(cluster, id, reachOf(cluster, id).back)) > 0;
-  if (running.every(isAlone)) return words.side.cannot;
-  return here.agreed === here.needed && side.length > 3 ? words.side.canElectIfAll(here.needed) : words.side.canElect;
+  if (running.every(isAlone)) return stageText.side.cannot;
+  return here.agreed === here.needed && side.length > 3
+    ? stageText.side.canElectIfAll(here.needed)
+    : stageText.side.canElect;
 }
 
 const lackingIn = ({ agreed, needed }: ReturnType<typeof agreementNow>): number => Math.max(0, needed - agreed);

@@ -1,14 +1,26 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { actions } from '../../store/index.ts';
-import { message, scene, server, servers } from '../../components/testing/scene.ts';
-import { menuOf } from './acts.ts';
-import { isSelected, obviousAct, thingFromKey, thingKey, type Thing, type World } from './things.ts';
+import { makeMessage, scene, makeServer, sceneServers } from '../../components/testing/scene.ts';
+import { menuActionsFor } from './acts.ts';
+import {
+  isSelected,
+  runDefaultAction,
+  targetFromKey,
+  targetKey,
+  type StageTarget,
+  type StageActionContext,
+} from './things.ts';
 
-const world: World = { servers, messages: scene.messages, network: { ...scene.network, cuts: [], sides: [] }, size: 5 };
-const idsOf = (thing: Thing, changes: Partial<World> = {}) =>
-  menuOf(thing, { ...world, ...changes }).map(({ id }) => id);
-const withServer = (changed: ReturnType<typeof server>) => ({
-  servers: servers.map((one, id) => (id === changed.id ? changed : one)),
+const world: StageActionContext = {
+  servers: sceneServers,
+  messages: scene.messages,
+  network: { ...scene.network, cuts: [], sides: [] },
+  size: 5,
+};
+const idsOf = (thing: StageTarget, changes: Partial<StageActionContext> = {}) =>
+  menuActionsFor(thing, { ...world, ...changes }).map(({ id }) => id);
+const withServer = (changed: ReturnType<typeof makeServer>) => ({
+  servers: sceneServers.map((one, id) => (id === changed.id ? changed : one)),
 });
 
 describe('the menu of a server', () => {
@@ -21,28 +33,28 @@ describe('the menu of a server', () => {
 
   test('offers no timeout to a leader, and a restart to one that is down', () => {
     expect(idsOf({ kind: 'server', server: 1 })).not.toContain('timeout');
-    const down = idsOf({ kind: 'server', server: 2 }, withServer(server(2, { status: 'down' })));
+    const down = idsOf({ kind: 'server', server: 2 }, withServer(makeServer(2, { status: 'down' })));
     expect(down).toContain('restart');
     expect(down).not.toContain('crash');
   });
 
   test('offers to restart one that is down without what its disk has lost', () => {
-    const down = withServer(server(2, { status: 'down' }));
-    const entries = menuOf({ kind: 'server', server: 2 }, { ...world, ...down });
+    const down = withServer(makeServer(2, { status: 'down' }));
+    const entries = menuActionsFor({ kind: 'server', server: 2 }, { ...world, ...down });
     const acts = entries.filter(({ label }) => label.startsWith('Restart')).map(({ act }) => 'args' in act && act.args);
     expect(acts).toEqual([{ server: 2 }, ...['vote', 'term', 'logtail', 'all'].map((lose) => ({ server: 2, lose }))]);
     expect(idsOf({ kind: 'server', server: 2 }).filter((id) => id.startsWith('Restart'))).toEqual([]);
   });
 
   test('cuts it off from all others', () => {
-    const entry = menuOf({ kind: 'server', server: 2 }, world).find(({ id }) => id === 'cutOff');
+    const entry = menuActionsFor({ kind: 'server', server: 2 }, world).find(({ id }) => id === 'cutOff');
     expect(entry?.act).toEqual({ kind: 'command', name: 'partition', args: { sides: [[2], [1, 3, 4, 5]] } });
   });
 });
 
 describe('the menu of a message', () => {
   test('offers to deliver, drop, delay, duplicate and hold it; a delay asks for its figure', () => {
-    const entries = menuOf({ kind: 'message', message: 71 }, world);
+    const entries = menuActionsFor({ kind: 'message', message: 71 }, world);
     expect(entries.map(({ id }) => id)).toEqual(
       expect.arrayContaining(['deliver', 'drop', 'delay', 'duplicate', 'hold']),
     );
@@ -55,7 +67,7 @@ describe('the menu of a message', () => {
   });
 
   test('offers to release a held one', () => {
-    const ids = idsOf({ kind: 'message', message: 5 }, { messages: [message(5, { fate: 'held' })] });
+    const ids = idsOf({ kind: 'message', message: 5 }, { messages: [makeMessage(5, { fate: 'held' })] });
     expect(ids).toContain('release');
     expect(ids).not.toContain('hold');
     expect(ids).not.toContain('delay');
@@ -63,10 +75,10 @@ describe('the menu of a message', () => {
 });
 
 describe('the menu of a link', () => {
-  const link: Thing = { kind: 'link', from: 1, to: 2 };
+  const link: StageTarget = { kind: 'link', from: 1, to: 2 };
 
   test('cuts an open one either way or both ways', () => {
-    expect(menuOf(link, world).map(({ label }) => label)).toEqual(
+    expect(menuActionsFor(link, world).map(({ label }) => label)).toEqual(
       expect.arrayContaining(['Cut both ways', 'Cut S1 to S2', 'Cut S2 to S1']),
     );
     expect(idsOf(link)).not.toContain('healLink 1 2');
@@ -98,8 +110,8 @@ test('a thing survives being an attribute', () => {
     { kind: 'message', message: 71 },
     { kind: 'link', from: 2, to: 5 },
   ] as const)
-    expect(thingFromKey(thingKey(thing))).toEqual(thing);
-  expect(thingFromKey(undefined)).toBeNull();
+    expect(targetFromKey(targetKey(thing))).toEqual(thing);
+  expect(targetFromKey(undefined)).toBeNull();
 });
 
 test('what is selected is told by kind and id', () => {
@@ -109,10 +121,14 @@ test('what is selected is told by kind and id', () => {
 
 describe('a double click', () => {
   beforeEach(() => void vi.spyOn(actions, 'command').mockResolvedValue(''));
-  const positions = servers.map((_, id) => ({ x: 100 * id, y: 100 }));
+  const positions = sceneServers.map((_, id) => ({ x: 100 * id, y: 100 }));
   const arrangement = { positions, ring: { radius: 40 } as never };
   const click = (id: number, away: number, playing = false) =>
-    obviousAct({ kind: 'server', server: id }, world, { at: { x: 100 * id + away, y: 100 }, arrangement, playing });
+    runDefaultAction({ kind: 'server', server: id }, world, {
+      at: { x: 100 * id + away, y: 100 },
+      arrangement,
+      playing,
+    });
 
   test('on a server crashes it', async () => {
     await click(2, 10);
@@ -132,14 +148,14 @@ describe('a double click', () => {
   });
 
   test('on the ring of a leader that counts who answers lets it check that', async () => {
-    const counting = { ...world, servers: servers.with(1, server(1, { role: 'leader', heard: [1] })) };
+    const counting = { ...world, servers: sceneServers.with(1, makeServer(1, { role: 'leader', heard: [1] })) };
     const clicked = { at: { x: 152, y: 100 }, arrangement, playing: false };
-    await obviousAct({ kind: 'server', server: 1 }, counting, clicked);
+    await runDefaultAction({ kind: 'server', server: 1 }, counting, clicked);
     expect(actions.command).toHaveBeenLastCalledWith('checkQuorum', { server: 1 });
   });
 
   test('on a message delivers it', async () => {
-    await obviousAct({ kind: 'message', message: 77 }, world);
+    await runDefaultAction({ kind: 'message', message: 77 }, world);
     expect(actions.command).toHaveBeenLastCalledWith('deliver', { message: 77 });
   });
 });

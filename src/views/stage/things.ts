@@ -1,14 +1,14 @@
 /** The things of the stage as the pointer, the keyboard and the menus mean them. */
-import type { Thing } from '../../geometry/hit.ts';
+import type { StageTarget } from '../../geometry/hit.ts';
 import { distance, type Point } from '../../geometry/plane.ts';
 import { actions, type Selection, type State } from '../../store/index.ts';
-import { offeredAtServer } from '../../components/commands.ts';
+import { isOfferedForServer } from '../../components/commands.ts';
 import type { Arrangement } from './arrangement.ts';
 
-export type { Thing };
+export type { StageTarget };
 
 /** As an attribute of the element that stands for it. */
-export function thingKey(thing: Thing): string {
+export function targetKey(thing: StageTarget): string {
   switch (thing.kind) {
     case 'client':
       return `client ${thing.client}`;
@@ -21,7 +21,7 @@ export function thingKey(thing: Thing): string {
   }
 }
 
-export function thingFromKey(key: string | undefined): Thing | null {
+export function targetFromKey(key: string | undefined): StageTarget | null {
   const [kind, first, second] = (key ?? '').split(' ');
   if (kind === 'client') return { kind, client: Number(first) };
   if (kind === 'server') return { kind, server: Number(first) };
@@ -29,13 +29,13 @@ export function thingFromKey(key: string | undefined): Thing | null {
   return kind === 'link' ? { kind, from: Number(first), to: Number(second) } : null;
 }
 
-export const isSelected = (thing: Thing, selection: Selection): boolean =>
+export const isSelected = (thing: StageTarget, selection: Selection): boolean =>
   selection.kind !== 'none' &&
   selection.kind !== 'entry' &&
   selection.kind !== 'event' &&
-  thingKey(selection) === thingKey(thing);
+  targetKey(selection) === targetKey(thing);
 
-export type World = Pick<State, 'servers' | 'messages' | 'network' | 'size'>;
+export type StageActionContext = Pick<State, 'servers' | 'messages' | 'network' | 'size'>;
 
 /** Where a double click fell. */
 interface Clicked {
@@ -47,7 +47,11 @@ interface Clicked {
 const DIAL = 1.1;
 
 /** The obvious act of a double click; '' when there was nothing to do or it was done, else why not. */
-export function obviousAct(thing: Thing, { servers }: World, clicked: Clicked | null = null): Promise<string> {
+export function runDefaultAction(
+  thing: StageTarget,
+  { servers }: StageActionContext,
+  clicked: Clicked | null = null,
+): Promise<string> {
   if (thing.kind === 'message') return actions.command('deliver', { message: thing.message });
   if (thing.kind === 'client') actions.openDialog('write');
   if (thing.kind === 'link' || thing.kind === 'client') return Promise.resolve('');
@@ -57,9 +61,13 @@ export function obviousAct(thing: Thing, { servers }: World, clicked: Clicked | 
 }
 
 /** While time stands still the ring around a server is a button of its own: its timer runs out. */
-function actOnDial(id: number, servers: World['servers'], { at, arrangement, playing }: Clicked): string | undefined {
+function actOnDial(
+  id: number,
+  servers: StageActionContext['servers'],
+  { at, arrangement, playing }: Clicked,
+): string | undefined {
   const server = servers[id];
   const middle = arrangement.positions[id];
   if (playing || !server || !middle || distance(at, middle) <= DIAL * arrangement.ring.radius) return undefined;
-  return ['timeout', 'checkQuorum'].find((act) => offeredAtServer(act, server));
+  return ['timeout', 'checkQuorum'].find((act) => isOfferedForServer(act, server));
 }

@@ -1,22 +1,22 @@
 /** What the pointer means on the stage: select, act, drag a token, draw a lasso, cut links, open a menu (design §5.1). */
 import { useRef, useState, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
-import { placeIn as pointOf } from '../../components/measuring/placeIn.ts';
-import { useFields } from '../../components/useFields.ts';
-import { thingsAt } from '../../geometry/hit.ts';
+import { pointerPositionIn as pointOf } from '../../components/measuring/placeIn.ts';
+import { useStoreFields } from '../../components/useFields.ts';
+import { targetsAt } from '../../geometry/hit.ts';
 import { distance, type Point } from '../../geometry/plane.ts';
-import { type DrawnSide, linksCrossed, sideDrawn } from '../../geometry/tool-strokes.ts';
+import { type DrawnPartition, linksCrossed, partitionFromGesture } from '../../geometry/tool-strokes.ts';
 import { actions } from '../../store/index.ts';
 import type { Arrangement } from './arrangement.ts';
-import type { Picture } from './Scene.tsx';
-import { isSelected, thingFromKey, type Thing } from './things.ts';
-import { words } from './words.ts';
+import type { StageContent } from './Scene.tsx';
+import { isSelected, targetFromKey, type StageTarget } from './things.ts';
+import { stageText } from './words.ts';
 
-interface GestureInput extends Picture {
+interface GestureInput extends StageContent {
   readonly onMove: (server: number, to: Point) => void;
-  readonly onAct: (thing: Thing, at: Point) => void;
+  readonly onAct: (thing: StageTarget, at: Point) => void;
   /** A double click on nothing: everyone back to their place. */
   readonly onFit: () => void;
-  readonly onMenu: (thing: Thing, at: Point) => void;
+  readonly onMenu: (thing: StageTarget, at: Point) => void;
   /** A server was clicked with the tool Members in hand. */
   readonly onTurn: (server: number) => void;
   /** Why an act was refused; '' when it was not. */
@@ -29,7 +29,7 @@ const LONG_PRESS = 500;
 const MOUSE_SLACK = 24;
 const TOUCH_SLACK = 46;
 
-const NO_SIDE: DrawnSide = { outline: [], servers: [] };
+const NO_SIDE: DrawnPartition = { outline: [], servers: [] };
 const NO_LINKS: Arrangement['links'] = [];
 
 interface Press {
@@ -48,14 +48,14 @@ export function useGestures(input: GestureInput) {
   const press = useRef<Press | null>(null);
   /** The click that follows a drag, a stroke or a long press is none. */
   const spent = useRef(false);
-  const lastClick = useRef<{ at: Point; thing: Thing | null }>({ at: { x: -99, y: -99 }, thing: null });
+  const lastClick = useRef<{ at: Point; thing: StageTarget | null }>({ at: { x: -99, y: -99 }, thing: null });
   const { arrangement, messages, selection, movers } = input;
-  const { tool } = useFields('tool');
+  const { tool } = useStoreFields('tool');
   const { positions, ring, links } = arrangement;
 
-  const under = (at: Point, { nativeEvent }: MouseEvent): Thing[] => {
+  const under = (at: Point, { nativeEvent }: MouseEvent): StageTarget[] => {
     const slack = (nativeEvent as globalThis.PointerEvent).pointerType === 'touch' ? TOUCH_SLACK : MOUSE_SLACK;
-    return thingsAt(at, {
+    return targetsAt(at, {
       servers: positions.slice(1).map((p, i) => ({ id: i + 1, at: p })),
       radius: ring.radius,
       clients: arrangement.clients,
@@ -68,17 +68,17 @@ export function useGestures(input: GestureInput) {
       slack: Math.min(slack, Math.max(8, ring.radius)),
     });
   };
-  const choose = (thing: Thing | null) => {
+  const choose = (thing: StageTarget | null) => {
     actions.dismissHint();
     if (tool === 'members' && thing?.kind === 'server') input.onTurn(thing.server);
     else actions.select(thing ?? { kind: 'none' });
   };
-  const ownThing = (event: MouseEvent): Thing | null =>
-    event.target instanceof HTMLElement ? thingFromKey(event.target.dataset['thing']) : null;
+  const ownThing = (event: MouseEvent): StageTarget | null =>
+    event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['thing']) : null;
 
   const { frame } = arrangement;
   const { outline, servers: caught } =
-    drawing === 'partition' ? sideDrawn(stroke, { positions, radius: ring.radius, frame }) : NO_SIDE;
+    drawing === 'partition' ? partitionFromGesture(stroke, { positions, radius: ring.radius, frame }) : NO_SIDE;
   const ways = links.map((link) => ({ id: link, from: link.a, to: link.b }));
   const crossed = drawing === 'cut' ? linksCrossed(stroke, ways) : NO_LINKS;
 
@@ -136,7 +136,7 @@ export function useGestures(input: GestureInput) {
       if (held?.id !== event.pointerId) return;
       if (held.moved) {
         spent.current = true;
-        if (held.drawing && caught.length + crossed.length === 0) input.say(words.nothingDrawn[held.drawing]);
+        if (held.drawing && caught.length + crossed.length === 0) input.say(stageText.nothingDrawn[held.drawing]);
         else if (held.drawing === 'partition') {
           const outside = positions.map((_, id) => id).filter((id) => id > 0 && !caught.includes(id));
           void actions.command('partition', { sides: [caught, outside] }).then((refusal) => {

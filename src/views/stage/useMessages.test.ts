@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { scene } from '../../components/testing/scene.ts';
-import { selectMorphs, selectPace } from './useMessages.ts';
+import { selectAnimatesRoles, selectStagePace } from './useMessages.ts';
 
 const at = (speed: number, latency = 13_000) =>
-  selectPace({
+  selectStagePace({
     ...scene,
     playing: true,
     speed,
@@ -19,7 +19,7 @@ test('messages have glyphs as long as the eye can follow a flight', () => {
 });
 
 test('a paused stage shows everything', () => {
-  expect(selectPace({ ...scene, playing: false, speed: 100 })).toBe('reachable');
-  expect(selectMorphs({ ...scene, playing: false, speed: 100 })).toBe(true);
-  expect(selectMorphs({ ...scene, playing: true, speed: 5 })).toBe(false);
+  expect(selectStagePace({ ...scene, playing: false, speed: 100 })).toBe('reachable');
+  expect(selectAnimatesRoles({ ...scene, playing: false, speed: 100 })).toBe(true);
+  expect(selectAnimatesRoles({ ...scene, playing: true, speed: 5 })).toBe(false);
 });

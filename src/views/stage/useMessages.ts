@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { onFrame } from '../../components/motion.ts';
-import { useFields } from '../../components/useFields.ts';
-import { live, type MessageState, type State } from '../../store/index.ts';
+import { onAnimationFrame } from '../../components/motion.ts';
+import { useStoreFields } from '../../components/useFields.ts';
+import { live, type MessageInFlight, type State } from '../../store/index.ts';
 
 /**
  * reachable: so slow that a message can be pressed; flights: a flight can be followed; lines: it could not, so messages
@@ -14,7 +14,7 @@ const REACHABLE = 0.1;
 /** A flight of fewer wall milliseconds would be a flicker of three pictures. */
 const SHORTEST_FLIGHT = 50;
 
-export const selectPace = ({ playing, speed, network: { dials } }: State): StagePace => {
+export const selectStagePace = ({ playing, speed, network: { dials } }: State): StagePace => {
   if (!playing || speed <= REACHABLE) return 'reachable';
   if (speed > 50) return 'votes';
   const flight = (dials.latency + dials.jitter / 2) / 1000 / speed;
@@ -22,17 +22,17 @@ export const selectPace = ({ playing, speed, network: { dials } }: State): Stage
 };
 
 /** The present while time stands still; NaN while it goes on. */
-export const selectRest = ({ playing, clock }: State): number => (playing ? Number.NaN : clock);
+export const selectPausedTime = ({ playing, clock }: State): number => (playing ? Number.NaN : clock);
 
 /** Above 4x a change of role is a cut: a morph would still run when the next one comes. */
-export const selectMorphs = ({ playing, speed }: State): boolean => !playing || speed <= 4;
+export const selectAnimatesRoles = ({ playing, speed }: State): boolean => !playing || speed <= 4;
 
 /** Wall milliseconds between two pictures of the lines: they show which links are in use, calmly. */
 const LINES_EVERY = 250;
 
 /** The messages to draw: at once where a flight can be followed, else four times a second. */
-export function useMessages(pace: StagePace): readonly MessageState[] {
-  const { messages: published, jumps } = useFields('messages', 'jumps');
+export function useVisibleMessages(pace: StagePace): readonly MessageInFlight[] {
+  const { messages: published, jumps } = useStoreFields('messages', 'jumps');
   const [shown, setShown] = useState(published);
   const lines = pace === 'lines' || pace === 'votes';
   // A jump is drawn at once: whoever compares two pictures must not find the old messages after it.
@@ -44,7 +44,7 @@ export function useMessages(pace: StagePace): readonly MessageState[] {
 
   useEffect(() => {
     if (lines) return;
-    return onFrame(() => {
+    return onAnimationFrame(() => {
       setShown(live.messages);
       return live.playing;
     });

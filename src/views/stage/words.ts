@@ -1,18 +1,18 @@
 /** Every word of the stage, but for those of the tool Members. Texts that must fit come longest first. */
-import type { Thing } from '../../geometry/hit.ts';
-import { counted, plural } from '../../narration/index.ts';
+import type { StageTarget } from '../../geometry/hit.ts';
+import { pluralize, plural } from '../../narration/index.ts';
 import type { RoleName } from '../../raft/types.ts';
 
-export const words = {
+export const stageText = {
   stage: 'Cluster',
   things: 'Servers and messages',
   client: 'Client',
   answeredBy: (server: number) => [`answered by S${server}`],
   noAnswerYet: ['no answer yet'],
-  caption: (servers: number) => `Raft, ${counted(servers, 'server', 'servers')}`,
-  servers: (n: number) => counted(n, 'server', 'servers'),
+  caption: (servers: number) => `Raft, ${pluralize(servers, 'server', 'servers')}`,
+  servers: (n: number) => pluralize(n, 'server', 'servers'),
   seed: (seed: number, majority: number, servers: number) => `Seed ${seed} · ${majority} of ${servers} is a majority`,
-  manualClock: (servers: number) => `Manual clock · ${counted(servers, 'server', 'servers')}`,
+  manualClock: (servers: number) => `Manual clock · ${pluralize(servers, 'server', 'servers')}`,
   branch: (id: number, name: string) => `Branch ${id} · ${name}`,
   seenBy: (id: number) => `Seen by S${id}`,
   seeAll: 'See all',
@@ -20,15 +20,15 @@ export const words = {
   believedRole: (role: RoleName | 'supporter' | 'unknown', term: number) => {
     if (role === 'unknown') return [`In term ${term}?`];
     if (role === 'supporter') return [`Yes to term ${term}`];
-    return [`${words.role[role]}, term ${term}?`, `${words.role[role]}?`];
+    return [`${stageText.role[role]}, term ${term}?`, `${stageText.role[role]}?`];
   },
   /** For screen readers: "S1, leads term 3, says S2, last heard 12 ms ago." */
   believedName: (id: number, role = '', line = '') =>
     `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), line].filter(Boolean).join(', ')}.`,
   heard: (ago: string) => [`last heard ${ago} ago`, `${ago} ago`],
-  inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${counted(n, 'message', 'messages')} in flight.`),
+  inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
   pile: (count: number, a: number, b: number) =>
-    `${counted(count, 'old message', 'old messages')} between S${a} and S${b}`,
+    `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
   selectionOnly: 'Select a server to see its messages.',
 
   role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
@@ -56,7 +56,7 @@ export const words = {
   pausedSince: (at: string, waiting: number) =>
     waiting === 0 ? [`since ${at}`] : [`since ${at}, ${waiting} waiting`, `${waiting} waiting`],
   votes: (have: number, needed: number) => [
-    `${counted(have, 'vote', 'votes')} of the ${needed} it needs`,
+    `${pluralize(have, 'vote', 'votes')} of the ${needed} it needs`,
     `${have} of ${needed} votes`,
     `${have} of ${needed}`,
   ],
@@ -99,14 +99,14 @@ export const words = {
   logBegins: (index: number) => [`log begins with entry ${index}`, `log begins with ${index}`, `log from ${index}`],
   logEnds: (index: number) =>
     index === 0 ? ['has no entries'] : [`log ends with entry ${index}`, `log ends with ${index}`, `log to ${index}`],
-  getsSnapshot: (last: number) => [`gets snapshot ${words.entries(1, last)}`, 'gets snapshot'],
+  getsSnapshot: (last: number) => [`gets snapshot ${stageText.entries(1, last)}`, 'gets snapshot'],
   getsPart: (part: number, of: number) => [`gets part ${part} of ${of}`, `part ${part} of ${of}`],
   stillIn: (term: number) => [`still in term ${term}`, `term ${term}`],
   lost: (leader: number) => [`no longer hears S${leader}`, `lost S${leader}`],
   waits: ['waits for a leader', 'waits'],
 
   snapshot: (last: number, part: number, of: number) =>
-    `Snapshot ${words.entries(1, last)}${of === 1 ? '' : `, part ${part} of ${of}`}`,
+    `Snapshot ${stageText.entries(1, last)}${of === 1 ? '' : `, part ${part} of ${of}`}`,
   part: (part: number, of: number) => (of === 1 ? 'Snapshot' : `Part ${part} of ${of}`),
   entries: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
   then: 'then',
@@ -161,15 +161,15 @@ export const words = {
   hint: 'Double-click to crash it.',
   hintTouch: 'Double-tap to crash it.',
 
-  thing: (thing: Thing): string => {
+  thing: (thing: StageTarget): string => {
     if (thing.kind === 'client') return `C${thing.client}`;
     if (thing.kind === 'server') return `S${thing.server}`;
     return thing.kind === 'message' ? `Message m${thing.message}` : `Link S${thing.from}, S${thing.to}`;
   },
   /** The same where little room is. */
-  brief: (thing: Thing): string => {
+  brief: (thing: StageTarget): string => {
     if (thing.kind === 'link') return `S${thing.from}, S${thing.to}`;
-    return thing.kind === 'message' ? `m${thing.message}` : words.thing(thing);
+    return thing.kind === 'message' ? `m${thing.message}` : stageText.thing(thing);
   },
   /** Above the servers that it can be done to. */
   to: (label: string) => `${label} to`,

@@ -1,19 +1,19 @@
 /** What is drawn on the strip over its tiles: commits, the story of what is selected, rings and the fork. */
 import { memo, useMemo } from 'react';
-import { termSlot } from '../../design/terms.ts';
-import { toldFlags } from '../../geometry/commit-flags.ts';
+import { termColorSlot } from '../../design/terms.ts';
+import { chooseLabeledFlags } from '../../geometry/commit-flags.ts';
 import { segmentsPath } from '../../geometry/paths.ts';
 import { textWidth } from '../../geometry/text.ts';
-import { strokePicture } from '../../geometry/timeline-strokes.ts';
+import { layOutTileStrokes } from '../../geometry/timeline-strokes.ts';
 import type { EventRow, Micros } from '../../sim/types.ts';
-import { actions, type Bookmark, type Question, type State, useStore } from '../../store/index.ts';
-import { leaderHalf, rowMiddle } from '../../components/timeline/Tile.tsx';
-import { commitsOf, type Tile } from '../../components/timeline/tiles.ts';
-import { useAnswer } from '../../components/useAnswer.ts';
+import { actions, type Bookmark, type ExplanationQuery, type State, useStore } from '../../store/index.ts';
+import { leaderBarHalfHeight, timelineRowY } from '../../components/timeline/Tile.tsx';
+import { commitsOf, type TimelineTile } from '../../components/timeline/tiles.ts';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
 import styles from '../../components/timeline/Timeline.module.css';
 
-export interface StripProps {
-  readonly tiles: readonly Tile[];
+export interface TimelineLayerProps {
+  readonly tiles: readonly TimelineTile[];
   /** Time at x = 0. */
   readonly base: Micros;
   readonly scale: number;
@@ -27,14 +27,14 @@ const SIZE = 13;
 const LEAST_ROW = 36;
 
 /** Under a leader's bar: where it committed, and up to which index while there is room. */
-export const Commits = memo(function Commits({ tiles, base, scale, ids, row }: StripProps) {
+export const TimelineCommitFlags = memo(function Commits({ tiles, base, scale, ids, row }: TimelineLayerProps) {
   const { lines, words } = useMemo(() => {
     const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
-      const y = rowMiddle(ids, row, server);
-      return y === undefined ? [] : [{ event, server, index, x: (at - base) * scale, y: y + leaderHalf(row) }];
+      const y = timelineRowY(ids, row, server);
+      return y === undefined ? [] : [{ event, server, index, x: (at - base) * scale, y: y + leaderBarHalfHeight(row) }];
     });
     const widest = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, SIZE)));
-    const told = row < LEAST_ROW ? new Set<number>() : toldFlags(flags, widest + 12);
+    const told = row < LEAST_ROW ? new Set<number>() : chooseLabeledFlags(flags, widest + 12);
     return {
       lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG } }))),
       words: flags.filter((_, i) => told.has(i)),
@@ -53,19 +53,19 @@ export const Commits = memo(function Commits({ tiles, base, scale, ids, row }: S
 });
 
 /** A ring around a moment of a row (`until` absent) or around a stretch of it; row -1 is the header. */
-export interface RingAt {
+export interface TimelineRing {
   readonly key: string;
   readonly row: number;
   readonly at: Micros;
   readonly until?: Micros;
 }
 
-interface RingsProps extends Pick<StripProps, 'base' | 'scale' | 'row'> {
-  readonly rings: readonly RingAt[];
+interface RingsProps extends Pick<TimelineLayerProps, 'base' | 'scale' | 'row'> {
+  readonly rings: readonly TimelineRing[];
 }
 
 /** Focus and selection, drawn on the moving strip. */
-export const Rings = memo(function Rings({ rings, base, scale, row }: RingsProps) {
+export const TimelineRings = memo(function Rings({ rings, base, scale, row }: RingsProps) {
   return rings.map((ring) => {
     const x = (ring.at - base) * scale;
     const y = ring.row < 0 ? -13 : (ring.row + 0.5) * row;
@@ -102,7 +102,9 @@ export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: num
 });
 
 /** The story of the selected event: its causes and effects with a halo, and the messages between them in full. */
-export const Chain = memo(function Chain(props: StripProps & { readonly chain: readonly EventRow[] }) {
+export const CausalChainOverlay = memo(function Chain(
+  props: TimelineLayerProps & { readonly chain: readonly EventRow[] },
+) {
   const { chain, tiles, base, scale, ids, row } = props;
   const paths = useMemo(() => {
     const events = new Set(chain.map(({ id }) => id));
@@ -114,18 +116,18 @@ export const Chain = memo(function Chain(props: StripProps & { readonly chain: r
     );
     // From the base on, as everything else of the strip.
     const stretch = { from: base, to: tiles.at(-1)?.to ?? 0, scale };
-    return strokePicture(strokes, stretch, (server) => rowMiddle(ids, row, server)).paths;
+    return layOutTileStrokes(strokes, stretch, (server) => timelineRowY(ids, row, server)).paths;
   }, [chain, tiles, base, scale, ids, row]);
   return (
     <>
       {paths.map(({ key, look, term, lines }) => (
-        <g key={key} data-term={termSlot(term)} data-look={look} className={styles.chain}>
+        <g key={key} data-term={termColorSlot(term)} data-look={look} className={styles.chain}>
           <path className={styles.halo} d={lines} />
           <path d={lines} />
         </g>
       ))}
       {chain.map(({ id, server, at }) => {
-        const y = rowMiddle(ids, row, server);
+        const y = timelineRowY(ids, row, server);
         return y === undefined ? null : (
           <circle key={id} className={styles.haloPoint} cx={(at - base) * scale} cy={y} r="12" />
         );
@@ -135,10 +137,10 @@ export const Chain = memo(function Chain(props: StripProps & { readonly chain: r
 });
 
 /** The causes and the effects of the selected event; null when none is selected or its story is not known yet. */
-export function useChain(): readonly EventRow[] | null {
+export function useSelectedEventChain(): readonly EventRow[] | null {
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const question = useMemo((): Question | null => (event < 0 ? null : { about: 'event', event }), [event]);
-  const explanation = useAnswer(actions.fetchExplanation, question);
+  const question = useMemo((): ExplanationQuery | null => (event < 0 ? null : { about: 'event', event }), [event]);
+  const explanation = useWorkerQuery(actions.fetchExplanation, question);
   return useMemo(
     () => (explanation ? [...explanation.causes.map(({ row }) => row), ...explanation.effects] : null),
     [explanation],
@@ -146,7 +148,7 @@ export function useChain(): readonly EventRow[] | null {
 }
 
 /** The reader's own marks in the branch that is shown. */
-export function useBookmarks(): readonly Bookmark[] {
+export function useBranchBookmarks(): readonly Bookmark[] {
   const all = useStore((state) => state.bookmarks);
   const branch = useStore((state) => state.branch);
   return useMemo(() => all.filter((it) => it.branch === branch), [all, branch]);

@@ -1,29 +1,49 @@
 import { max, min } from 'd3';
 import { memo, useMemo, useReducer } from 'react';
 import { allRowsHeight } from '../../geometry/rows.ts';
-import { bandsOf } from '../../geometry/timeline-hatching.ts';
+import { partitionBandsOf } from '../../geometry/timeline-hatching.ts';
 import { pieceAfter, pieceAt } from '../../geometry/timeline-rows.ts';
 import { leftEdge, placeOf } from '../../geometry/timeline-standing.ts';
 import type { TimeScale } from '../../geometry/timeline-window.ts';
 import type { EventRow, Micros } from '../../sim/types.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { placeIn } from '../../components/measuring/placeIn.ts';
-import { Header, HeaderMarks } from '../../components/timeline/Header.tsx';
-import { Axis, Bands, Strip } from '../../components/timeline/Lines.tsx';
-import type { Rows } from '../../components/timeline/Rows.tsx';
-import { leftNow, originNow, reachNow, timeUnder, useMoving } from '../../components/timeline/standing.ts';
+import { pointerPositionIn } from '../../components/measuring/placeIn.ts';
+import { TimelineHeader, HeaderMarks } from '../../components/timeline/Header.tsx';
+import { TimeTicks, PartitionBands, SlidingStrip } from '../../components/timeline/Lines.tsx';
+import type { ServerRows } from '../../components/timeline/Rows.tsx';
+import {
+  getLeftEdgeTime,
+  getTimelineOrigin,
+  getTimelineReach,
+  getTimeAtX,
+  useTranslateX,
+} from '../../components/timeline/standing.ts';
 import { TileFuture, TileLines, TileMarks } from '../../components/timeline/Tile.tsx';
-import { baseOf, cutsOf, marksOf, membersIn, rowPieces, type Tile } from '../../components/timeline/tiles.ts';
-import { Chain, Commits, ForkLine, type RingAt, Rings, useBookmarks } from './Overlays.tsx';
-import { Dotted, flagStart, flagWidth, NowLine, Still, Unseen } from './Still.tsx';
-import { choose, useTimePointer } from './usePointer.ts';
+import {
+  stripOrigin,
+  cutsOf,
+  marksOf,
+  configurationSpansOf,
+  rowPieces,
+  type TimelineTile,
+} from '../../components/timeline/tiles.ts';
+import {
+  CausalChainOverlay,
+  TimelineCommitFlags,
+  ForkLine,
+  type TimelineRing,
+  TimelineRings,
+  useBranchBookmarks,
+} from './Overlays.tsx';
+import { FutureRows, nowFlagOffset, nowFlagWidth, NowLine, EdgeTermBullets, DimmedRows } from './Still.tsx';
+import { seekToClicked, useTimelinePointer } from './usePointer.ts';
 import styles from '../../components/timeline/Timeline.module.css';
 
 interface Props {
-  readonly rows: Rows;
+  readonly rows: ServerRows;
   readonly time: TimeScale;
-  readonly tiles: readonly Tile[];
-  readonly rings: readonly RingAt[];
+  readonly tiles: readonly TimelineTile[];
+  readonly rings: readonly TimelineRing[];
   /** The story of the selected event; all other strokes step back for it. */
   readonly chain: readonly EventRow[] | null;
   /** By one step, about x. */
@@ -41,7 +61,15 @@ const selectStill = ({ playing, clock }: State) => (playing ? NaN : clock);
 const NEAR = 10;
 
 /** The moving picture right of the row heads. Pointers only: the grid of the timeline carries names and focus. */
-export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rings, chain, onZoom, onRound }: Props) {
+export const TimelinePlot = memo(function Plot({
+  rows: { layout, ids },
+  time,
+  tiles,
+  rings,
+  chain,
+  onZoom,
+  onRound,
+}: Props) {
   const [, edgePassed] = useReducer((count: number) => count + 1, 0);
   const { scale, width, tile: length } = time;
   const { row, header, axis } = layout;
@@ -50,13 +78,13 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
 
   const from = tiles[0]?.from ?? 0;
   const to = (tiles.at(-1)?.to ?? 0) + length;
-  const base = baseOf(from, length);
-  const bands = useMemo(() => bandsOf(cutsOf(tiles), ids, row), [tiles, ids, row]);
+  const base = stripOrigin(from, length);
+  const bands = useMemo(() => partitionBandsOf(cutsOf(tiles), ids, row), [tiles, ids, row]);
   const pieces = useMemo(() => ids.map((id) => rowPieces(tiles, id)), [tiles, ids]);
-  const bookmarks = useBookmarks();
+  const bookmarks = useBranchBookmarks();
 
   // Read outside of rendering's inputs on purpose: `edgePassed` renders anew when it matters.
-  const edge = leftNow(time) + EDGE / scale;
+  const edge = getLeftEdgeTime(time) + EDGE / scale;
   const edgePieces = pieces.map((own) => pieceAt(own, edge));
   const edgeTerms = edgePieces.map((piece) => (piece && piece.status !== 'down' ? piece.term : -1));
   const changedAt = max(edgePieces, (piece) => piece?.at) ?? -Infinity;
@@ -68,31 +96,32 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
     () => placesOf(base, time, { from: changedAt, until: nextChange, passed: edgePassed }),
     [base, time, changedAt, nextChange],
   );
-  const strips = useMoving(STRIPS, places);
-  const pointer = useTimePointer(time, {
-    click: (x, y) => choose({ at: timeUnder(x, time), y: y - header, tiles, ids, row, scale, bookmarks }),
+  const strips = useTranslateX(STRIPS, places);
+  const pointer = useTimelinePointer(time, {
+    click: (x, y) => seekToClicked({ at: getTimeAtX(x, time), y: y - header, tiles, ids, row, scale, bookmarks }),
     zoom: onZoom,
   });
 
   const x = (at: Micros) => (at - base) * scale;
   const strip = { tiles, base, scale, ids, row };
-  const placed = (tile: Tile) => ({ tile, scale, x: x(tile.from), ids, row });
+  const placed = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), ids, row });
   const still = useStore(selectStill);
   // Through one server's eyes the rows of the others stay behind their veil.
   const justSeen = useStore((state) => state.viewAs !== 0) ? [] : tiles;
   const until = Number.isNaN(still) ? Infinity : still;
   const yields = useMemo(
-    () => [...marksOf(tiles), ...membersIn(tiles)].some(({ at }) => at <= still && at > still - NEAR / scale),
+    () =>
+      [...marksOf(tiles), ...configurationSpansOf(tiles)].some(({ at }) => at <= still && at > still - NEAR / scale),
     [tiles, still, scale],
   );
   const flag = useMemo(() => {
     const nowX = (still - base) * scale;
-    return Number.isNaN(still) ? null : { from: nowX - 2, to: nowX + flagStart(yields) + flagWidth(layout) };
+    return Number.isNaN(still) ? null : { from: nowX - 2, to: nowX + nowFlagOffset(yields) + nowFlagWidth(layout) };
   }, [still, base, scale, layout, yields]);
-  const ruler = axis >= 20 && <Axis base={base} from={from} to={to} scale={scale} y={bottom} />;
+  const ruler = axis >= 20 && <TimeTicks base={base} from={from} to={to} scale={scale} y={bottom} />;
   const hatching = (
     <g transform={`translate(${x(from)} 0)`}>
-      <Bands bands={bands} from={from} to={to} scale={scale} row={row} />
+      <PartitionBands bands={bands} from={from} to={to} scale={scale} row={row} />
     </g>
   );
   const layer = { left: 0, width };
@@ -101,15 +130,15 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
       className={styles.plot}
       style={{ left: layout.gutter, width, height: layout.height }}
       {...pointer}
-      onDoubleClick={(event) => onRound(placeIn(event).x)}
+      onDoubleClick={(event) => onRound(pointerPositionIn(event).x)}
       aria-hidden="true"
     >
       <div className={styles.part} ref={strips.known} style={layer}>
-        <Strip moving={strips.knownStrip} dim={tells}>
+        <SlidingStrip moving={strips.knownStrip} dim={tells}>
           {ruler}
           <ForkLine base={base} scale={scale} height={bottom} />
           {header > 0 && (
-            <Header
+            <TimelineHeader
               tiles={tiles}
               bookmarks={bookmarks}
               scale={scale}
@@ -125,14 +154,14 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
             {tiles.map((tile) => (
               <TileLines key={tile.index} {...placed(tile)} />
             ))}
-            {chain && <Chain {...strip} chain={chain} />}
+            {chain && <CausalChainOverlay {...strip} chain={chain} />}
             {tiles.map((tile) => (
               <TileMarks key={tile.index} {...placed(tile)} />
             ))}
-            <Commits {...strip} />
-            <Rings rings={rings} base={base} scale={scale} row={row} />
+            <TimelineCommitFlags {...strip} />
+            <TimelineRings rings={rings} base={base} scale={scale} row={row} />
           </g>
-        </Strip>
+        </SlidingStrip>
       </div>
       <div
         className={styles.ahead}
@@ -141,8 +170,8 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
         style={{ ...layer, top: header, height: rowsHeight }}
       />
       <div className={styles.part} ref={strips.beyond} style={layer} data-beyond="">
-        <Dotted layout={layout} width={width} />
-        <Strip moving={strips.beyondStrip}>
+        <FutureRows layout={layout} width={width} />
+        <SlidingStrip moving={strips.beyondStrip}>
           {ruler}
           <g transform={`translate(0 ${header})`}>
             {hatching}
@@ -150,7 +179,7 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
               <TileFuture key={tile.index} {...placed(tile)} />
             ))}
           </g>
-        </Strip>
+        </SlidingStrip>
       </div>
       {/* Words go out of sight as a whole: half a number would be another number. */}
       {header > 0 && <i className={styles.leaving} style={{ top: 0, height: header }} />}
@@ -160,19 +189,19 @@ export const Plot = memo(function Plot({ rows: { layout, ids }, time, tiles, rin
           <i className={styles.coming} style={{ top: bottom + 1, height: axis }} />
         </>
       )}
-      <Still layout={layout} edgeTerms={edgeTerms} />
-      <Unseen layout={layout} ids={ids} width={width} />
+      <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />
+      <DimmedRows layout={layout} ids={ids} width={width} />
       <NowLine layout={layout} box={strips.nowLine} yields={yields} />
       <div className={styles.part} ref={strips.just} data-just="" style={{ left: 0, width: JUST.before + JUST.after }}>
-        <Strip moving={strips.justStrip}>
+        <SlidingStrip moving={strips.justStrip}>
           {header > 0 && <HeaderMarks tiles={tiles} base={base} scale={scale} height={header} until={until} />}
           <g transform={`translate(0 ${header})`}>
             {justSeen.map((tile) => (
               <TileMarks key={tile.index} {...placed(tile)} until={(until - tile.from) * scale + 0.5} />
             ))}
-            <Rings rings={rings} base={base} scale={scale} row={row} />
+            <TimelineRings rings={rings} base={base} scale={scale} row={row} />
           </g>
-        </Strip>
+        </SlidingStrip>
       </div>
     </div>
   );
@@ -196,13 +225,13 @@ function placesOf(
   const { width, scale } = time;
   let told = false;
   return () => {
-    const origin = originNow(time);
+    const origin = getTimelineOrigin(time);
     const left = leftEdge(origin, time) + EDGE / scale;
     if (!told && (left >= edge.until || left < edge.from)) {
       told = true;
       edge.passed();
     }
-    const { now, end } = reachNow();
+    const { now, end } = getTimelineReach();
     const baseX = Math.round(placeOf(base, origin, time));
     const nowX = Math.round(placeOf(now, origin, time));
     // The frame of what is known ends there, or beyond the edge of the plot.

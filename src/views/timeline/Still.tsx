@@ -1,14 +1,20 @@
 import { memo, type RefCallback } from 'react';
-import { bulletReach, TermBulletShape } from '../../design/glyphs/index.ts';
+import { termBulletHalfWidth, TermBulletShape } from '../../design/glyphs/index.ts';
 import { allRowsHeight, type RowLayout } from '../../geometry/rows.ts';
 import { useStore } from '../../store/index.ts';
 import { bulletRadius } from '../../components/timeline/Tile.tsx';
 import lines from '../../components/timeline/Lines.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
-import { words } from '../../components/timeline/words.ts';
+import { timelineText } from '../../components/timeline/words.ts';
 
 /** What stands still over the moving strips: the term of each row at the left edge; -1 where it has none. */
-export const Still = memo(function Still({ layout, edgeTerms }: { layout: RowLayout; edgeTerms: readonly number[] }) {
+export const EdgeTermBullets = memo(function Still({
+  layout,
+  edgeTerms,
+}: {
+  layout: RowLayout;
+  edgeTerms: readonly number[];
+}) {
   const { row, header } = layout;
   const radius = bulletRadius(row);
   return (
@@ -20,7 +26,7 @@ export const Still = memo(function Still({ layout, edgeTerms }: { layout: RowLay
               key={i}
               term={term}
               radius={radius}
-              x={Math.max(16, bulletReach(term, radius))}
+              x={Math.max(16, termBulletHalfWidth(term, radius))}
               y={header + (i + 0.5) * row}
             />
           ),
@@ -30,7 +36,7 @@ export const Still = memo(function Still({ layout, edgeTerms }: { layout: RowLay
 });
 
 /** Through the eyes of one server: the other rows step back, for it cannot know them. */
-export const Unseen = memo(function Unseen(props: { layout: RowLayout; ids: readonly number[]; width: number }) {
+export const DimmedRows = memo(function Unseen(props: { layout: RowLayout; ids: readonly number[]; width: number }) {
   const { layout, ids, width } = props;
   const { row, header, height } = layout;
   const viewAs = useStore((state) => state.viewAs);
@@ -46,7 +52,7 @@ export const Unseen = memo(function Unseen(props: { layout: RowLayout; ids: read
 });
 
 /** The rows of what has not happened yet. */
-export const Dotted = memo(function Dotted({ layout, width }: { layout: RowLayout; width: number }) {
+export const FutureRows = memo(function Dotted({ layout, width }: { layout: RowLayout; width: number }) {
   const { row, header, visible, height } = layout;
   return (
     <svg className={lines.still} width={width} height={height}>
@@ -67,15 +73,15 @@ interface Props {
 /** Room for a mark between the line and its flag. */
 const ASIDE = 13;
 /** How far right of the present the flag begins. */
-export const flagStart = (yields: boolean): number => (yields ? ASIDE - 2 : -2);
-export const flagWidth = ({ screen }: RowLayout): number => (screen === 'phone' ? 44 : 52);
+export const nowFlagOffset = (yields: boolean): number => (yields ? ASIDE - 2 : -2);
+export const nowFlagWidth = ({ screen }: RowLayout): number => (screen === 'phone' ? 44 : 52);
 
 /** The present: a line down the rows with a flag; x = 0 is the present. */
 export function NowLine({ layout, box, yields }: Props) {
   const { header, screen, axis, height } = layout;
   const bottom = header + allRowsHeight(layout) + (axis > 0 ? 6 : 0);
   const aside = yields ? ASIDE : 0;
-  const [x, width] = [flagStart(yields), flagWidth(layout)];
+  const [x, width] = [nowFlagOffset(yields), nowFlagWidth(layout)];
   const [y, high] = screen === 'phone' ? [0, 19] : [1, 22];
   return (
     <div ref={box} className={styles.nowLine}>
@@ -85,7 +91,7 @@ export function NowLine({ layout, box, yields }: Props) {
           <>
             <rect className={styles.flag} x={x} y={y} width={width} height={high} rx="3" />
             <text className={styles.flagText} x={x + width / 2} y={y + high / 2 + 4.5} textAnchor="middle">
-              {words.now}
+              {timelineText.now}
             </text>
           </>
         )}

@@ -1,16 +1,16 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { rowLayout } from '../../geometry/rows.ts';
-import { CLOSEST, timeScale } from '../../geometry/timeline-window.ts';
-import type { Timeline as TimelineData, TimelineMark } from '../../store/index.ts';
-import { show } from '../../components/testing/show.ts';
-import { Commits } from './Overlays.tsx';
-import { Header, markLabel } from '../../components/timeline/Header.tsx';
+import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline-window.ts';
+import type { TimelineData, TimelineMark } from '../../store/index.ts';
+import { showScene } from '../../components/testing/show.ts';
+import { TimelineCommitFlags } from './Overlays.tsx';
+import { TimelineHeader, markLabel } from '../../components/timeline/Header.tsx';
 import { Timeline } from './Timeline.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
 import { TileFuture, TileLines, TileMarks } from '../../components/timeline/Tile.tsx';
-import type { Tile } from '../../components/timeline/tiles.ts';
-import { words } from '../../components/timeline/words.ts';
+import type { TimelineTile } from '../../components/timeline/tiles.ts';
+import { timelineText } from '../../components/timeline/words.ts';
 
 const MS = 1000;
 const events = { sentBy: 1, endedBy: 2 };
@@ -88,11 +88,11 @@ const timeline: TimelineData = {
     },
   ],
 };
-const tile: Tile = { index: 11, from: timeline.from, to: timeline.to, timeline };
-const props = { tile, scale: timeScale(CLOSEST, 904).scale, x: 0, ids: IDS, row: 39 };
+const tile: TimelineTile = { index: 11, from: timeline.from, to: timeline.to, timeline };
+const props = { tile, scale: timeScale(DEFAULT_WINDOW_STEP, 904).scale, x: 0, ids: IDS, row: 39 };
 const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hidden: 0, above: 0, pinned: 0 };
 
-beforeEach(() => show());
+beforeEach(() => showScene());
 
 describe('a tile', () => {
   test('draws a line for a follower, bars for leader and candidate, a gap for who is down', () => {
@@ -118,10 +118,10 @@ describe('a tile', () => {
 
 test('the header names faults and key events, but not on a phone', () => {
   const header = { tiles: [tile], bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195 };
-  const html = renderToStaticMarkup(<Header {...header} flag={null} silent={false} />);
+  const html = renderToStaticMarkup(<TimelineHeader {...header} flag={null} silent={false} />);
   expect(html).toContain('Partition');
   expect(html).toContain('S4 times out');
-  expect(renderToStaticMarkup(<Header {...header} flag={null} silent />)).not.toContain('Partition');
+  expect(renderToStaticMarkup(<TimelineHeader {...header} flag={null} silent />)).not.toContain('Partition');
 });
 
 test('what was done says to whom, and what it covers', () => {
@@ -138,7 +138,9 @@ test('only what breaks something is drawn in danger', () => {
   const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
   const drawn = (name: string) => {
     const marks = [{ at: 1104 * MS, event: 50, server: 0, kind: 'command', name, args: { sides: [[1, 2]] } } as const];
-    return renderToStaticMarkup(<Header {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} silent />);
+    return renderToStaticMarkup(
+      <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} silent />,
+    );
   };
   for (const name of ['crash', 'partition', 'drop']) expect(drawn(name)).not.toContain('_own_');
   for (const name of ['deliver', 'restart', 'healAll', 'setClock']) expect(drawn(name)).toContain('_own_');
@@ -155,7 +157,7 @@ test('where acts crowd, the crash among them keeps its size, its words and its l
   );
   const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
   const text = renderToStaticMarkup(
-    <Header {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} silent={false} />,
+    <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} silent={false} />,
   );
   expect(text.match(/_guide_/g)).toHaveLength(1);
   expect(text.match(/<text/g)).toHaveLength(1);
@@ -164,10 +166,10 @@ test('where acts crowd, the crash among them keeps its size, its words and its l
 
 test('commits are flags under the leader, with the index where there is room', () => {
   const drawn = { tiles: [tile], base: timeline.from, scale: props.scale, ids: IDS };
-  const html = renderToStaticMarkup(<Commits {...drawn} row={39} />);
+  const html = renderToStaticMarkup(<TimelineCommitFlags {...drawn} row={39} />);
   expect(html.match(/M[\d.]+,/g)).toHaveLength(3);
   expect(html.match(/<text[^>]*>\d+/g)!.map((text) => text.slice(-1))).toEqual(['5', '7']);
-  expect(renderToStaticMarkup(<Commits {...drawn} row={27} />)).not.toContain('<text');
+  expect(renderToStaticMarkup(<TimelineCommitFlags {...drawn} row={27} />)).not.toContain('<text');
 });
 
 describe('the grid', () => {
@@ -190,8 +192,8 @@ describe('the grid', () => {
 
 test('the whole timeline renders before any history has come', () => {
   const html = renderToStaticMarkup(<Timeline />);
-  expect(html).toContain(words.now);
-  expect(html).toContain(words.widen);
+  expect(html).toContain(timelineText.now);
+  expect(html).toContain(timelineText.widen);
 });
 
 test.each([

@@ -3,35 +3,41 @@ import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { Button, useTooltip } from '../../design/controls/index.ts';
 import { TermBullet } from '../../design/glyphs/index.ts';
 import { branchesHeight, type RowLayout } from '../../geometry/rows.ts';
-import { bandsOf } from '../../geometry/timeline-hatching.ts';
+import { partitionBandsOf } from '../../geometry/timeline-hatching.ts';
 import { leaderPieces } from '../../geometry/timeline-rows.ts';
 import { leftEdge } from '../../geometry/timeline-standing.ts';
-import { clampStep, roundStep, type TimeScale, timeScale, WINDOW_STEPS } from '../../geometry/timeline-window.ts';
+import {
+  clampStep,
+  heartbeatWindowStep,
+  type TimeScale,
+  timeScale,
+  WINDOW_STEPS,
+} from '../../geometry/timeline-window.ts';
 import { leaderOf } from '../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { Later, later } from '../../components/Later.tsx';
-import { setUnfolded, useFoldable, useScreen } from '../../components/measuring/useScreen.ts';
+import { Deferred, later } from '../../components/Later.tsx';
+import { setUnfolded, useCanFoldTimeline, useScreen } from '../../components/measuring/useScreen.ts';
 import { useWidth } from '../../components/measuring/useSize.ts';
-import { scrollRows, useRows } from '../../components/timeline/Rows.tsx';
+import { scrollRows, useServerRows } from '../../components/timeline/Rows.tsx';
 import {
-  backToNow,
-  originNow,
-  pan,
+  followPlayhead,
+  getTimelineOrigin,
+  panTimeline,
   selectAway,
   selectZoom,
   useAutomaticStep,
-  useStanding,
-  zoomTo,
+  useTimelineViewport,
+  zoomTimeline,
 } from '../../components/timeline/standing.ts';
-import { commitsOf, marksOf, type Tile } from '../../components/timeline/tiles.ts';
-import { words } from '../../components/timeline/words.ts';
+import { commitsOf, marksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
+import { timelineText } from '../../components/timeline/words.ts';
 import { BranchStrip } from '../branches/BranchStrip.tsx';
-import { type RingAt, useChain } from './Overlays.tsx';
-import { Plot } from './Plot.tsx';
+import { type TimelineRing, useSelectedEventChain } from './Overlays.tsx';
+import { TimelinePlot } from './Plot.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
-import { useRowDrag, useWheel } from './usePointer.ts';
+import { useRowDrag, useTimelineWheel } from './usePointer.ts';
 import { useTiles } from './useTiles.ts';
-import { WholeRun } from './WholeRun.tsx';
+import { RunOverview } from './WholeRun.tsx';
 import lines from '../../components/timeline/Lines.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
@@ -52,7 +58,7 @@ export const Timeline = memo(function Timeline() {
     <div className={styles.folded}>
       <LeaderStrip screen="low" />
       <Button look="quiet" onClick={() => setUnfolded(true)}>
-        {words.unfold}
+        {timelineText.unfold}
       </Button>
     </div>
   );
@@ -60,11 +66,11 @@ export const Timeline = memo(function Timeline() {
 
 function FullTimeline() {
   const screen = useScreen();
-  const rows = useRows(screen);
+  const rows = useServerRows(screen);
   const { layout, ids } = rows;
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, USUAL_WIDTH);
-  const zoom = useStanding(selectZoom);
+  const zoom = useTimelineViewport(selectZoom);
   const margin = screen === 'phone' ? 12 : MARGIN;
   const plotWidth = Math.max(120, width - layout.gutter - margin);
   const automatic = useAutomaticStep() - (plotWidth < NARROW ? 1 : 0);
@@ -73,7 +79,7 @@ function FullTimeline() {
   const time = useMemo(() => timeScale(step, plotWidth, ahead), [step, plotWidth, ahead]);
   const zoomBy = (by: number, x: number) => {
     const next = clampStep(step + by);
-    zoomTo(next - automatic, x, time, timeScale(next, plotWidth, ahead));
+    zoomTimeline(next - automatic, x, time, timeScale(next, plotWidth, ahead));
   };
   const latest = useRef(zoomBy);
   useEffect(() => {
@@ -83,30 +89,31 @@ function FullTimeline() {
   // Twice on the same place leads there and back.
   const onRound = useCallback(
     (x: number) => {
-      const round = roundStep(useStore.getState().network.dials.heartbeatInterval);
+      const round = heartbeatWindowStep(useStore.getState().network.dials.heartbeatInterval);
       latest.current(step > round ? round - step : automatic - step, x);
     },
     [step, automatic],
   );
-  useWheel(element, layout.gutter, {
+  useTimelineWheel(element, layout.gutter, {
     zoom: (by, x) => zoomBy(by, x - layout.gutter),
-    pan: (pixels) => pan(pixels, time),
+    pan: (pixels) => panTimeline(pixels, time),
     rows: (by) => scrollRows(by, rows),
   });
   const dragging = useRowDrag(layout.row, (by) => scrollRows(by, rows));
   const tiles = useTiles(time);
-  const chain = useChain();
-  const foldable = useFoldable();
+  const chain = useSelectedEventChain();
+  const foldable = useCanFoldTimeline();
 
-  const away = useStanding(selectAway);
+  const away = useTimelineViewport(selectAway);
   const several = useStore((state) => state.branches.length > 1) && branchesHeight(2, screen) > 0;
-  const [focusRing, setFocusRing] = useState<RingAt | null>(null);
+  const [focusRing, setFocusRing] = useState<TimelineRing | null>(null);
   const selected = useSelectedRing(tiles, ids, chain);
   const rings = useMemo(() => [selected, focusRing].filter((ring) => ring !== null), [selected, focusRing]);
 
   // Hatching says it all where the sides are neighbours; else each row carries the letter of its side.
   const sides = useStore((state) => state.network.sides);
-  const letters = sides.length > 0 && bandsOf([{ at: 0, until: Infinity, sides }], ids, layout.row).length === 0;
+  const letters =
+    sides.length > 0 && partitionBandsOf([{ at: 0, until: Infinity, sides }], ids, layout.row).length === 0;
 
   return (
     <div className={styles.dock} data-picture="timeline">
@@ -116,7 +123,7 @@ function FullTimeline() {
         className={styles.timeline}
         style={{ height: layout.height }}
         data-screen={screen}
-        aria-label={words.timeline}
+        aria-label={timelineText.timeline}
         {...dragging}
       >
         <svg className={lines.still} aria-hidden="true" width="100%" height={layout.height}>
@@ -125,10 +132,18 @@ function FullTimeline() {
             return <line key={place} className={styles.rules} x1={margin} x2="100%" y1={y} y2={y} />;
           })}
         </svg>
-        <Plot rows={rows} time={time} tiles={tiles} rings={rings} chain={chain} onZoom={onZoom} onRound={onRound} />
+        <TimelinePlot
+          rows={rows}
+          time={time}
+          tiles={tiles}
+          rings={rings}
+          chain={chain}
+          onZoom={onZoom}
+          onRound={onRound}
+        />
         {away && (
-          <Button className={styles.back} onClick={backToNow}>
-            {words.backToNow}
+          <Button className={styles.back} onClick={followPlayhead}>
+            {timelineText.backToNow}
           </Button>
         )}
         <TimelineGrid rows={rows} tiles={tiles} letters={letters} onRing={setFocusRing} />
@@ -136,28 +151,33 @@ function FullTimeline() {
         {layout.axis >= 20 && (
           <div className={styles.zoom}>
             <ZoomButton
-              label={words.widen}
+              label={timelineText.widen}
               sign="M4,8h8"
               off={step >= WINDOW_STEPS.length - 1}
               onClick={() => onZoom(1, time.nowX)}
             />
             <ZoomButton
-              label={words.narrow}
+              label={timelineText.narrow}
               sign="M4,8h8M8,4v8"
               off={step <= 0}
               onClick={() => onZoom(-1, time.nowX)}
             />
             {foldable && (
-              <ZoomButton label={words.fold} sign="M4,6l4,4l4,-4" off={false} onClick={() => setUnfolded(false)} />
+              <ZoomButton
+                label={timelineText.fold}
+                sign="M4,6l4,4l4,-4"
+                off={false}
+                onClick={() => setUnfolded(false)}
+              />
             )}
           </div>
         )}
       </section>
       {layout.overview > 0 && (
         <div style={{ height: layout.overview }}>
-          <Later>
-            <WholeRun layout={layout} time={time} />
-          </Later>
+          <Deferred>
+            <RunOverview layout={layout} time={time} />
+          </Deferred>
         </div>
       )}
     </div>
@@ -168,7 +188,7 @@ const ClientRows = later(async () => (await import('../../components/bars/Client
 
 function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimeScale }) {
   const { clients, clientRow, header, visible, row, gutter } = layout;
-  const left = useCallback(() => leftEdge(originNow(time), time), [time]);
+  const left = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
   if (clients === 0) return null;
   const place = { top: header + visible * row, gutter, width: time.width };
   return <ClientRows rows={clients} row={clientRow} {...place} scale={time.scale} left={left} />;
@@ -190,11 +210,15 @@ function ZoomButton(props: { label: string; sign: string; off: boolean; onClick:
 }
 
 /** The ring around the selected event, when its moment and server are known. */
-function useSelectedRing(tiles: readonly Tile[], ids: readonly number[], chain: ReturnType<typeof useChain>) {
+function useSelectedRing(
+  tiles: readonly TimelineTile[],
+  ids: readonly number[],
+  chain: ReturnType<typeof useSelectedEventChain>,
+) {
   const selection = useStore((state) => state.selection);
   const feed = useStore((state) => state.feed.rows);
   const hasBars = useStore((state) => state.verdict.clients > 0);
-  return useMemo((): RingAt | null => {
+  return useMemo((): TimelineRing | null => {
     if (selection.kind !== 'event') return null;
     const row = feed.find(({ id }) => id === selection.event);
     const mark = [...marksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
@@ -214,7 +238,7 @@ const ANYONE = 0;
 
 /** The timeline of short and low pages, one strip: the term and who led it. */
 export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { readonly screen?: 'short' | 'low' }) {
-  const { layout } = useRows(screen);
+  const { layout } = useServerRows(screen);
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, 800);
   const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW ? 1 : 0);
@@ -230,13 +254,21 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
       className={styles.timeline}
       style={{ height: layout.height }}
       data-screen={screen}
-      aria-label={words.timeline}
+      aria-label={timelineText.timeline}
     >
       <div className={styles.leads} style={{ width: layout.gutter, height: layout.row }}>
         <TermBullet term={term} size={20} />
-        {leader === 0 ? words.noLeader : words.leads(leader)}
+        {leader === 0 ? timelineText.noLeader : timelineText.leads(leader)}
       </div>
-      <Plot rows={rows} time={time} tiles={merged} rings={NO_RINGS} chain={null} onZoom={nothing} onRound={nothing} />
+      <TimelinePlot
+        rows={rows}
+        time={time}
+        tiles={merged}
+        rings={NO_RINGS}
+        chain={null}
+        onZoom={nothing}
+        onRound={nothing}
+      />
       <Clients layout={layout} time={time} />
     </section>
   );
@@ -246,7 +278,7 @@ const NO_RINGS: readonly never[] = [];
 /** So low a strip does not zoom. */
 const nothing = () => undefined;
 
-function onlyLeaders(tile: Tile): Tile {
+function onlyLeaders(tile: TimelineTile): TimelineTile {
   const pieces = leaderPieces(tile.timeline.tracks);
   return {
     ...tile,

@@ -2,12 +2,12 @@ import { sort } from 'd3';
 import { memo, useEffect, useMemo } from 'react';
 import type { Micros } from '../../sim/types.ts';
 import { actions, type Bookmark, useStore } from '../../store/index.ts';
-import { type Cell, useRoving } from '../../components/keyboard/useRoving.ts';
+import { type RovingCell, useRovingGrid } from '../../components/keyboard/useRoving.ts';
 import { markLabel } from '../../components/timeline/Header.tsx';
-import { RowHead, type Rows, scrollRows } from '../../components/timeline/Rows.tsx';
-import { commitsOf, marksOf, rowPieces, type Tile } from '../../components/timeline/tiles.ts';
-import { words } from '../../components/timeline/words.ts';
-import { type RingAt, useBookmarks } from './Overlays.tsx';
+import { RowHeader, type ServerRows, scrollRows } from '../../components/timeline/Rows.tsx';
+import { commitsOf, marksOf, rowPieces, type TimelineTile } from '../../components/timeline/tiles.ts';
+import { timelineText } from '../../components/timeline/words.ts';
+import { type TimelineRing, useBranchBookmarks } from './Overlays.tsx';
 import lines from '../../components/timeline/Lines.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
@@ -16,11 +16,11 @@ const MOST_COMMITS = 150;
 const MOST_WHILE_PLAYING = 12;
 
 interface Props {
-  readonly rows: Rows;
-  readonly tiles: readonly Tile[];
+  readonly rows: ServerRows;
+  readonly tiles: readonly TimelineTile[];
   readonly letters: boolean;
   /** Tells where the focus is, to be drawn on the strip. */
-  readonly onRing: (ring: RingAt | null) => void;
+  readonly onRing: (ring: TimelineRing | null) => void;
 }
 
 /**
@@ -30,20 +30,20 @@ interface Props {
  */
 export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, onRing }: Props) {
   const { layout, ids } = rows;
-  const bookmarks = useBookmarks();
+  const bookmarks = useBranchBookmarks();
   const most = useStore((state) => state.playing) ? MOST_WHILE_PLAYING : MOST_COMMITS;
   const cells = useMemo(
     () => [headerCells(tiles, bookmarks), ...ids.map((id) => serverCells(tiles, id, most))],
     [tiles, ids, bookmarks, most],
   );
 
-  const choose = ({ row, column }: Cell) => {
+  const choose = ({ row, column }: RovingCell) => {
     const cell = cells[row]?.[column - 1];
     const server = ids[row - 1];
     if (cell) cell.act();
     else if (server !== undefined) actions.select({ kind: 'server', server });
   };
-  const { at, focused, gridProps, cellProps } = useRoving(
+  const { at, focused, gridProps, cellProps } = useRovingGrid(
     ids.length + 1,
     (row) => 1 + (cells[row]?.length ?? 0),
     (event, here) => {
@@ -61,7 +61,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
   const cell = focused ? cells[at.row]?.[at.column - 1] : undefined;
   const ring = cell ? { key: 'focus', row: at.row - 1, at: cell.at, until: cell.until } : null;
   const ringText = JSON.stringify(ring);
-  useEffect(() => onRing(JSON.parse(ringText) as RingAt | null), [ringText, onRing]);
+  useEffect(() => onRing(JSON.parse(ringText) as TimelineRing | null), [ringText, onRing]);
 
   const named = (row: number) =>
     cells[row]?.map(({ key, name }, i) => (
@@ -73,17 +73,17 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
     <div
       {...gridProps}
       role="grid"
-      aria-label={words.timeline}
+      aria-label={timelineText.timeline}
       className={lines.grid}
       data-picture="heads"
       style={{ width: layout.gutter }}
     >
       <div role="row" className={lines.row} style={{ height: layout.header }}>
         <span role="rowheader" className={lines.rowHead} {...cellProps(0, 0)}>
-          <span className="visually-hidden">{words.marks}</span>
+          <span className="visually-hidden">{timelineText.marks}</span>
           {rows.hidden > 0 && (
             <span className={styles.count} aria-hidden="true">
-              {words.shownOf(ids.length, ids.length + rows.hidden)}
+              {timelineText.shownOf(ids.length, ids.length + rows.hidden)}
             </span>
           )}
         </span>
@@ -97,7 +97,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
             onClick={() => actions.select({ kind: 'server', server: id })}
             {...cellProps(i + 1, 0)}
           >
-            <RowHead id={id} small={layout.row < 30 || ids.length > 5} letters={letters} />
+            <RowHeader id={id} small={layout.row < 30 || ids.length > 5} letters={letters} />
           </span>
           {named(i + 1)}
         </div>
@@ -117,28 +117,28 @@ interface GridCell {
 }
 
 /** Above the rows: marks, then the reader's own. */
-const headerCells = (tiles: readonly Tile[], bookmarks: readonly Bookmark[]): readonly GridCell[] => [
+const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmark[]): readonly GridCell[] => [
   ...marksOf(tiles).map((mark, i) => ({
     key: `mark ${i}`,
-    name: words.mark(markLabel(mark), mark.at),
+    name: timelineText.mark(markLabel(mark), mark.at),
     at: mark.at,
     act: () => actions.seekEvent(mark.event),
   })),
   ...bookmarks.map(({ id, note, moment }) => ({
     key: `bookmark ${id}`,
-    name: words.bookmark(note, moment.now),
+    name: timelineText.bookmark(note, moment.now),
     at: moment.now,
     act: () => actions.goToBookmark(id),
   })),
 ];
 
 /** One server's life, and in the order of time what it committed: the newest `most` of it. */
-function serverCells(tiles: readonly Tile[], id: number, most: number): readonly GridCell[] {
+function serverCells(tiles: readonly TimelineTile[], id: number, most: number): readonly GridCell[] {
   const [from, to] = [tiles[0]?.from ?? 0, tiles.at(-1)?.to ?? 0];
   const pieces = rowPieces(tiles, id);
   const life = pieces.map(({ role, status, term, at }, i) => ({
     key: `piece ${at}`,
-    name: words.piece(id, role, status, term, at),
+    name: timelineText.piece(id, role, status, term, at),
     at: Math.max(at, from),
     until: pieces[i + 1]?.at ?? to,
     act: () => {
@@ -151,7 +151,7 @@ function serverCells(tiles: readonly Tile[], id: number, most: number): readonly
     .slice(-most)
     .map(({ event, index, at }) => ({
       key: `commit ${event}`,
-      name: words.commit(id, index, at),
+      name: timelineText.commit(id, index, at),
       at,
       act: () => actions.seekEvent(event),
     }));

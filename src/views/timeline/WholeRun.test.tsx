@@ -1,15 +1,16 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { rowLayout } from '../../geometry/rows.ts';
-import { CLOSEST, timeScale } from '../../geometry/timeline-window.ts';
-import { show } from '../../components/testing/show.ts';
-import { WholeRun } from './WholeRun.tsx';
-import { words } from '../../components/timeline/words.ts';
+import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline-window.ts';
+import { showScene } from '../../components/testing/show.ts';
+import { RunOverview } from './WholeRun.tsx';
+import { timelineText } from '../../components/timeline/words.ts';
 
-const html = () => renderToStaticMarkup(<WholeRun layout={rowLayout(5, 'desktop')} time={timeScale(CLOSEST, 904)} />);
+const html = () =>
+  renderToStaticMarkup(<RunOverview layout={rowLayout(5, 'desktop')} time={timeScale(DEFAULT_WINDOW_STEP, 904)} />);
 
 test('the whole run is a slider through what is known, in words', () => {
-  show({ end: { events: 300, now: 3_204_000 } });
+  showScene({ end: { events: 300, now: 3_204_000 } });
   expect(html()).toContain('role="slider"');
   expect(html()).toContain('aria-valuemax="3204"');
   expect(html()).toContain('aria-valuenow="1288"');
@@ -20,5 +21,5 @@ test.each([
   [4, 4, '1.288 s of 3.204 s, S4 leads term 4'],
   [0, 2, '1.288 s of 3.204 s, nobody leads, term 2'],
 ])('with S%i leading in term %i it reads “%s”', (leader, term, text) =>
-  expect(words.place(1_288_000, 3_204_000, leader, term)).toBe(text),
+  expect(timelineText.place(1_288_000, 3_204_000, leader, term)).toBe(text),
 );

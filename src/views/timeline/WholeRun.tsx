@@ -1,16 +1,24 @@
 import { memo, useCallback, useMemo, useRef } from 'react';
-import { termSlot } from '../../design/terms.ts';
+import { termColorSlot } from '../../design/terms.ts';
 import type { RowLayout } from '../../geometry/rows.ts';
-import { overviewBands, type OverviewKind, overviewMarks, overviewSpan } from '../../geometry/timeline-overview.ts';
+import { overviewBands, type OverviewMarkKind, overviewMarks, overviewSpan } from '../../geometry/timeline-overview.ts';
 import { leaderPieces, pieceAt } from '../../geometry/timeline-rows.ts';
 import { leftEdge } from '../../geometry/timeline-standing.ts';
 import type { TimeScale } from '../../geometry/timeline-window.ts';
-import { actions, isFault, live, type State, type Timeline, type TimelineMark, useStore } from '../../store/index.ts';
-import { FRAME, timeSlider, useDragAlong } from '../../components/timeline/timeSlider.ts';
-import { leftNow, originNow, pan, useMoving } from '../../components/timeline/standing.ts';
-import { useWholeRun } from '../../components/timeline/asking.ts';
-import { words } from '../../components/timeline/words.ts';
-import { useBookmarks } from './Overlays.tsx';
+import {
+  actions,
+  isFault,
+  live,
+  type State,
+  type TimelineData,
+  type TimelineMark,
+  useStore,
+} from '../../store/index.ts';
+import { OVERVIEW_MOVING_PARTS, timeSliderProps, useSliderDrag } from '../../components/timeline/timeSlider.ts';
+import { getLeftEdgeTime, getTimelineOrigin, panTimeline, useTranslateX } from '../../components/timeline/standing.ts';
+import { useWholeRunTimeline } from '../../components/timeline/asking.ts';
+import { timelineText } from '../../components/timeline/words.ts';
+import { useBranchBookmarks } from './Overlays.tsx';
 import lines from '../../components/timeline/Lines.module.css';
 import styles from './WholeRun.module.css';
 
@@ -28,26 +36,26 @@ const selectSpan = ({ end, clock, manual }: State) =>
  * The whole run under the timeline: terms as bands, who led, elections, faults, writes, commits, violations, bookmarks, and what of
  * it the timeline shows as a frame. It is the page's slider through time.
  */
-export const WholeRun = memo(function WholeRun({ layout, time }: Props) {
+export const RunOverview = memo(function WholeRun({ layout, time }: Props) {
   const height = layout.overview;
   const { width } = time;
-  const timeline = useWholeRun();
+  const timeline = useWholeRunTimeline();
   const span = useStore(selectSpan);
   const scale = width / span;
   const frameWidth = Math.max(6, Math.min(width, (width / time.scale) * scale));
   const places = useCallback(
     () => ({
-      frame: Math.round(leftEdge(originNow(time), time) * scale),
+      frame: Math.round(leftEdge(getTimelineOrigin(time), time) * scale),
       now: Math.round(live.playhead * scale) - 1,
     }),
     [time, scale],
   );
-  const { frame, now } = useMoving(FRAME, places);
+  const { frame, now } = useTranslateX(OVERVIEW_MOVING_PARTS, places);
   const drag = useDrag(time, scale, frameWidth);
   return (
-    <section className={styles.whole} style={{ height }} aria-label={words.wholeRun}>
+    <section className={styles.whole} style={{ height }} aria-label={timelineText.wholeRun}>
       <span aria-hidden="true" className={styles.label} style={{ width: layout.gutter }}>
-        {layout.screen !== 'phone' && words.wholeRun}
+        {layout.screen !== 'phone' && timelineText.wholeRun}
       </span>
       <div className={lines.run} style={{ width }} {...drag} {...useSlider(timeline)}>
         <Line timeline={timeline} scale={scale} width={width} height={height} />
@@ -59,31 +67,36 @@ export const WholeRun = memo(function WholeRun({ layout, time }: Props) {
 });
 
 /** Says who led where it stands. */
-function useSlider(timeline: Timeline | null) {
+function useSlider(timeline: TimelineData | null) {
   const clock = useStore((state) => state.clock);
   const end = useStore((state) => state.end.now);
   const leads = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
   const piece = pieceAt(leads, clock) as (typeof leads)[number] | undefined;
-  const place = words.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
-  return timeSlider({ label: words.time, clock, end, place });
+  const place = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
+  return timeSliderProps({ label: timelineText.time, clock, end, place });
 }
 
 /** A drag that begins in the frame moves the window, unless it holds all there is; any other goes to that time. */
 function useDrag(time: TimeScale, scale: number, frameWidth: number) {
   const pans = useRef(false);
-  return useDragAlong((x, before) => {
+  return useSliderDrag((x, before) => {
     if (before === null) {
-      const from = leftNow(time) * scale;
+      const from = getLeftEdgeTime(time) * scale;
       pans.current = x >= from && x <= from + frameWidth && frameWidth < time.width * 0.8;
     }
     if (!pans.current) actions.seek(Math.max(0, Math.min(useStore.getState().end.now, x / scale)));
-    else if (before !== null) pan(((x - before) / scale) * time.scale, time);
+    else if (before !== null) panTimeline(((x - before) / scale) * time.scale, time);
   });
 }
 
-const Line = memo(function Line(props: { timeline: Timeline | null; scale: number; width: number; height: number }) {
+const Line = memo(function Line(props: {
+  timeline: TimelineData | null;
+  scale: number;
+  width: number;
+  height: number;
+}) {
   const { timeline, scale, width, height } = props;
-  const bookmarks = useBookmarks();
+  const bookmarks = useBranchBookmarks();
   const { bands, marks } = useMemo(() => pictureOf(timeline, scale), [timeline, scale]);
   const middle = height / 2;
   const half = Math.min(5, height / 4);
@@ -93,7 +106,7 @@ const Line = memo(function Line(props: { timeline: Timeline | null; scale: numbe
       {bands.map(({ x, width, term, leads }) => (
         <rect
           key={x}
-          data-term={termSlot(term)}
+          data-term={termColorSlot(term)}
           className={leads ? styles.led : styles.term}
           x={x}
           width={width}
@@ -111,7 +124,7 @@ const Line = memo(function Line(props: { timeline: Timeline | null; scale: numbe
   );
 });
 
-function pictureOf(timeline: Timeline | null, scale: number) {
+function pictureOf(timeline: TimelineData | null, scale: number) {
   if (!timeline) return { bands: [], marks: [] };
   const commits = timeline.commits.map(({ at }) => ({ at, kind: 'commit' as const }));
   const marks = timeline.marks.flatMap((mark) => {
@@ -127,7 +140,7 @@ function pictureOf(timeline: Timeline | null, scale: number) {
 const KINDS = { timeout: 'election', leader: 'election', client: 'write', violation: 'violation' } as const;
 
 /** Null for snapshots that servers take by themselves: they are many, and change nothing. */
-function kindOf({ kind, name, args }: TimelineMark): OverviewKind | null {
+function kindOf({ kind, name, args }: TimelineMark): OverviewMarkKind | null {
   if (kind === 'snapshot') return null;
   if (kind === 'command') return isFault(name, args) ? 'fault' : 'act';
   return KINDS[kind];

@@ -1,16 +1,16 @@
 /** What a pointer, the wheel and fingers mean on the timeline. */
 import { least } from 'd3';
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
-import { strokeAt } from '../../geometry/timeline-hit.ts';
+import { timelineStrokeAt } from '../../geometry/timeline-hit.ts';
 import { timeAt } from '../../geometry/timeline-standing.ts';
 import type { TimeScale } from '../../geometry/timeline-window.ts';
 import type { Micros } from '../../sim/types.ts';
 import { actions, type Bookmark } from '../../store/index.ts';
-import { placeIn } from '../../components/measuring/placeIn.ts';
-import { originNow, pan, reachNow, timeUnder } from '../../components/timeline/standing.ts';
-import { rowMiddle } from '../../components/timeline/Tile.tsx';
+import { pointerPositionIn } from '../../components/measuring/placeIn.ts';
+import { getTimelineOrigin, panTimeline, getTimelineReach, getTimeAtX } from '../../components/timeline/standing.ts';
+import { timelineRowY } from '../../components/timeline/Tile.tsx';
 import { commitsOf, marksOf, snapshotsOf } from '../../components/timeline/tiles.ts';
-import type { StripProps } from './Overlays.tsx';
+import type { TimelineLayerProps } from './Overlays.tsx';
 
 /** A pointer that moves further than this is no click. */
 const SLACK = 4;
@@ -29,7 +29,7 @@ interface Gesture {
  * A pointer on the plot: a click is the caller's, a drag scrubs through what is known. Where nothing has happened yet
  * it slides the window instead, and two fingers zoom.
  */
-export function useTimePointer(
+export function useTimelinePointer(
   time: TimeScale,
   acts: { readonly click: (x: number, y: number) => void; readonly zoom: (by: 1 | -1, x: number) => void },
 ) {
@@ -43,7 +43,7 @@ export function useTimePointer(
   return {
     onPointerDown(event: PointerEvent) {
       if (event.button !== 0) return;
-      const { x, y } = placeIn(event);
+      const { x, y } = pointerPositionIn(event);
       if (event.pointerType === 'touch') fingers.current.set(event.pointerId, x);
       if (fingers.current.size === 2) {
         gesture.current = null;
@@ -51,7 +51,7 @@ export function useTimePointer(
       } else gesture.current = { x, y, drags: null, lastX: x };
     },
     onPointerMove(event: PointerEvent) {
-      const { x, y } = placeIn(event);
+      const { x, y } = pointerPositionIn(event);
       if (fingers.current.has(event.pointerId)) fingers.current.set(event.pointerId, x);
       if (fingers.current.size === 2) {
         const wide = span(fingers.current);
@@ -66,18 +66,18 @@ export function useTimePointer(
         const [across, down] = [Math.abs(x - now.x), Math.abs(y - now.y)];
         if (across < SLACK || across < down) return;
         event.currentTarget.setPointerCapture(event.pointerId);
-        const at = timeAt(now.x, originNow(time), time);
-        now.drags = at < 0 || at > reachNow().end + SLACK / time.scale ? 'pan' : 'scrub';
+        const at = timeAt(now.x, getTimelineOrigin(time), time);
+        now.drags = at < 0 || at > getTimelineReach().end + SLACK / time.scale ? 'pan' : 'scrub';
       }
-      if (now.drags === 'pan') pan(now.lastX - x, time);
-      else actions.seek(timeUnder(x, time));
+      if (now.drags === 'pan') panTimeline(now.lastX - x, time);
+      else actions.seek(getTimeAtX(x, time));
       now.lastX = x;
     },
     onPointerUp(event: PointerEvent) {
       const now = gesture.current;
       end(event);
       if (now?.drags !== null) return;
-      const { x, y } = placeIn(event);
+      const { x, y } = pointerPositionIn(event);
       acts.click(x, y);
     },
     onPointerCancel: end,
@@ -92,7 +92,7 @@ function span(fingers: ReadonlyMap<number, number>): number {
 /** A click within so many pixels of a mark means the mark. */
 const NEAR = 12;
 
-interface Clicked extends Omit<StripProps, 'base'> {
+interface Clicked extends Omit<TimelineLayerProps, 'base'> {
   readonly at: Micros;
   /** Below the top of the first row; negative in the header. */
   readonly y: number;
@@ -100,7 +100,7 @@ interface Clicked extends Omit<StripProps, 'base'> {
 }
 
 /** Everything on the timeline leads to its moment, and is selected when it has a name. */
-export function choose({ at, y, tiles, ids, row, scale, bookmarks }: Clicked): void {
+export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clicked): void {
   const away = (time: Micros) => Math.abs(time - at) * scale;
   const nearest = <T>(things: readonly T[], timeOf: (thing: T) => Micros): T | undefined =>
     least(
@@ -115,22 +115,22 @@ export function choose({ at, y, tiles, ids, row, scale, bookmarks }: Clicked): v
   if (bookmark && (!mark || away(bookmark.moment.now) < away(mark.at))) return actions.goToBookmark(bookmark.id);
   if (mark) return actions.seekEvent(mark.event);
   // Flags of commits stand below the middle of their row; the bar itself means the time.
-  const below = server !== undefined && y > rowMiddle(ids, row, server)!;
+  const below = server !== undefined && y > timelineRowY(ids, row, server)!;
   const commits = below ? commitsOf(tiles).filter((it) => it.server === server) : [];
   const commit = nearest(commits, (it) => it.at);
   if (commit) return actions.seekEvent(commit.event);
   const strokes = tiles.flatMap((tile) => tile.timeline.strokes);
-  const hit = strokeAt(
+  const hit = timelineStrokeAt(
     strokes,
     { x: at * scale, y },
     (time) => time * scale,
-    (id) => rowMiddle(ids, row, id),
+    (id) => timelineRowY(ids, row, id),
     scale,
   );
-  if (!hit) return actions.seek(Math.min(at, reachNow().end));
+  if (!hit) return actions.seek(Math.min(at, getTimelineReach().end));
   const { id, sentBy, endedBy } = hit.stroke;
   const event = endedBy >= 0 && hit.share > 0.5 ? endedBy : sentBy;
-  if (endedBy < 0 && reachNow().now >= reachNow().end) actions.select({ kind: 'message', message: id });
+  if (endedBy < 0 && getTimelineReach().now >= getTimelineReach().end) actions.select({ kind: 'message', message: id });
   else actions.seekEvent(event);
 }
 
@@ -146,7 +146,7 @@ interface WheelActs {
 }
 
 /** The wheel over an element whose first `head` pixels are the heads of its rows. */
-export function useWheel(element: RefObject<HTMLElement | null>, head: number, acts: WheelActs): void {
+export function useTimelineWheel(element: RefObject<HTMLElement | null>, head: number, acts: WheelActs): void {
   const latest = useRef({ head, acts });
   useEffect(() => {
     latest.current = { head, acts };
@@ -160,7 +160,7 @@ export function useWheel(element: RefObject<HTMLElement | null>, head: number, a
       event.preventDefault();
       const { head, acts } = latest.current;
       const { clientX, clientY } = event;
-      const { x } = placeIn({ clientX, clientY, currentTarget: target });
+      const { x } = pointerPositionIn({ clientX, clientY, currentTarget: target });
       if (!event.ctrlKey && x >= head) return acts.pan(event.deltaX + event.deltaY);
       rest += event.deltaY;
       if (Math.abs(rest) < NOTCH) return;

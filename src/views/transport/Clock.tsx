@@ -1,19 +1,19 @@
 /** What time it is, how fast it goes, and single steps through it. */
 import { icons, IconButton } from '../../design/controls/index.ts';
 import { formatClock } from '../../narration/numbers.ts';
-import { actions, HAND_PACES, SPEEDS, type State, useStore } from '../../store/index.ts';
+import { actions, MANUAL_SPEEDS, SPEEDS, type State, useStore } from '../../store/index.ts';
 import styles from './Transport.module.css';
-import { words } from './words.ts';
+import { transportText } from './words.ts';
 
 const selectSpeedNow = (state: State) => {
   // What was chosen by hand has no speed.
   if (!state.playing || state.manual) return '';
-  if (state.pace.kind === 'follow') return words.now(state.speed, null);
-  return state.tooSlow ? words.now(state.speed, state.pace.speed) : '';
+  if (state.pace.kind === 'follow') return transportText.now(state.speed, null);
+  return state.tooSlow ? transportText.now(state.speed, state.pace.speed) : '';
 };
 
 /** Simulated time of the picture; below it, where that is not what the speed beside it says, how fast it goes. */
-export function Clock() {
+export function ClockDisplay() {
   return (
     <span className={styles.clock}>
       <span>{useStore((state) => `${formatClock(state.clock)} s`)}</span>
@@ -25,7 +25,7 @@ export function Clock() {
 const FOLLOW = 'follow';
 
 /** The speed in named steps; Follow, the first of them, finds its own. What was chosen by hand is slowed or hastened. */
-export function Speed() {
+export function SpeedControl() {
   const manual = useStore((state) => state.manual);
   const pace = useStore((state) => state.pace);
   const handPace = useStore((state) => state.handPace);
@@ -34,16 +34,16 @@ export function Speed() {
   return (
     <select
       className={styles.speed}
-      aria-label={words.speed}
+      aria-label={transportText.speed}
       value={manual ? byHand : fixed}
       onChange={({ currentTarget: { value } }) =>
         value === FOLLOW ? actions.follow() : (manual ? actions.setHandPace : actions.setSpeed)(Number(value))
       }
     >
-      <option value={FOLLOW}>{words.follow}</option>
-      {(manual ? HAND_PACES.filter((one) => one !== 1) : SPEEDS).map((speed) => (
+      <option value={FOLLOW}>{transportText.follow}</option>
+      {(manual ? MANUAL_SPEEDS.filter((one) => one !== 1) : SPEEDS).map((speed) => (
         <option key={speed} value={speed}>
-          {words.times(speed)}
+          {transportText.times(speed)}
         </option>
       ))}
     </select>
@@ -51,12 +51,12 @@ export function Speed() {
 }
 
 /** One event back, one forward. */
-export const Steps = () => (
+export const StepButtons = () => (
   <>
-    <IconButton label={words.stepBack} onClick={actions.stepBack}>
+    <IconButton label={transportText.stepBack} onClick={actions.stepBack}>
       <icons.StepBack />
     </IconButton>
-    <IconButton label={words.step} onClick={actions.step}>
+    <IconButton label={transportText.step} onClick={actions.step}>
       <icons.StepForward />
     </IconButton>
   </>

@@ -1,14 +1,14 @@
 import { Button, icons, ToggleGroup } from '../../design/controls/index.ts';
-import { actions, catalog, useStore, type Choice } from '../../store/index.ts';
-import { useAnswer } from '../../components/useAnswer.ts';
+import { actions, catalog, useStore, type NextEventChoice } from '../../store/index.ts';
+import { useWorkerQuery } from '../../components/useAnswer.ts';
 import styles from './Transport.module.css';
-import { words } from './words.ts';
+import { transportText } from './words.ts';
 
 /** There is one question about the present: all of it. */
 const ALL = 'all';
 
 /** The manual clock's face: nothing happens unless chosen. `retold`: what follows is known, and playing it comes first. */
-export function ManualMoves({ retold }: { readonly retold: boolean }) {
+export function ManualClockControls({ retold }: { readonly retold: boolean }) {
   const undo = useStore((state) => state.canUndo);
   const choice = useSelectedChoice();
   const act = choice?.acts[0];
@@ -23,24 +23,24 @@ export function ManualMoves({ retold }: { readonly retold: boolean }) {
         >
           <icons.StepForward />
           {label === undefined
-            ? words.choose
+            ? transportText.choose
             : choice === undefined || choice.what.kind === 'message'
-              ? words.deliver
-              : words.act(label, choice.what.server)}
+              ? transportText.deliver
+              : transportText.act(label, choice.what.server)}
         </Button>
       )}
       <Button
         unavailable={undo === ''}
-        aria-label={undo === '' ? words.nothingToUndo : `${words.takeBack}: ${undo}`}
-        tip={undo || words.nothingToUndo}
+        aria-label={undo === '' ? transportText.nothingToUndo : `${transportText.takeBack}: ${undo}`}
+        tip={undo || transportText.nothingToUndo}
         onClick={actions.undo}
       >
         <icons.Undo />
-        <span className={styles.takeBack}>{words.takeBack}</span>
+        <span className={styles.takeBack}>{transportText.takeBack}</span>
       </Button>
       {!retold && (
         <Button className={styles.random} onClick={actions.randomChoice}>
-          {words.randomChoice}
+          {transportText.randomChoice}
         </Button>
       )}
     </>
@@ -51,11 +51,11 @@ export function ManualMoves({ retold }: { readonly retold: boolean }) {
 export function ClockSwitch() {
   return (
     <ToggleGroup
-      label={words.clock}
+      label={transportText.clock}
       className={styles.clockSwitch}
       choices={[
-        { value: 'auto', label: words.running },
-        { value: 'manual', label: words.manual },
+        { value: 'auto', label: transportText.running },
+        { value: 'manual', label: transportText.manual },
       ]}
       value="manual"
       onChange={(clock) => void actions.command('setClock', { clock })}
@@ -67,8 +67,8 @@ export function ClockSwitch() {
 const showChoices = () => actions.openPanel('events');
 
 /** Of what can happen next, that which is selected. */
-function useSelectedChoice(): Choice | undefined {
-  const choices = useAnswer(actions.fetchChoices, ALL);
+function useSelectedChoice(): NextEventChoice | undefined {
+  const choices = useWorkerQuery(actions.fetchChoices, ALL);
   const selection = useStore((state) => state.selection);
   return choices?.find(({ what }) =>
     what.kind === 'message'

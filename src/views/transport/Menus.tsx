@@ -1,11 +1,11 @@
 /** The menus of the transport: ways through time and all that is too rarely wanted to have a button. All of it has a key as well. */
 import { useState, type ReactNode } from 'react';
 import { Button, icons } from '../../design/controls/index.ts';
-import { LateMenu } from '../../design/controls/later.tsx';
+import { LazyMenu } from '../../design/controls/later.tsx';
 import type { MenuItem } from '../../design/controls/Menu.tsx';
 import { actions, type State, useStore } from '../../store/index.ts';
 import styles from './Transport.module.css';
-import { words } from './words.ts';
+import { transportText } from './words.ts';
 
 /** A thing that a menu offers, and what it does. */
 interface Offer extends MenuItem {
@@ -38,7 +38,7 @@ function MenuButton(props: {
         {children}
       </Button>
       {open && (
-        <LateMenu
+        <LazyMenu
           label={label}
           items={open.items}
           at={open}
@@ -54,13 +54,13 @@ function MenuButton(props: {
 }
 
 /** On to what matters, and beside it whatever else leads through time. */
-export const NextKey = () => (
+export const NextKeyEventButton = () => (
   <span className={styles.nextKey}>
-    <Button aria-label={words.nextKey} tip={words.nextKey} onClick={actions.nextKey}>
-      <icons.NextKey />
-      <span className={styles.nextKeyName}>{words.nextKey}</span>
+    <Button aria-label={transportText.nextKey} tip={transportText.nextKey} onClick={actions.nextKey}>
+      <icons.NextKeyEvent />
+      <span className={styles.nextKeyName}>{transportText.nextKey}</span>
     </Button>
-    <MenuButton label={words.otherMoves} className={styles.moves} offers={waysThroughTime}>
+    <MenuButton label={transportText.otherMoves} className={styles.moves} offers={timeMenuItems}>
       <icons.Down />
     </MenuButton>
   </span>
@@ -71,17 +71,17 @@ const NARROW = 620;
 
 function more() {
   const width = document.getElementById('transport')?.clientWidth ?? 0;
-  return moreOf(useStore.getState(), width < NARROW);
+  return moreMenuItems(useStore.getState(), width < NARROW);
 }
 
 export const MoreButton = () => (
-  <MenuButton label={words.more} className={styles.more} offers={more}>
+  <MenuButton label={transportText.more} className={styles.more} offers={more}>
     <icons.Dots />
   </MenuButton>
 );
 
 /** Other ways through time than the buttons in sight. */
-export const waysThroughTime = (): readonly Offer[] => [
+export const timeMenuItems = (): readonly Offer[] => [
   offer('previousKey', 'Shift + ←', actions.previousKey),
   offer('nextMessage', 'Alt + Shift + →', actions.nextMessage),
   offer('previousMessage', 'Alt + Shift + ←', actions.previousMessage),
@@ -91,15 +91,15 @@ export const waysThroughTime = (): readonly Offer[] => [
 ];
 
 /** What is too rarely wanted, or too wide for this window, to have a button. `narrow`: its steps alone have buttons. */
-export function moreOf(state: State, narrow: boolean): readonly Offer[] {
+export function moreMenuItems(state: State, narrow: boolean): readonly Offer[] {
   const { branches, bookmarks, manual, dock, canRedo } = state;
   return [
-    ...(narrow ? waysThroughTime() : []),
+    ...(narrow ? timeMenuItems() : []),
     ...(narrow && manual ? [offer('random', '', actions.randomChoice)] : []),
     {
       ...offer('redo', 'Ctrl + Shift + Z', actions.redo),
-      label: canRedo || words.offers.redo,
-      unavailable: canRedo === '' ? words.nothingToRedo : '',
+      label: canRedo || transportText.offers.redo,
+      unavailable: canRedo === '' ? transportText.nothingToRedo : '',
     },
     dock === 'timeline'
       ? offer('spaceTime', 'E', () => actions.setDock('spaceTime'))
@@ -108,11 +108,11 @@ export function moreOf(state: State, narrow: boolean): readonly Offer[] {
     offer('bookmark', 'B', () => actions.addBookmark()),
     {
       ...offer('bookmarks', '', () => actions.openDialog('bookmarks')),
-      unavailable: bookmarks.length === 0 ? words.noBookmarks : '',
+      unavailable: bookmarks.length === 0 ? transportText.noBookmarks : '',
     },
     {
       ...offer('branches', '', () => actions.openDialog('branches')),
-      unavailable: branches.length < 2 ? words.noBranches : '',
+      unavailable: branches.length < 2 ? transportText.noBranches : '',
     },
     manual
       ? offer('auto', '', () => void actions.command('setClock', { clock: 'auto' }))
@@ -131,6 +131,6 @@ function takeTheClock(): void {
   actions.setPanelTab('events');
 }
 
-function offer(id: keyof typeof words.offers, key: string, act: () => void): Offer {
-  return { id, label: words.offers[id], key: key === '' ? undefined : key, act };
+function offer(id: keyof typeof transportText.offers, key: string, act: () => void): Offer {
+  return { id, label: transportText.offers[id], key: key === '' ? undefined : key, act };
 }

@@ -1,10 +1,10 @@
 import { Button, icons } from '../../design/controls/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { Clock, Speed, Steps } from './Clock.tsx';
-import { ClockSwitch, ManualMoves } from './Manual.tsx';
-import { MoreButton, NextKey } from './Menus.tsx';
+import { ClockDisplay, SpeedControl, StepButtons } from './Clock.tsx';
+import { ClockSwitch, ManualClockControls } from './Manual.tsx';
+import { MoreButton, NextKeyEventButton } from './Menus.tsx';
 import styles from './Transport.module.css';
-import { words } from './words.ts';
+import { transportText } from './words.ts';
 
 /** What was chosen by hand is known up to here and can be played like any run; at its end one chooses. */
 const selectRetold = (state: State) => state.events < state.end.events;
@@ -17,17 +17,17 @@ export function Transport() {
   return (
     <section
       id="transport"
-      aria-label={words.transport}
+      aria-label={transportText.transport}
       tabIndex={-1}
       className={styles.transport}
       data-manual={manual || undefined}
     >
       {(!manual || retold) && <PlayButton />}
-      {manual && <ManualMoves retold={retold} />}
-      <Steps />
-      {!manual && <NextKey />}
-      <Clock />
-      {(!manual || retold) && <Speed />}
+      {manual && <ManualClockControls retold={retold} />}
+      <StepButtons />
+      {!manual && <NextKeyEventButton />}
+      <ClockDisplay />
+      {(!manual || retold) && <SpeedControl />}
       <span className={styles.acts}>
         {search !== '' ? (
           <Searching label={search} />
@@ -51,7 +51,7 @@ function PlayButton() {
   return (
     <Button id="play" look="primary" className={styles.play} onClick={actions.togglePlay}>
       {playing ? <icons.Pause /> : <icons.Play />}
-      {playing ? words.pause : words.play}
+      {playing ? transportText.pause : transportText.play}
     </Button>
   );
 }
@@ -59,22 +59,22 @@ function PlayButton() {
 /** The state names the act whole: "Undo crash S1". */
 function UndoButton() {
   const act = useStore((state) => state.canUndo);
-  const name = act || words.nothingToUndo;
+  const name = act || transportText.nothingToUndo;
   return (
     <Button className={styles.act} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.undo}>
       <icons.Undo />
-      <span className={styles.actName}>{act || words.undo}</span>
+      <span className={styles.actName}>{act || transportText.undo}</span>
     </Button>
   );
 }
 
 function RedoButton() {
   const act = useStore((state) => state.canRedo);
-  const name = act || words.nothingToRedo;
+  const name = act || transportText.nothingToRedo;
   return (
     <Button className={styles.redo} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.redo}>
       <icons.Redo />
-      <span className={styles.actName}>{act || words.offers.redo}</span>
+      <span className={styles.actName}>{act || transportText.offers.redo}</span>
     </Button>
   );
 }
@@ -86,7 +86,7 @@ function SpaceTimeButton() {
       className={styles.spaceTime}
       onClick={() => actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline')}
     >
-      {dock === 'timeline' ? words.spaceTime : words.toStage}
+      {dock === 'timeline' ? transportText.spaceTime : transportText.toStage}
     </Button>
   );
 }
@@ -98,10 +98,10 @@ function Searching({ label }: { readonly label: string }) {
   return (
     <>
       <span className={styles.searching} role="status">
-        <b>{label}</b> <span aria-hidden="true">{words.searched(useStore(selectSearched))}</span>
+        <b>{label}</b> <span aria-hidden="true">{transportText.searched(useStore(selectSearched))}</span>
       </span>
       <Button look="primary" onClick={actions.cancelSearch}>
-        {words.cancel}
+        {transportText.cancel}
       </Button>
     </>
   );

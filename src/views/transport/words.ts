@@ -1,7 +1,7 @@
 /** Every word of the transport. */
 import { formatSpan } from '../../narration/numbers.ts';
 
-export const words = {
+export const transportText = {
   transport: 'Transport',
   play: 'Play',
   pause: 'Pause',

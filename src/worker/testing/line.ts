@@ -1,37 +1,41 @@
 /** The page's end of a real channel, with the real handler at the other end. */
 import { MessageChannel } from 'node:worker_threads';
-import type { PortLike } from '../port.ts';
-import type { Frame, Request, Response, ViewPort } from '../protocol.ts';
+import type { MessagePortLike } from '../port.ts';
+import type { Frame, SimulationRequest, SimulationResponse, FrameViewport } from '../protocol.ts';
 import { serve } from '../serve.ts';
 
-export type Question = Request extends infer R ? (R extends Request ? Omit<R, 'n'> : never) : never;
+export type TestRequest = SimulationRequest extends infer R
+  ? R extends SimulationRequest
+    ? Omit<R, 'n'>
+    : never
+  : never;
 
-export const VIEW: ViewPort = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
+export const TEST_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
 
-export interface Line {
-  ask(question: Question): Promise<Response>;
+export interface TestClient {
+  ask(question: TestRequest): Promise<SimulationResponse>;
   /** The frame that answers; fails the test when the answer is none. */
-  frame(question: Question): Promise<Frame>;
+  frame(question: TestRequest): Promise<Frame>;
   /** Every answer so far. */
-  readonly answers: readonly Response[];
+  readonly answers: readonly SimulationResponse[];
   close(): void;
 }
 
 /** `wall` counts up by itself when it is not given: one millisecond at each look. */
-export function openLine(wall: () => number = countingUp()): Line {
+export function openTestClient(wall: () => number = countingUp()): TestClient {
   const { port1, port2 } = new MessageChannel();
-  serve(port2 as unknown as PortLike, wall);
+  serve(port2 as unknown as MessagePortLike, wall);
   port2.start();
-  const answers: Response[] = [];
-  const waiting = new Map<number, (response: Response) => void>();
-  port1.on('message', (response: Response) => {
+  const answers: SimulationResponse[] = [];
+  const waiting = new Map<number, (response: SimulationResponse) => void>();
+  port1.on('message', (response: SimulationResponse) => {
     answers.push(response);
     waiting.get(response.n)?.(response);
   });
   let n = 0;
-  async function ask(question: Question): Promise<Response> {
+  async function ask(question: TestRequest): Promise<SimulationResponse> {
     n++;
-    const answer = new Promise<Response>((resolve) => waiting.set(n, resolve));
+    const answer = new Promise<SimulationResponse>((resolve) => waiting.set(n, resolve));
     port1.postMessage({ ...question, n });
     return await answer;
   }

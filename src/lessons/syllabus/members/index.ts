@@ -8,7 +8,7 @@ import { removingTheLeader } from './removing-the-leader.ts';
 import { replacingAServer } from './replacing-a-server.ts';
 import { twoMajorities } from './two-majorities.ts';
 
-export const members: readonly Lesson[] = [
+export const membership: readonly Lesson[] = [
   inTwoMinutes,
   twoMajorities,
   bothMustAgree,

@@ -7,8 +7,8 @@ const library = readdirSync(new URL('library/', room))
   .map((name) => readFileSync(new URL(`library/${name}`, room), 'utf8'));
 
 /** Of the README: whole files, each under what it shows. */
-export const shown: readonly string[] = [
+export const readmeExamples: readonly string[] = [
   ...readFileSync(new URL('README.md', room), 'utf8').matchAll(/```json\n(\{\n.*?\n\})\n```/gs),
 ].map(([, text]) => text!);
 
-export const examples: readonly string[] = [...library, ...shown];
+export const examples: readonly string[] = [...library, ...readmeExamples];

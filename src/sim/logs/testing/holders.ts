@@ -1,7 +1,7 @@
-import type { Holder } from '../possible.ts';
+import type { ServerLog } from '../possible.ts';
 
 /** '1 1 2' for each server, from S1 on; all have reached the latest of these terms unless said. */
-export function holdersWith(logs: readonly string[], terms: readonly number[] = []): readonly Holder[] {
+export function serverLogsFrom(logs: readonly string[], terms: readonly number[] = []): readonly ServerLog[] {
   const read = logs.map((log) => log.split(' ').filter(Boolean).map(Number));
   const latest = Math.max(0, ...read.flat());
   return read.map((log, i) => ({ id: i + 1, currentTerm: terms[i] ?? latest, log }));

@@ -1,6 +1,6 @@
 /** Recognizes the label at the start of a table row, such as "S1:", "Server 1", "(a)" or "leader". */
 import type { ServerId } from '../../../raft/types.ts';
-import { show } from '../../commands/parse.ts';
+import { showValue } from '../../commands/parse.ts';
 
 export interface LabeledRow {
   /** As typed, without its colon; '' if the row has no label. */
@@ -39,5 +39,5 @@ export function splitLabel(row: string): LabeledRow {
 /** For a label that says more than a server's number, such as "S1 (term 3)": the rest of it has no effect. Otherwise ''. */
 export function labelNote({ label, server }: LabeledRow): string {
   const isPlain = label === '' || (server !== null && !/\(\p{L}|term/iu.test(label));
-  return isPlain ? '' : `“${show(label)}” is read only as a label.`;
+  return isPlain ? '' : `“${showValue(label)}” is read only as a label.`;
 }

@@ -1,6 +1,6 @@
 /** Parses one log, written as the terms of its entries. Every place that accepts a typed log uses this parser. */
 import type { Index, Term } from '../../../raft/types.ts';
-import { show } from '../../commands/parse.ts';
+import { showValue } from '../../commands/parse.ts';
 import { normalizeLogText } from './normalize.ts';
 
 export interface LogContext {
@@ -44,7 +44,7 @@ export function parseLog(text: string, context: LogContext): ParsedLog {
   const [entry, cell] = [`Entry ${firstIndex + invalid} of ${name}`, cells[invalid]!];
   const problem = PLACEHOLDER.test(cell)
     ? `${entry} is missing. A log has no gaps.`
-    : `${entry}, “${show(cell)}”, is not a term. Terms are whole numbers from 1 to ${maxTerm}.`;
+    : `${entry}, “${showValue(cell)}”, is not a term. Terms are whole numbers from 1 to ${maxTerm}.`;
   return { log, problem, note: '' };
 }
 

@@ -1,7 +1,7 @@
 /** Splits pasted text into rows: one for each line, or several where a line lists several logs. */
 import { splitLabel } from './label.ts';
 
-export interface Line {
+export interface TextLine {
   /** Counted from 1, as in an editor. */
   readonly number: number;
   readonly text: string;
@@ -11,11 +11,11 @@ export interface Line {
 const DECORATION = /^(?=.*(?:-{3}|[=─-╿]{2}|[+:]-|-[+:]))[-=+|:\s─-╿]+$|^\s*[[\]{}]\s*$/;
 
 /** `text` is normalized. Blank lines between other lines are kept, because they may be empty logs. */
-export function contentLines(text: string): readonly Line[] {
+export function contentLines(text: string): readonly TextLine[] {
   const all = text.split('\n').map((line, i) => ({ number: i + 1, text: line.replace(/^ | $/g, '') }));
   // Markdown also allows single dashes below the header. In any other row they are empty cells.
   const header = all.findIndex((line) => line.text.startsWith('|'));
-  const isShortRule = (line: Line, i: number) => i === header + 1 && /^(?:\| ?-+ ?)+\|$/.test(line.text);
+  const isShortRule = (line: TextLine, i: number) => i === header + 1 && /^(?:\| ?-+ ?)+\|$/.test(line.text);
   const lines = all.filter((line, i) => !DECORATION.test(line.text) && !isShortRule(line, i));
   const first = lines.findIndex((line) => line.text !== '');
   const content = lines.slice(first, lines.findLastIndex((line) => line.text.trim() !== '') + 1);

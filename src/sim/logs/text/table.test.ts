@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { parseLogs, parseLogTable } from './index.ts';
-import type { TableOptions } from './table.ts';
+import type { LogTableOptions } from './table.ts';
 
 /** The table, with each log as its terms from the first index on, or as its problem. */
-function read(text: string, options?: TableOptions) {
+function read(text: string, options?: LogTableOptions) {
   const parsed = parseLogTable(text, options);
   if (!parsed.ok) return { problem: parsed.problem };
   const logs = parseLogs(parsed.table.rows, { maxEntries: 12, firstIndex: 1 });

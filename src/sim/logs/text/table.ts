@@ -1,15 +1,15 @@
 /** Parses the layout of a table of logs: its rows, their labels and its index row. `parseLogs` reads the terms. */
 import type { Index, ServerId } from '../../../raft/types.ts';
-import { type Parsed, serverLimitNote, show } from '../../commands/parse.ts';
+import { type ParseResult, serverLimitNote, showValue } from '../../commands/parse.ts';
 import { type LabeledRow, labelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalize.ts';
-import { contentLines, type Line, splitLine } from './rows.ts';
+import { contentLines, type TextLine, splitLine } from './rows.ts';
 
 /** The entries before the first index are filled in, so it limits the length of the logs. */
 export const MAX_FIRST_INDEX = 200;
 const MAX_CHARACTERS = 10_000;
 
-export interface LogTable {
+export interface ParsedLogTable {
   /** The text of each log without its label, in the order of the servers. */
   readonly rows: readonly string[];
   readonly firstServer: ServerId;
@@ -24,7 +24,7 @@ export interface LogTable {
   readonly ambiguity: 'indexRow' | 'singleLog' | null;
 }
 
-export interface TableOptions {
+export interface LogTableOptions {
   /** The server that gets the first row, unless the labels are server numbers. */
   readonly firstServer?: ServerId;
   /** Resolves the ambiguity `indexRow`. */
@@ -34,7 +34,7 @@ export interface TableOptions {
 /** Thrown and caught only in this file. */
 class TableError extends Error {}
 
-export function parseLogTable(text: string, options: TableOptions = {}): Parsed<{ table: LogTable }> {
+export function parseLogTable(text: string, options: LogTableOptions = {}): ParseResult<{ table: ParsedLogTable }> {
   try {
     return { ok: true, table: readTable(text, options) };
   } catch (error) {
@@ -43,7 +43,7 @@ export function parseLogTable(text: string, options: TableOptions = {}): Parsed<
   }
 }
 
-function readTable(text: string, { firstServer = 1, hasIndexRow = false }: TableOptions): LogTable {
+function readTable(text: string, { firstServer = 1, hasIndexRow = false }: LogTableOptions): ParsedLogTable {
   if (text.length > MAX_CHARACTERS) {
     throw new TableError(`The text has ${text.length} characters. The limit is ${MAX_CHARACTERS}.`);
   }
@@ -66,10 +66,10 @@ function readTable(text: string, { firstServer = 1, hasIndexRow = false }: Table
 }
 
 const unframed = (line: string): string => line.replace(/^[\s|,;]+/, '');
-const hasLabel = ({ text }: Line): boolean => splitLabel(unframed(text)).label !== '';
+const hasLabel = ({ text }: TextLine): boolean => splitLabel(unframed(text)).label !== '';
 
 /** Starts with a word and doesn't list numbers, as in "Figure 7" or "Logs:". */
-function isHeading(line: Line): boolean {
+function isHeading(line: TextLine): boolean {
   const text = unframed(line.text);
   if (!/^(?:#+ )?\p{L}/u.test(text) || /\d[\s,;|]+\d|\b(?:empty|none)\b/i.test(text)) return false;
   if (INDEX_LABEL.test(text) && /\d/.test(text) && !text.startsWith('#')) return false;
@@ -77,14 +77,14 @@ function isHeading(line: Line): boolean {
 }
 
 /** Skips titles and column headings such as "Server | Log". A third column could be mistaken for entries. */
-function withoutHeadings(lines: readonly Line[], notes: string[]): readonly Line[] {
+function withoutHeadings(lines: readonly TextLine[], notes: string[]): readonly TextLine[] {
   const start = lines.findIndex((line, i) => !isHeading(line) && (i === 0 || unframed(line.text) !== ''));
   if (start <= 0) return lines;
   for (const { number, text } of lines.slice(0, start).filter(isHeading)) {
     if (text.split(/[\t,;|]/).filter((cell) => cell.trim() !== '').length > 2) {
       throw new TableError(`Line ${number} names more than two columns. Keep only the labels and the logs.`);
     }
-    notes.push(`Line ${number}, “${show(text)}”, is read as a heading.`);
+    notes.push(`Line ${number}, “${showValue(text)}”, is read as a heading.`);
   }
   return lines.slice(start);
 }
@@ -93,7 +93,7 @@ const INDEX_LABEL =
   /^(?:(?:log ?)?(?:index(?:es)?|indices|idx|entry|entries|slot|position)|server|node|replica|i|#)(?![\p{L}\d])/iu;
 
 /** Null if the first line is a log. An unlabeled 1 2 3 is certain only above labeled rows, since it is also a valid log. */
-function readIndexRow([first, ...others]: readonly Line[], hasIndexRow: boolean) {
+function readIndexRow([first, ...others]: readonly TextLine[], hasIndexRow: boolean) {
   const text = unframed(first!.text);
   const numbers = (text.match(/\d+/g) ?? []).map(Number);
   const isConsecutive = numbers.length > 0 && numbers.every((index, i) => index === numbers[0]! + i);
@@ -120,7 +120,7 @@ function readIndexRow([first, ...others]: readonly Line[], hasIndexRow: boolean)
 }
 
 /** "Server A: 1 2 3" is a log. "Server 1 2 3" is an index row only above labels of another form, such as "S1". */
-function isNamedIndexRow(text: string, others: readonly Line[]): boolean {
+function isNamedIndexRow(text: string, others: readonly TextLine[]): boolean {
   const word = INDEX_LABEL.exec(text)?.[0].toLowerCase();
   if (word === undefined) return false;
   const { label, server } = splitLabel(text);
@@ -129,7 +129,7 @@ function isNamedIndexRow(text: string, others: readonly Line[]): boolean {
   return labels[0]!.server === 1 && labels.every((row) => !row.label.toLowerCase().startsWith(word));
 }
 
-function readRows(lines: readonly Line[], isOnlyLine: boolean, notes: string[]): readonly LabeledRow[] {
+function readRows(lines: readonly TextLine[], isOnlyLine: boolean, notes: string[]): readonly LabeledRow[] {
   const hasLabels = lines.some(hasLabel);
   const rows = lines.flatMap(({ number, text }) => {
     if (hasLabels && unframed(text) === '') return [];
@@ -142,7 +142,7 @@ function readRows(lines: readonly Line[], isOnlyLine: boolean, notes: string[]):
 }
 
 /** Below a "Server" heading, a row that starts with a bare number has lost its label, or that number is the label. */
-function requireLabels(headings: readonly Line[], rows: readonly Line[]): void {
+function requireLabels(headings: readonly TextLine[], rows: readonly TextLine[]): void {
   const heading = headings.find(({ text }) => /^(?:server|node|replica) ?[\t,;|]/i.test(unframed(text)));
   const unlabeled = rows.find((line) => unframed(line.text) !== '' && !hasLabel(line));
   if (heading === undefined || unlabeled === undefined) return;
@@ -157,7 +157,7 @@ function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: st
   const repeated = rows.find(({ label }, i) => /\d/.test(label) && keys.indexOf(keys[i]!) < i);
   if (repeated !== undefined) {
     throw new TableError(
-      `Two rows have the label “${show(repeated.label)}”. Give each row its own label, such as “S1:”.`,
+      `Two rows have the label “${showValue(repeated.label)}”. Give each row its own label, such as “S1:”.`,
     );
   }
   if (rows.every(({ server }) => server !== null && server > 0)) {
@@ -172,7 +172,7 @@ function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: st
     return { rows: sorted.map(({ text }) => text), firstServer: first };
   }
   const renamed = rows.flatMap(({ label, server }, i) =>
-    label === '' || server === firstServer + i ? [] : [`“${show(label)}” is S${firstServer + i}`],
+    label === '' || server === firstServer + i ? [] : [`“${showValue(label)}” is S${firstServer + i}`],
   );
   if (renamed.length > 0) notes.push(`Rows are assigned to servers in order: ${renamed.join(', ')}.`);
   return { rows: rows.map(({ text }) => text), firstServer };

@@ -2,22 +2,22 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { cli } from '../cli.ts';
+import { runCli } from '../cli.ts';
 
-export async function call(...args: readonly string[]) {
+export async function callCli(...args: readonly string[]) {
   const [out, err]: [string[], string[]] = [[], []];
-  const code = await cli(args, { out: (line) => out.push(line), err: (line) => err.push(line), progress: () => {} });
+  const code = await runCli(args, { out: (line) => out.push(line), err: (line) => err.push(line), progress: () => {} });
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
-export interface Folder {
+export interface TempFolder {
   path(name: string): string;
   /** Its path. */
   file(name: string, content: string | Uint8Array): string;
   remove(): void;
 }
 
-export function folder(): Folder {
+export function createTempFolder(): TempFolder {
   const root = mkdtempSync(join(tmpdir(), 'raftarium-'));
   const path = (name: string) => join(root, name);
   return {

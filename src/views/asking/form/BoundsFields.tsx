@@ -1,25 +1,25 @@
 import { ToggleGroup } from '../../../design/controls/index.ts';
 import { BOUNDS } from '../../../questions/bounds.ts';
-import { asking, type Bounds } from '../../../store/asking/index.ts';
-import { Whole } from './fields.tsx';
-import { words } from './words.ts';
+import { asking, type ModelCheckBounds } from '../../../store/asking/index.ts';
+import { IntegerField } from './fields.tsx';
+import { queryFormText } from './words.ts';
 import styles from './Form.module.css';
 
-type Id = keyof Bounds;
+type Id = keyof ModelCheckBounds;
 
 const USUAL: readonly Id[] = ['steps', 'crashes', 'term', 'writes'];
 const RARE = BOUNDS.map(({ id }) => id).filter((id) => id !== 'flights' && !USUAL.includes(id));
-const GRAINS = (['single', 'overlap'] as const).map((value) => ({ value, label: words.grains[value] }));
+const GRAINS = (['single', 'overlap'] as const).map((value) => ({ value, label: queryFormText.grains[value] }));
 
 /** How far the search goes, and how finely it looks. */
-export function BoundsFields({ bounds }: { readonly bounds: Bounds }) {
+export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
   const grain = bounds.flights === 0 ? 'single' : 'overlap';
   const field = (id: Id) => {
     const { label, min, max, endless = false } = BOUNDS.find((bound) => bound.id === id)!;
     return (
       <label key={id} className={styles.bound}>
         <span>{label}</span>
-        <Whole
+        <IntegerField
           label={label}
           value={bounds[id]}
           min={id === 'flights' ? 1 : min}
@@ -32,19 +32,19 @@ export function BoundsFields({ bounds }: { readonly bounds: Bounds }) {
   };
   return (
     <fieldset>
-      <legend>{words.bounds}</legend>
+      <legend>{queryFormText.bounds}</legend>
       <div className={styles.bounds}>{USUAL.map(field)}</div>
       <ToggleGroup
         className={styles.grains}
-        label={words.grain}
+        label={queryFormText.grain}
         choices={GRAINS}
         value={grain}
         onChange={(to) => asking.setBounds({ flights: to === 'single' ? 0 : 1 })}
       />
       {grain === 'overlap' && field('flights')}
-      <p className={styles.note}>{words.grainNotes[grain]}</p>
+      <p className={styles.note}>{queryFormText.grainNotes[grain]}</p>
       <details>
-        <summary>{words.more}</summary>
+        <summary>{queryFormText.more}</summary>
         <div className={styles.bounds}>{RARE.map(field)}</div>
       </details>
     </fieldset>

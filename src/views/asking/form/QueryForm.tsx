@@ -1,65 +1,65 @@
 import type { FormEvent } from 'react';
 import { Button } from '../../../design/controls/index.ts';
 import { rulesByBox } from '../../../narration/index.ts';
-import { rulesOffLine, waysOff } from '../../../narration/rulesOff.ts';
-import { asking, type Form, queryOf } from '../../../store/asking/index.ts';
-import { Logs, Names } from '../run/Cluster.tsx';
-import { logColumns } from '../run/layout.ts';
+import { brokenRulesSummary, mutantsOfRule } from '../../../narration/rulesOff.ts';
+import { asking, type ModelCheckForm, toModelCheckQuery } from '../../../store/asking/index.ts';
+import { ClusterLogs, ClusterServers } from '../run/Cluster.tsx';
+import { runLogColumns } from '../run/layout.ts';
 import { ruleName, startText } from '../words.ts';
 import { BoundsFields } from './BoundsFields.tsx';
-import { Options, Select } from './fields.tsx';
-import { Questions } from './Questions.tsx';
-import { words } from './words.ts';
+import { SelectOptions, SelectField } from './fields.tsx';
+import { CommonQueries } from './Questions.tsx';
+import { queryFormText } from './words.ts';
 import styles from './Form.module.css';
 
-const RULES = rulesByBox().flatMap(({ rules }) => rules.flatMap(({ id }) => waysOff(id).map((way) => way.id)));
+const RULES = rulesByBox().flatMap(({ rules }) => rules.flatMap(({ id }) => mutantsOfRule(id).map((way) => way.id)));
 const ROOM_FOR_LOGS = 245;
 const SMALL = { kind: 'small' } as const;
 
 /** Where to begin, what to look for and how far. Enter searches. */
-export function QueryForm({ form, isAgain }: { readonly form: Form; readonly isAgain: boolean }) {
+export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; readonly isAgain: boolean }) {
   const { start, cluster, unsafe } = form;
-  const starts = { moment: words.thisMoment, small: startText(SMALL), [start.kind]: startText(start) };
+  const starts = { moment: queryFormText.thisMoment, small: startText(SMALL), [start.kind]: startText(start) };
   return (
-    <form className={styles.form} aria-label={words.form} onSubmit={submit}>
+    <form className={styles.form} aria-label={queryFormText.form} onSubmit={submit}>
       <div className={styles.fields}>
         <div>
           <label className={styles.from}>
-            {words.from}
-            <Select
-              label={words.from}
+            {queryFormText.from}
+            <SelectField
+              label={queryFormText.from}
               value={start.kind}
               onChange={(kind) => void asking.setStart(kind === 'small' ? SMALL : undefined)}
             >
-              <Options of={Object.entries(starts)} />
-            </Select>
+              <SelectOptions of={Object.entries(starts)} />
+            </SelectField>
           </label>
           <div className={styles.cluster}>
-            <Names cluster={cluster} />
+            <ClusterServers cluster={cluster} />
             {cluster.longest === 0 ? (
-              <p className={styles.note}>{words.noEntries}</p>
+              <p className={styles.note}>{queryFormText.noEntries}</p>
             ) : (
-              <Logs cluster={cluster} columns={logColumns(cluster.longest, ROOM_FOR_LOGS)} />
+              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, ROOM_FOR_LOGS)} />
             )}
           </div>
-          {unsafe.length > 0 && <p className={styles.problem}>{rulesOffLine(unsafe)}</p>}
+          {unsafe.length > 0 && <p className={styles.problem}>{brokenRulesSummary(unsafe)}</p>}
         </div>
-        <Questions form={form} />
-        <BoundsFields bounds={queryOf(form).bounds} />
+        <CommonQueries form={form} />
+        <BoundsFields bounds={toModelCheckQuery(form).bounds} />
       </div>
       <div className={styles.foot}>
         <Button look="primary" type="submit">
-          {isAgain ? words.again : words.search}
+          {isAgain ? queryFormText.again : queryFormText.search}
         </Button>
         {start.kind !== 'rule' && (
-          <Select
-            label={words.ruleOff}
+          <SelectField
+            label={queryFormText.ruleOff}
             value={start.off ?? ''}
             onChange={(off) => void asking.setRuleOff(RULES.find((id) => id === off))}
           >
-            <option value="">{start.off ? words.ruleOn : words.noRuleOff}</option>
-            <Options of={RULES.map((id) => [id, ruleName(id)])} />
-          </Select>
+            <option value="">{start.off ? queryFormText.ruleOn : queryFormText.noRuleOff}</option>
+            <SelectOptions of={RULES.map((id) => [id, ruleName(id)])} />
+          </SelectField>
         )}
       </div>
     </form>

@@ -1,37 +1,42 @@
 import { type ReactNode, useId } from 'react';
-import { whyNotJudged } from '../../../questions/judged.ts';
-import type { EntryQuestion } from '../../../questions/types.ts';
-import { questionText } from '../../../questions/words.ts';
-import { asking, type ClusterState, type Form, type Question } from '../../../store/asking/index.ts';
+import { whyUnsupported } from '../../../questions/judged.ts';
+import type { EntryQuery } from '../../../questions/types.ts';
+import { queryText } from '../../../questions/words.ts';
+import {
+  asking,
+  type RunDiagramCluster,
+  type ModelCheckForm,
+  type ModelCheckQuery,
+} from '../../../store/asking/index.ts';
 import { catalog } from '../../../store/index.ts';
-import { Options, Select, Whole } from './fields.tsx';
-import { OtherQuestion } from './OtherQuestion.tsx';
-import { words } from './words.ts';
+import { SelectOptions, SelectField, IntegerField } from './fields.tsx';
+import { CustomQuery } from './OtherQuestion.tsx';
+import { queryFormText } from './words.ts';
 import styles from './Form.module.css';
 
-const WAYS = catalog.ways.filter(({ id }) => whyNotJudged({ kind: 'staleRead', way: id }) === null);
+const WAYS = catalog.ways.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
 
-const isAboutEntry = (question: Question): question is EntryQuestion => question.kind in words.outcomes;
+const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
 
 /** The row that a question stands in. */
-function rowOf(question: Question): string {
+function rowOf(question: ModelCheckQuery): string {
   if (question.kind === 'wins' && question.lacking !== undefined) return 'lacking';
   if (isAboutEntry(question)) return 'entry';
   return ['breaks', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
 }
 
 /** The questions that are asked most, each with its fields, and one row for all the others. */
-export function Questions({ form: { start, question, cluster } }: { readonly form: Form }) {
+export function CommonQueries({ form: { start, question, cluster } }: { readonly form: ModelCheckForm }) {
   const name = useId();
   const { index, server } = subjectsOf(question, cluster);
-  const row = (own: Question, text: ReactNode = questionText(own)) => {
+  const row = (own: ModelCheckQuery, text: ReactNode = queryText(own)) => {
     const isChosen = rowOf(own) === rowOf(question);
     return (
       <label className={styles.question}>
         <input
           type="radio"
           name={name}
-          aria-label={typeof text === 'string' ? text : questionText(own)}
+          aria-label={typeof text === 'string' ? text : queryText(own)}
           checked={isChosen}
           onChange={() => void asking.setQuestion(own)}
         />
@@ -39,8 +44,8 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
       </label>
     );
   };
-  const entryField = (label: string, about: (index: number) => Question) => (
-    <Whole
+  const entryField = (label: string, about: (index: number) => ModelCheckQuery) => (
+    <IntegerField
       label={label}
       value={index}
       min={1}
@@ -48,10 +53,14 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
       onChange={(to) => void asking.setQuestion(about(to))}
     />
   );
-  const serverField = (about: (server: number) => Question) => (
-    <Select label={words.server} value={String(server)} onChange={(to) => void asking.setQuestion(about(Number(to)))}>
-      <Options of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
-    </Select>
+  const serverField = (about: (server: number) => ModelCheckQuery) => (
+    <SelectField
+      label={queryFormText.server}
+      value={String(server)}
+      onChange={(to) => void asking.setQuestion(about(Number(to)))}
+    >
+      <SelectOptions of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
+    </SelectField>
   );
   const outcome = isAboutEntry(question) ? question.kind : 'entryLost';
   const term = termIn(question);
@@ -60,39 +69,39 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
     const terms = termsAt(cluster, at);
     return terms.length > 1 ? (terms.find((one) => at === index && one === term) ?? terms[0]) : undefined;
   };
-  const entry = (index: number, kind = outcome): Question => {
+  const entry = (index: number, kind = outcome): ModelCheckQuery => {
     const term = termFor(index);
     return { kind, index, ...(term && { term }) };
   };
-  const wins = (server: number): Question => ({ kind: 'wins', server });
-  const lacks = (server: number, lacking = index): Question => {
+  const wins = (server: number): ModelCheckQuery => ({ kind: 'wins', server });
+  const lacks = (server: number, lacking = index): ModelCheckQuery => {
     const lackingTerm = termFor(lacking);
     return { kind: 'wins', server, lacking, ...(lackingTerm && { lackingTerm }) };
   };
   const outcomeField = (
-    <Select
-      label={words.outcome}
+    <SelectField
+      label={queryFormText.outcome}
       value={outcome}
-      onChange={(to) => void asking.setQuestion(entry(index, to as EntryQuestion['kind']))}
+      onChange={(to) => void asking.setQuestion(entry(index, to as EntryQuery['kind']))}
     >
-      <Options of={Object.entries(words.outcomes)} />
-    </Select>
+      <SelectOptions of={Object.entries(queryFormText.outcomes)} />
+    </SelectField>
   );
-  const termField = (withTerm: (term: number) => Question) =>
+  const termField = (withTerm: (term: number) => ModelCheckQuery) =>
     termFor(index) !== undefined && (
       <div className={styles.other}>
-        <Select
-          label={words.whichEntry}
+        <SelectField
+          label={queryFormText.whichEntry}
           value={String(term)}
           onChange={(to) => void asking.setQuestion(withTerm(Number(to)))}
         >
-          <Options of={termsAt(cluster, index).map((one) => [String(one), words.ofTerm(one)])} />
-        </Select>
+          <SelectOptions of={termsAt(cluster, index).map((one) => [String(one), queryFormText.ofTerm(one)])} />
+        </SelectField>
       </div>
     );
   return (
     <fieldset>
-      <legend>{words.question}</legend>
+      <legend>{queryFormText.question}</legend>
       {start.kind === 'claim' && row({ kind: 'claim', claim: start.claim })}
       {start.kind === 'logs' && (
         <>
@@ -100,7 +109,7 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
           <ul className={styles.other}>
             {start.logs.map((log, i) => (
               <li key={i} className="mono">
-                {words.wanted(i + 1, log)}
+                {queryFormText.wanted(i + 1, log)}
               </li>
             ))}
           </ul>
@@ -111,7 +120,7 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
         row(
           entry(index),
           <>
-            Can entry {entryField(words.entry, entry)} be {outcomeField}?
+            Can entry {entryField(queryFormText.entry, entry)} be {outcomeField}?
           </>,
         )}
       {isAboutEntry(question) && termField((term) => ({ ...question, term }))}
@@ -120,7 +129,7 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
         row(
           lacks(server),
           <>
-            Can {serverField(lacks)} win without entry {entryField(words.lacking, (to) => lacks(server, to))}?
+            Can {serverField(lacks)} win without entry {entryField(queryFormText.lacking, (to) => lacks(server, to))}?
           </>,
         )}
       {question.kind === 'wins' &&
@@ -129,39 +138,39 @@ export function Questions({ form: { start, question, cluster } }: { readonly for
       {row({ kind: 'staleRead' })}
       {question.kind === 'staleRead' && (
         <div className={styles.other}>
-          <Select
-            label={words.way}
+          <SelectField
+            label={queryFormText.way}
             value={question.way ?? ''}
             onChange={(to) => {
               const way = WAYS.find(({ id }) => id === to)?.id;
               void asking.setQuestion({ kind: 'staleRead', ...(way && { way }) });
             }}
           >
-            <option value="">{words.usualWay}</option>
-            <Options of={WAYS.map(({ id, how }) => [id, how])} />
-          </Select>
+            <option value="">{queryFormText.usualWay}</option>
+            <SelectOptions of={WAYS.map(({ id, how }) => [id, how])} />
+          </SelectField>
         </div>
       )}
-      {row({ kind: 'breaks', property: 'any' }, words.other)}
-      {rowOf(question) === 'other' && <OtherQuestion question={question} size={cluster.servers.length} />}
+      {row({ kind: 'breaks', property: 'any' }, queryFormText.other)}
+      {rowOf(question) === 'other' && <CustomQuery question={question} size={cluster.servers.length} />}
     </fieldset>
   );
 }
 
 /** Where logs differ, an index alone names no entry. */
-function termsAt({ servers }: ClusterState, index: number): readonly number[] {
+function termsAt({ servers }: RunDiagramCluster, index: number): readonly number[] {
   return [...new Set(servers.flatMap(({ entries }) => entries.find((entry) => entry.index === index)?.term ?? []))];
 }
 
-function termIn(question: Question): number | undefined {
+function termIn(question: ModelCheckQuery): number | undefined {
   if (question.kind === 'wins') return question.lackingTerm;
   return isAboutEntry(question) ? question.term : undefined;
 }
 
 /** What the fields stand at: as in the question, else the last entry and a server that does not lead. */
 function subjectsOf(
-  question: Question,
-  { servers, longest }: ClusterState,
+  question: ModelCheckQuery,
+  { servers, longest }: RunDiagramCluster,
 ): { readonly index: number; readonly server: number } {
   if (question.kind === 'wins') return { index: question.lacking ?? longest, server: question.server };
   const server = servers.find(({ role }) => role !== 'leader')?.id ?? 1;

@@ -1,7 +1,7 @@
 import { type ComponentProps, type ReactNode, useId, useState } from 'react';
-import { readFigure } from '../../../design/controls/readFigure.ts';
+import { parseTypedNumber } from '../../../design/controls/readFigure.ts';
 import { formatCount } from '../../../narration/index.ts';
-import { words } from './words.ts';
+import { queryFormText } from './words.ts';
 import styles from './Form.module.css';
 
 interface TypedProps extends Pick<ComponentProps<'input'>, 'className' | 'inputMode' | 'placeholder'> {
@@ -12,7 +12,7 @@ interface TypedProps extends Pick<ComponentProps<'input'>, 'className' | 'inputM
 }
 
 /** What cannot be taken stays in the field beside the reason, and keeps the form from being sent. */
-export function Typed({ label, text, take, ...input }: TypedProps) {
+export function ParsedField({ label, text, take, ...input }: TypedProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ readonly text: string; readonly problem: string } | null>(null);
   const problem = draft?.problem ?? '';
@@ -50,28 +50,28 @@ interface WholeProps {
   readonly onChange: (value: number) => void;
 }
 
-export function Whole({ label, value, min, max, mayBeEmpty = false, onChange }: WholeProps) {
+export function IntegerField({ label, value, min, max, mayBeEmpty = false, onChange }: WholeProps) {
   const take = (text: string): string => {
-    const isEmpty = mayBeEmpty && ['', words.any].includes(text.trim().toLowerCase());
-    const figure = readFigure(text);
+    const isEmpty = mayBeEmpty && ['', queryFormText.any].includes(text.trim().toLowerCase());
+    const figure = parseTypedNumber(text);
     if (!isEmpty && !(Number.isInteger(figure) && figure >= min && figure <= max))
-      return words.whole(label, formatCount(min), formatCount(max), mayBeEmpty);
+      return queryFormText.whole(label, formatCount(min), formatCount(max), mayBeEmpty);
     onChange(isEmpty ? Infinity : figure);
     return '';
   };
   return (
-    <Typed
+    <ParsedField
       label={label}
       text={value === Infinity ? '' : String(value)}
       take={take}
       className={styles.whole}
       inputMode="numeric"
-      placeholder={mayBeEmpty ? words.any : ''}
+      placeholder={mayBeEmpty ? queryFormText.any : ''}
     />
   );
 }
 
-export function Select(props: {
+export function SelectField(props: {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
@@ -88,7 +88,7 @@ export function Select(props: {
   );
 }
 
-export const Options = ({ of }: { readonly of: readonly (readonly [value: string, label: string])[] }) =>
+export const SelectOptions = ({ of }: { readonly of: readonly (readonly [value: string, label: string])[] }) =>
   of.map(([value, label]) => (
     <option key={value} value={value}>
       {label}

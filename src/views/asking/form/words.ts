@@ -1,5 +1,5 @@
 /** The words of the form. A question's own words stand around its fields, in `Questions.tsx`. */
-export const words = {
+export const queryFormText = {
   form: 'Question and bounds',
   from: 'From',
   thisMoment: 'this moment of the run',

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
-import { OverPage, Waiting } from '../../../components/page/OverPage.tsx';
-import { ruleOff } from '../../../narration/rulesOff.ts';
+import { OverlayPage, PageLoadStatus } from '../../../components/page/OverPage.tsx';
+import { brokenRuleText } from '../../../narration/rulesOff.ts';
 import { game, useGame } from '../../../store/asking/index.ts';
-import { OpenRound } from './OpenRound.tsx';
-import { words } from './words.ts';
+import { GameRound } from './OpenRound.tsx';
+import { gameText } from './words.ts';
 import frame from '../Asking.module.css';
 import styles from './Game.module.css';
 
@@ -15,14 +15,14 @@ export function Game() {
   }, []);
   const { levels, round, scores, problem } = useGame();
   return (
-    <OverPage title={words.title} sentence={words.sentence}>
+    <OverlayPage title={gameText.title} sentence={gameText.sentence}>
       {round === null || problem !== '' ? (
-        <Waiting text={problem || words.loading} failed={problem !== ''} onAgain={() => void game.enter()} />
+        <PageLoadStatus text={problem || gameText.loading} failed={problem !== ''} onAgain={() => void game.enter()} />
       ) : (
         <div className={frame.page}>
-          <ol className={styles.levels} aria-label={words.levels}>
+          <ol className={styles.levels} aria-label={gameText.levels}>
             {levels.map((level, i) => {
-              const { rule, short } = ruleOff(level.rule);
+              const { rule, short } = brokenRuleText(level.rule);
               const score = scores[level.rule];
               return (
                 <li key={level.rule}>
@@ -37,17 +37,17 @@ export function Game() {
                       {rule}, {short}
                     </span>{' '}
                     <small>
-                      {words.par(level)}
-                      {score && ` · ${words.score(score)}`}
+                      {gameText.par(level)}
+                      {score && ` · ${gameText.score(score)}`}
                     </small>
                   </button>
                 </li>
               );
             })}
           </ol>
-          <OpenRound round={round} />
+          <GameRound round={round} />
         </div>
       )}
-    </OverPage>
+    </OverlayPage>
   );
 }

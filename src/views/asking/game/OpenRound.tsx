@@ -1,33 +1,33 @@
 import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../../design/controls/index.ts';
 import {
-  allowedIn,
+  getStepLimit,
   game,
-  isSame,
-  queryIn,
-  type Round,
-  type SearchState,
-  type Step,
-  stepsLeft,
+  deepEqual,
+  toRoundQuery,
+  type GameRound as Round,
+  type ModelCheckState,
+  type DescribedStep,
+  getStepsLeft,
   useGame,
 } from '../../../store/asking/index.ts';
-import { Coverage, Depth } from '../Coverage.tsx';
-import { Heading } from '../Heading.tsx';
-import { RunActs } from '../run/RunActs.tsx';
+import { Coverage, DepthProgress } from '../Coverage.tsx';
+import { ResultHeading } from '../Heading.tsx';
+import { RunActions } from '../run/RunActs.tsx';
 import { RunPicture } from '../run/RunPicture.tsx';
-import { outcomeOf } from '../words.ts';
-import { hintText, standingOf, words } from './words.ts';
+import { describeOutcome } from '../words.ts';
+import { hintText, describeRound, gameText } from './words.ts';
 import frame from '../Asking.module.css';
 import styles from './Game.module.css';
 
 /** The goal, the run so far, and the steps to choose from. */
-export function OpenRound({ round }: { readonly round: Round }) {
+export function GameRound({ round }: { readonly round: Round }) {
   const { levels, search } = useGame();
   const { level, on, run, isBroken } = round;
   const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
   const nextLevel = levels[number];
-  const goesOn = !isBroken && stepsLeft(round) > 0 && round.next.length > 0;
-  const standing = standingOf(round);
+  const goesOn = !isBroken && getStepsLeft(round) > 0 && round.next.length > 0;
+  const standing = describeRound(round);
   const bar = useRef<HTMLDivElement>(null);
   // The button of a step goes with it: Tab leads on from just before the next ones.
   useEffect(() => {
@@ -38,34 +38,36 @@ export function OpenRound({ round }: { readonly round: Round }) {
     if (!goesOn) bar.current!.parentElement!.firstElementChild!.scrollIntoView({ block: 'nearest' });
   }, [goesOn]);
   return (
-    <section className={frame.main} aria-label={words.round}>
-      <Heading kicker={words.kicker(number, round)} {...standing}>
-        {isBroken && <RunActs start={queryIn(round).start} run={run} title={words.solution(round)} />}
-      </Heading>
-      <RunPicture run={run} isOpen={!isBroken} board={{ places: allowedIn(level), par: level.par }} />
+    <section className={frame.main} aria-label={gameText.round}>
+      <ResultHeading kicker={gameText.kicker(number, round)} {...standing}>
+        {isBroken && <RunActions start={toRoundQuery(round).start} run={run} title={gameText.solution(round)} />}
+      </ResultHeading>
+      <RunPicture run={run} isOpen={!isBroken} board={{ places: getStepLimit(level), par: level.par }} />
       <div
         ref={bar}
         className={styles.bar}
         role="group"
-        aria-label={goesOn ? words.choose(round) : standing.title}
+        aria-label={goesOn ? gameText.choose(round) : standing.title}
         tabIndex={-1}
       >
-        {goesOn && <h3>{words.choose(round)}</h3>}
+        {goesOn && <h3>{gameText.choose(round)}</h3>}
         {isBroken && (
           <Button look="primary" onClick={() => void game.begin(level, true)}>
-            {words.allOn}
+            {gameText.allOn}
           </Button>
         )}
-        {(isBroken || on) && nextLevel && <Button onClick={() => void game.begin(nextLevel)}>{words.nextLevel}</Button>}
-        {goesOn && !on && <Button onClick={game.hint}>{words.hint}</Button>}
+        {(isBroken || on) && nextLevel && (
+          <Button onClick={() => void game.begin(nextLevel)}>{gameText.nextLevel}</Button>
+        )}
+        {goesOn && !on && <Button onClick={game.hint}>{gameText.hint}</Button>}
         <Button unavailable={run.steps.length === 0} onClick={() => void game.takeBack()}>
           <icons.Undo />
-          {words.takeBack}
+          {gameText.takeBack}
         </Button>
         <Button unavailable={run.steps.length === 0} onClick={() => void game.begin(level, on)}>
-          {words.anew}
+          {gameText.anew}
         </Button>
-        <p role="status">{search && !on ? hintText(search) : !isBroken && words.within(round)}</p>
+        <p role="status">{search && !on ? hintText(search) : !isBroken && gameText.within(round)}</p>
       </div>
       {goesOn && (
         <Choices key={run.steps.length} round={round} hint={on ? undefined : search?.found?.steps[run.steps.length]} />
@@ -76,26 +78,26 @@ export function OpenRound({ round }: { readonly round: Round }) {
 }
 
 /** Where a step takes effect. */
-const placeOf = ({ choice }: Step): number =>
+const placeOf = ({ choice }: DescribedStep): number =>
   'server' in choice ? choice.server : choice.do === 'send' ? choice.flight.from : choice.flight.to;
 
-function Choices({ round: { run, next }, hint }: { readonly round: Round; readonly hint: Step | undefined }) {
+function Choices({ round: { run, next }, hint }: { readonly round: Round; readonly hint: DescribedStep | undefined }) {
   const { servers } = run.steps.at(-1)?.after ?? run.before;
   return (
     <div className={frame.groups}>
       {servers.map(({ id }) => (
-        <div key={id} role="group" aria-label={words.at(id)}>
-          <h4>{words.at(id)}</h4>
-          {next.every((step) => placeOf(step) !== id) && <p className={styles.idle}>{words.idle}</p>}
+        <div key={id} role="group" aria-label={gameText.at(id)}>
+          <h4>{gameText.at(id)}</h4>
+          {next.every((step) => placeOf(step) !== id) && <p className={styles.idle}>{gameText.idle}</p>}
           {next
             .filter((step) => placeOf(step) === id)
             .map(({ choice, says }, i) => (
               <Button
                 key={i}
-                look={isSame(choice, hint?.choice) ? 'primary' : 'plain'}
+                look={deepEqual(choice, hint?.choice) ? 'primary' : 'plain'}
                 onClick={() => void game.take(choice)}
               >
-                {isSame(choice, hint?.choice) ? `${words.hint}: ${says}` : says}
+                {deepEqual(choice, hint?.choice) ? `${gameText.hint}: ${says}` : says}
               </Button>
             ))}
         </div>
@@ -105,12 +107,12 @@ function Choices({ round: { run, next }, hint }: { readonly round: Round; readon
 }
 
 /** With all rules on, the search tries whatever the reader could. */
-function Tried({ search }: { readonly search: SearchState }) {
-  const { title, detail } = outcomeOf(search);
+function Tried({ search }: { readonly search: ModelCheckState }) {
+  const { title, detail } = describeOutcome(search);
   return (
     <>
-      <Heading kicker={words.tried} title={title} detail={detail} />
-      <Depth search={search} />
+      <ResultHeading kicker={gameText.tried} title={title} detail={detail} />
+      <DepthProgress search={search} />
       <Coverage search={search} />
     </>
   );

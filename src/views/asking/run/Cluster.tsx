@@ -1,22 +1,22 @@
 import { range } from 'd3';
 import type { CSSProperties } from 'react';
 import { FaultGlyph, RoleGlyph, TermBullet } from '../../../design/glyphs/index.ts';
-import { termSlot } from '../../../design/terms.ts';
-import { cellState, shortText } from '../../../geometry/logs.ts';
-import type { ClusterState } from '../../../store/asking/index.ts';
-import type { Columns } from './layout.ts';
-import { words } from './words.ts';
+import { termColorSlot } from '../../../design/terms.ts';
+import { entryState, shortEntryText } from '../../../geometry/logs.ts';
+import type { RunDiagramCluster } from '../../../store/asking/index.ts';
+import type { RunLogColumns } from './layout.ts';
+import { runPictureText } from './words.ts';
 import styles from './Cluster.module.css';
 
 /** The servers of one moment, a row each. The rows are as high as `--row`, under a head as high as `--head`. */
-export function Names({ cluster }: { readonly cluster: ClusterState }) {
+export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluster }) {
   return (
     <ul className={styles.names}>
       {cluster.servers.map((server) => (
         <li key={server.id} className={styles.row}>
           <RoleGlyph role={server.role} status={server.status} term={server.term} />
           <b>S{server.id}</b>
-          <TermBullet term={server.term} size={24} label={words.server(server)} />
+          <TermBullet term={server.term} size={24} label={runPictureText.server(server)} />
         </li>
       ))}
     </ul>
@@ -24,7 +24,7 @@ export function Names({ cluster }: { readonly cluster: ClusterState }) {
 }
 
 /** The last entries of their logs, row by row beside `Names`. */
-export function Logs(props: { readonly cluster: ClusterState; readonly columns: Columns }) {
+export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readonly columns: RunLogColumns }) {
   const { servers, longest } = props.cluster;
   const { count, pitch, hasCommands } = props.columns;
   const first = Math.max(1, longest - count + 1);
@@ -39,14 +39,19 @@ export function Logs(props: { readonly cluster: ClusterState; readonly columns: 
       {servers.map((server) => {
         const entries = indices.map((index) => server.entries.find((entry) => entry.index === index));
         return (
-          <div key={server.id} className={styles.row} role="img" aria-label={words.log(server)}>
+          <div key={server.id} className={styles.row} role="img" aria-label={runPictureText.log(server)}>
             {entries.map((entry, i) =>
               entry === undefined ? (
                 <span key={i} className={styles.cell} />
               ) : (
-                <span key={i} className={styles.cell} data-term={termSlot(entry.term)} data-state={cellState(entry)}>
+                <span
+                  key={i}
+                  className={styles.cell}
+                  data-term={termColorSlot(entry.term)}
+                  data-state={entryState(entry)}
+                >
                   <b>{entry.term}</b>
-                  {hasCommands && <span>{shortText(entry)}</span>}
+                  {hasCommands && <span>{shortEntryText(entry)}</span>}
                   {entry.doomed && <FaultGlyph kind="stop" size={14} />}
                 </span>
               ),

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { FaultShape, MessageShape, TermBulletShape } from '../../../design/glyphs/index.ts';
-import { termSlot } from '../../../design/terms.ts';
-import type { Choice, ClusterState, DrawnServer, DrawnStep } from '../../../store/asking/index.ts';
+import { termColorSlot } from '../../../design/terms.ts';
+import type { ModelChoice, RunDiagramCluster, RunDiagramServer, RunDiagramStep } from '../../../store/asking/index.ts';
 import styles from './Lanes.module.css';
 
 /** In percent of a step's width: where a request leaves, where it arrives, and where its answer does. */
@@ -12,7 +12,11 @@ const IN_FLIGHT = <circle className={styles.late} r={4.5} />;
 const beside = (from: number, to: number): number => from + Math.sign(to - from) / 2;
 
 /** One step as a strip of a space-time diagram, as wide and as high as it is given room. `rows`: the servers of the run. */
-export function Lanes(props: { readonly before: ClusterState; readonly step: DrawnStep; readonly rows: number }) {
+export function StepDiagram(props: {
+  readonly before: RunDiagramCluster;
+  readonly step: RunDiagramStep;
+  readonly rows: number;
+}) {
   const { before, rows } = props;
   const { choice, messages, after } = props.step;
   const y = (row: number) => `${((row - 0.5) / rows) * 100}%`;
@@ -26,7 +30,14 @@ export function Lanes(props: { readonly before: ClusterState; readonly step: Dra
     </svg>
   );
   const stroke = (x: number, from: number, toX: number, to: number, term: number) => (
-    <line className={styles.message} data-term={termSlot(term)} x1={`${x}%`} y1={y(from)} x2={`${toX}%`} y2={y(to)} />
+    <line
+      className={styles.message}
+      data-term={termColorSlot(term)}
+      x1={`${x}%`}
+      y1={y(from)}
+      x2={`${toX}%`}
+      y2={y(to)}
+    />
   );
   /** A message that does not arrive in this step. */
   const stub = (x: number, from: number, to: number, isLost: boolean) => {
@@ -74,7 +85,7 @@ function Life({
   from,
   to,
 }: {
-  readonly server: DrawnServer | undefined;
+  readonly server: RunDiagramServer | undefined;
   readonly from: number;
   readonly to: number;
 }) {
@@ -83,7 +94,7 @@ function Life({
   return (
     <g
       className={styles.life}
-      data-term={termSlot(server.term)}
+      data-term={termColorSlot(server.term)}
       data-role={server.status === 'down' ? 'down' : server.role}
     >
       <line {...ends} />
@@ -93,7 +104,7 @@ function Life({
 }
 
 /** A timer needs no mark: what it changes has one. */
-function Act({ act }: { readonly act: Choice['do'] }) {
+function Act({ act }: { readonly act: ModelChoice['do'] }) {
   if (act === 'timeout') return null;
   if (act !== 'crash' && act !== 'restart') return <path className={styles.asked} d="M-7,-20h14l-7,11z" />;
   return (

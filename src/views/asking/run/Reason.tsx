@@ -1,17 +1,17 @@
-import { Said } from '../../../components/text/Said.tsx';
-import { firedSentence, ruleText, sentenceOf } from '../../../narration/index.ts';
-import type { DrawnRun, DrawnStep } from '../../../store/asking/index.ts';
-import { words } from './words.ts';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { ruleSentence, ruleText, sentenceOf } from '../../../narration/index.ts';
+import type { RunDiagram, RunDiagramStep } from '../../../store/asking/index.ts';
+import { runPictureText } from './words.ts';
 
 interface ReasonProps {
-  readonly step: DrawnStep;
+  readonly step: RunDiagramStep;
   readonly number: number;
   /** Where it is this step that decides. */
-  readonly decisive: DrawnRun['decisive'];
+  readonly decisive: RunDiagram['decisive'];
 }
 
 /** The rule behind a step, with the values that it looked at. */
-export function Reason({ step, number, decisive }: ReasonProps) {
+export function StepReason({ step, number, decisive }: ReasonProps) {
   const firings = step.rows.flatMap((row) => row.fired.map((fired) => ({ row, fired })));
   // A leader may have to send anew for this step: what counts is what the receiver makes of it.
   const server = 'flight' in step.choice ? step.choice.flight.to : step.choice.server;
@@ -24,10 +24,10 @@ export function Reason({ step, number, decisive }: ReasonProps) {
   return (
     <p aria-live="polite" aria-atomic="true">
       <b>
-        {words.step(number, decisive !== null)}: {step.says}
+        {runPictureText.step(number, decisive !== null)}: {step.says}
         {told && ` · ${told.fired.rule} (${ruleText(told.fired.rule)!.section})`}
       </b>{' '}
-      {told && <Said parts={firedSentence(told.fired, told.row)} bullets />}
+      {told && <NarrationText parts={ruleSentence(told.fired, told.row)} bullets />}
     </p>
   );
 }

@@ -3,16 +3,16 @@ import { type CSSProperties, useEffect, useId, useRef, useState } from 'react';
 import { useNarrow } from '../../../components/measuring/useScreen.ts';
 import { useSize } from '../../../components/measuring/useSize.ts';
 import { IconButton, icons } from '../../../design/controls/index.ts';
-import type { DrawnRun } from '../../../store/asking/index.ts';
-import { Logs, Names } from './Cluster.tsx';
-import { Lanes } from './Lanes.tsx';
-import { logColumns, stepsPerLine } from './layout.ts';
-import { Reason } from './Reason.tsx';
-import { words } from './words.ts';
+import type { RunDiagram } from '../../../store/asking/index.ts';
+import { ClusterLogs, ClusterServers } from './Cluster.tsx';
+import { StepDiagram } from './Lanes.tsx';
+import { runLogColumns, stepsPerLine } from './layout.ts';
+import { StepReason } from './Reason.tsx';
+import { runPictureText } from './words.ts';
 import styles from './RunPicture.module.css';
 
 interface RunPictureProps {
-  readonly run: DrawnRun;
+  readonly run: RunDiagram;
   /** More steps may follow, so none decides yet. */
   readonly isOpen?: boolean;
   /** A run that grows has a place for each step that it may take, all in one line: nothing moves when one is added. */
@@ -22,7 +22,7 @@ interface RunPictureProps {
 /** A run step by step, in as many lines as it takes. Each ends with the logs after its last step, or the one that is picked. */
 export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
   const { before, steps } = run;
-  const [pick, setPick] = useState<{ readonly of: DrawnRun; readonly step: number } | null>(null);
+  const [pick, setPick] = useState<{ readonly of: RunDiagram; readonly step: number } | null>(null);
   const picked = pick?.of === run ? pick.step : null;
   const go = (step: number) => setPick({ of: run, step });
   const decisive = isOpen ? null : run.decisive;
@@ -34,7 +34,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box, { width: 1000, height: 0 });
   const isList = useNarrow();
-  const columns = logColumns(
+  const columns = runLogColumns(
     Math.max(board ? 2 : 1, ...clusters.map(({ longest }) => longest)),
     isList ? width - 110 : width / 3,
   );
@@ -50,7 +50,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       return (
         board && (
           <span key={i} className={styles.free} aria-hidden="true">
-            {i + 1 === board.par ? words.par : i + 1}
+            {i + 1 === board.par ? runPictureText.par : i + 1}
           </span>
         )
       );
@@ -58,10 +58,10 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       <label key={i} className={styles.step}>
         <input type="radio" name={name} checked={i === told} readOnly onClick={() => go(i)} />
         <b>
-          {i + 1} {i === decisive?.step && !board && <small>{words.decides}</small>}
+          {i + 1} {i === decisive?.step && !board && <small>{runPictureText.decides}</small>}
         </b>{' '}
-        <span className={board && !isList ? 'visually-hidden' : undefined}>{words.caption(step.says)}</span>
-        <Lanes before={clusters[i]!} step={step} rows={rows} />
+        <span className={board && !isList ? 'visually-hidden' : undefined}>{runPictureText.caption(step.says)}</span>
+        <StepDiagram before={clusters[i]!} step={step} rows={rows} />
       </label>
     );
   };
@@ -72,7 +72,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       style={{ '--rows': rows, '--places': perLine } as CSSProperties}
       data-roomy={(perLine === places && !board && !isOpen) || undefined}
       role="group"
-      aria-label={words.steps}
+      aria-label={runPictureText.steps}
     >
       {range(0, places, perLine).map((first) => {
         const line = range(first, first + perLine);
@@ -80,13 +80,13 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
         return (
           <div key={first} className={styles.line}>
             <div className={styles.start}>
-              <Names cluster={clusters[first]!} />
+              <ClusterServers cluster={clusters[first]!} />
             </div>
             <div className={styles.steps}>{line.map(place)}</div>
             <div className={styles.end}>
-              <b>{words.after(taken)}</b>
-              <Names cluster={clusters[taken]!} />
-              <Logs cluster={clusters[taken]!} columns={columns} />
+              <b>{runPictureText.after(taken)}</b>
+              <ClusterServers cluster={clusters[taken]!} />
+              <ClusterLogs cluster={clusters[taken]!} columns={columns} />
             </div>
           </div>
         );
@@ -94,14 +94,14 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       {(told >= 0 || board) && (
         <div className={styles.reason}>
           {told < 0 ? (
-            <p>{words.noStep}</p>
+            <p>{runPictureText.noStep}</p>
           ) : (
-            <Reason step={steps[told]!} number={told + 1} decisive={decisive?.step === told ? decisive : null} />
+            <StepReason step={steps[told]!} number={told + 1} decisive={decisive?.step === told ? decisive : null} />
           )}
-          <IconButton label={words.earlier} unavailable={told <= 0} onClick={() => go(told - 1)}>
+          <IconButton label={runPictureText.earlier} unavailable={told <= 0} onClick={() => go(told - 1)}>
             <icons.Left />
           </IconButton>
-          <IconButton label={words.later} unavailable={told === steps.length - 1} onClick={() => go(told + 1)}>
+          <IconButton label={runPictureText.later} unavailable={told === steps.length - 1} onClick={() => go(told + 1)}>
             <icons.Right />
           </IconButton>
         </div>

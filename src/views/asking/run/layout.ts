@@ -1,7 +1,7 @@
 /** How much of a run fits into a line, in pixels. */
-import { MOST_ENTRIES } from '../../../questions/worker/protocol.ts';
+import { MAX_DIAGRAM_ENTRIES } from '../../../questions/worker/protocol.ts';
 
-export interface Columns {
+export interface RunLogColumns {
   readonly count: number;
   /** From one cell to the next. */
   readonly pitch: number;
@@ -15,19 +15,19 @@ const NARROWEST_STEP = 92;
 const NAMES = 196;
 
 /** Commands give way before entries do. Of logs that are longer still, the end is shown. */
-export function logColumns(longest: number, room: number): Columns {
+export function runLogColumns(longest: number, room: number): RunLogColumns {
   const hasCommands = longest * WITH_COMMAND <= room;
   // An index of many digits needs the wide column.
   const pitch = hasCommands || longest > 99 ? WITH_COMMAND : TERM_ONLY;
   return {
-    count: Math.min(longest, MOST_ENTRIES, Math.max(1, Math.floor(room / pitch))),
+    count: Math.min(longest, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(room / pitch))),
     pitch,
     hasCommands: pitch === WITH_COMMAND,
   };
 }
 
 /** As few lines as fit, about equally full. */
-export function stepsPerLine(steps: number, width: number, { count, pitch }: Columns): number {
+export function stepsPerLine(steps: number, width: number, { count, pitch }: RunLogColumns): number {
   const most = Math.max(2, Math.floor((width - NAMES - count * pitch) / NARROWEST_STEP));
   return Math.ceil(steps / Math.ceil(steps / most));
 }

@@ -1,6 +1,6 @@
 /** The words of a run's picture. */
-import { cellState } from '../../../geometry/logs.ts';
-import type { DrawnServer } from '../../../store/asking/index.ts';
+import { entryState } from '../../../geometry/logs.ts';
+import type { RunDiagramServer } from '../../../store/asking/index.ts';
 
 const ROLES = { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' };
 const STATES = {
@@ -10,10 +10,10 @@ const STATES = {
   open: 'not on a majority',
 };
 
-export const words = {
-  server: ({ status, role, term }: DrawnServer) => `${status === 'up' ? ROLES[role] : status}, term ${term}`,
-  log: ({ id, entries }: DrawnServer) =>
-    `Log of S${id}: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[cellState(entry)]}`).join('; ') || 'no entry to show'}`,
+export const runPictureText = {
+  server: ({ status, role, term }: RunDiagramServer) => `${status === 'up' ? ROLES[role] : status}, term ${term}`,
+  log: ({ id, entries }: RunDiagramServer) =>
+    `Log of S${id}: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[entryState(entry)]}`).join('; ') || 'no entry to show'}`,
   steps: 'Steps of the run',
   after: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
   step: (step: number, decides: boolean) => `Step ${step}${decides ? ' decides' : ''}`,

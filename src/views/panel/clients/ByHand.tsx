@@ -1,26 +1,26 @@
-import { openClients } from '../../../components/clientSettings.ts';
+import { openClientSettings } from '../../../components/clientSettings.ts';
 import { Button } from '../../../design/controls/index.ts';
-import { Section } from '../parts.tsx';
+import { PanelSection } from '../parts.tsx';
 import styles from './clients.module.css';
 import { OperationForm } from './OperationForm.tsx';
-import { Operations } from './Operations.tsx';
+import { OperationList } from './Operations.tsx';
 
 const words = { title: 'Client write or read', settings: 'Clients: rates, reads, sessions' } as const;
 
 /** The form for one operation, and what became of the last ones. */
-export const ByHand = () => (
+export const ManualOperations = () => (
   <>
-    <Section title={words.title}>
+    <PanelSection title={words.title}>
       <OperationForm />
-      <ToClients />
-    </Section>
-    <Operations />
+      <ClientSettingsLink />
+    </PanelSection>
+    <OperationList />
   </>
 );
 
 /** Stands wherever somebody may look for what is set for clients. */
-export const ToClients = () => (
-  <Button className={styles.below} onClick={openClients}>
+export const ClientSettingsLink = () => (
+  <Button className={styles.below} onClick={openClientSettings}>
     {words.settings}
   </Button>
 );

@@ -1,19 +1,19 @@
 import { range } from 'd3';
 import { useState } from 'react';
-import { clientLine, selectClient } from '../../../components/client.ts';
-import { turnedLink } from '../../../components/clientSettings.ts';
-import { useFields } from '../../../components/useFields.ts';
+import { clientStatusLine, selectClient } from '../../../components/client.ts';
+import { toggleClientLinkArgs } from '../../../components/clientSettings.ts';
+import { useStoreFields } from '../../../components/useFields.ts';
 import { Button } from '../../../design/controls/index.ts';
-import type { WayId } from '../../../sim/index.ts';
+import type { ReadModeId } from '../../../sim/index.ts';
 import { actions, catalog, useStore } from '../../../store/index.ts';
 import { useCommand } from '../Commands.tsx';
-import { Gone, Problem, Section, Title } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { MissingSelection, RejectionMessage, PanelSection, SelectionTitle } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './clients.module.css';
 import { OperationForm } from './OperationForm.tsx';
-import { Operations } from './Operations.tsx';
-import { Settings } from './Settings.tsx';
-import { Ways } from './Ways.tsx';
+import { OperationList } from './Operations.tsx';
+import { ClientSettings } from './Settings.tsx';
+import { ReadModePicker } from './Ways.tsx';
 
 const words = {
   title: (id: number) => `Client C${id}`,
@@ -30,23 +30,23 @@ const selectOne = (client: number) => actions.select({ kind: 'client', client })
 /** One client, and all that is set for clients. What changes while the run plays comes last, so that no control moves. */
 export function InspectClient({ id }: { readonly id: number }) {
   const exists = useStore(({ network }) => id <= network.clients.length);
-  if (!exists) return <Gone kind="client" />;
+  if (!exists) return <MissingSelection kind="client" />;
   return (
     <>
-      <Title title={words.title(id)} lead={<Knows id={id} />} />
+      <SelectionTitle title={words.title(id)} lead={<Knows id={id} />} />
       <Others id={id} />
       <OperationForm key={id} />
       <Reading />
       <Links id={id} />
-      <Settings client={id} />
-      <Operations />
+      <ClientSettings client={id} />
+      <OperationList />
     </>
   );
 }
 
 function Knows({ id }: { readonly id: number }) {
   const knows = useStore((state) => selectClient(state, id));
-  return knows ? clientLine(knows)[0] : words.idle;
+  return knows ? clientStatusLine(knows)[0] : words.idle;
 }
 
 function Others({ id }: { readonly id: number }) {
@@ -60,17 +60,17 @@ function Others({ id }: { readonly id: number }) {
       <Button onClick={() => void add()}>{words.add}</Button>
       {range(1, count + 1).map((client) => (
         <Button key={client} aria-pressed={client === id} onClick={() => selectOne(client)}>
-          {shared.client(client)}
+          {sidePanelText.client(client)}
         </Button>
       ))}
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
     </div>
   );
 }
 
 function Reading() {
   const reads = useStore(({ network }) => network.reads);
-  const [chosen, setChosen] = useState<WayId | null>(null);
+  const [chosen, setChosen] = useState<ReadModeId | null>(null);
   const { run, problem } = useCommand();
   const way = catalog.ways.find(({ id }) => id === (chosen ?? reads))!;
   return (
@@ -80,33 +80,33 @@ function Reading() {
         void run('setReads', { way: way.id }).then(() => setChosen(null));
       }}
     >
-      <Ways value={way.id} onChange={setChosen} />
+      <ReadModePicker value={way.id} onChange={setChosen} />
       <Button type="submit" className={styles.below} {...(way.id !== reads && { look: 'primary' })}>
         {words.use(way.how)}
       </Button>
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
     </form>
   );
 }
 
 function Links({ id }: { readonly id: number }) {
-  const { network, size } = useFields('network', 'size');
+  const { network, size } = useStoreFields('network', 'size');
   const { run, problem } = useCommand();
   const { cutFrom = [] } = network.clients[id - 1] ?? {};
   return (
-    <Section title={words.links(id)} note={words.linksNote}>
+    <PanelSection title={words.links(id)} note={words.linksNote}>
       <div className={styles.row} role="group" aria-label={words.links(id)}>
         {range(1, size + 1).map((server) => (
           <Button
             key={server}
             aria-pressed={cutFrom.includes(server)}
-            onClick={() => void run('cutClient', turnedLink(network, id, server))}
+            onClick={() => void run('cutClient', toggleClientLinkArgs(network, id, server))}
           >
-            {shared.server(server)}
+            {sidePanelText.server(server)}
           </Button>
         ))}
       </div>
-      <Problem text={problem} />
-    </Section>
+      <RejectionMessage text={problem} />
+    </PanelSection>
   );
 }

@@ -1,16 +1,16 @@
 import { range } from 'd3';
 import { useId, useState, type FormEvent } from 'react';
-import { commandNamed } from '../../../components/commands.ts';
-import { useFields } from '../../../components/useFields.ts';
+import { findCommand } from '../../../components/commands.ts';
+import { useStoreFields } from '../../../components/useFields.ts';
 import { Button, ToggleGroup } from '../../../design/controls/index.ts';
 import { leaderOf } from '../../../narration/index.ts';
-import type { WayId } from '../../../sim/index.ts';
-import { actions, MOST_CLIENTS, useStore, type State } from '../../../store/index.ts';
-import { Problem, Quiet } from '../parts.tsx';
-import { shared } from '../words.ts';
+import type { ReadModeId } from '../../../sim/index.ts';
+import { actions, MAX_CLIENTS, useStore, type State } from '../../../store/index.ts';
+import { RejectionMessage, PanelNote } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './clients.module.css';
-import { Numbered, Text } from './fields.tsx';
-import { readBy, Ways } from './Ways.tsx';
+import { IdSelect, TextInput } from './fields.tsx';
+import { setReadMode, ReadModePicker } from './Ways.tsx';
 
 const words = {
   operation: 'Operation',
@@ -42,12 +42,12 @@ interface Props {
 
 /** One operation by hand: at first by the selected client, to the selected server or the leader. What was typed stays when it is refused. */
 export function OperationForm({ only, onSent }: Props) {
-  const { selection, network, servers } = useFields('selection', 'network', 'servers');
+  const { selection, network, servers } = useStoreFields('selection', 'network', 'servers');
   const leader = useStore(selectLeader);
   const [op, setOp] = useState<Op>(only === 'read' ? 'get' : 'set');
   const [key, setKey] = useState('x');
   const [value, setValue] = useState('1');
-  const [chosen, setChosen] = useState<{ client?: number; target?: number; way?: WayId }>({});
+  const [chosen, setChosen] = useState<{ client?: number; target?: number; way?: ReadModeId }>({});
   const [problem, setProblem] = useState('');
   const [problemId, whyId] = [useId(), useId()];
 
@@ -62,7 +62,7 @@ export function OperationForm({ only, onSent }: Props) {
     const args = { key, target, client };
     const answer =
       op === 'get'
-        ? (chosen.way && (await readBy(way))) || (await actions.command('read', args))
+        ? (chosen.way && (await setReadMode(way))) || (await actions.command('read', args))
         : await actions.command('write', { ...args, op, value: op === 'set' ? value : '' });
     setProblem(answer);
     if (answer === '') onSent?.();
@@ -73,18 +73,18 @@ export function OperationForm({ only, onSent }: Props) {
         <ToggleGroup label={words.operation} choices={only ? WRITES : OPERATIONS} value={op} onChange={setOp} />
       )}
       <div className={styles.fields}>
-        <Text label={words.key} value={key} bad={at === 'key'} problemId={problemId} onChange={setKey} />
+        <TextInput label={words.key} value={key} bad={at === 'key'} problemId={problemId} onChange={setKey} />
         {op === 'set' && (
-          <Text label={words.value} value={value} bad={at === 'value'} problemId={problemId} onChange={setValue} />
+          <TextInput label={words.value} value={value} bad={at === 'value'} problemId={problemId} onChange={setValue} />
         )}
-        <Numbered
+        <IdSelect
           label={words.target}
           value={target}
           choices={[[0, needsLeader ? words.leader : words.anybody], ...serverChoices(servers, leader)]}
           describedBy={guesses ? whyId : undefined}
           onChange={(id) => setChosen({ ...chosen, target: id })}
         />
-        <Numbered
+        <IdSelect
           label={words.client}
           value={client}
           choices={clientChoices(Math.max(network.dials.clients, client - 1))}
@@ -95,14 +95,14 @@ export function OperationForm({ only, onSent }: Props) {
         </Button>
       </div>
       {guesses && (
-        <Quiet size="small" id={whyId}>
+        <PanelNote size="small" id={whyId}>
           {words.leaderWhy}
-        </Quiet>
+        </PanelNote>
       )}
       <div id={problemId}>
-        <Problem text={problem} />
+        <RejectionMessage text={problem} />
       </div>
-      {only === 'read' && <Ways value={way} onChange={(id) => setChosen({ ...chosen, way: id })} />}
+      {only === 'read' && <ReadModePicker value={way} onChange={(id) => setChosen({ ...chosen, way: id })} />}
     </form>
   );
 }
@@ -110,17 +110,17 @@ export function OperationForm({ only, onSent }: Props) {
 const serverChoices = (servers: State['servers'], leader: number) =>
   servers.slice(1).map(({ id, role, currentTerm }) => {
     const isOld = role === 'leader' && currentTerm < (servers[leader]?.currentTerm ?? 0);
-    return [id, id === leader ? words.leads(id) : isOld ? words.ledBefore(id) : shared.server(id)] as const;
+    return [id, id === leader ? words.leads(id) : isOld ? words.ledBefore(id) : sidePanelText.server(id)] as const;
   });
 
 /** To name the next one brings it in. */
 const clientChoices = (count: number) =>
-  range(1, Math.min(MOST_CLIENTS, count + 1) + 1).map(
-    (id) => [id, id > count ? words.newClient(id) : shared.client(id)] as const,
+  range(1, Math.min(MAX_CLIENTS, count + 1) + 1).map(
+    (id) => [id, id > count ? words.newClient(id) : sidePanelText.client(id)] as const,
   );
 
 /** The parameter that a refusal is about: the registry names it right after the command. */
 function fieldOf(problem: string): string {
   const about = problem.replace(/^\w+: /, '');
-  return commandNamed('write')!.params.find((param) => about.startsWith(`${param.label} `))?.name ?? '';
+  return findCommand('write')!.params.find((param) => about.startsWith(`${param.label} `))?.name ?? '';
 }

@@ -1,7 +1,7 @@
 import { formatSpan } from '../../../narration/index.ts';
-import { type ClientOperation, useStore } from '../../../store/index.ts';
-import { Quiet, Section } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { type ClientOperationState, useStore } from '../../../store/index.ts';
+import { PanelNote, PanelSection } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './clients.module.css';
 
 const words = {
@@ -16,18 +16,18 @@ const words = {
 } as const;
 
 /** What clients asked for, newest first, and how it ended. "Unknown" is an honest end: it may still take effect. */
-export function Operations() {
+export function OperationList() {
   const operations = useStore((state) => state.clients);
   const areSeveral = useStore(({ network }) => network.clients.length > 1);
   return (
-    <Section title={words.recent}>
+    <PanelSection title={words.recent}>
       {operations.length === 0 ? (
-        <Quiet>{words.none}</Quiet>
+        <PanelNote>{words.none}</PanelNote>
       ) : (
         <ul className={styles.recent}>
           {operations.toReversed().map((operation) => (
             <li key={operation.request} data-outcome={operation.outcome}>
-              {areSeveral && shared.client(operation.client)}
+              {areSeveral && sidePanelText.client(operation.client)}
               <code>{operation.command}</code>
               <span>{courseOf(operation)}</span>
               <b>{words.outcome[operation.outcome]}</b>
@@ -35,11 +35,20 @@ export function Operations() {
           ))}
         </ul>
       )}
-    </Section>
+    </PanelSection>
   );
 }
 
-function courseOf({ outcome, target, attempts, invokedAt, returnedAt, way, result, remark }: ClientOperation): string {
+function courseOf({
+  outcome,
+  target,
+  attempts,
+  invokedAt,
+  returnedAt,
+  way,
+  result,
+  remark,
+}: ClientOperationState): string {
   if (outcome === 'pending') return words.asked(target, attempts);
   const took = words.took(formatSpan(returnedAt - invokedAt));
   if (remark) return `${words.remark[remark]} ${took}`;

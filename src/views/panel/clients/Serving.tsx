@@ -1,7 +1,7 @@
-import { counted, formatSpan } from '../../../narration/index.ts';
+import { pluralize, formatSpan } from '../../../narration/index.ts';
 import { type ServerState, useStore } from '../../../store/index.ts';
-import { Field, Quiet, Section, Table } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { FieldRow, PanelNote, PanelSection, PanelTable } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 
 const words = {
   reads: 'waiting reads',
@@ -24,39 +24,39 @@ const words = {
   sessions: 'Sessions',
   sessionsNote: 'Part of the state machine: the last command of each, and its answer.',
   head: ['clientId', 'sequenceNum', 'response'],
-  more: (count: number) => `And ${counted(count, 'older session', 'older sessions')}.`,
+  more: (count: number) => `And ${pluralize(count, 'older session', 'older sessions')}.`,
 } as const;
 
 /** Fields of a server's volatile state that concern reads; most servers have none. */
-export function ServingFields({ server: { reads, lease, clockRate } }: { readonly server: ServerState }) {
+export function ReadStateFields({ server: { reads, lease, clockRate } }: { readonly server: ServerState }) {
   const now = useStore(({ clock }) => (lease ? clock : 0));
   return (
     <>
-      {reads && <Field name={words.reads}>{words.waits(reads)}</Field>}
-      {lease && <Field name={words.lease}>{words.left(lease.ends - now)}</Field>}
-      {clockRate !== undefined && <Field name={words.clock}>{words.rate(clockRate)}</Field>}
+      {reads && <FieldRow name={words.reads}>{words.waits(reads)}</FieldRow>}
+      {lease && <FieldRow name={words.lease}>{words.left(lease.ends - now)}</FieldRow>}
+      {clockRate !== undefined && <FieldRow name={words.clock}>{words.rate(clockRate)}</FieldRow>}
     </>
   );
 }
 
-export function Sessions({ server: { sessions } }: { readonly server: ServerState }) {
+export function SessionTable({ server: { sessions } }: { readonly server: ServerState }) {
   if (!sessions) return null;
   const { newest, count } = sessions;
   return (
-    <Section title={words.sessions} note={words.sessionsNote}>
-      <Table head={words.head}>
+    <PanelSection title={words.sessions} note={words.sessionsNote}>
+      <PanelTable head={words.head}>
         {newest.map(({ clientId, client, sequenceNum, response }) => (
           <tr key={clientId}>
             <th scope="row">
               {clientId}
-              {client > 0 && ` (${shared.client(client)})`}
+              {client > 0 && ` (${sidePanelText.client(client)})`}
             </th>
             <td>{sequenceNum || '–'}</td>
             <td>{response}</td>
           </tr>
         ))}
-      </Table>
-      {count > newest.length && <Quiet size="small">{words.more(count - newest.length)}</Quiet>}
-    </Section>
+      </PanelTable>
+      {count > newest.length && <PanelNote size="small">{words.more(count - newest.length)}</PanelNote>}
+    </PanelSection>
   );
 }

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { ToggleGroup } from '../../../design/controls/index.ts';
-import type { Dial } from '../../../sim/index.ts';
+import type { SettingDefinition } from '../../../sim/index.ts';
 import { catalog, useStore } from '../../../store/index.ts';
-import { DialRow } from '../network/DialRow.tsx';
-import { Section } from '../parts.tsx';
-import { Switches } from '../rules/Switches.tsx';
+import { SettingRow } from '../network/DialRow.tsx';
+import { PanelSection } from '../parts.tsx';
+import { OptionSwitches } from '../rules/Switches.tsx';
 import styles from './clients.module.css';
-import { dialNotes, leaseWarning } from './warnings.ts';
+import { settingNotes, leaseWarning } from './warnings.ts';
 
 const words = {
   work: 'What clients do by themselves',
@@ -21,16 +21,16 @@ const [NUMBER, ...OF_ALL] = catalog.dials.filter(({ of }) => of === 'clients');
 const OPTIONS = catalog.options.filter(({ of }) => of === 'clients');
 
 /** The dials and options of clients: those of all, or one client's own. */
-export function Settings({ client }: { readonly client: number }) {
+export function ClientSettings({ client }: { readonly client: number }) {
   const network = useStore((state) => state.network);
   const unsafe = useStore((state) => state.unsafe);
   const [whose, setWhose] = useState<'all' | 'only'>('all');
   const areSeveral = network.clients.length > 1;
   const only = areSeveral && whose === 'only' ? client : 0;
   const dials = { ...network.dials, ...network.clients[only - 1]?.dials };
-  const notes = dialNotes(network);
-  const row = (dial: Dial) => (
-    <DialRow
+  const notes = settingNotes(network);
+  const row = (dial: SettingDefinition) => (
+    <SettingRow
       key={dial.id}
       dial={dial}
       client={dial.of === 'eachClient' ? only : 0}
@@ -44,7 +44,7 @@ export function Settings({ client }: { readonly client: number }) {
   ] as const;
   return (
     <>
-      <Section title={words.work}>
+      <PanelSection title={words.work}>
         {row(NUMBER!)}
         {areSeveral && (
           <ToggleGroup
@@ -56,14 +56,14 @@ export function Settings({ client }: { readonly client: number }) {
           />
         )}
         {OF_EACH.map(row)}
-      </Section>
-      <Section title={words.promises}>
-        <Switches options={OPTIONS} />
+      </PanelSection>
+      <PanelSection title={words.promises}>
+        <OptionSwitches options={OPTIONS} />
         <p role="status" className={styles.warning}>
           {leaseWarning(network, unsafe)}
         </p>
         {OF_ALL.map(row)}
-      </Section>
+      </PanelSection>
     </>
   );
 }

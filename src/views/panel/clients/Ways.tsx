@@ -1,7 +1,7 @@
 import { useId } from 'react';
-import type { WayId } from '../../../sim/index.ts';
+import type { ReadModeId } from '../../../sim/index.ts';
 import { actions, catalog, useStore } from '../../../store/index.ts';
-import { Quiet } from '../parts.tsx';
+import { PanelNote } from '../parts.tsx';
 import styles from './clients.module.css';
 
 const words = {
@@ -11,7 +11,13 @@ const words = {
 } as const;
 
 /** The six ways side by side. Choosing changes nothing yet: arrow keys pass over Lease, which switches options on. */
-export function Ways({ value, onChange }: { readonly value: WayId; readonly onChange: (way: WayId) => void }) {
+export function ReadModePicker({
+  value,
+  onChange,
+}: {
+  readonly value: ReadModeId;
+  readonly onChange: (way: ReadModeId) => void;
+}) {
   const group = useId();
   return (
     <fieldset className={styles.ways}>
@@ -22,11 +28,11 @@ export function Ways({ value, onChange }: { readonly value: WayId; readonly onCh
           <b>{label}</b> <span data-unsafe={!isSafe || undefined}>{gives}</span>
         </label>
       ))}
-      <Quiet size="small">{words.lease}</Quiet>
+      <PanelNote size="small">{words.lease}</PanelNote>
     </fieldset>
   );
 }
 
 /** All clients read so from now on. The answer is the sentence of a refusal, else ''. */
-export const readBy = async (way: WayId): Promise<string> =>
+export const setReadMode = async (way: ReadModeId): Promise<string> =>
   useStore.getState().network.reads === way ? '' : actions.command('setReads', { way });

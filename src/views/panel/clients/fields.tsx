@@ -2,7 +2,7 @@
 import { useId } from 'react';
 import styles from './clients.module.css';
 
-export function Text(props: {
+export function TextInput(props: {
   label: string;
   value: string;
   bad: boolean;
@@ -35,7 +35,7 @@ interface NumberedProps {
 }
 
 /** One of the servers, or of the clients. */
-export function Numbered({ label, value, choices, describedBy, onChange }: NumberedProps) {
+export function IdSelect({ label, value, choices, describedBy, onChange }: NumberedProps) {
   const id = useId();
   return (
     <div className={styles.field}>

@@ -1,8 +1,8 @@
 /** What the settings of clients mean together, where that may surprise. */
 import type { MutantId } from '../../../raft/mutants.ts';
-import type { DialId } from '../../../sim/types.ts';
+import type { SettingId } from '../../../sim/types.ts';
 import type { NetworkState } from '../../../store/index.ts';
-import { shared } from '../words.ts';
+import { sidePanelText } from '../words.ts';
 
 const words = {
   twice: 'Sessions are off: a write that is sent again can be executed twice.',
@@ -15,11 +15,11 @@ const words = {
 } as const;
 
 /** A sentence or two beside a dial. */
-export function dialNotes({ dials, options, clients }: NetworkState): Partial<Record<DialId, string>> {
-  const notes: Partial<Record<DialId, string>> = {};
-  for (const id of clients.flatMap((client) => Object.keys(client.dials ?? {}) as DialId[])) {
+export function settingNotes({ dials, options, clients }: NetworkState): Partial<Record<SettingId, string>> {
+  const notes: Partial<Record<SettingId, string>> = {};
+  for (const id of clients.flatMap((client) => Object.keys(client.dials ?? {}) as SettingId[])) {
     notes[id] = words.own(
-      clients.flatMap((client, i) => (client.dials?.[id] === undefined ? [] : shared.client(i + 1))),
+      clients.flatMap((client, i) => (client.dials?.[id] === undefined ? [] : sidePanelText.client(i + 1))),
     );
   }
   const retries = clients.some((client) => (client.dials?.retries ?? dials.retries) > 0);

@@ -1,8 +1,8 @@
 import { memo, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { Said } from '../../../components/text/Said.tsx';
+import { NarrationText } from '../../../components/text/Said.tsx';
 import {
   formatClock,
-  plain,
+  plainText,
   ruleText,
   sentenceOf,
   type Sentence,
@@ -10,8 +10,8 @@ import {
 } from '../../../narration/index.ts';
 import type { RuleId } from '../../../raft/rule-ids.ts';
 import type { EventId, EventRow } from '../../../sim/types.ts';
-import { actions, type Feed } from '../../../store/index.ts';
-import { MomentButton, Scroll } from '../parts.tsx';
+import { actions, type EventListState } from '../../../store/index.ts';
+import { MomentButton, TabScrollArea } from '../parts.tsx';
 import styles from './Events.module.css';
 
 const words = {
@@ -25,14 +25,14 @@ const words = {
 const NEAR_THE_END = 240;
 
 interface ListProps {
-  readonly feed: Feed;
+  readonly feed: EventListState;
   /** The selected event, -1 for none. */
   readonly chosen: number;
 }
 
 /** A grid with one tab stop: up and down by line, left and right between a line and its rule. */
 export function EventList({ feed, chosen }: ListProps) {
-  const lines = useMemo(() => fold(feed.rows), [feed.rows]);
+  const lines = useMemo(() => groupRepeatedEvents(feed.rows), [feed.rows]);
   const box = useRef<HTMLDivElement>(null);
   const [focused, setFocused] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
   const hasOlder = feed.rows.length < feed.matching;
@@ -68,7 +68,7 @@ export function EventList({ feed, chosen }: ListProps) {
   };
 
   return (
-    <Scroll ref={box} onScroll={askOlder}>
+    <TabScrollArea ref={box} onScroll={askOlder}>
       <div role="grid" aria-label={words.list} aria-rowcount={hasOlder ? -1 : lines.length} onKeyDown={move}>
         {lines.map((line, index) => (
           <EventLine
@@ -80,7 +80,7 @@ export function EventList({ feed, chosen }: ListProps) {
           />
         ))}
       </div>
-    </Scroll>
+    </TabScrollArea>
   );
 }
 
@@ -119,12 +119,12 @@ const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: Li
         >
           <span className="visually-hidden">{words.mark[sentence.mark]}</span>
           <b>
-            <Said parts={sentence.headline} />
+            <NarrationText parts={sentence.headline} />
             {events.length > 1 && words.times(events.length)}
           </b>
           {sentence.reason.length > 0 && (
             <span className={styles.reason}>
-              <Said parts={sentence.reason} />
+              <NarrationText parts={sentence.reason} />
             </span>
           )}
         </MomentButton>
@@ -172,12 +172,12 @@ interface Line {
 }
 
 /** Rows and lines run from the newest to the oldest. */
-export function fold(rows: readonly EventRow[]): readonly Line[] {
+export function groupRepeatedEvents(rows: readonly EventRow[]): readonly Line[] {
   const lines: { row: EventRow; sentence: Sentence; events: number[] }[] = [];
   let before = '';
   for (const row of rows) {
     const sentence = sentenceOf(row);
-    const text = `${row.server} ${plain(sentence.headline)}`;
+    const text = `${row.server} ${plainText(sentence.headline)}`;
     const last = lines.at(-1);
     if (last !== undefined && text === before) last.events.push(row.id);
     else lines.push({ row, sentence, events: [row.id] });

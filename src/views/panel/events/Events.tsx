@@ -1,7 +1,7 @@
 import { Button } from '../../../design/controls/index.ts';
 import { formatCount } from '../../../narration/index.ts';
-import { actions, useStore, type Feed, type State } from '../../../store/index.ts';
-import { Next } from '../next/Next.tsx';
+import { actions, useStore, type EventListState, type State } from '../../../store/index.ts';
+import { NextEvents } from '../next/Next.tsx';
 import { EventList } from './EventList.tsx';
 import styles from './Events.module.css';
 
@@ -23,12 +23,12 @@ const words = {
 } as const;
 
 /** What happened, newest first. It never moves under a pointer or a focus: what is newer waits on top. */
-export function Events() {
+export function EventsTab() {
   const feed = useStore((state) => state.feed);
   const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   return (
     <>
-      <Next />
+      <NextEvents />
       <Filters feed={feed} />
       <div
         className={styles.holder}
@@ -50,12 +50,12 @@ export function Events() {
   );
 }
 
-const FILTERS = Object.keys(words.filter) as Feed['filter'][];
+const FILTERS = Object.keys(words.filter) as EventListState['filter'][];
 /** Both a selected server and the one that the list is narrowed to can be pressed. */
 const selectServer = (state: State) =>
   state.feed.server !== 0 ? state.feed.server : state.selection.kind === 'server' ? state.selection.server : 0;
 
-function Filters({ feed }: { feed: Feed }) {
+function Filters({ feed }: { feed: EventListState }) {
   const server = useStore(selectServer);
   const isOn = feed.server !== 0;
   return (
@@ -84,7 +84,7 @@ function Filters({ feed }: { feed: Feed }) {
   );
 }
 
-function Empty({ feed }: { feed: Feed }) {
+function Empty({ feed }: { feed: EventListState }) {
   if (feed.total === 0) return <p className={styles.empty}>{words.nothing}</p>;
   const isFiltered = feed.filter !== 'all' || feed.server !== 0;
   return (

@@ -1,8 +1,8 @@
 import { TermBullet } from '../../../design/glyphs/index.ts';
 import { formatSpan, formatUpTo, plural } from '../../../narration/index.ts';
 import type { EventDetail, ServerState } from '../../../store/index.ts';
-import { Table } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { PanelTable } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './Inspect.module.css';
 
 const span = (first: number, last: number) => (first === last ? `Entry ${first}` : `Entries ${first} to ${last}`);
@@ -36,10 +36,10 @@ const words = {
 
 /** The server of an event before and after it; what is different carries the word "changed". */
 export function BeforeAfter({ detail }: { detail: EventDetail }) {
-  const rows = changesOf(detail);
+  const rows = serverChangesOf(detail);
   if (rows.length === 0) return null;
   return (
-    <Table className={styles.changes} head={[shared.server(detail.row.server), words.before, words.after]}>
+    <PanelTable className={styles.changes} head={[sidePanelText.server(detail.row.server), words.before, words.after]}>
       {rows.map(({ name, before, after, changed }) => (
         <tr key={name}>
           <th scope="row">{name}</th>
@@ -48,11 +48,11 @@ export function BeforeAfter({ detail }: { detail: EventDetail }) {
           </td>
           <td>
             <Value cell={after} />
-            {changed && <em>{shared.changed}</em>}
+            {changed && <em>{sidePanelText.changed}</em>}
           </td>
         </tr>
       ))}
-    </Table>
+    </PanelTable>
   );
 }
 
@@ -104,7 +104,7 @@ interface ChangeRow {
  * What an event changed at its server, row by row; rows that never say more than "the same" are left out. Empty where
  * no server took part.
  */
-export function changesOf({ before, after, timerBefore, timerAfter }: EventDetail): readonly ChangeRow[] {
+export function serverChangesOf({ before, after, timerBefore, timerAfter }: EventDetail): readonly ChangeRow[] {
   if (before === null || after === null) return [];
   const row = (name: string, cell: (server: ServerState) => Cell, always = false): ChangeRow[] => {
     const [was, is] = [cell(before), cell(after)];
@@ -115,17 +115,17 @@ export function changesOf({ before, after, timerBefore, timerAfter }: EventDetai
   return [
     ...row(words.status, ({ status }) => words.statusOf[status]),
     ...row(words.term, ({ currentTerm }) => ({ term: currentTerm }), true),
-    ...row(words.votedFor, ({ votedFor }) => shared.serverOrNobody(votedFor), true),
-    ...row(words.role, ({ role }) => shared.role[role], true),
+    ...row(words.votedFor, ({ votedFor }) => sidePanelText.serverOrNobody(votedFor), true),
+    ...row(words.role, ({ role }) => sidePanelText.role[role], true),
     ...row(words.votes, ({ votes }) => String(votes.filter((vote) => vote === 1).length)),
     ...timerRow(timerBefore, timerAfter),
     ...row(words.log, ({ lastIndex }) => words.entries(lastIndex), true),
     ...row(words.snapshot, ({ snapshotIndex }) => words.upTo(snapshotIndex)),
     ...row('commitIndex', ({ commitIndex }) => String(commitIndex)),
     ...row('lastApplied', ({ lastApplied }) => String(lastApplied)),
-    ...row('leaderId', ({ leaderId }) => shared.serverOrNobody(leaderId)),
-    ...row(words.heard, ({ heard }) => (heard ? shared.servers(heard) : words.none)),
-    ...row(words.transferee, ({ transferee = 0 }) => shared.serverOrNobody(transferee)),
+    ...row('leaderId', ({ leaderId }) => sidePanelText.serverOrNobody(leaderId)),
+    ...row(words.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : words.none)),
+    ...row(words.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNobody(transferee)),
     ...row(words.disk, ({ durable }) => words.onDisk(durable.currentTerm, durable.lastIndex)),
     ...others.flatMap((id) => [
       ...row(words.next(id), ({ nextIndex }) => indexAt(nextIndex, id)),

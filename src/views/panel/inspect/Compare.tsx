@@ -1,22 +1,28 @@
-import { Said } from '../../../components/text/Said.tsx';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { Button } from '../../../design/controls/index.ts';
 import {
   branchName,
-  counted,
+  pluralize,
   differenceText,
   formatClock,
   noDifferenceText,
-  sameText,
+  sameInBothText,
 } from '../../../narration/index.ts';
-import { actions, useStore, type BranchInfo, type Comparison, type Difference } from '../../../store/index.ts';
-import { LineButton, Quiet, Table, Title } from '../parts.tsx';
-import { shared } from '../words.ts';
+import {
+  actions,
+  useStore,
+  type BranchInfo,
+  type BranchComparison as Comparison,
+  type BranchDifference,
+} from '../../../store/index.ts';
+import { LineButton, PanelNote, PanelTable, SelectionTitle } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './Compare.module.css';
 
 const words = {
   at: (clock: string) => `Compare at ${clock} s`,
-  count: (n: number) => counted(n, 'difference', 'differences'),
+  count: (n: number) => pluralize(n, 'difference', 'differences'),
   branches: 'The two branches',
   number: (id: number) => `Branch ${id}`,
   shown: (id: number) => `Branch ${id}, shown`,
@@ -32,16 +38,16 @@ const words = {
 } as const;
 
 /** Two futures beside each other: what differs now, most telling first. */
-export function Compare({ other }: { other: number }) {
-  const comparison = useAnswer(actions.fetchComparison, other);
+export function BranchComparison({ other }: { other: number }) {
+  const comparison = useWorkerQuery(actions.fetchComparison, other);
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
   // The other one is about to be shown.
   if (other === shown) return null;
-  if (comparison) return <Compared comparison={comparison} branches={branches} shown={shown} />;
+  if (comparison) return <BranchDifferences comparison={comparison} branches={branches} shown={shown} />;
   return comparison === null ? (
     <div className={styles.panel}>
-      <Quiet>{words.gone}</Quiet>
+      <PanelNote>{words.gone}</PanelNote>
       <Acts other={other} />
     </div>
   ) : null;
@@ -53,7 +59,7 @@ interface Props {
   readonly shown: number;
 }
 
-export function Compared({ comparison, branches, shown }: Props) {
+export function BranchDifferences({ comparison, branches, shown }: Props) {
   const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, partAt } = comparison;
   // The shown one stands behind the one that it is compared with.
   const both = [
@@ -63,7 +69,7 @@ export function Compared({ comparison, branches, shown }: Props) {
   const columns = a === shown ? both.toReversed() : both;
   return (
     <div className={styles.panel}>
-      <Title title={words.at(formatClock(at))} />
+      <SelectionTitle title={words.at(formatClock(at))} />
       <ul className={styles.pick} aria-label={words.branches}>
         {columns.map(({ id }) => {
           const branch = branches.find((one) => one.id === id);
@@ -77,12 +83,12 @@ export function Compared({ comparison, branches, shown }: Props) {
       {differences.length === 0 ? (
         <div className={styles.none}>
           <p>{noDifferenceText(comparison)}</p>
-          <Button onClick={() => actions.seek(partAt)}>{shared.goThere}</Button>
+          <Button onClick={() => actions.seek(partAt)}>{sidePanelText.goThere}</Button>
         </div>
       ) : (
         <Differences title={words.count(differences.length)} list={differences} columns={columns} shown={shown} />
       )}
-      <Quiet>{sameText(comparison)}</Quiet>
+      <PanelNote>{sameInBothText(comparison)}</PanelNote>
       {both.map(
         ({ id, endsAt }) =>
           endsAt !== null && (
@@ -103,9 +109,9 @@ export function Compared({ comparison, branches, shown }: Props) {
       <Acts other={a === shown ? b : a} />
       <h3>{words.atEnds}</h3>
       {sameList(atEnds, differences) ? (
-        <Quiet>{words.alikeAtEnds}</Quiet>
+        <PanelNote>{words.alikeAtEnds}</PanelNote>
       ) : atEnds.length === 0 ? (
-        <Quiet>{words.sameAtEnds}</Quiet>
+        <PanelNote>{words.sameAtEnds}</PanelNote>
       ) : (
         <Differences title={words.count(atEnds.length)} list={atEnds} columns={columns} shown={shown} />
       )}
@@ -113,7 +119,7 @@ export function Compared({ comparison, branches, shown }: Props) {
   );
 }
 
-const sameList = (one: readonly Difference[], other: readonly Difference[]) =>
+const sameList = (one: readonly BranchDifference[], other: readonly BranchDifference[]) =>
   one.length > 0 &&
   one.length === other.length &&
   one.every(({ what, servers, a, b }, i) => {
@@ -141,7 +147,7 @@ function Acts({ other }: { other: number }) {
 
 interface DifferencesProps {
   readonly title: string;
-  readonly list: readonly Difference[];
+  readonly list: readonly BranchDifference[];
   readonly columns: readonly { readonly side: 'a' | 'b'; readonly id: number }[];
   readonly shown: number;
 }
@@ -150,7 +156,7 @@ interface DifferencesProps {
 function Differences({ title, list, columns, shown }: DifferencesProps) {
   const chosen = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : 0));
   return (
-    <Table
+    <PanelTable
       className={styles.table}
       head={[title, ...columns.map(({ id }) => <BranchNumber key={id} id={id} shown={id === shown} />)]}
     >
@@ -161,22 +167,22 @@ function Differences({ title, list, columns, shown }: DifferencesProps) {
           <tr key={i} data-chosen={difference.servers.includes(chosen) || undefined}>
             <th scope="row">
               {server === undefined ? (
-                <Said parts={text.what} />
+                <NarrationText parts={text.what} />
               ) : (
                 <LineButton onClick={() => actions.select({ kind: 'server', server })}>
-                  <Said parts={text.what} />
+                  <NarrationText parts={text.what} />
                 </LineButton>
               )}
             </th>
             {columns.map(({ side }) => (
               <td key={side}>
-                <Said parts={text[side]} />
+                <NarrationText parts={text[side]} />
               </td>
             ))}
           </tr>
         );
       })}
-    </Table>
+    </PanelTable>
   );
 }
 

@@ -1,17 +1,17 @@
 import { sort } from 'd3';
 import { nextDecision } from '../../../components/quorum/deciding.ts';
-import { useFields } from '../../../components/useFields.ts';
+import { useStoreFields } from '../../../components/useFields.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { MessageGlyph, RoleGlyph } from '../../../design/glyphs/index.ts';
 import { nameOfMessage, plural } from '../../../narration/index.ts';
 import { actions, useStore, type Selection } from '../../../store/index.ts';
-import { ByHand } from '../clients/ByHand.tsx';
+import { ManualOperations } from '../clients/ByHand.tsx';
 import { InspectClient } from '../clients/InspectClient.tsx';
-import { Members } from '../members/Members.tsx';
-import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
-import { Gone, LineButton, Quiet, Scroll, Section } from '../parts.tsx';
-import { shared } from '../words.ts';
-import { Compare } from './Compare.tsx';
+import { MembershipSection } from '../members/Members.tsx';
+import { QuorumSection } from '../members/WhoMustAgree.tsx';
+import { MissingSelection, LineButton, PanelNote, TabScrollArea, PanelSection } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
+import { BranchComparison } from './Compare.tsx';
 import { InspectEntry } from './InspectEntry.tsx';
 import { InspectEvent } from './InspectEvent.tsx';
 import { InspectLink } from './InspectLink.tsx';
@@ -29,15 +29,15 @@ const words = {
 } as const;
 
 /** Everything about what is selected, under the paper's names, and everything that can be done with it; above it the comparison. */
-export function Inspect() {
+export function InspectTab() {
   const selection = useStore((state) => state.selection);
   const size = useStore((state) => state.size);
   const comparing = useStore((state) => state.comparing);
   return (
-    <Scroll className={styles.scroll}>
-      {comparing !== 0 && <Compare other={comparing} />}
+    <TabScrollArea className={styles.scroll}>
+      {comparing !== 0 && <BranchComparison other={comparing} />}
       {!(comparing !== 0 && selection.kind === 'none') && <Card selection={selection} size={size} />}
-    </Scroll>
+    </TabScrollArea>
   );
 }
 
@@ -50,7 +50,7 @@ function Card({ selection, size }: { selection: Selection; size: number }) {
       return exists(selection.server) ? (
         <InspectServer key={selection.server} id={selection.server} />
       ) : (
-        <Gone kind="server" />
+        <MissingSelection kind="server" />
       );
     case 'client':
       return <InspectClient id={selection.client} />;
@@ -60,7 +60,7 @@ function Card({ selection, size }: { selection: Selection; size: number }) {
       return exists(selection.from) && exists(selection.to) ? (
         <InspectLink key={`${selection.from}-${selection.to}`} from={selection.from} to={selection.to} />
       ) : (
-        <Gone kind="link" />
+        <MissingSelection kind="link" />
       );
     case 'entry':
       return <InspectEntry {...selection} />;
@@ -75,24 +75,24 @@ const LISTED = 20;
 function InspectNothing() {
   const servers = useStore((state) => state.servers).slice(1);
   const playing = useStore((state) => state.playing);
-  const decision = nextDecision(useFields('size', 'servers', 'members', 'network', 'logs', 'unsafe'));
+  const decision = nextDecision(useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe'));
   return (
     <>
-      {decision && <WhoMustAgree decision={decision} />}
-      <Members />
-      <Quiet size="body">{words.nothing}</Quiet>
-      <Section title={words.servers}>
+      {decision && <QuorumSection decision={decision} />}
+      <MembershipSection />
+      <PanelNote size="body">{words.nothing}</PanelNote>
+      <PanelSection title={words.servers}>
         <div className={styles.row}>
           {servers.map(({ id, role, status, currentTerm }) => (
             <Button key={id} onClick={() => actions.select({ kind: 'server', server: id })}>
               <RoleGlyph role={role} status={status} term={currentTerm} size={20} />
-              {shared.server(id)}
+              {sidePanelText.server(id)}
             </Button>
           ))}
         </div>
-      </Section>
-      <Section title={words.messages}>{playing ? <MessageCount /> : <MessageList />}</Section>
-      <ByHand />
+      </PanelSection>
+      <PanelSection title={words.messages}>{playing ? <MessageCount /> : <MessageList />}</PanelSection>
+      <ManualOperations />
     </>
   );
 }
@@ -100,14 +100,14 @@ function InspectNothing() {
 /** While the run plays, a list of messages would change faster than anyone can choose. */
 function MessageCount() {
   const count = useStore((state) => state.messages.length + state.messagesLeftOut);
-  return <Quiet>{count === 0 ? words.noMessages : words.pauseToChoose(count)}</Quiet>;
+  return <PanelNote>{count === 0 ? words.noMessages : words.pauseToChoose(count)}</PanelNote>;
 }
 
 function MessageList() {
   const messages = useStore((state) => state.messages);
   const leftOut = useStore((state) => state.messagesLeftOut);
   const clock = useStore((state) => state.clock);
-  if (messages.length === 0) return <Quiet>{words.noMessages}</Quiet>;
+  if (messages.length === 0) return <PanelNote>{words.noMessages}</PanelNote>;
   const byArrival = sort(messages, ({ deliverAt }) => deliverAt);
   const unlisted = Math.max(0, byArrival.length - LISTED) + leftOut;
   return (
@@ -122,7 +122,7 @@ function MessageList() {
           </li>
         ))}
       </ul>
-      {unlisted > 0 && <Quiet>{words.more(unlisted)}</Quiet>}
+      {unlisted > 0 && <PanelNote>{words.more(unlisted)}</PanelNote>}
     </>
   );
 }

@@ -1,19 +1,19 @@
 import { useMemo } from 'react';
-import { commitOf, nextCommitOf } from '../../../components/quorum/deciding.ts';
-import { useAnswer } from '../../../components/useAnswer.ts';
-import { useFields } from '../../../components/useFields.ts';
+import { pendingCommit, nextPendingCommit } from '../../../components/quorum/deciding.ts';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
+import { useStoreFields } from '../../../components/useFields.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { TermBullet } from '../../../design/glyphs/index.ts';
 import { entryAt } from '../../../geometry/logs.ts';
-import { holdersOf, leaderOf, plain, questionText } from '../../../narration/index.ts';
+import { holdersOf, leaderOf, plainText, whyQuestionText } from '../../../narration/index.ts';
 import { actions, type Explanation, useStore, type State } from '../../../store/index.ts';
-import { AskAbout } from '../AllRuns.tsx';
-import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
-import { Field, Fields, Gone, Quiet, Title } from '../parts.tsx';
-import { explain } from '../why/explain.ts';
+import { ModelCheckerButton } from '../AllRuns.tsx';
+import { QuorumSection } from '../members/WhoMustAgree.tsx';
+import { FieldRow, FieldList, MissingSelection, PanelNote, SelectionTitle } from '../parts.tsx';
+import { loadExplanation } from '../why/explain.ts';
 import styles from '../parts.module.css';
-import { shared } from '../words.ts';
-import { SnapshotHere } from './SnapshotHere.tsx';
+import { sidePanelText } from '../words.ts';
+import { CompactToEntry } from './SnapshotHere.tsx';
 
 const words = {
   title: (index: number) => `Entry ${index}`,
@@ -63,13 +63,13 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
   const isStarting = entry?.historyUnknown === true && !entry.doomed;
   const absence = useNotCommitted(index, term, isStarting || holders.length === size);
   const spread = absence?.everywhere ? 'everywhere' : 'majority';
-  if (entry === undefined) return <Gone kind="entry" />;
+  if (entry === undefined) return <MissingSelection kind="entry" />;
   // A crash takes what a server knew, though its commitIndex stays to be drawn.
   const knowing = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
   const packed = holders.filter((id) => servers[id]!.snapshotIndex >= index);
   return (
     <>
-      <Title
+      <SelectionTitle
         glyph={<TermBullet term={term} size={34} />}
         title={words.title(index)}
         lead={
@@ -78,28 +78,28 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
             : words[entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? spread : 'open']
         }
       />
-      <Fields>
-        <Field name={words.term}>{term}</Field>
-        <Field name={entry.kind === 'configuration' ? words.members : words.command}>
+      <FieldList>
+        <FieldRow name={words.term}>{term}</FieldRow>
+        <FieldRow name={entry.kind === 'configuration' ? words.members : words.command}>
           {entry.kind === 'noop' ? words.noop : entry.command}
-        </Field>
-        {effectOf(entry) && <Field name={words.effect}>{effectOf(entry)}</Field>}
-        <Field name={words.stored}>{words.count(shared.servers(holders), holders.length, size)}</Field>
-        {packed.length > 0 && <Field name={words.packed}>{shared.servers(packed)}</Field>}
-        <Field name={entry.committed || knowing.length === 0 ? words.known : words.taken}>
-          {shared.servers(knowing)}
-        </Field>
-      </Fields>
+        </FieldRow>
+        {effectOf(entry) && <FieldRow name={words.effect}>{effectOf(entry)}</FieldRow>}
+        <FieldRow name={words.stored}>{words.count(sidePanelText.servers(holders), holders.length, size)}</FieldRow>
+        {packed.length > 0 && <FieldRow name={words.packed}>{sidePanelText.servers(packed)}</FieldRow>}
+        <FieldRow name={entry.committed || knowing.length === 0 ? words.known : words.taken}>
+          {sidePanelText.servers(knowing)}
+        </FieldRow>
+      </FieldList>
       <div className={styles.commands}>
         <Button onClick={() => actions.setPanelTab('why')}>
           {packed.includes(server) && server === leader
-            ? plain(questionText({ about: 'unsent', server, index }))
+            ? plainText(whyQuestionText({ about: 'unsent', server, index }))
             : entry.committed
               ? words.whyHere(index)
               : (isStarting ? words.isSafe : words.whyNot)(index)}
         </Button>
-        <AskAbout />
-        <SnapshotHere server={server} index={index} />
+        <ModelCheckerButton />
+        <CompactToEntry server={server} index={index} />
       </div>
       {!entry.committed && <Agreeing index={index} term={term} />}
     </>
@@ -115,14 +115,14 @@ function effectOf({ index, command, repeats }: State['logs']['entries'][number])
 
 /** Who must agree for a leader that has the entry to commit it; of an older term it waits for one of the leader's own (CM-1). */
 function Agreeing({ index, term }: { index: number; term: number }) {
-  const state = useFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
+  const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
   const leader = state.servers[leaderOf(state)?.id ?? 0];
   if (leader === undefined || entryAt(state.logs, leader.id, index)?.term !== term) return null;
   const isOwn = term === leader.currentTerm || state.unsafe.includes('commitsByCount');
   return (
     <>
-      {!isOwn && <Quiet>{words.withOwn(leader.id, leader.currentTerm)}</Quiet>}
-      <WhoMustAgree decision={isOwn ? commitOf(state, leader, index) : nextCommitOf(state, leader)} isPart />
+      {!isOwn && <PanelNote>{words.withOwn(leader.id, leader.currentTerm)}</PanelNote>}
+      <QuorumSection decision={isOwn ? pendingCommit(state, leader, index) : nextPendingCommit(state, leader)} isPart />
     </>
   );
 }
@@ -135,6 +135,6 @@ function useNotCommitted(index: number, term: number, isNeeded: boolean): NotCom
     () => (isNeeded ? ({ about: 'entry', server: 1, index, term } as const) : null),
     [index, term, isNeeded],
   );
-  const answer = useAnswer(explain, question);
+  const answer = useWorkerQuery(loadExplanation, question);
   return answer?.absence?.kind === 'notCommitted' ? answer.absence : null;
 }

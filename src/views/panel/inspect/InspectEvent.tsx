@@ -1,18 +1,18 @@
 import { useMemo, type ComponentProps } from 'react';
-import { commandsAtMessage, commandsAtServer } from '../../../components/commands.ts';
-import { FiredCards } from '../../../components/rules/FiredCards.tsx';
-import { Said } from '../../../components/text/Said.tsx';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { commandsForMessage, commandsForServer } from '../../../components/commands.ts';
+import { FiredRuleCards } from '../../../components/rules/FiredCards.tsx';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { useEventRow } from '../../../components/useEventRow.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { formatClock, formatCount, nameOfMessage, sentencesOf } from '../../../narration/index.ts';
 import type { EventId, EventRow } from '../../../sim/types.ts';
 import { actions, useStore, type EventDetail, type Explanation, type State } from '../../../store/index.ts';
-import { Commands } from '../Commands.tsx';
-import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
-import { Gone, Mark, Quiet, Section, Title } from '../parts.tsx';
-import { Leads, ShortChain } from '../why/Chain.tsx';
-import { shared } from '../words.ts';
+import { CommandButtons } from '../Commands.tsx';
+import { QuorumSection } from '../members/WhoMustAgree.tsx';
+import { MissingSelection, EventMarker, PanelNote, PanelSection, SelectionTitle } from '../parts.tsx';
+import { Consequences, ShortCausalChain } from '../why/Chain.tsx';
+import { sidePanelText } from '../words.ts';
 import { BeforeAfter, LogChange } from './BeforeAfter.tsx';
 import styles from './Inspect.module.css';
 
@@ -32,13 +32,13 @@ const selectClock = (state: State) => state.clock;
 /** What happened, what it changed, why, what it led to, and what can be done about it. */
 export function InspectEvent({ id }: { id: EventId }) {
   const row = useEventRow(id);
-  const detail = useAnswer(actions.fetchDetail, id);
+  const detail = useWorkerQuery(actions.fetchDetail, id);
   const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);
-  const story = useAnswer(actions.fetchExplanation, question);
+  const story = useWorkerQuery(actions.fetchExplanation, question);
   const ahead = id >= useStore(selectEvents);
   if (row) return <EventCard row={row} detail={detail ?? null} story={story ?? null} />;
   if (ahead) return <Ahead id={id} />;
-  return row === null ? <Gone kind="event" /> : null;
+  return row === null ? <MissingSelection kind="event" /> : null;
 }
 
 interface CardProps {
@@ -50,40 +50,40 @@ interface CardProps {
 export function EventCard({ row, detail, story }: CardProps) {
   const clock = useStore(selectClock);
   const [first, ...others] = sentencesOf(row);
-  if (first === undefined) return <Gone kind="event" />;
+  if (first === undefined) return <MissingSelection kind="event" />;
   return (
     <>
-      <Title
-        glyph={<Mark mark={first.mark} />}
-        title={<Said parts={first.headline} />}
+      <SelectionTitle
+        glyph={<EventMarker mark={first.mark} />}
+        title={<NarrationText parts={first.headline} />}
         lead={words.at(formatClock(row.at), formatCount(row.id + 1))}
       />
       {first.reason.length > 0 && (
         <p>
-          <Said parts={first.reason} bullets />
+          <NarrationText parts={first.reason} bullets />
         </p>
       )}
-      {story?.decision && <WhoMustAgree decision={story.decision} isPart isDone />}
+      {story?.decision && <QuorumSection decision={story.decision} isPart isDone />}
       {detail && <BeforeAfter detail={detail} />}
       {detail && <LogChange detail={detail} />}
       {others.length > 0 && (
-        <Section title={words.also}>
+        <PanelSection title={words.also}>
           <ul className={styles.also}>
             {others.map((sentence, i) => (
               <li key={i}>
-                <Said parts={sentence.headline} bullets />. <Said parts={sentence.reason} bullets />
+                <NarrationText parts={sentence.headline} bullets />. <NarrationText parts={sentence.reason} bullets />
               </li>
             ))}
           </ul>
-        </Section>
+        </PanelSection>
       )}
-      <FiredCards row={row} />
+      <FiredRuleCards row={row} />
       {story && (
         <>
-          <Section title={words.because}>
-            <ShortChain causes={story.causes} onJump={actions.seekEvent} />
-          </Section>
-          <Leads explanation={story} now={clock} at={row.id} onJump={actions.seekEvent} />
+          <PanelSection title={words.because}>
+            <ShortCausalChain causes={story.causes} onJump={actions.seekEvent} />
+          </PanelSection>
+          <Consequences explanation={story} now={clock} at={row.id} onJump={actions.seekEvent} />
         </>
       )}
       <ActHere row={row} sent={story?.onTheirWay.map(({ message }) => message) ?? []} />
@@ -95,9 +95,9 @@ export function EventCard({ row, detail, story }: CardProps) {
 function Ahead({ id }: { id: EventId }) {
   return (
     <>
-      <Quiet size="body">{words.ahead}</Quiet>
+      <PanelNote size="body">{words.ahead}</PanelNote>
       <div>
-        <Button onClick={() => actions.seekEvent(id)}>{shared.goThere}</Button>
+        <Button onClick={() => actions.seekEvent(id)}>{sidePanelText.goThere}</Button>
       </div>
     </>
   );
@@ -118,7 +118,7 @@ function ActHere({ row, sent }: { row: EventRow; sent: readonly number[] }) {
       {here ? (
         <Acts server={row.server} sent={sent} />
       ) : (
-        <Button onClick={() => actions.seekEvent(row.id)}>{shared.goThere}</Button>
+        <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goThere}</Button>
       )}
     </section>
   );
@@ -134,19 +134,19 @@ function Acts({ server: id, sent }: { server: number; sent: readonly number[] })
         <Named
           key={message.id}
           label={nameOfMessage(message, clock)}
-          commands={commandsAtMessage(message).filter(({ id }) => AT_SENDING.includes(id))}
+          commands={commandsForMessage(message).filter(({ id }) => AT_SENDING.includes(id))}
           args={{ message: message.id }}
         />
       ))}
-      {server && <Named label={shared.server(id)} commands={commandsAtServer(server)} args={{ server: id }} />}
+      {server && <Named label={sidePanelText.server(id)} commands={commandsForServer(server)} args={{ server: id }} />}
     </>
   );
 }
 
 /** Commands below the name of what they act on. */
-const Named = (props: ComponentProps<typeof Commands>) => (
+const Named = (props: ComponentProps<typeof CommandButtons>) => (
   <div className={styles.acts}>
     <span>{props.label}</span>
-    <Commands {...props} />
+    <CommandButtons {...props} />
   </div>
 );

@@ -1,10 +1,17 @@
 import { useState } from 'react';
-import { askedBy, commandNamed, isCut, linkActs, poorText, poorWay } from '../../../components/commands.ts';
+import {
+  extraParameterOf,
+  findCommand,
+  isDirectionCut,
+  commandsForLink,
+  describeDegradation,
+  findDegradedDirection,
+} from '../../../components/commands.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { useStore } from '../../../store/index.ts';
-import { Amount, useCommand } from '../Commands.tsx';
-import { Field, Fields, Problem, Section, Title } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { FaultAmountForm, useCommand } from '../Commands.tsx';
+import { FieldRow, FieldList, RejectionMessage, PanelSection, SelectionTitle } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './Inspect.module.css';
 
 const words = {
@@ -28,19 +35,19 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
     [a, b],
     [b, a],
   ] as const;
-  const acts = linkActs(network, a, b);
+  const acts = commandsForLink(network, a, b);
   const [open, setOpen] = useState('');
   const opened = acts.find(({ label }) => label === open);
   const stateOf = (one: number, other: number) => {
-    const poor = poorWay(network, one, other);
-    return isCut(cuts, one, other) ? words.cut : poor ? poorText(poor) : words.open;
+    const poor = findDegradedDirection(network, one, other);
+    return isDirectionCut(cuts, one, other) ? words.cut : poor ? describeDegradation(poor) : words.open;
   };
   return (
     <>
-      <Title title={words.title(a, b)} lead={words.delay(latency / 1000, (latency + jitter) / 1000)} />
-      <div className={styles.actions} role="group" aria-label={shared.actions}>
+      <SelectionTitle title={words.title(a, b)} lead={words.delay(latency / 1000, (latency + jitter) / 1000)} />
+      <div className={styles.actions} role="group" aria-label={sidePanelText.actions}>
         {acts.map(({ command, args, label, help }) =>
-          askedBy(commandNamed(command)!, args) ? (
+          extraParameterOf(findCommand(command)!, args) ? (
             <Button
               key={label}
               title={help}
@@ -58,19 +65,24 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
       </div>
       {opened && (
         <div>
-          <Amount key={open} command={commandNamed(opened.command)!} args={opened.args} onDone={() => setOpen('')} />
+          <FaultAmountForm
+            key={open}
+            command={findCommand(opened.command)!}
+            args={opened.args}
+            onDone={() => setOpen('')}
+          />
         </div>
       )}
-      <Problem text={problem} />
-      <Section title={words.ways}>
-        <Fields>
+      <RejectionMessage text={problem} />
+      <PanelSection title={words.ways}>
+        <FieldList>
           {ways.map(([one, other]) => (
-            <Field key={one} name={words.way(one, other)}>
+            <FieldRow key={one} name={words.way(one, other)}>
               {stateOf(one, other)}
-            </Field>
+            </FieldRow>
           ))}
-        </Fields>
-      </Section>
+        </FieldList>
+      </PanelSection>
     </>
   );
 }

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import { commandsAtMessage } from '../../../components/commands.ts';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { commandsForMessage } from '../../../components/commands.ts';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { MessageGlyph } from '../../../design/glyphs/index.ts';
 import { formatClock, nameOfMessage } from '../../../narration/index.ts';
 import type { MessageKind } from '../../../sim/types.ts';
-import { actions, useStore, type MessageField, type MessageState, type State } from '../../../store/index.ts';
-import { Commands } from '../Commands.tsx';
-import { Field, Fields, Gone, Section, Title } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { actions, useStore, type MessageField, type MessageInFlight, type State } from '../../../store/index.ts';
+import { CommandButtons } from '../Commands.tsx';
+import { FieldRow, FieldList, MissingSelection, PanelSection, SelectionTitle } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 
 const words = {
   title: (id: number) => `Message m${id}`,
@@ -47,52 +47,54 @@ const words = {
 export function InspectMessage({ id }: { id: number }) {
   const select = useMemo(() => (state: State) => state.messages.find((message) => message.id === id), [id]);
   const message = useStore(select);
-  return message === undefined ? <Gone kind="message" /> : <Message message={message} />;
+  return message === undefined ? <MissingSelection kind="message" /> : <Message message={message} />;
 }
 
-function Message({ message }: { message: MessageState }) {
+function Message({ message }: { message: MessageInFlight }) {
   const clock = useStore((state) => state.clock);
   const { id, kind, term, count } = message;
   return (
     <>
-      <Title
+      <SelectionTitle
         glyph={<MessageGlyph kind={kind} term={term} count={count} size={34} />}
         title={words.title(id)}
         lead={nameOfMessage(message, clock)}
       />
-      <Commands label={shared.actions} commands={commandsAtMessage(message)} args={{ message: id }} />
-      <Section title={words.paper[kind]}>
-        <Fields>
-          <Field name={words.from}>{endOf(message.from, message)}</Field>
-          <Field name={words.to}>{endOf(message.to, message)}</Field>
+      <CommandButtons label={sidePanelText.actions} commands={commandsForMessage(message)} args={{ message: id }} />
+      <PanelSection title={words.paper[kind]}>
+        <FieldList>
+          <FieldRow name={words.from}>{endOf(message.from, message)}</FieldRow>
+          <FieldRow name={words.to}>{endOf(message.to, message)}</FieldRow>
           <Payload id={id} />
-          <Field name={words.sent}>{words.clock(formatClock(message.sentAt))}</Field>
-          <Field name={words.arrives}>{arrival(message)}</Field>
-        </Fields>
+          <FieldRow name={words.sent}>{words.clock(formatClock(message.sentAt))}</FieldRow>
+          <FieldRow name={words.arrives}>{arrival(message)}</FieldRow>
+        </FieldList>
         {message.duplicate && <p>{words.copy}</p>}
-      </Section>
+      </PanelSection>
     </>
   );
 }
 
 /** What the message says, under the names of Figures 2 and 13. */
 function Payload({ id }: { id: number }) {
-  return useAnswer(actions.fetchMessage, id)?.map(([name, value]) => (
-    <Field key={name} name={name}>
+  return useWorkerQuery(actions.fetchMessage, id)?.map(([name, value]) => (
+    <FieldRow key={name} name={name}>
       {fieldText(name, value)}
-    </Field>
+    </FieldRow>
   ));
 }
 
 function fieldText(name: string, value: MessageField[1]): string {
   if (typeof value === 'object') return value.length === 0 ? words.noEntries : value.join(', ');
-  if (name === 'candidateId' || name === 'leaderId') return value === 0 ? words.nobody : shared.server(Number(value));
+  if (name === 'candidateId' || name === 'leaderId')
+    return value === 0 ? words.nobody : sidePanelText.server(Number(value));
   return String(value);
 }
 
-const endOf = (id: number, { client = 1 }: MessageState) => (id === 0 ? shared.client(client) : shared.server(id));
+const endOf = (id: number, { client = 1 }: MessageInFlight) =>
+  id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
 
-function arrival({ fate, deliverAt }: MessageState): string {
+function arrival({ fate, deliverAt }: MessageInFlight): string {
   if (fate === 'held') return words.held;
   return fate === 'lose' ? words.lost(formatClock(deliverAt)) : words.clock(formatClock(deliverAt));
 }

@@ -1,10 +1,17 @@
 import { useEffect, useMemo, useState } from 'react';
-import { commandsAtServer } from '../../../components/commands.ts';
-import { electionOf, nextCommitOf } from '../../../components/quorum/deciding.ts';
-import { useAnswer } from '../../../components/useAnswer.ts';
-import { useFields } from '../../../components/useFields.ts';
+import { commandsForServer } from '../../../components/commands.ts';
+import { pendingElection, nextPendingCommit } from '../../../components/quorum/deciding.ts';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
+import { useStoreFields } from '../../../components/useFields.ts';
 import { RoleGlyph } from '../../../design/glyphs/index.ts';
-import { formatClock, formatSpan, membersAt, plural, quorumOf, quorumRows } from '../../../narration/index.ts';
+import {
+  formatClock,
+  formatSpan,
+  configurationKnownTo,
+  plural,
+  quorumOf,
+  quorumRows,
+} from '../../../narration/index.ts';
 import {
   actions,
   type EventDetail,
@@ -14,18 +21,18 @@ import {
   type State,
   useStore,
 } from '../../../store/index.ts';
-import { ByHand } from '../clients/ByHand.tsx';
-import { ServingFields, Sessions } from '../clients/Serving.tsx';
-import { Commands, useCommand } from '../Commands.tsx';
-import { Place } from '../members/Place.tsx';
-import { Replacing } from '../members/Replacing.tsx';
-import { Unaware } from '../members/Unaware.tsx';
-import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
-import { Field, Fields, Problem, Quiet, Section, Title } from '../parts.tsx';
-import { shared } from '../words.ts';
-import { ViewAs } from './Knowledge.tsx';
-import { ArrivingSnapshot, OwnSnapshot, SentSnapshots } from './Snapshots.tsx';
-import { LeaderState, StoreTable, type Both } from './ServerTables.tsx';
+import { ManualOperations } from '../clients/ByHand.tsx';
+import { ReadStateFields, SessionTable } from '../clients/Serving.tsx';
+import { CommandButtons, useCommand } from '../Commands.tsx';
+import { ServerConfiguration } from '../members/Place.tsx';
+import { ReplacementGuide } from '../members/Replacing.tsx';
+import { RemovedServerNotice } from '../members/Unaware.tsx';
+import { QuorumSection } from '../members/WhoMustAgree.tsx';
+import { FieldRow, FieldList, RejectionMessage, PanelNote, PanelSection, SelectionTitle } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
+import { ViewAsButton } from './Knowledge.tsx';
+import { IncomingSnapshotSection, StoredSnapshotSection, OutgoingSnapshotsSection } from './Snapshots.tsx';
+import { LeaderStateTable, StateMachineTable, type ServerWithPrevious } from './ServerTables.tsx';
 import styles from './Inspect.module.css';
 
 const words = {
@@ -54,7 +61,7 @@ const words = {
   heard: 'heard lately',
   groups: { all: '', old: ' old', new: ' new' },
   heardOf: (ids: readonly number[], groups: readonly Group[]) =>
-    `${shared.servers(ids)}, needs ${groups.map(({ needed, name }) => `${needed}${name}`).join(' and ')}`,
+    `${sidePanelText.servers(ids)}, needs ${groups.map(({ needed, name }) => `${needed}${name}`).join(' and ')}`,
   transferee: 'hands over to',
   loyal: 'heard its leader',
   loyalTo: { yes: 'lately: it wants no other', no: 'not lately: it may vote for another' },
@@ -100,45 +107,45 @@ function Server({ server }: { server: ServerState }) {
   const { id, status, role, currentTerm, since } = server;
   const name =
     status === 'up'
-      ? shared.role[role]
+      ? sidePanelText.role[role]
       : words.since(words.status[server.stalled ? 'stalled' : status], formatClock(since));
   return (
     <>
-      <Title
+      <SelectionTitle
         glyph={<RoleGlyph role={role} status={status} term={currentTerm} size={34} />}
-        title={`${shared.server(id)}, ${name}`}
+        title={`${sidePanelText.server(id)}, ${name}`}
       />
-      <Unaware server={id} />
-      <Replacing server={id} />
+      <RemovedServerNotice server={id} />
+      <ReplacementGuide server={id} />
       <Actions server={server} />
-      <ViewAs id={id} />
+      <ViewAsButton id={id} />
       <Decides server={server} />
-      <Place server={server} />
+      <ServerConfiguration server={server} />
       <Persistent server={server} before={before} />
-      <OwnSnapshot server={server} />
+      <StoredSnapshotSection server={server} />
       <Volatile server={server} before={before} />
       {server.nextIndex.length > 0 && (
-        <Section title={words.leader} note={words.leaderNote}>
-          <LeaderState server={server} before={before} />
-          <SentSnapshots server={server} />
-        </Section>
+        <PanelSection title={words.leader} note={words.leaderNote}>
+          <LeaderStateTable server={server} before={before} />
+          <OutgoingSnapshotsSection server={server} />
+        </PanelSection>
       )}
       <Disk server={server} />
-      <Section title={words.store}>
-        <StoreTable server={server} before={before} />
-      </Section>
-      <Sessions server={server} />
-      <ByHand />
+      <PanelSection title={words.store}>
+        <StateMachineTable server={server} before={before} />
+      </PanelSection>
+      <SessionTable server={server} />
+      <ManualOperations />
     </>
   );
 }
 
 /** What the server wants others to agree to, where it leads or would like to. */
 function Decides({ server }: { server: ServerState }) {
-  const state = useFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
+  const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
   if (server.status !== 'up' || (server.role !== 'leader' && server.role !== 'candidate')) return null;
-  const decision = server.role === 'leader' ? nextCommitOf(state, server) : electionOf(state, server);
-  return <WhoMustAgree decision={decision} isPart />;
+  const decision = server.role === 'leader' ? nextPendingCommit(state, server) : pendingElection(state, server);
+  return <QuorumSection decision={decision} isPart />;
 }
 
 function Actions({ server }: { server: ServerState }) {
@@ -156,35 +163,47 @@ function Actions({ server }: { server: ServerState }) {
   ];
   return (
     <div>
-      <Commands label={shared.actions} commands={commandsAtServer(server)} args={{ server: id }} others={others} />
-      <Problem text={problem} />
+      <CommandButtons
+        label={sidePanelText.actions}
+        commands={commandsForServer(server)}
+        args={{ server: id }}
+        others={others}
+      />
+      <RejectionMessage text={problem} />
     </div>
   );
 }
 
 /** A part of the state; marked where the last event has changed it. */
-function Value({ server, before, name, of }: Both & { name: string; of: (server: ServerState) => string | number }) {
+function Value({
+  server,
+  before,
+  name,
+  of,
+}: ServerWithPrevious & { name: string; of: (server: ServerState) => string | number }) {
   return (
-    <Field name={name} changed={of(server) !== of(before)}>
+    <FieldRow name={name} changed={of(server) !== of(before)}>
       {of(server)}
-    </Field>
+    </FieldRow>
   );
 }
 
-const Persistent = (both: Both) => (
-  <Section title={words.persistent} note={words.persistentNote}>
-    <Fields>
+const Persistent = (both: ServerWithPrevious) => (
+  <PanelSection title={words.persistent} note={words.persistentNote}>
+    <FieldList>
       <Value name="currentTerm" of={({ currentTerm }) => currentTerm} {...both} />
-      <Value name="votedFor" of={({ votedFor }) => shared.serverOrNobody(votedFor)} {...both} />
+      <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNobody(votedFor)} {...both} />
       <Value name="log[]" of={words.log} {...both} />
-    </Fields>
-  </Section>
+    </FieldList>
+  </PanelSection>
 );
 
-function Volatile(both: Both) {
+function Volatile(both: ServerWithPrevious) {
   const { server } = both;
   const isDown = server.status === 'down';
-  const members = useStore(useMemo(() => (state: State) => membersAt(state, server.id).configuration, [server.id]));
+  const members = useStore(
+    useMemo(() => (state: State) => configurationKnownTo(state, server.id).configuration, [server.id]),
+  );
   const unsafe = useStore((state) => state.unsafe);
   const isLoyal = useStore(({ network }) => protectsLeader(network.options));
   const groups = (agreed: readonly number[]): readonly Group[] =>
@@ -196,43 +215,43 @@ function Volatile(both: Both) {
   const votesOf = ({ votes }: ServerState) =>
     words.votes(groups(votes.flatMap((vote, voter) => (vote === 1 ? [voter] : []))));
   return (
-    <Section title={words.volatile} note={isDown ? words.volatileLost : words.volatileNote}>
+    <PanelSection title={words.volatile} note={isDown ? words.volatileLost : words.volatileNote}>
       <div className={isDown ? styles.lost : undefined}>
-        <Fields>
-          <Value name={words.roleLabel} of={({ role }) => shared.role[role]} {...both} />
+        <FieldList>
+          <Value name={words.roleLabel} of={({ role }) => sidePanelText.role[role]} {...both} />
           {server.votes.length > 0 && (
             <Value name={words[server.role === 'candidate' ? 'votesLabel' : 'preVotesLabel']} of={votesOf} {...both} />
           )}
           <Value name="commitIndex" of={({ commitIndex }) => commitIndex} {...both} />
           <Value name="lastApplied" of={({ lastApplied }) => lastApplied} {...both} />
-          <Value name={words.leaderLabel} of={({ leaderId }) => shared.serverOrNobody(leaderId)} {...both} />
+          <Value name={words.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNobody(leaderId)} {...both} />
           {server.heard && (
             <Value name={words.heard} of={({ heard }) => words.heardOf(heard ?? [], groups([]))} {...both} />
           )}
-          {server.transferee && <Field name={words.transferee}>{shared.server(server.transferee)}</Field>}
+          {server.transferee && <FieldRow name={words.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
           {isLoyal && server.role === 'follower' && !isDown && (
             <Value name={words.loyal} of={({ hearsLeader }) => words.loyalTo[hearsLeader ? 'yes' : 'no']} {...both} />
           )}
-          <ArrivingSnapshot server={server} />
+          <IncomingSnapshotSection server={server} />
           {!isDown && <TimerField server={server} />}
-          <ServingFields server={server} />
-          {server.inbox > 0 && <Field name={words.inbox}>{words.inboxCount(server.inbox)}</Field>}
-        </Fields>
+          <ReadStateFields server={server} />
+          {server.inbox > 0 && <FieldRow name={words.inbox}>{words.inboxCount(server.inbox)}</FieldRow>}
+        </FieldList>
       </div>
-    </Section>
+    </PanelSection>
   );
 }
 
 function TimerField({ server }: { server: ServerState }) {
   const timer = useTimer(server.id);
   return (
-    <Field name={words.timer}>
+    <FieldRow name={words.timer}>
       {timer !== null
         ? [words.timerLeft(formatSpan(timer.left), formatSpan(timer.of)), ...purposeOf(server)].join(', ')
         : server.role === 'leader'
           ? words.leaderHasNone
           : words.noTimer}
-    </Field>
+    </FieldRow>
   );
 }
 
@@ -265,18 +284,18 @@ function Disk({ server }: { server: ServerState }) {
   const sameLog = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
   const same = durable.currentTerm === currentTerm && durable.votedFor === votedFor && sameLog;
   return (
-    <Section title={words.disk}>
-      <Quiet>
+    <PanelSection title={words.disk}>
+      <PanelNote>
         {same ? words.diskSame : words.diskLoses} {writesUnderWay > 0 && `${words.writing(writesUnderWay)}.`}
-      </Quiet>
+      </PanelNote>
       {!same && (
-        <Fields>
-          <Field name="currentTerm">{durable.currentTerm}</Field>
-          <Field name="votedFor">{shared.serverOrNobody(durable.votedFor)}</Field>
-          <Field name="log[]">{words.logTo(durable.lastIndex)}</Field>
-        </Fields>
+        <FieldList>
+          <FieldRow name="currentTerm">{durable.currentTerm}</FieldRow>
+          <FieldRow name="votedFor">{sidePanelText.serverOrNobody(durable.votedFor)}</FieldRow>
+          <FieldRow name="log[]">{words.logTo(durable.lastIndex)}</FieldRow>
+        </FieldList>
       )}
-    </Section>
+    </PanelSection>
   );
 }
 
@@ -292,6 +311,6 @@ const fetchLast = (): Promise<EventDetail | null> => {
 function useBefore(server: ServerState): ServerState {
   const last = useStore((state) => state.events - 1);
   const playing = useStore((state) => state.playing);
-  const detail = useAnswer(fetchLast, playing ? null : 'last');
+  const detail = useWorkerQuery(fetchLast, playing ? null : 'last');
   return (!playing && detail?.row.id === last && detail.row.server === server.id && detail.before) || server;
 }

@@ -1,9 +1,9 @@
-import { Said } from '../../../components/text/Said.tsx';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { Button } from '../../../design/controls/index.ts';
-import { heardText } from '../../../narration/index.ts';
-import { actions, useStore, type Knowledge as Known } from '../../../store/index.ts';
-import { LineButton, Section } from '../parts.tsx';
+import { lastHeardText } from '../../../narration/index.ts';
+import { actions, useStore, type ServerKnowledge as Known } from '../../../store/index.ts';
+import { LineButton, PanelSection } from '../parts.tsx';
 import styles from './Inspect.module.css';
 
 const words = {
@@ -14,7 +14,7 @@ const words = {
 } as const;
 
 /** Looks at the cluster through the eyes of one server: what it cannot know is dimmed everywhere. */
-export function ViewAs({ id }: { id: number }) {
+export function ViewAsButton({ id }: { id: number }) {
   const on = useStore((state) => state.viewAs) === id;
   return (
     <>
@@ -29,7 +29,7 @@ export function ViewAs({ id }: { id: number }) {
 }
 
 function Asked({ id }: { id: number }) {
-  const known = useAnswer(actions.fetchKnowledge, id);
+  const known = useWorkerQuery(actions.fetchKnowledge, id);
   return known ? <KnowledgeList known={known} /> : null;
 }
 
@@ -37,20 +37,20 @@ function Asked({ id }: { id: number }) {
 export function KnowledgeList({ known }: { known: Known }) {
   const clock = useStore((state) => state.clock);
   return (
-    <Section title={words.title(known.server)}>
+    <PanelSection title={words.title(known.server)}>
       <ul className={styles.heard}>
         {known.others.map((heard) => (
           <li key={heard.server}>
             {heard.event < 0 ? (
-              <Said parts={heardText(heard, clock)} bullets />
+              <NarrationText parts={lastHeardText(heard, clock)} bullets />
             ) : (
               <LineButton title={words.goTo} onClick={() => actions.seekEvent(heard.event)}>
-                <Said parts={heardText(heard, clock)} bullets />
+                <NarrationText parts={lastHeardText(heard, clock)} bullets />
               </LineButton>
             )}
           </li>
         ))}
       </ul>
-    </Section>
+    </PanelSection>
   );
 }

@@ -1,6 +1,6 @@
 import type { ServerState } from '../../../store/index.ts';
-import { Quiet, Table } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { PanelNote, PanelTable } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './Inspect.module.css';
 
 const words = {
@@ -12,41 +12,41 @@ const words = {
 } as const;
 
 /** A server as it is, and as it was before the last event. */
-export interface Both {
+export interface ServerWithPrevious {
   readonly server: ServerState;
   readonly before: ServerState;
 }
 
 /** nextIndex and matchIndex of every server; the leader sends itself nothing, its matchIndex is what its disk holds. */
-export function LeaderState({ server, before }: Both) {
+export function LeaderStateTable({ server, before }: ServerWithPrevious) {
   const others = server.nextIndex.map((_, id) => id).slice(1);
   return (
-    <Table className={styles.table} head={[words.follower, 'nextIndex', 'matchIndex']}>
+    <PanelTable className={styles.table} head={[words.follower, 'nextIndex', 'matchIndex']}>
       {others.map((id) => {
         const changed =
           before.nextIndex.length > 0 &&
           (before.nextIndex[id] !== server.nextIndex[id] || before.matchIndex[id] !== server.matchIndex[id]);
         return (
           <tr key={id} data-changed={changed || undefined}>
-            <th scope="row">{shared.server(id)}</th>
+            <th scope="row">{sidePanelText.server(id)}</th>
             <td>{id === server.id ? words.itself : server.nextIndex[id]}</td>
             <td>
               {server.matchIndex[id]}
-              {changed && ` ${shared.changed}`}
+              {changed && ` ${sidePanelText.changed}`}
             </td>
           </tr>
         );
       })}
-    </Table>
+    </PanelTable>
   );
 }
 
 /** What the entries applied so far have made of the state machine. */
-export function StoreTable({ server, before }: Both) {
-  if (server.store.length === 0) return <Quiet>{words.storeEmpty}</Quiet>;
+export function StateMachineTable({ server, before }: ServerWithPrevious) {
+  if (server.store.length === 0) return <PanelNote>{words.storeEmpty}</PanelNote>;
   const old = new Map(before.store);
   return (
-    <Table className={styles.table} head={[words.key, words.value]}>
+    <PanelTable className={styles.table} head={[words.key, words.value]}>
       {server.store.map(([key, value]) => {
         const changed = old.get(key) !== value;
         return (
@@ -54,11 +54,11 @@ export function StoreTable({ server, before }: Both) {
             <td>{key}</td>
             <td>
               {value}
-              {changed && ` ${shared.changed}`}
+              {changed && ` ${sidePanelText.changed}`}
             </td>
           </tr>
         );
       })}
-    </Table>
+    </PanelTable>
   );
 }

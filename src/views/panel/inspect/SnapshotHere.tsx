@@ -1,14 +1,14 @@
 import { Button } from '../../../design/controls/index.ts';
 import { useStore } from '../../../store/index.ts';
 import { useCommand } from '../Commands.tsx';
-import { Problem } from '../parts.tsx';
+import { RejectionMessage } from '../parts.tsx';
 
 const words = {
   take: (server: number, index: number) => `Let S${server} take a snapshot up to entry ${index}`,
 } as const;
 
 /** A server may pack less than it has applied: all up to the entry that is selected. */
-export function SnapshotHere({ server, index }: { readonly server: number; readonly index: number }) {
+export function CompactToEntry({ server, index }: { readonly server: number; readonly index: number }) {
   const { run, problem } = useCommand();
   const state = useStore(({ servers }) => servers[server]);
   const isLoose = state?.status === 'up' && state.snapshotIndex < index && index <= state.lastApplied;
@@ -17,7 +17,7 @@ export function SnapshotHere({ server, index }: { readonly server: number; reado
       {isLoose && (
         <Button onClick={() => void run('compact', { server, upTo: index })}>{words.take(server, index)}</Button>
       )}
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
     </>
   );
 }

@@ -1,8 +1,8 @@
-import { arrivingAt } from '../../../components/arriving.ts';
+import { findIncomingSnapshot } from '../../../components/arriving.ts';
 import { configurationText, formatUpTo } from '../../../narration/index.ts';
 import { useStore, type ServerState } from '../../../store/index.ts';
-import { Field, Fields, Section } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { FieldRow, FieldList, PanelSection } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 
 const words = {
   title: 'Snapshot',
@@ -12,8 +12,8 @@ const words = {
   keys: (count: number) => (count === 1 ? '1 key with its value' : `${count} keys with their values`),
   arrives: 'receives',
   parts: (last: number, from: number, parts: number, of: number) =>
-    `snapshot ${formatUpTo(last)} from ${shared.server(from)}, has ${parts} of ${of} parts`,
-  sends: (to: number) => `sends ${shared.server(to)}`,
+    `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, has ${parts} of ${of} parts`,
+  sends: (to: number) => `sends ${sidePanelText.server(to)}`,
   part: (last: number, part: number, of: number) => `snapshot ${formatUpTo(last)}, part ${part} of ${of}`,
 } as const;
 
@@ -22,38 +22,38 @@ interface Props {
 }
 
 /** What a log begins with, under the names of Figure 13. */
-export function OwnSnapshot({ server: { snapshotIndex, snapshot } }: Props) {
+export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: Props) {
   return (
     snapshot && (
-      <Section title={words.title} note={words.note}>
-        <Fields>
-          <Field name="lastIncludedIndex">{snapshotIndex}</Field>
-          <Field name="lastIncludedTerm">{snapshot.term}</Field>
-          <Field name={words.members}>{configurationText(snapshot.members)}</Field>
-          <Field name={words.holds}>{words.keys(snapshot.keys)}</Field>
-        </Fields>
-      </Section>
+      <PanelSection title={words.title} note={words.note}>
+        <FieldList>
+          <FieldRow name="lastIncludedIndex">{snapshotIndex}</FieldRow>
+          <FieldRow name="lastIncludedTerm">{snapshot.term}</FieldRow>
+          <FieldRow name={words.members}>{configurationText(snapshot.members)}</FieldRow>
+          <FieldRow name={words.holds}>{words.keys(snapshot.keys)}</FieldRow>
+        </FieldList>
+      </PanelSection>
     )
   );
 }
 
 /** One that comes from a leader, as far as it is here. */
-export function ArrivingSnapshot({ server: { id } }: Props) {
+export function IncomingSnapshotSection({ server: { id } }: Props) {
   const servers = useStore((state) => state.servers);
-  const arriving = arrivingAt({ servers }, id);
+  const arriving = findIncomingSnapshot({ servers }, id);
   if (arriving === null) return null;
   const { last, from, parts, of } = arriving;
-  return <Field name={words.arrives}>{words.parts(last, from, parts, of)}</Field>;
+  return <FieldRow name={words.arrives}>{words.parts(last, from, parts, of)}</FieldRow>;
 }
 
 /** Those that a leader sends, each with the part that is on its way. */
-export const SentSnapshots = ({ server: { sending } }: Props) =>
+export const OutgoingSnapshotsSection = ({ server: { sending } }: Props) =>
   sending && (
-    <Fields>
+    <FieldList>
       {sending.map(({ to, last, part, of }) => (
-        <Field key={to} name={words.sends(to)}>
+        <FieldRow key={to} name={words.sends(to)}>
           {words.part(last, part, of)}
-        </Field>
+        </FieldRow>
       ))}
-    </Fields>
+    </FieldList>
   );

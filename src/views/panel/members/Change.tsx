@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { waitingText } from '../../../components/members/waiting.ts';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { membershipWaitText } from '../../../components/members/waiting.ts';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { configurationText, formatClock, formatSpan } from '../../../narration/index.ts';
 import { actions, type FiringsQuery, useStore } from '../../../store/index.ts';
-import { LineButton, Quiet } from '../parts.tsx';
-import { lastCatchingUp, type Round } from './rounds.ts';
+import { LineButton, PanelNote } from '../parts.tsx';
+import { lastCatchUp, type CatchUpRoundSummary } from './rounds.ts';
 import styles from './members.module.css';
 
 const words = {
@@ -19,10 +19,10 @@ const words = {
 const ROUNDS: FiringsQuery = { rule: 'MC-7', verdict: 'both', before: Infinity, limit: 20 };
 
 /** What the leader has been asked for, and what that waits for. */
-export function Change() {
+export function PendingChange() {
   const change = useStore((state) => state.members.change);
-  const firings = useAnswer(actions.fetchFirings, ROUNDS);
-  const { rounds, givenUp } = useMemo(() => lastCatchingUp(firings ?? []), [firings]);
+  const firings = useWorkerQuery(actions.fetchFirings, ROUNDS);
+  const { rounds, givenUp } = useMemo(() => lastCatchUp(firings ?? []), [firings]);
   if (change === null) {
     return (
       givenUp && (
@@ -37,13 +37,13 @@ export function Change() {
   return (
     <div className={styles.change}>
       <p>{words.wanted(first!, later)}</p>
-      {change.waitsFor && <Quiet size="lead">{waitingText(change)}</Quiet>}
-      {catchUp && rounds.length > 0 && <Rounds rounds={rounds} />}
+      {change.waitsFor && <PanelNote size="lead">{membershipWaitText(change)}</PanelNote>}
+      {catchUp && rounds.length > 0 && <CatchUpRounds rounds={rounds} />}
     </div>
   );
 }
 
-export const Rounds = ({ rounds }: { readonly rounds: readonly Round[] }) => (
+export const CatchUpRounds = ({ rounds }: { readonly rounds: readonly CatchUpRoundSummary[] }) => (
   <ol className={styles.rounds} aria-label={words.rounds}>
     {rounds.map(({ number, upTo, lasted }) => (
       <li key={number}>

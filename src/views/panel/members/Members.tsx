@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { Button } from '../../../design/controls/index.ts';
-import { hasMajority, leaderOf, NO_MAJORITY } from '../../../narration/index.ts';
+import { hasMajority, leaderOf, NO_MAJORITY_TEXT } from '../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import { OneOf, useCommand } from '../Commands.tsx';
-import { Problem, Quiet } from '../parts.tsx';
-import { Change } from './Change.tsx';
-import { Replacing } from './Replacing.tsx';
-import { Steps } from './Steps.tsx';
-import { Unaware } from './Unaware.tsx';
+import { ServerChoice, useCommand } from '../Commands.tsx';
+import { RejectionMessage, PanelNote } from '../parts.tsx';
+import { PendingChange } from './Change.tsx';
+import { ReplacementGuide } from './Replacing.tsx';
+import { ConfigurationSteps } from './Steps.tsx';
+import { RemovedServerNotice } from './Unaware.tsx';
 import styles from '../parts.module.css';
 
 const words = {
@@ -20,12 +20,12 @@ const words = {
 } as const;
 
 /** How far a change of the members is, and what can be done about them. */
-export const Members = () => (
+export const MembershipSection = () => (
   <>
-    <Replacing />
-    <Unaware />
-    <Steps />
-    <Change />
+    <ReplacementGuide />
+    <RemovedServerNotice />
+    <ConfigurationSteps />
+    <PendingChange />
     <Acts />
   </>
 );
@@ -50,7 +50,7 @@ function Acts() {
         {words.change}…
       </Button>
       {asks && !waits && (
-        <OneOf
+        <ServerChoice
           label={words.remove}
           servers={[...now.voters, ...now.learners]}
           onChoose={(server) => {
@@ -59,9 +59,9 @@ function Acts() {
           }}
         />
       )}
-      {!isMajorityUp && <Quiet>{NO_MAJORITY}</Quiet>}
-      {isMajorityUp && waits && <Quiet>{isLed ? words.oneAtATime : words.nobodyLeads}</Quiet>}
-      <Problem text={problem} />
+      {!isMajorityUp && <PanelNote>{NO_MAJORITY_TEXT}</PanelNote>}
+      {isMajorityUp && waits && <PanelNote>{isLed ? words.oneAtATime : words.nobodyLeads}</PanelNote>}
+      <RejectionMessage text={problem} />
     </div>
   );
 }

@@ -1,10 +1,10 @@
-import { selectMembersChange } from '../../../components/quorum/names.ts';
+import { selectHasMembershipChanged } from '../../../components/quorum/names.ts';
 import { Button } from '../../../design/controls/index.ts';
-import { configurationText, plain, questionText } from '../../../narration/index.ts';
-import type { Question } from '../../../sim/explain/types.ts';
+import { configurationText, plainText, whyQuestionText } from '../../../narration/index.ts';
+import type { ExplanationQuery } from '../../../sim/explain/types.ts';
 import { actions, type ServerState, type State, useStore } from '../../../store/index.ts';
-import { Field, Fields, Section } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { FieldRow, FieldList, PanelSection } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from '../parts.module.css';
 
 const words = {
@@ -14,7 +14,7 @@ const words = {
   nobody: 'nobody yet: its log names no members',
   since: (members: string, index: number) => (index === 0 ? members : `${members}, since entry ${index}`),
   others: 'others',
-  other: (ids: readonly number[], members: string) => `${shared.servers(ids)}: ${members}`,
+  other: (ids: readonly number[], members: string) => `${sidePanelText.servers(ids)}: ${members}`,
   place: 'its place',
   places: {
     voter: 'voter',
@@ -27,9 +27,9 @@ const words = {
 } as const;
 
 /** MC-2: whom a server takes for the members, whom others do, and whether it counts; nothing where they never change. */
-export function Place({ server }: { readonly server: ServerState }) {
+export function ServerConfiguration({ server }: { readonly server: ServerState }) {
   const members = useStore((state) => state.members);
-  const changes = useStore(selectMembersChange);
+  const changes = useStore(selectHasMembershipChanged);
   const own = members.goesBy[server.id] ?? -1;
   const known = members.known[own];
   if (!changes || known === undefined) return null;
@@ -37,29 +37,31 @@ export function Place({ server }: { readonly server: ServerState }) {
   const isNew = configuration.voters.length === 0;
   const others = othersIn(members, own);
   return (
-    <Section title={words.title} note={words.note}>
-      <Fields>
-        <Field name={words.goesBy}>{isNew ? words.nobody : words.since(configurationText(configuration), index)}</Field>
+    <PanelSection title={words.title} note={words.note}>
+      <FieldList>
+        <FieldRow name={words.goesBy}>
+          {isNew ? words.nobody : words.since(configurationText(configuration), index)}
+        </FieldRow>
         {others.length > 0 && (
-          <Field name={words.others}>
+          <FieldRow name={words.others}>
             {others.map((other) => (
               <div key={other}>{other}</div>
             ))}
-          </Field>
+          </FieldRow>
         )}
-        <Field name={words.place}>{words.places[placeOf(server, isNew)]}</Field>
-      </Fields>
+        <FieldRow name={words.place}>{words.places[placeOf(server, isNew)]}</FieldRow>
+      </FieldList>
       <div className={styles.commands}>
         {(server.standing === 'learner' || server.standing === 'none') && <Ask about="voter" server={server.id} />}
         {others.length > 0 && <Ask about="members" server={server.id} />}
       </div>
-    </Section>
+    </PanelSection>
   );
 }
 
 /** The answer stands in Why?. */
-function Ask(question: Extract<Question, { about: 'voter' | 'members' }>) {
-  return <Button onClick={() => actions.askWhy({ ...question })}>{plain(questionText(question))}</Button>;
+function Ask(question: Extract<ExplanationQuery, { about: 'voter' | 'members' }>) {
+  return <Button onClick={() => actions.askWhy({ ...question })}>{plainText(whyQuestionText(question))}</Button>;
 }
 
 /** Where the newest leader has it. */

@@ -1,22 +1,26 @@
 import { useShallow } from 'zustand/shallow';
-import { type Replacement, replacementIn, type ReplacementStep } from '../../../components/members/replacement.ts';
+import {
+  type ServerReplacement,
+  currentReplacement,
+  type ReplacementStep,
+} from '../../../components/members/replacement.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { leaderOf } from '../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import { bringIntoSight, useCommand } from '../Commands.tsx';
-import { LineButton, Problem, Quiet, Section } from '../parts.tsx';
+import { scrollFormIntoView, useCommand } from '../Commands.tsx';
+import { LineButton, RejectionMessage, PanelNote, PanelSection } from '../parts.tsx';
 import styles from './members.module.css';
 
 const words = {
-  title: ({ old, fresh }: Replacement) => `S${fresh} replaces S${old}`,
-  starts: ({ fresh }: Replacement) => `S${fresh} starts with an empty disk.`,
+  title: ({ old, fresh }: ServerReplacement) => `S${fresh} replaces S${old}`,
+  starts: ({ fresh }: ServerReplacement) => `S${fresh} starts with an empty disk.`,
   steps: {
-    catchesUp: ({ fresh }: Replacement) => `S${fresh} gets the log. It does not count yet.`,
-    joins: ({ fresh }: Replacement) => `S${fresh} becomes a member.`,
-    leaves: ({ old }: Replacement) => `S${old} leaves.`,
-    done: ({ old }: Replacement) => `S${old} can be switched off for good.`,
+    catchesUp: ({ fresh }: ServerReplacement) => `S${fresh} gets the log. It does not count yet.`,
+    joins: ({ fresh }: ServerReplacement) => `S${fresh} becomes a member.`,
+    leaves: ({ old }: ServerReplacement) => `S${old} leaves.`,
+    done: ({ old }: ServerReplacement) => `S${old} can be switched off for good.`,
   },
-  isOff: ({ old }: Replacement) => `S${old} is off, and stays off.`,
+  isOff: ({ old }: ServerReplacement) => `S${old} is off, and stays off.`,
   isDone: 'Done: ',
   nobodyLeads: 'Nobody leads now. Ask the next leader to go on.',
   dropped: 'It stands still: the leader gave up, or is a new one that was not asked.',
@@ -34,18 +38,18 @@ interface ReplacingProps {
 }
 
 /** The commonest task of all, step by step (MC-14). */
-export function Replacing({ server }: ReplacingProps) {
-  const replacement = useStore(useShallow(replacementIn));
+export function ReplacementGuide({ server }: ReplacingProps) {
+  const replacement = useStore(useShallow(currentReplacement));
   const isOff = useStore(({ servers }) => replacement !== null && servers[replacement.old]?.status === 'down');
   if (replacement === null) return null;
   const { old, fresh, step, isDropped } = replacement;
   if (server !== undefined && server !== old && server !== fresh) return null;
   const at = STEPS.indexOf(step);
   return (
-    <Section title={words.title(replacement)}>
+    <PanelSection title={words.title(replacement)}>
       {/* Above the steps: when it is gone, no other button lies under the finger. */}
       {isDropped && <GoOn {...replacement} />}
-      <ol ref={bringIntoSight} className={styles.replacing}>
+      <ol ref={scrollFormIntoView} className={styles.replacing}>
         <Step place="done">{words.starts(replacement)}</Step>
         {STEPS.map((name, i) => (
           <Step key={name} place={i < at ? 'done' : i === at ? 'now' : 'later'}>
@@ -53,10 +57,10 @@ export function Replacing({ server }: ReplacingProps) {
           </Step>
         ))}
       </ol>
-      <Quiet>{words.otherwise}</Quiet>
+      <PanelNote>{words.otherwise}</PanelNote>
       <Story name="remove-before-add">{words.removeFirst}</Story>
       <Story name="old-name-empty-disk">{words.oldName}</Story>
-    </Section>
+    </PanelSection>
   );
 }
 
@@ -68,7 +72,7 @@ const Step = ({ place, children }: { readonly place: 'done' | 'now' | 'later'; r
 );
 
 /** What a leader has been asked for goes with it. */
-function GoOn({ old, fresh, step }: Replacement) {
+function GoOn({ old, fresh, step }: ServerReplacement) {
   const isLed = useStore((state) => leaderOf(state) !== undefined);
   const learns = useStore(({ servers }) => servers[old]?.standing === 'learner');
   const { run, problem } = useCommand();
@@ -82,7 +86,7 @@ function GoOn({ old, fresh, step }: Replacement) {
       <Button unavailable={!isLed} onClick={() => void goOn()}>
         {words.goOn}
       </Button>
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
     </div>
   );
 }

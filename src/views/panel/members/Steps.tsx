@@ -12,7 +12,7 @@ const JOINT = ['old', 'both', 'new'] as const;
 const SINGLE = ['old', 'new'] as const;
 
 /** Who decides now, before and after, while the members change. */
-export function Steps() {
+export function ConfigurationSteps() {
   const step = useStore((state) => state.members.step);
   if (step === null) return null;
   return (

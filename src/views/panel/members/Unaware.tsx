@@ -1,26 +1,26 @@
 import { useShallow } from 'zustand/shallow';
-import { unawareIn } from '../../../components/members/replacement.ts';
+import { unawareRemovedServers } from '../../../components/members/replacement.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { protectsLeader, useStore } from '../../../store/index.ts';
-import { bringIntoSight, useCommand } from '../Commands.tsx';
-import { Problem } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { scrollFormIntoView, useCommand } from '../Commands.tsx';
+import { RejectionMessage } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './members.module.css';
 import panel from '../parts.module.css';
 
 const words = {
   disturbs: (id: number) =>
-    `${shared.server(id)} is no member any more, and nobody tells it. It stands for election again and again, and can depose the leader each time (MC-12).`,
+    `${sidePanelText.server(id)} is no member any more, and nobody tells it. It stands for election again and again, and can depose the leader each time (MC-12).`,
   asksInVain: (id: number, isIgnored: boolean) =>
-    `${shared.server(id)} is no member any more, and nobody tells it. It goes on asking for votes. The others hear their leader, and ${isIgnored ? 'ignore it' : 'refuse'}.`,
-  switchOff: (id: number) => `Switch ${shared.server(id)} off`,
+    `${sidePanelText.server(id)} is no member any more, and nobody tells it. It goes on asking for votes. The others hear their leader, and ${isIgnored ? 'ignore it' : 'refuse'}.`,
+  switchOff: (id: number) => `Switch ${sidePanelText.server(id)} off`,
   ignore: 'Let the others ignore it',
   ignoreHelp: 'Switches on CheckQuorum and Loyal voters.',
 } as const;
 
 /** Who was removed and runs on: what it will do, and what helps. */
-export function Unaware({ server }: { readonly server?: number }) {
-  const ids = useStore(useShallow(unawareIn)).filter((id) => server === undefined || id === server);
+export function RemovedServerNotice({ server }: { readonly server?: number }) {
+  const ids = useStore(useShallow(unawareRemovedServers)).filter((id) => server === undefined || id === server);
   const options = useStore((state) => state.network.options);
   const { checkQuorum, stickiness } = options;
   const { run, problem } = useCommand();
@@ -31,7 +31,7 @@ export function Unaware({ server }: { readonly server?: number }) {
   };
   return ids.map((id) => (
     <div key={id} className={styles.unaware}>
-      <p ref={bringIntoSight}>{isProtected ? words.asksInVain(id, stickiness) : words.disturbs(id)}</p>
+      <p ref={scrollFormIntoView}>{isProtected ? words.asksInVain(id, stickiness) : words.disturbs(id)}</p>
       <div className={panel.commands}>
         <Button onClick={() => void run('crash', { server: id })}>{words.switchOff(id)}</Button>
         {!isProtected && (
@@ -39,7 +39,7 @@ export function Unaware({ server }: { readonly server?: number }) {
             {words.ignore}
           </Button>
         )}
-        <Problem text={problem} />
+        <RejectionMessage text={problem} />
       </div>
     </div>
   ));

@@ -1,17 +1,17 @@
-import type { Deciding } from '../../../components/quorum/deciding.ts';
+import type { PendingDecision } from '../../../components/quorum/deciding.ts';
 import { QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
 import { groupRows } from '../../../components/quorum/rows.ts';
 import { RuleCard } from '../../../components/rules/FiredCards.tsx';
 import { type QuorumRow, quorumRows } from '../../../narration/index.ts';
-import { Section, Title } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { PanelSection, SelectionTitle } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 
 const words = {
   entry: (index: number) => `Who must agree to entry ${index}?`,
-  election: (server: number, term: number) => `Who must vote for ${shared.server(server)} in term ${term}?`,
+  election: (server: number, term: number) => `Who must vote for ${sidePanelText.server(server)} in term ${term}?`,
   agreed: {
     entry: (index: number) => `Who agreed to entry ${index}?`,
-    election: (server: number, term: number) => `Who voted for ${shared.server(server)} in term ${term}?`,
+    election: (server: number, term: number) => `Who voted for ${sidePanelText.server(server)} in term ${term}?`,
   },
   majority: 'A majority of the members.',
   both: 'Both groups, each with its own majority.',
@@ -25,14 +25,14 @@ const words = {
   ofGroup: (needed: number, group: string) => `${needed} of the ${group}`,
   hold: (index: number) => ({ they: `hold entry ${index}`, must: 'hold it', done: `Entry ${index} is committed` }),
   vote: (server: number) => ({
-    they: `vote for ${shared.server(server)}`,
+    they: `vote for ${sidePanelText.server(server)}`,
     must: 'vote for it',
-    done: `${shared.server(server)} leads`,
+    done: `${sidePanelText.server(server)} leads`,
   }),
 } as const;
 
 interface Props {
-  readonly decision: Deciding;
+  readonly decision: PendingDecision;
   /** In the card of a thing; else it heads the panel. */
   readonly isPart?: boolean;
   /** It has been decided. */
@@ -40,7 +40,7 @@ interface Props {
 }
 
 /** The groups that decide, and who of them has agreed. */
-export function WhoMustAgree({ decision, isPart = false, isDone = false }: Props) {
+export function QuorumSection({ decision, isPart = false, isDone = false }: Props) {
   const { kind, server, term, index, configuration, agreed } = decision;
   const asks = isDone ? words.agreed : words;
   const title = kind === 'commit' ? asks.entry(index) : asks.election(server, term);
@@ -54,21 +54,21 @@ export function WhoMustAgree({ decision, isPart = false, isDone = false }: Props
   );
   if (isPart) {
     return (
-      <Section title={title} note={lead}>
+      <PanelSection title={title} note={lead}>
         {grid}
-      </Section>
+      </PanelSection>
     );
   }
   return (
     <>
-      <Title title={title} lead={lead} />
+      <SelectionTitle title={title} lead={lead} />
       {grid}
     </>
   );
 }
 
 /** JC-1: that most of all servers agree is what most people take for enough. */
-function WhyBoth({ kind, server, index, configuration, agreed }: Deciding) {
+function WhyBoth({ kind, server, index, configuration, agreed }: PendingDecision) {
   const rows = quorumRows(configuration, agreed);
   const lacking = rows.filter((row) => row.agreed.length < row.needed);
   if (lacking.length === 0) return null;

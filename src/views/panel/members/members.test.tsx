@@ -2,17 +2,17 @@
 import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import { scene, server } from '../../../components/testing/scene.ts';
-import { show } from '../../../components/testing/show.ts';
+import { scene, makeServer } from '../../../components/testing/scene.ts';
+import { showScene } from '../../../components/testing/show.ts';
 import type { EventRow } from '../../../sim/types.ts';
 import type { State } from '../../../store/index.ts';
-import { commitOf } from '../../../components/quorum/deciding.ts';
-import { Rounds } from './Change.tsx';
-import { Members } from './Members.tsx';
-import { Place } from './Place.tsx';
-import { lastCatchingUp } from './rounds.ts';
-import { Unaware } from './Unaware.tsx';
-import { WhoMustAgree } from './WhoMustAgree.tsx';
+import { pendingCommit } from '../../../components/quorum/deciding.ts';
+import { CatchUpRounds } from './Change.tsx';
+import { MembershipSection } from './Members.tsx';
+import { ServerConfiguration } from './Place.tsx';
+import { lastCatchUp } from './rounds.ts';
+import { RemovedServerNotice } from './Unaware.tsx';
+import { QuorumSection } from './WhoMustAgree.tsx';
 
 const textOf = (element: ReactElement) =>
   renderToStaticMarkup(element)
@@ -32,18 +32,18 @@ const change: State['members'] = {
   change: null,
   step: { now: 'both', isJoint: true },
 };
-const leader = server(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 4, 4], nextIndex: [0, 6, 6, 6, 5, 5] });
+const leader = makeServer(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 4, 4], nextIndex: [0, 6, 6, 6, 5, 5] });
 
 describe('who must agree', () => {
   test('while both decide, a majority of all is not enough (JC-1)', () => {
-    const read = textOf(<WhoMustAgree decision={commitOf({ members: change, size: 5 }, leader, 5)} />);
+    const read = textOf(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, leader, 5)} />);
     expect(read).toMatch(/^Who must agree to entry 5\? Both groups, each with its own majority\./);
     expect(read).toContain('New members: S3 agrees, S4 and S5 not yet, 2 needed.');
     expect(read).toContain('3 of all 5 hold entry 5. That is not enough: 2 of the new members must hold it too.');
   });
   test('where both have agreed there is nothing to warn of', () => {
     const agreed = { ...leader, matchIndex: [0, 5, 5, 5, 5, 4] };
-    const read = textOf(<WhoMustAgree decision={commitOf({ members: change, size: 5 }, agreed, 5)} isDone />);
+    const read = textOf(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, agreed, 5)} isDone />);
     expect(read).toContain('Who agreed to entry 5?');
     expect(read).not.toContain('not enough');
   });
@@ -51,34 +51,34 @@ describe('who must agree', () => {
 
 describe('a change under way', () => {
   const connected = { ...scene.network, cuts: [] };
-  const followers = [0, 1, 2, 3, 4, 5].map((id) => server(id));
+  const followers = [0, 1, 2, 3, 4, 5].map((id) => makeServer(id));
   test('marks the step, and says why some buttons are grey', () => {
-    show({ members: change, network: connected });
-    const html = renderToStaticMarkup(<Members />);
+    showScene({ members: change, network: connected });
+    const html = renderToStaticMarkup(<MembershipSection />);
     expect(html).toMatch(/<li aria-current="step"><b>2 Both<\/b><span>now/);
     expect(html.match(/aria-disabled="true"/g)).toHaveLength(2);
     expect(html).toContain('One change at a time');
   });
   test('of one member has two steps', () => {
-    show({ members: { ...change, now: old, step: { now: 'old', isJoint: false } } });
-    expect(textOf(<Members />)).toContain('1 Old now 2 New decide alone');
+    showScene({ members: { ...change, now: old, step: { now: 'old', isJoint: false } } });
+    expect(textOf(<MembershipSection />)).toContain('1 Old now 2 New decide alone');
   });
   test('says what is wanted, and what that waits for', () => {
     const catchUp = { servers: [4, 5], round: 2, upTo: 7 };
     const asked = { leader: 1, wanted: [both, old], catchUp, waitsFor: 'MC-7' } as const;
-    show({ members: { ...change, change: asked } });
-    expect(textOf(<Members />)).toContain(
+    showScene({ members: { ...change, change: asked } });
+    expect(textOf(<MembershipSection />)).toContain(
       'Wanted: S1–3 and S3–5, then S1–3. It waits until S4 and S5 are level with the log (MC-7).',
     );
   });
   test('needs a leader', () => {
-    show({ members: { ...change, step: null }, servers: followers, network: connected });
-    expect(textOf(<Members />)).toContain('nobody leads now');
+    showScene({ members: { ...change, step: null }, servers: followers, network: connected });
+    expect(textOf(<MembershipSection />)).toContain('nobody leads now');
   });
   test('needs a majority', () => {
-    const servers = followers.map((one) => (one.id > 1 ? server(one.id, { status: 'down' }) : one));
-    show({ members: { ...change, step: null }, servers, network: connected });
-    expect(textOf(<Members />)).toMatch(/needs a majority.*outside Raft/);
+    const servers = followers.map((one) => (one.id > 1 ? makeServer(one.id, { status: 'down' }) : one));
+    showScene({ members: { ...change, step: null }, servers, network: connected });
+    expect(textOf(<MembershipSection />)).toMatch(/needs a majority.*outside Raft/);
   });
 });
 
@@ -94,15 +94,17 @@ describe('rounds of catching up (MC-7)', () => {
     row(5_000, 'refused', { round: 1, upTo: 3 }),
   ];
   test('each lasts until the next one begins; those of an earlier change are left out', () => {
-    const { rounds, givenUp } = lastCatchingUp(begun);
+    const { rounds, givenUp } = lastCatchUp(begun);
     expect(givenUp).toBeNull();
-    expect(textOf(<Rounds rounds={rounds} />)).toBe('Round 1, up to entry 7 70 ms Round 2, up to entry 9 goes on');
+    expect(textOf(<CatchUpRounds rounds={rounds} />)).toBe(
+      'Round 1, up to entry 7 70 ms Round 2, up to entry 9 goes on',
+    );
   });
   test('the last one ends when all is there, or when the leader gives up', () => {
-    const level = lastCatchingUp([row(95_000, 'acted', { round: 2, upTo: 9 }), ...begun]);
+    const level = lastCatchUp([row(95_000, 'acted', { round: 2, upTo: 9 }), ...begun]);
     expect(level.rounds.at(-1)).toEqual({ number: 2, upTo: 9, lasted: 5_000 });
     expect(level.givenUp).toBeNull();
-    const up = lastCatchingUp([row(99_000, 'refused', { round: 2, givenUp: 1 }), ...begun]);
+    const up = lastCatchUp([row(99_000, 'refused', { round: 2, givenUp: 1 }), ...begun]);
     expect(up.rounds.at(-1)!.lasted).toBe(9_000);
     expect(up.givenUp?.at).toBe(99_000);
   });
@@ -110,18 +112,20 @@ describe('rounds of catching up (MC-7)', () => {
 
 describe('the place of a server', () => {
   test('is told with whom it goes by, since when, and what others go by', () => {
-    show({ members: change });
-    const read = textOf(<Place server={server(4)} />);
+    showScene({ members: change });
+    const read = textOf(<ServerConfiguration server={makeServer(4)} />);
     expect(read).toContain('goes by S1–3 others S1, S2 and S3: S1–3 and S3–5');
-    expect(textOf(<Place server={server(2, { standing: 'outgoing' })} />)).toMatch(
+    expect(textOf(<ServerConfiguration server={makeServer(2, { standing: 'outgoing' })} />)).toMatch(
       /S1–3 and S3–5, since entry 5 .*old member, counts until the new ones decide alone/,
     );
-    expect(textOf(<Place server={server(6, { standing: 'learner' })} />)).toBe('');
-    expect(textOf(<Place server={server(4, { standing: 'learner' })} />)).toMatch(/Why does S4 not count\?/);
+    expect(textOf(<ServerConfiguration server={makeServer(6, { standing: 'learner' })} />)).toBe('');
+    expect(textOf(<ServerConfiguration server={makeServer(4, { standing: 'learner' })} />)).toMatch(
+      /Why does S4 not count\?/,
+    );
   });
   test('is not spoken of where the members never change', () => {
-    show();
-    expect(textOf(<Place server={server(4)} />)).toBe('');
+    showScene();
+    expect(textOf(<ServerConfiguration server={makeServer(4)} />)).toBe('');
   });
 });
 
@@ -131,21 +135,21 @@ test('who was removed and not told disturbs the others, unless they are loyal (M
     { index: 5, configuration: { ...old, voters: [1, 2] } },
   ];
   const members = { now: known[1]!.configuration, known, goesBy: [-1, 1, 1, 0], change: null, step: null };
-  const servers = [undefined!, leader, server(2), server(3, { standing: 'none' })];
-  show({ members, servers, size: 3 });
-  expect(textOf(<Unaware />)).toMatch(
+  const servers = [undefined!, leader, makeServer(2), makeServer(3, { standing: 'none' })];
+  showScene({ members, servers, size: 3 });
+  expect(textOf(<RemovedServerNotice />)).toMatch(
     /^S3 is no member .* depose the leader .* Switch S3 off Let the others ignore it$/,
   );
   const options = { ...scene.network.options, checkQuorum: true, stickiness: true };
-  show({ members, servers, size: 3, network: { ...scene.network, options } });
-  expect(textOf(<Unaware />)).toMatch(/ignore it\. Switch S3 off$/);
+  showScene({ members, servers, size: 3, network: { ...scene.network, options } });
+  expect(textOf(<RemovedServerNotice />)).toMatch(/ignore it\. Switch S3 off$/);
   // With PreVote it asks first, and those who hear their leader say no.
-  show({
+  showScene({
     members,
     servers,
     size: 3,
     network: { ...scene.network, options: { ...scene.network.options, preVote: true } },
   });
-  expect(textOf(<Unaware />)).toMatch(/and refuse\. Switch S3 off$/);
-  expect(textOf(<Unaware server={2} />)).toBe('');
+  expect(textOf(<RemovedServerNotice />)).toMatch(/and refuse\. Switch S3 off$/);
+  expect(textOf(<RemovedServerNotice server={2} />)).toBe('');
 });

@@ -1,7 +1,7 @@
 /** MC-7: the rounds in which future voters come level with the log, read from the events in which the rule fired. */
 import type { EventRow, Micros } from '../../../sim/types.ts';
 
-export interface Round {
+export interface CatchUpRoundSummary {
   readonly number: number;
   /** The leader's last entry when the round began: it ends when they have that. */
   readonly upTo: number;
@@ -9,15 +9,15 @@ export interface Round {
   readonly lasted: Micros;
 }
 
-export interface CatchingUp {
-  readonly rounds: readonly Round[];
+export interface CatchUpSummary {
+  readonly rounds: readonly CatchUpRoundSummary[];
   /** The event in which the leader gave up; null where it did not. */
   readonly givenUp: EventRow | null;
 }
 
 /** The last time that somebody had to catch up. `rows`: events in which MC-7 fired, newest first. */
-export function lastCatchingUp(rows: readonly EventRow[]): CatchingUp {
-  const rounds: Round[] = [];
+export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
+  const rounds: CatchUpRoundSummary[] = [];
   let end = Number.NaN;
   for (const row of rows) {
     const facts = factsOf(row);

@@ -1,12 +1,12 @@
 import { memo, useEffect, useRef, useState } from 'react';
-import { useAskedDial } from '../../../components/askedDial.ts';
+import { useRequestedSetting } from '../../../components/askedDial.ts';
 import { NumberField, Slider } from '../../../design/controls/index.ts';
-import { moved, positionOf, SLIDER_STEPS } from '../../../geometry/dial-scale.ts';
+import { valueAfterSliderMove, sliderPositionOf, SLIDER_STEPS } from '../../../geometry/dial-scale.ts';
 import { formatPerMille, formatSpan } from '../../../narration/index.ts';
-import type { Dial } from '../../../sim/index.ts';
-import type { DialId, Dials } from '../../../sim/types.ts';
+import type { SettingDefinition } from '../../../sim/index.ts';
+import type { SettingId, Settings } from '../../../sim/types.ts';
 import { actions } from '../../../store/index.ts';
-import { Problem, Quiet } from '../parts.tsx';
+import { RejectionMessage, PanelNote } from '../parts.tsx';
 import styles from './Network.module.css';
 
 const words = {
@@ -30,7 +30,7 @@ const words = {
 } as const;
 
 interface Props {
-  readonly dial: Dial;
+  readonly dial: SettingDefinition;
   /** In stored units. */
   readonly value: number;
   /** What the dials as they stand mean for the run; '' for nothing to say here. */
@@ -40,15 +40,15 @@ interface Props {
 }
 
 /** A dial as a slider and as a field. Turning it is one command, made when the hand lets go. */
-export const DialRow = memo(function DialRow({ dial, value, verdict, client = 0 }: Props) {
+export const SettingRow = memo(function DialRow({ dial, value, verdict, client = 0 }: Props) {
   const [dragged, setDragged] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
   const shown = (dragged ?? value) / perShown(dial);
   const row = useRef<HTMLDivElement>(null);
-  const isAsked = useAskedDial((asked) => asked.dial === dial.id);
+  const isAsked = useRequestedSetting((asked) => asked.dial === dial.id);
   useEffect(() => {
     if (!isAsked) return;
-    useAskedDial.setState({ dial: null });
+    useRequestedSetting.setState({ dial: null });
     row.current?.scrollIntoView({ block: 'center' });
     row.current?.querySelector<HTMLElement>('input:not([type=range])')?.focus();
   }, [isAsked]);
@@ -83,19 +83,19 @@ export const DialRow = memo(function DialRow({ dial, value, verdict, client = 0 
     >
       <Slider
         label={dial.label}
-        value={positionOf(dial, dragged ?? value)}
+        value={sliderPositionOf(dial, dragged ?? value)}
         min={0}
         max={SLIDER_STEPS}
         step={1}
         text={`${shown} ${unitOf(dial)}`}
-        onChange={(position) => setDragged(moved(dial, dragged ?? value, position))}
+        onChange={(position) => setDragged(valueAfterSliderMove(dial, dragged ?? value, position))}
         beside={
           <NumberField label={words.figure(dial.label)} quiet value={shown} unit={unitOf(dial)} onCommit={typed} />
         }
       />
-      <Quiet size="small">{dial.words}</Quiet>
+      <PanelNote size="small">{dial.words}</PanelNote>
       {verdict && <p className={styles.verdict}>{verdict}</p>}
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
     </div>
   );
 });
@@ -107,16 +107,16 @@ const UNITS = {
   perSecond: { shown: 'a second', size: 1 },
   count: { shown: '', size: 1 },
   entries: { shown: 'entries', size: 1 },
-} as const satisfies Record<Dial['unit'], object>;
-const perShown = ({ unit }: Dial): number => UNITS[unit].size;
-const unitOf = ({ unit }: Dial): string => UNITS[unit].shown;
+} as const satisfies Record<SettingDefinition['unit'], object>;
+const perShown = ({ unit }: SettingDefinition): number => UNITS[unit].size;
+const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].shown;
 
 /** There is time enough for an election when this many round trips fit into the shortest timeout. */
 const ROOM = 5;
 
 /** What the dials mean for the run (EL-7: broadcastTime << electionTimeout), as one sentence beside the dial. */
-export function verdicts(dials: Dials): Readonly<Partial<Record<DialId, string>>> {
-  const said: Partial<Record<DialId, string>> = { jitter: roundTrip(dials) };
+export function settingVerdicts(dials: Settings): Readonly<Partial<Record<SettingId, string>>> {
+  const said: Partial<Record<SettingId, string>> = { jitter: roundTrip(dials) };
   const { verdict } = words;
   const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = dials;
   if (loss > 0) said.loss = loss === 1000 ? verdict.allLost : verdict.loss(formatPerMille(loss));
@@ -129,7 +129,7 @@ export function verdicts(dials: Dials): Readonly<Partial<Record<DialId, string>>
 }
 
 /** Candidate and voter each write to disk before they speak. */
-function roundTrip(dials: Dials): string {
+function roundTrip(dials: Settings): string {
   const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = dials;
   const { verdict } = words;
   const best = 2 * (latency + diskLatency);

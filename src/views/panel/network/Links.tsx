@@ -1,14 +1,14 @@
 import { range } from 'd3';
 import { useState } from 'react';
-import { isCut, poorText } from '../../../components/commands.ts';
+import { isDirectionCut, describeDegradation } from '../../../components/commands.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { plural } from '../../../narration/index.ts';
 import type { CommandArgs } from '../../../sim/types.ts';
 import { actions, type NetworkState, type Selection, useStore } from '../../../store/index.ts';
-import { Numbered } from '../clients/fields.tsx';
+import { IdSelect } from '../clients/fields.tsx';
 import { useCommand } from '../Commands.tsx';
-import { LineButton, Problem, Quiet } from '../parts.tsx';
-import { shared } from '../words.ts';
+import { LineButton, RejectionMessage, PanelNote } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
 import styles from './Network.module.css';
 
 const words = {
@@ -48,17 +48,17 @@ const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
     const { from, to } = link;
     return {
       name: words.way(from, to),
-      state: poorText(link),
+      state: describeDegradation(link),
       thing: { kind: 'link', from, to },
       heal: ['healOneWay', { from, to }],
     };
   }),
   ...clients.flatMap(({ cutFrom }, i): Fault[] => {
     if (!cutFrom) return [];
-    const [client, state] = [i + 1, words.cutFrom(shared.servers(cutFrom))];
+    const [client, state] = [i + 1, words.cutFrom(sidePanelText.servers(cutFrom))];
     return [
       {
-        name: shared.client(client),
+        name: sidePanelText.client(client),
         state,
         thing: { kind: 'client', client },
         heal: ['cutClient', { client, servers: [] }],
@@ -68,10 +68,10 @@ const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
 ];
 
 /** Every faulty link, and how to heal it. */
-export function Links() {
+export function FaultyLinks() {
   const faults = faultsOf(useStore((state) => state.network));
   const { run, problem } = useCommand();
-  if (faults.length === 0) return <Quiet size="small">{words.allOpen}</Quiet>;
+  if (faults.length === 0) return <PanelNote size="small">{words.allOpen}</PanelNote>;
   return (
     <>
       <Button onClick={() => void run('healAll', {})}>{words.healAll}</Button>
@@ -86,8 +86,8 @@ export function Links() {
           </li>
         ))}
       </ul>
-      {faults.length > LISTED && <Quiet size="small">{words.more(faults.length - LISTED)}</Quiet>}
-      <Problem text={problem} />
+      {faults.length > LISTED && <PanelNote size="small">{words.more(faults.length - LISTED)}</PanelNote>}
+      <RejectionMessage text={problem} />
     </>
   );
 }
@@ -95,32 +95,32 @@ export function Links() {
 /** Each link once, the smaller server first. */
 const cutLinks = (cuts: Cuts) =>
   cuts
-    .filter(([from, to]) => from < to || !isCut(cuts, to, from))
+    .filter(([from, to]) => from < to || !isDirectionCut(cuts, to, from))
     .map(([from, to]) => [Math.min(from, to), Math.max(from, to)] as const)
     .sort(([a, b], [c, d]) => a - c || b - d);
 
 function stateOf(cuts: Cuts, a: number, b: number): string {
-  if (!isCut(cuts, b, a)) return words.oneWay(a, b);
-  return isCut(cuts, a, b) ? words.both : words.oneWay(b, a);
+  if (!isDirectionCut(cuts, b, a)) return words.oneWay(a, b);
+  return isDirectionCut(cuts, a, b) ? words.both : words.oneWay(b, a);
 }
 
 /** The way to a link without a pointer, and in clusters too large for links to be drawn. */
-export function LinkChoice({ size }: { readonly size: number }) {
+export function LinkPicker({ size }: { readonly size: number }) {
   const [[from, to], setEnds] = useState<readonly [number, number]>([1, 2]);
-  const servers = range(1, size + 1).map((id) => [id, shared.server(id)] as const);
+  const servers = range(1, size + 1).map((id) => [id, sidePanelText.server(id)] as const);
   const inspect = () => {
     actions.select({ kind: 'link', from, to });
     actions.openPanel('inspect');
   };
   return (
     <div className={styles.choice}>
-      <Numbered
+      <IdSelect
         label={words.one}
         value={from}
         choices={servers}
         onChange={(id) => setEnds([id, id === to ? from : to])}
       />
-      <Numbered
+      <IdSelect
         label={words.other}
         value={to}
         choices={servers}

@@ -2,12 +2,12 @@ import { range } from 'd3';
 import { useState } from 'react';
 import { Button, ToggleGroup } from '../../../design/controls/index.ts';
 import { actions, catalog, useStore, type State } from '../../../store/index.ts';
-import { ToClients } from '../clients/ByHand.tsx';
+import { ClientSettingsLink } from '../clients/ByHand.tsx';
 import { useCommand } from '../Commands.tsx';
-import { Problem, Scroll, Section } from '../parts.tsx';
-import { shared } from '../words.ts';
-import { DialRow, verdicts } from './DialRow.tsx';
-import { LinkChoice, Links } from './Links.tsx';
+import { RejectionMessage, TabScrollArea, PanelSection } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
+import { SettingRow, settingVerdicts } from './DialRow.tsx';
+import { LinkPicker, FaultyLinks } from './Links.tsx';
 import styles from './Network.module.css';
 
 const words = {
@@ -29,34 +29,34 @@ const words = {
 const selectSeed = (state: State) => state.run?.seed ?? 0;
 
 /** The world around the servers: how fast, how lossy, what is cut; and how to start another one. */
-export function Network() {
+export function NetworkTab() {
   const dials = useStore((state) => state.network.dials);
   const size = useStore((state) => state.size);
   const seed = useStore(selectSeed);
-  const said = verdicts(dials);
+  const said = settingVerdicts(dials);
   return (
-    <Scroll className={styles.panel}>
-      <Section title={words.dials}>
+    <TabScrollArea className={styles.panel}>
+      <PanelSection title={words.dials}>
         {catalog.dials
           .filter(({ of }) => !of)
           .map((dial) => (
-            <DialRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />
+            <SettingRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />
           ))}
-        <ToClients />
-      </Section>
-      <Section title={words.links}>
-        <Links />
-        {size > 1 && <LinkChoice key={size} size={size} />}
-      </Section>
+        <ClientSettingsLink />
+      </PanelSection>
+      <PanelSection title={words.links}>
+        <FaultyLinks />
+        {size > 1 && <LinkPicker key={size} size={size} />}
+      </PanelSection>
       {size > 1 && (
-        <Section title={words.partition} note={words.partitionNote}>
+        <PanelSection title={words.partition} note={words.partitionNote}>
           <Partition key={`${seed}-${size}`} size={size} />
-        </Section>
+        </PanelSection>
       )}
-      <Section title={words.run} note={words.sizeNote}>
+      <PanelSection title={words.run} note={words.sizeNote}>
         <RunForm key={size} size={size} />
-      </Section>
-    </Scroll>
+      </PanelSection>
+    </TabScrollArea>
   );
 }
 
@@ -83,7 +83,7 @@ function Partition({ size }: { size: number }) {
       <ul data-many={choices.length > 4 || undefined}>
         {ids(size).map((id) => (
           <li key={id}>
-            <span aria-hidden="true">{shared.server(id)}</span>
+            <span aria-hidden="true">{sidePanelText.server(id)}</span>
             <ToggleGroup
               label={words.sideOf(id)}
               choices={choices}
@@ -94,7 +94,7 @@ function Partition({ size }: { size: number }) {
         ))}
       </ul>
       <Button onClick={cut}>{words.cutSides}</Button>
-      <Problem text={local || problem} />
+      <RejectionMessage text={local || problem} />
     </div>
   );
 }

@@ -1,11 +1,11 @@
 import type { KeyboardEvent } from 'react';
-import { Said } from '../../../components/text/Said.tsx';
+import { NarrationText } from '../../../components/text/Said.tsx';
 import { Button } from '../../../design/controls/index.ts';
 import { MessageGlyph } from '../../../design/glyphs/index.ts';
-import { choiceText, nameOfChoice, plain } from '../../../narration/index.ts';
-import { actions, type Choice, type MessageState, type Selection } from '../../../store/index.ts';
+import { choiceText, nameOfChoice, plainText } from '../../../narration/index.ts';
+import { actions, type NextEventChoice, type MessageInFlight, type Selection } from '../../../store/index.ts';
 import { LineButton } from '../parts.tsx';
-import { isSelected, keyOf, selectionOf, type TimerAct } from './groups.ts';
+import { isChoiceSelected, choiceKey, selectionForChoice, type TimerCommandName } from './groups.ts';
 import styles from './Next.module.css';
 
 const words = {
@@ -15,17 +15,17 @@ const words = {
     checkQuorum: 'Checks of quorums',
     timeout: 'Election timers',
     silence: 'Silence of their leader',
-  } satisfies Record<TimerAct, string>,
+  } satisfies Record<TimerCommandName, string>,
 } as const;
 
 interface Props {
-  readonly choice: Choice;
+  readonly choice: NextEventChoice;
   /** The message that it is about, where it is listed. */
-  readonly message: MessageState | undefined;
+  readonly message: MessageInFlight | undefined;
   readonly chosen: boolean;
   /** The one row that Tab reaches. */
   readonly tabStop: boolean;
-  readonly onAct: (act: Choice['acts'][number]) => void;
+  readonly onAct: (act: NextEventChoice['acts'][number]) => void;
 }
 
 /** One thing that can happen: what it is, what would follow, and its verbs. Focus selects it on the stage too. */
@@ -33,7 +33,7 @@ export function ChoiceRow({ choice, message, chosen, tabStop, onAct }: Props) {
   const text = choiceText(choice, message);
   const [first] = choice.acts;
   const select = () => {
-    if (!chosen) actions.select(selectionOf(choice));
+    if (!chosen) actions.select(selectionForChoice(choice));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const act = event.key === 'Enter' ? first : event.key.toLowerCase() === 'x' ? choice.acts.find(isDrop) : undefined;
@@ -49,7 +49,7 @@ export function ChoiceRow({ choice, message, chosen, tabStop, onAct }: Props) {
         data-row
         tabIndex={tabStop ? 0 : -1}
         aria-current={chosen || undefined}
-        aria-label={`${plain(text.title)}. ${plain(text.then)}`}
+        aria-label={`${plainText(text.title)}. ${plainText(text.then)}`}
         onFocus={select}
         onClick={select}
         onKeyDown={onKeyDown}
@@ -57,10 +57,10 @@ export function ChoiceRow({ choice, message, chosen, tabStop, onAct }: Props) {
         <Glyph choice={choice} message={message} />
         <span>
           <b>
-            <Said parts={text.title} />
+            <NarrationText parts={text.title} />
           </b>
           <span className={styles.then}>
-            <Said parts={text.then} />
+            <NarrationText parts={text.then} />
           </span>
         </span>
       </LineButton>
@@ -80,24 +80,24 @@ export function ChoiceRow({ choice, message, chosen, tabStop, onAct }: Props) {
   );
 }
 
-const isDrop = ({ name }: Choice['acts'][number]) => name === 'drop';
+const isDrop = ({ name }: NextEventChoice['acts'][number]) => name === 'drop';
 
-function Glyph({ choice: { what }, message }: { choice: Choice; message: MessageState | undefined }) {
+function Glyph({ choice: { what }, message }: { choice: NextEventChoice; message: MessageInFlight | undefined }) {
   if (what.kind === 'timer') return <Ring share={what.share} />;
   if (what.kind === 'write') return <Write />;
   return message ? <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={30} /> : <span />;
 }
 
 interface CrowdProps {
-  readonly act: TimerAct;
-  readonly choices: readonly Choice[];
+  readonly act: TimerCommandName;
+  readonly choices: readonly NextEventChoice[];
   readonly selection: Selection;
-  readonly onAct: (choice: Choice, act: Choice['acts'][number]) => void;
+  readonly onAct: (choice: NextEventChoice, act: NextEventChoice['acts'][number]) => void;
 }
 
 /** Many timers of one kind: a row of buttons, and what would follow for the one in question. */
-export function Crowd({ act: shared, choices, selection, onAct }: CrowdProps) {
-  const chosen = choices.find((choice) => isSelected(choice, selection)) ?? choices[0]!;
+export function TimerChoiceRow({ act: shared, choices, selection, onAct }: CrowdProps) {
+  const chosen = choices.find((choice) => isChoiceSelected(choice, selection)) ?? choices[0]!;
   return (
     <li className={styles.crowd}>
       <span className={styles.then} aria-hidden="true">
@@ -110,11 +110,11 @@ export function Crowd({ act: shared, choices, selection, onAct }: CrowdProps) {
           if (choice.what.kind !== 'timer' || act === undefined) return null;
           return (
             <Button
-              key={keyOf(choice)}
+              key={choiceKey(choice)}
               data-row
               className={styles.verb}
               aria-label={nameOfChoice(choice, text, text.verbs[0]!)}
-              onFocus={() => actions.select(selectionOf(choice))}
+              onFocus={() => actions.select(selectionForChoice(choice))}
               onClick={() => onAct(choice, act)}
             >
               <Ring share={choice.what.share} />
@@ -124,7 +124,7 @@ export function Crowd({ act: shared, choices, selection, onAct }: CrowdProps) {
         })}
       </div>
       <span className={styles.then}>
-        <Said parts={choiceText(chosen).then} />
+        <NarrationText parts={choiceText(chosen).then} />
       </span>
     </li>
   );

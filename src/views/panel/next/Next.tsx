@@ -1,18 +1,18 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { habit, remember } from '../../../components/habits.ts';
-import { useAnswer } from '../../../components/useAnswer.ts';
-import { Button, rove } from '../../../design/controls/index.ts';
-import { counted } from '../../../narration/index.ts';
-import { actions, useStore, type Choice, type State } from '../../../store/index.ts';
+import { readPreference, savePreference } from '../../../components/habits.ts';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
+import { Button, moveRovingFocus } from '../../../design/controls/index.ts';
+import { pluralize } from '../../../narration/index.ts';
+import { actions, useStore, type NextEventChoice, type State } from '../../../store/index.ts';
 import { useCommand } from '../Commands.tsx';
-import { LineButton, Problem } from '../parts.tsx';
-import { ChoiceRow, Crowd } from './ChoiceRow.tsx';
-import { groupsOf, isSelected, keyOf } from './groups.ts';
+import { LineButton, RejectionMessage } from '../parts.tsx';
+import { ChoiceRow, TimerChoiceRow } from './ChoiceRow.tsx';
+import { groupChoices, isChoiceSelected, choiceKey } from './groups.ts';
 import styles from './Next.module.css';
 
 const words = {
   title: 'What can happen next',
-  count: (n: number) => counted(n, 'thing', 'things'),
+  count: (n: number) => pluralize(n, 'thing', 'things'),
   playing: 'Pause to choose.',
   empty: 'Nothing can happen: all servers are down. Restart one.',
   quiet: 'Nothing is due: no message flies and no timer runs.',
@@ -24,17 +24,17 @@ const words = {
 const selectManual = (state: State) => state.manual;
 
 /** What can happen next, while time stands still; under the running clock it can be folded. */
-export function Next() {
+export function NextEvents() {
   const manual = useStore(selectManual);
   const playing = useStore((state) => state.playing) && !manual;
   // Under the running clock it is open or not as the reader left it on this device.
-  const [unfolded, setUnfolded] = useState(() => habit('choicesOpen') === 'true');
+  const [unfolded, setUnfolded] = useState(() => readPreference('choicesOpen') === 'true');
   const open = manual || unfolded;
   const fold = () => {
     setUnfolded(!open);
-    remember('choicesOpen', String(!open));
+    savePreference('choicesOpen', String(!open));
   };
-  const choices = useAnswer(actions.fetchChoices, open && !playing ? 'now' : null);
+  const choices = useWorkerQuery(actions.fetchChoices, open && !playing ? 'now' : null);
   return (
     <section
       className={styles.next}
@@ -55,7 +55,7 @@ export function Next() {
         {open && choices && !playing && <span>{words.count(choices.length)}</span>}
       </header>
       {open && playing && <p className={styles.empty}>{words.playing}</p>}
-      {open && !playing && choices && <Choices choices={choices} />}
+      {open && !playing && choices && <NextEventChoices choices={choices} />}
     </section>
   );
 }
@@ -63,7 +63,7 @@ export function Next() {
 /** So many messages are listed at first: under the running clock there may be a hundred. */
 const MOST = 12;
 
-export function Choices({ choices }: { choices: readonly Choice[] }) {
+export function NextEventChoices({ choices }: { choices: readonly NextEventChoice[] }) {
   const box = useRef<HTMLDivElement>(null);
   /** Which row was acted on by the keyboard: the next one takes its focus when it is gone. */
   const acted = useRef(-1);
@@ -83,31 +83,31 @@ export function Choices({ choices }: { choices: readonly Choice[] }) {
 
   if (choices.length === 0) return <p className={styles.empty}>{allDown ? words.empty : words.quiet}</p>;
 
-  const act = (choice: Choice, { name, args }: Choice['acts'][number]) => {
+  const act = (choice: NextEventChoice, { name, args }: NextEventChoice['acts'][number]) => {
     const focused = document.activeElement;
     acted.current = rowsOf(box.current).findIndex((row) => row.closest('li') === focused?.closest('li'));
     void run(name, args);
   };
-  const { writes, timers, crowds, ...groups } = groupsOf(choices);
+  const { writes, timers, crowds, ...groups } = groupChoices(choices);
   const flying = groups.messages.slice(0, most);
   const listed = [...flying, ...writes, ...timers];
-  const stop = listed.find((choice) => isSelected(choice, selection)) ?? listed[0];
-  const row = (choice: Choice) => {
+  const stop = listed.find((choice) => isChoiceSelected(choice, selection)) ?? listed[0];
+  const row = (choice: NextEventChoice) => {
     const { what } = choice;
     return (
       <ChoiceRow
-        key={keyOf(choice)}
+        key={choiceKey(choice)}
         choice={choice}
         message={what.kind === 'message' ? messages.find(({ id }) => id === what.message) : undefined}
-        chosen={isSelected(choice, selection)}
+        chosen={isChoiceSelected(choice, selection)}
         tabStop={choice === stop}
         onAct={(chosen) => act(choice, chosen)}
       />
     );
   };
   return (
-    <div ref={box} className={styles.list} onKeyDown={(event) => rove(event, '[data-row]', 'vertical')}>
-      <Problem text={problem} />
+    <div ref={box} className={styles.list} onKeyDown={(event) => moveRovingFocus(event, '[data-row]', 'vertical')}>
+      <RejectionMessage text={problem} />
       <Group title={words.groups.message} any={flying.length > 0}>
         {flying.map(row)}
       </Group>
@@ -122,7 +122,7 @@ export function Choices({ choices }: { choices: readonly Choice[] }) {
       <Group title={words.groups.timer} any={timers.length + crowds.length > 0}>
         {timers.map(row)}
         {crowds.map((crowd) => (
-          <Crowd key={crowd.act} {...crowd} selection={selection} onAct={act} />
+          <TimerChoiceRow key={crowd.act} {...crowd} selection={selection} onAct={act} />
         ))}
       </Group>
       <footer className={styles.foot}>

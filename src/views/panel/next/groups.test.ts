@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest';
 import type { TimerKind } from '../../../raft/types.ts';
-import type { Choice } from '../../../store/index.ts';
-import { groupsOf, isSelected, keyOf, selectionOf } from './groups.ts';
+import type { NextEventChoice } from '../../../store/index.ts';
+import { groupChoices, isChoiceSelected, choiceKey, selectionForChoice } from './groups.ts';
 
-const choice = (what: Choice['what']): Choice => ({ what, acts: [], then: {} as Choice['then'], dueAt: Infinity });
+const choice = (what: NextEventChoice['what']): NextEventChoice => ({
+  what,
+  acts: [],
+  then: {} as NextEventChoice['then'],
+  dueAt: Infinity,
+});
 const timer = (server: number, timer: TimerKind = 'election', name = timer === 'election' ? 'timeout' : timer) => ({
   ...choice({ kind: 'timer', server, timer, share: 0.5 }),
   acts: [{ name, args: { server } }],
@@ -12,28 +17,28 @@ const message = choice({ kind: 'message', message: 7 });
 const write = choice({ kind: 'write', server: 2, lastIndex: 4 });
 
 test('four timers of one kind are a row of buttons, three are rows of their own (design 7a, manual clock)', () => {
-  const three = groupsOf([timer(1), timer(3), timer(4), timer(2, 'heartbeat')]);
+  const three = groupChoices([timer(1), timer(3), timer(4), timer(2, 'heartbeat')]);
   expect(three.crowds).toEqual([]);
   expect(three.timers).toHaveLength(4);
-  const four = groupsOf([timer(1), timer(3), timer(4), timer(5), timer(2, 'heartbeat')]);
+  const four = groupChoices([timer(1), timer(3), timer(4), timer(5), timer(2, 'heartbeat')]);
   expect(four.crowds.map(({ act, choices }) => [act, choices.length])).toEqual([['timeout', 4]]);
   expect(four.timers).toEqual([timer(2, 'heartbeat')]);
 });
 
 test('every choice is in one group', () => {
-  const { messages, writes, timers } = groupsOf([message, write, timer(1)]);
+  const { messages, writes, timers } = groupChoices([message, write, timer(1)]);
   expect([messages, writes, timers]).toEqual([[message], [write], [timer(1)]]);
   const others = [timer(1, 'heartbeat'), timer(1, 'election', 'checkQuorum'), timer(2, 'silence')];
-  expect(groupsOf(others).timers).toEqual(others);
+  expect(groupChoices(others).timers).toEqual(others);
 });
 
 test('a choice and the thing it is about are one selection', () => {
-  for (const one of [message, write, timer(3)]) expect(isSelected(one, selectionOf(one))).toBe(true);
-  expect(isSelected(message, { kind: 'message', message: 8 })).toBe(false);
-  expect(isSelected(timer(3), { kind: 'server', server: 2 })).toBe(false);
+  for (const one of [message, write, timer(3)]) expect(isChoiceSelected(one, selectionForChoice(one))).toBe(true);
+  expect(isChoiceSelected(message, { kind: 'message', message: 8 })).toBe(false);
+  expect(isChoiceSelected(timer(3), { kind: 'server', server: 2 })).toBe(false);
 });
 
 test('no two choices share a key', () => {
   const all = [message, write, timer(2), timer(2, 'heartbeat'), timer(3)];
-  expect(new Set(all.map(keyOf)).size).toBe(all.length);
+  expect(new Set(all.map(choiceKey)).size).toBe(all.length);
 });

@@ -1,24 +1,26 @@
 /** The choices in their groups, and timers of one kind together where there are many. */
-import type { Choice, Selection } from '../../../store/index.ts';
+import type { NextEventChoice, Selection } from '../../../store/index.ts';
 
-export type ChoiceOf<Kind extends Choice['what']['kind']> = Choice & { readonly what: { readonly kind: Kind } };
+export type ChoiceOfKind<Kind extends NextEventChoice['what']['kind']> = NextEventChoice & {
+  readonly what: { readonly kind: Kind };
+};
 interface Groups {
-  readonly messages: readonly Choice[];
-  readonly writes: readonly Choice[];
+  readonly messages: readonly NextEventChoice[];
+  readonly writes: readonly NextEventChoice[];
   /** Timers that have a row of their own. */
-  readonly timers: readonly Choice[];
+  readonly timers: readonly NextEventChoice[];
   /** Acts that so many timers have in common that they are a row of buttons. */
-  readonly crowds: readonly { readonly act: TimerAct; readonly choices: readonly Choice[] }[];
+  readonly crowds: readonly { readonly act: TimerCommandName; readonly choices: readonly NextEventChoice[] }[];
 }
 
 /** From so many timers of one kind on, they are a row of buttons. */
 const CROWD = 4;
 /** What timers do when they run out: that of an election has a leader check its quorum. */
 const TIMER_ACTS = ['heartbeat', 'checkQuorum', 'timeout', 'silence'] as const;
-export type TimerAct = (typeof TIMER_ACTS)[number];
+export type TimerCommandName = (typeof TIMER_ACTS)[number];
 
-export function groupsOf(choices: readonly Choice[]): Groups {
-  const of = (kind: Choice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
+export function groupChoices(choices: readonly NextEventChoice[]): Groups {
+  const of = (kind: NextEventChoice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
   const byAct = TIMER_ACTS.map((act) => ({
     act,
     choices: choices.filter(({ what, acts }) => what.kind === 'timer' && acts[0]?.name === act),
@@ -32,7 +34,7 @@ export function groupsOf(choices: readonly Choice[]): Groups {
 }
 
 /** The same choice has the same key as long as it can be chosen. */
-export function keyOf({ what }: Choice): string {
+export function choiceKey({ what }: NextEventChoice): string {
   switch (what.kind) {
     case 'message':
       return `m${what.message}`;
@@ -44,10 +46,10 @@ export function keyOf({ what }: Choice): string {
 }
 
 /** What stands for it on the stage. */
-export const selectionOf = ({ what }: Choice): Selection =>
+export const selectionForChoice = ({ what }: NextEventChoice): Selection =>
   what.kind === 'message' ? { kind: 'message', message: what.message } : { kind: 'server', server: what.server };
 
-export const isSelected = ({ what }: Choice, selection: Selection): boolean =>
+export const isChoiceSelected = ({ what }: NextEventChoice, selection: Selection): boolean =>
   what.kind === 'message'
     ? selection.kind === 'message' && selection.message === what.message
     : selection.kind === 'server' && selection.server === what.server;

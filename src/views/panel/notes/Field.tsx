@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, type ReactNode } from 'react';
 import styles from './Notes.module.css';
 
 /** A text with its label, as high as it has to be. */
-export function Field(props: {
+export function NoteField(props: {
   readonly label: string;
   readonly value: string;
   readonly longest: number;

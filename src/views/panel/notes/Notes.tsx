@@ -1,30 +1,30 @@
 import { Button, cx } from '../../../design/controls/index.ts';
 import { formatClock } from '../../../narration/index.ts';
-import { MOST } from '../../../scenarios/format/limits.ts';
+import { STORY_LIMITS } from '../../../scenarios/format/limits.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import { KeepAsScenario } from '../../../components/sharing/KeepAsScenario.tsx';
-import { goToStep, useStory } from '../../../components/useStory.ts';
-import { LineButton, Quiet, Scroll, Section } from '../parts.tsx';
+import { SaveAsScenario } from '../../../components/sharing/KeepAsScenario.tsx';
+import { goToStoryStep, useScenarioStory } from '../../../components/useStory.ts';
+import { LineButton, PanelNote, TabScrollArea, PanelSection } from '../parts.tsx';
 import styles from './Notes.module.css';
 import { StepForm } from './StepForm.tsx';
-import { Field } from './Field.tsx';
-import { words } from './words.ts';
+import { NoteField } from './Field.tsx';
+import { notesText } from './words.ts';
 
 /** What the run tells and asks: written here, at the moment that is shown. The step of that moment is the one that is open. */
-export function Notes() {
+export function NotesTab() {
   const scenario = useStore((state) => state.scenario);
   const events = useStore((state) => state.events);
   const clock = formatClock(useStore((state) => state.clock));
-  const { steps, at } = useStory();
+  const { steps, at } = useScenarioStory();
   return (
-    <Scroll className={styles.notes}>
-      <Section title={words.title} note={words.at(clock)}>
+    <TabScrollArea className={styles.notes}>
+      <PanelSection title={notesText.title} note={notesText.at(clock)}>
         <div className={styles.row}>
-          <Button onClick={() => void actions.tellHere('question')}>{words.questionHere}</Button>
-          <Button onClick={() => void actions.tellHere('note')}>{words.noteHere}</Button>
+          <Button onClick={() => void actions.tellHere('question')}>{notesText.questionHere}</Button>
+          <Button onClick={() => void actions.tellHere('note')}>{notesText.noteHere}</Button>
         </div>
-        {steps.length === 0 && <Quiet size="body">{words.none}</Quiet>}
-      </Section>
+        {steps.length === 0 && <PanelNote size="body">{notesText.none}</PanelNote>}
+      </PanelSection>
       <ol className={styles.steps}>
         {steps.map((step, i) => {
           // Beyond `at` lies what is to come, and what another future alone has.
@@ -34,10 +34,10 @@ export function Notes() {
               <LineButton
                 className={styles.step}
                 aria-current={isOpen ? 'step' : undefined}
-                onClick={() => goToStep(step)}
+                onClick={() => goToStoryStep(step)}
               >
                 <time>{formatClock(step.moment.now)}</time>
-                <b>{step.question ? words.question : words.note}</b>
+                <b>{step.question ? notesText.question : notesText.note}</b>
                 {!isOpen && <span>{step.question?.text || step.note}</span>}
               </LineButton>
               {isOpen && <StepForm step={step} at={i} />}
@@ -46,14 +46,19 @@ export function Notes() {
         })}
       </ol>
       {scenario !== null && steps.length > 0 && (
-        <Section title={words.whole}>
-          <Field label={words.name} value={scenario.title} longest={MOST.title} onChange={actions.nameScenario} />
+        <PanelSection title={notesText.whole}>
+          <NoteField
+            label={notesText.name}
+            value={scenario.title}
+            longest={STORY_LIMITS.title}
+            onChange={actions.nameScenario}
+          />
           <div className={styles.row}>
-            <Button onClick={actions.present}>{words.present}</Button>
-            <KeepAsScenario />
+            <Button onClick={actions.present}>{notesText.present}</Button>
+            <SaveAsScenario />
           </div>
-        </Section>
+        </PanelSection>
       )}
-    </Scroll>
+    </TabScrollArea>
   );
 }

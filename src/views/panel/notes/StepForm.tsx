@@ -1,13 +1,13 @@
 import { useRef, useState } from 'react';
 import { useCopy } from '../../../components/sharing/useCopy.ts';
-import { useLink } from '../../../components/sharing/useLink.ts';
+import { useShareLink } from '../../../components/sharing/useLink.ts';
 import { Button } from '../../../design/controls/index.ts';
-import { MOST } from '../../../scenarios/format/limits.ts';
-import { actions, type StoryStep, whyNotAsked } from '../../../store/index.ts';
-import { Quiet } from '../parts.tsx';
-import { Field } from './Field.tsx';
+import { STORY_LIMITS } from '../../../scenarios/format/limits.ts';
+import { actions, type StoryStep, whyQuestionIncomplete } from '../../../store/index.ts';
+import { PanelNote } from '../parts.tsx';
+import { NoteField } from './Field.tsx';
 import styles from './Notes.module.css';
-import { words } from './words.ts';
+import { notesText } from './words.ts';
 
 type Question = NonNullable<StoryStep['question']>;
 type Answer = Question['answers'][number];
@@ -22,10 +22,10 @@ export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: 
   // Whoever has just begun one wants to write it.
   const [isNew] = useState(note === '' && (question === null || question.text === ''));
   const say = (
-    <Field
-      label={question ? words.sayFirst : words.say}
+    <NoteField
+      label={question ? notesText.sayFirst : notesText.say}
       value={note}
-      longest={MOST.note}
+      longest={STORY_LIMITS.note}
       first={isNew && !question}
       onChange={(text) => actions.changeStep(at, { note: text })}
     />
@@ -36,55 +36,55 @@ export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: 
         say
       ) : (
         <>
-          <Field
-            label={words.ask}
+          <NoteField
+            label={notesText.ask}
             value={question.text}
-            longest={MOST.question}
+            longest={STORY_LIMITS.question}
             first={isNew}
             onChange={(text) => ask({ text })}
           />
           {question.answers.map((one, i) => (
             <div key={i} className={styles.answer}>
-              <Field
-                label={words.answer(i)}
+              <NoteField
+                label={notesText.answer(i)}
                 value={one.text}
-                longest={MOST.answer}
+                longest={STORY_LIMITS.answer}
                 onChange={(text) => answer(i, { text })}
               >
                 <label className={styles.right}>
                   <input
                     type="checkbox"
-                    aria-label={words.isRight(i)}
+                    aria-label={notesText.isRight(i)}
                     checked={one.right}
                     onChange={() => answer(i, { right: !one.right })}
                   />
-                  {words.right}
+                  {notesText.right}
                 </label>
-              </Field>
+              </NoteField>
               {one.right && (
-                <Field
-                  label={words.because}
+                <NoteField
+                  label={notesText.because}
                   value={one.because}
-                  longest={MOST.because}
+                  longest={STORY_LIMITS.because}
                   onChange={(because) => answer(i, { because })}
                 />
               )}
             </div>
           ))}
-          {question.answers.length < MOST.answers && (
+          {question.answers.length < STORY_LIMITS.answers && (
             <div>
               <Button onClick={() => ask({ answers: [...question.answers, { text: '', right: false, because: '' }] })}>
-                {words.moreAnswers}
+                {notesText.moreAnswers}
               </Button>
             </div>
           )}
           {say}
-          <StudentLink missing={whyNotAsked(question)} />
+          <StudentLink missing={whyQuestionIncomplete(question)} />
         </>
       )}
       <div>
         <Button look="quiet" onClick={() => actions.removeStep(at)}>
-          {question ? words.removeQuestion : words.removeNote}
+          {question ? notesText.removeQuestion : notesText.removeNote}
         </Button>
       </div>
     </div>
@@ -95,25 +95,25 @@ export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: 
 function StudentLink({ missing }: { readonly missing: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);
-  const { link } = useLink('question');
+  const { link } = useShareLink('question');
   const text = link?.link ?? '';
   return (
     <div className={styles.field}>
-      <b>{words.link}</b>
+      <b>{notesText.link}</b>
       {missing === '' && (
         <div className={styles.line}>
-          <input ref={field} readOnly value={text} aria-label={words.link} />
+          <input ref={field} readOnly value={text} aria-label={notesText.link} />
           <Button look="primary" unavailable={text === ''} onClick={() => void copy(text)}>
-            {copied === 'yes' ? words.copied : words.copyLink}
+            {copied === 'yes' ? notesText.copied : notesText.copyLink}
           </Button>
         </div>
       )}
-      <Quiet size="small" role="status">
-        {missing || (link?.local ? words.local : words.linkNote)}
-      </Quiet>
+      <PanelNote size="small" role="status">
+        {missing || (link?.local ? notesText.local : notesText.linkNote)}
+      </PanelNote>
       {missing === '' && text !== '' && (
         <a href={text} target="_blank" rel="noopener">
-          {words.tryIt}
+          {notesText.tryIt}
         </a>
       )}
     </div>

@@ -1,5 +1,5 @@
 /** Every word of the notes and questions of a run. */
-export const words = {
+export const notesText = {
   title: 'Ask a class',
   at: (clock: string) => `at ${clock} s`,
   noteHere: 'Note here',

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { Said } from '../../../components/text/Said.tsx';
-import { useAnswer } from '../../../components/useAnswer.ts';
-import { Button, rove, ToggleGroup } from '../../../design/controls/index.ts';
-import { firedSentence, formatClock, plain, type RuleRow } from '../../../narration/index.ts';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
+import { Button, moveRovingFocus, ToggleGroup } from '../../../design/controls/index.ts';
+import { ruleSentence, formatClock, plainText, type RuleRow } from '../../../narration/index.ts';
 import type { EventRow } from '../../../sim/types.ts';
 import { actions, useStore, type FiringsQuery } from '../../../store/index.ts';
-import { MomentButton, Quiet } from '../parts.tsx';
+import { MomentButton, PanelNote } from '../parts.tsx';
 import styles from './Rules.module.css';
 
 const words = {
@@ -37,7 +37,7 @@ function useWalked(told: readonly EventRow[] | null | undefined, of: string): re
 }
 
 /** Every time a rule acted or refused up to now, newest first; each leads to its moment. */
-export function Firings({ rule: { id, section, byConstruction }, refusals }: { rule: RuleRow; refusals: boolean }) {
+export function RuleFirings({ rule: { id, section, byConstruction }, refusals }: { rule: RuleRow; refusals: boolean }) {
   const list = useRef<HTMLUListElement>(null);
   const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const [verdict, setVerdict] = useState<Verdict>('both');
@@ -46,7 +46,7 @@ export function Firings({ rule: { id, section, byConstruction }, refusals }: { r
     () => (byConstruction ? null : { rule: id, verdict, before: Infinity, limit }),
     [byConstruction, id, verdict, limit],
   );
-  const told = useAnswer(actions.fetchFirings, query);
+  const told = useWorkerQuery(actions.fetchFirings, query);
   const rows = useWalked(told, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
 
   // The panel may have been opened at this rule from elsewhere.
@@ -68,34 +68,34 @@ export function Firings({ rule: { id, section, byConstruction }, refusals }: { r
 
   return (
     <div className={styles.firings} onKeyDown={walk}>
-      <Quiet size="small">
+      <PanelNote size="small">
         {words.source(section)}. {byConstruction}
-      </Quiet>
+      </PanelNote>
       {refusals && <ToggleGroup label={words.verdicts} choices={VERDICTS} value={verdict} onChange={setVerdict} />}
-      <ul ref={list} aria-label={words.firings} onKeyDown={(event) => rove(event, 'button', 'vertical')}>
+      <ul ref={list} aria-label={words.firings} onKeyDown={(event) => moveRovingFocus(event, 'button', 'vertical')}>
         {rows?.map((row) => {
           const fired = row.fired.filter((one) => one.rule === id);
           const shown = fired.find((one) => one.verdict === verdict) ?? fired[0];
           if (shown === undefined) return null;
-          const sentence = firedSentence(shown, row);
+          const sentence = ruleSentence(shown, row);
           return (
             <li key={row.id}>
               <MomentButton
                 clock={formatClock(row.at)}
                 mark={shown.verdict === 'refused' ? 'hollow' : 'solid'}
                 aria-current={row.id === chosen || undefined}
-                aria-label={`${formatClock(row.at)} s: ${plain(sentence)}`}
+                aria-label={`${formatClock(row.at)} s: ${plainText(sentence)}`}
                 onClick={() => actions.seekEvent(row.id)}
               >
-                <Said parts={sentence} />
+                <NarrationText parts={sentence} />
               </MomentButton>
             </li>
           );
         })}
       </ul>
-      {rows?.length === 0 && !byConstruction && <Quiet size="small">{words.none}</Quiet>}
+      {rows?.length === 0 && !byConstruction && <PanelNote size="small">{words.none}</PanelNote>}
       {told?.length === limit && <Button onClick={() => setLimit(limit + PAGE)}>{words.older}</Button>}
-      {rows && rows.length > 1 && <Quiet size="small">{words.walk}</Quiet>}
+      {rows && rows.length > 1 && <PanelNote size="small">{words.walk}</PanelNote>}
     </div>
   );
 }

@@ -1,14 +1,14 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { scene } from '../../../components/testing/scene.ts';
-import { show } from '../../../components/testing/show.ts';
+import { showScene } from '../../../components/testing/show.ts';
 import { catalog, type State } from '../../../store/index.ts';
-import { Options } from './Options.tsx';
+import { ProtocolOptions } from './Options.tsx';
 
 const [paper, etcd] = catalog.presets;
 const draw = (options: Partial<State['network']['options']>): string => {
-  show({ network: { ...scene.network, options: { ...scene.network.options, ...options } } });
-  return renderToStaticMarkup(<Options />);
+  showScene({ network: { ...scene.network, options: { ...scene.network.options, ...options } } });
+  return renderToStaticMarkup(<ProtocolOptions />);
 };
 
 test('each option of servers is a switch with its rule and its words', () => {

@@ -1,12 +1,12 @@
 import { RuleCard } from '../../../components/rules/FiredCards.tsx';
 import { ToggleGroup } from '../../../design/controls/index.ts';
 import { catalog, presetOf, useStore } from '../../../store/index.ts';
-import { ToClients } from '../clients/ByHand.tsx';
+import { ClientSettingsLink } from '../clients/ByHand.tsx';
 import { useCommand } from '../Commands.tsx';
-import { Problem, Quiet } from '../parts.tsx';
+import { RejectionMessage, PanelNote } from '../parts.tsx';
 import styles from './Options.module.css';
 import { PresetDifferences } from './PresetDifferences.tsx';
-import { Switches } from './Switches.tsx';
+import { OptionSwitches } from './Switches.tsx';
 
 const words = {
   title: 'What servers do beyond Figure 2',
@@ -26,7 +26,7 @@ const ABOUT_LEADERS: readonly string[] = ['preVote', 'checkQuorum', 'stickiness'
 const isAboutLeaders = ({ id }: { readonly id: string }) => ABOUT_LEADERS.includes(id);
 
 /** What servers do beyond Figure 2: all of it as others do it, or one by one. */
-export function Options() {
+export function ProtocolOptions() {
   const switches = useStore((state) => state.network.options);
   const { run, problem } = useCommand();
   const preset = presetOf(switches);
@@ -41,10 +41,10 @@ export function Options() {
         onChange={(id) => void run('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
-        <Quiet size="small">{preset?.words ?? words.ownWords}</Quiet>
+        <PanelNote size="small">{preset?.words ?? words.ownWords}</PanelNote>
         {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.short} />}
       </div>
-      <Switches options={catalog.options.filter(isAboutLeaders)} />
+      <OptionSwitches options={catalog.options.filter(isAboutLeaders)} />
       {isStuck && (
         <div role="status">
           <RuleCard rule="CQ-4" title={words.stuck}>
@@ -52,10 +52,10 @@ export function Options() {
           </RuleCard>
         </div>
       )}
-      <Switches options={catalog.options.filter((option) => !isAboutLeaders(option) && !option.of)} />
-      <Problem text={problem} />
-      <Quiet size="small">{words.undo}</Quiet>
-      <ToClients />
+      <OptionSwitches options={catalog.options.filter((option) => !isAboutLeaders(option) && !option.of)} />
+      <RejectionMessage text={problem} />
+      <PanelNote size="small">{words.undo}</PanelNote>
+      <ClientSettingsLink />
     </section>
   );
 }

@@ -1,22 +1,22 @@
 import { useState } from 'react';
-import { Said } from '../../../components/text/Said.tsx';
+import { NarrationText } from '../../../components/text/Said.tsx';
 import { icons } from '../../../design/controls/index.ts';
-import { LateMenu } from '../../../design/controls/later.tsx';
-import { counted, firedSentence, formatClock, type RuleRow } from '../../../narration/index.ts';
-import { waysOff, type RuleOff } from '../../../narration/rulesOff.ts';
+import { LazyMenu } from '../../../design/controls/later.tsx';
+import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../narration/index.ts';
+import { mutantsOfRule, type BrokenRuleText } from '../../../narration/rulesOff.ts';
 import type { MutantId } from '../../../raft/mutants.ts';
 import type { EventRow } from '../../../sim/types.ts';
 import { actions, type RuleCount } from '../../../store/index.ts';
 import { useCommand } from '../Commands.tsx';
-import { LineButton, Problem } from '../parts.tsx';
-import { shared } from '../words.ts';
-import { Firings } from './Firings.tsx';
+import { LineButton, RejectionMessage } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
+import { RuleFirings } from './Firings.tsx';
 import styles from './Rules.module.css';
 
 const words = {
   count: (acted: number, refused: number) => (refused === 0 ? String(acted) : `${acted} of ${acted + refused}`),
   countName: (acted: number, refused: number) =>
-    refused === 0 ? `fired ${counted(acted, 'time', 'times')}` : `allowed ${acted}, refused ${refused}`,
+    refused === 0 ? `fired ${pluralize(acted, 'time', 'times')}` : `allowed ${acted}, refused ${refused}`,
   byConstruction: 'not counted',
   dash: '–',
   lit: { acted: 'acted just now', refused: 'refused just now', off: 'not obeyed just now' },
@@ -49,7 +49,7 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
       ? 'acted'
       : undefined;
   const { acted = 0, refused = 0 } = count ?? {};
-  const ways = waysOff(id);
+  const ways = mutantsOfRule(id);
   const off = ways.filter((way) => unsafe.includes(way.id));
   return (
     <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={off.length > 0 || undefined}>
@@ -89,19 +89,19 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
       {row &&
         fired.map((one, i) => (
           <p key={i} className={styles.live}>
-            {row.server !== 0 && <b className={styles.token}>{shared.server(row.server)}</b>}
+            {row.server !== 0 && <b className={styles.token}>{sidePanelText.server(row.server)}</b>}
             {words.litAt(formatClock(row.at))}
-            <Said parts={firedSentence(one, row)} bullets />
+            <NarrationText parts={ruleSentence(one, row)} bullets />
           </p>
         ))}
-      {open && <Firings rule={rule} refusals={refused > 0} />}
+      {open && <RuleFirings rule={rule} refusals={refused > 0} />}
     </li>
   );
 }
 
 interface SwitchProps {
   readonly rule: string;
-  readonly ways: readonly RuleOff[];
+  readonly ways: readonly BrokenRuleText[];
   /** Those of all ways that are off now. */
   readonly unsafe: readonly MutantId[];
 }
@@ -125,9 +125,9 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
       >
         <icons.Down />
       </LineButton>
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
       {at && (
-        <LateMenu
+        <LazyMenu
           label={rule}
           items={ways.map(({ id, short }) => ({
             id,

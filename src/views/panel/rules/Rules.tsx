@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { showOptions, useOptionsShown } from '../../../components/rules/optionsShown.ts';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { useEventRow } from '../../../components/useEventRow.ts';
 import { Button, icons } from '../../../design/controls/index.ts';
 import { formatClock, rulesByBox, type RuleRow } from '../../../narration/index.ts';
@@ -8,8 +8,8 @@ import type { MutantId } from '../../../raft/mutants.ts';
 import type { RuleBox } from '../../../raft/rule-ids.ts';
 import type { EventRow } from '../../../sim/types.ts';
 import { actions, useStore, type RuleCount } from '../../../store/index.ts';
-import { Scroll } from '../parts.tsx';
-import { Options } from './Options.tsx';
+import { TabScrollArea } from '../parts.tsx';
+import { ProtocolOptions } from './Options.tsx';
 import { RuleLine } from './RuleLine.tsx';
 import styles from './Rules.module.css';
 
@@ -35,8 +35,8 @@ const words = {
 const BOXES = rulesByBox();
 
 /** Figure 2 in our own words, with what its rules did in this run and what they do at this instant. */
-export function Rules() {
-  const counts = useAnswer(actions.fetchRules, 'run') ?? [];
+export function RulesTab() {
+  const counts = useWorkerQuery(actions.fetchRules, 'run') ?? [];
   const row = useReference();
   const open = useStore((state) => state.rule);
   const unsafe = useStore((state) => state.unsafe);
@@ -47,7 +47,7 @@ export function Rules() {
     if (options) panel.current?.scrollTo({ top: 0 });
   }, [panel, options, wishes]);
   return (
-    <Scroll ref={panel} className={styles.panel}>
+    <TabScrollArea ref={panel} className={styles.panel}>
       <div className={styles.head}>
         <Button aria-expanded={options} onClick={() => showOptions(!options)}>
           {words.options}
@@ -64,10 +64,10 @@ export function Rules() {
           )}
         </div>
       </div>
-      {options && <Options />}
+      {options && <ProtocolOptions />}
       <p className={styles.fired}>{counts.length > 0 ? words.fired : words.none}</p>
-      <Boxes counts={counts} row={row} only={only} open={open} unsafe={unsafe} />
-    </Scroll>
+      <RuleBoxes counts={counts} row={row} only={only} open={open} unsafe={unsafe} />
+    </TabScrollArea>
   );
 }
 
@@ -80,7 +80,7 @@ const fetchPresent = (): Promise<EventRow | null> => {
 function useReference(): EventRow | null {
   const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   const selected = useEventRow(chosen);
-  const present = useAnswer(fetchPresent, chosen === -1 ? 'present' : null);
+  const present = useWorkerQuery(fetchPresent, chosen === -1 ? 'present' : null);
   return (chosen === -1 ? present : selected) ?? null;
 }
 
@@ -106,7 +106,7 @@ interface BoxesProps {
   readonly unsafe: readonly MutantId[];
 }
 
-export function Boxes({ counts, row, only, open, unsafe }: BoxesProps) {
+export function RuleBoxes({ counts, row, only, open, unsafe }: BoxesProps) {
   const countOf = new Map(counts.map((count) => [count.rule, count]));
   const firedOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
   const boxes = BOXES.map(({ box, rules }) => ({

@@ -1,8 +1,8 @@
 import { useId } from 'react';
-import type { Option } from '../../../sim/index.ts';
+import type { OptionDefinition } from '../../../sim/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { useCommand } from '../Commands.tsx';
-import { Problem } from '../parts.tsx';
+import { RejectionMessage } from '../parts.tsx';
 import styles from './Options.module.css';
 
 const words = {
@@ -12,7 +12,7 @@ const words = {
 } as const;
 
 /** Options, each with its rule and its switch. */
-export function Switches({ options }: { readonly options: readonly Option[] }) {
+export function OptionSwitches({ options }: { readonly options: readonly OptionDefinition[] }) {
   const switches = useStore((state) => state.network.options);
   const { run, problem } = useCommand();
   return (
@@ -27,12 +27,12 @@ export function Switches({ options }: { readonly options: readonly Option[] }) {
           />
         ))}
       </ul>
-      <Problem text={problem} />
+      <RejectionMessage text={problem} />
     </>
   );
 }
 
-interface SwitchProps extends Pick<Option, 'label' | 'rule' | 'words'> {
+interface SwitchProps extends Pick<OptionDefinition, 'label' | 'rule' | 'words'> {
   readonly on: boolean;
   readonly onChange: (on: boolean) => void;
 }

@@ -1,9 +1,9 @@
-import { type GridRow, QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
-import { Said } from '../../../components/text/Said.tsx';
-import { clashText, type QuorumRow, serversText, violationHeadline } from '../../../narration/index.ts';
-import type { Clash } from '../../../sim/explain/types.ts';
+import { type QuorumGridRow, QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { disjointQuorumsText, type QuorumRow, serversText, violationHeadline } from '../../../narration/index.ts';
+import type { QuorumConflict } from '../../../sim/explain/types.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import { Quiet, Title } from '../parts.tsx';
+import { PanelNote, SelectionTitle } from '../parts.tsx';
 import styles from './Safety.module.css';
 
 const words = {
@@ -22,11 +22,11 @@ const words = {
 } as const;
 
 /** The decisions that exclude each other, and whether anybody was in both (Figure 10). */
-export function Clashing({ clash }: { readonly clash: Clash }) {
+export function ConflictingDecisions({ clash }: { readonly clash: QuorumConflict }) {
   const chosen = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
-  const { title, decisions, both } = clashText(clash);
+  const { title, decisions, both } = disjointQuorumsText(clash);
   const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
-    groups.map((row, part): GridRow => {
+    groups.map((row, part): QuorumGridRow => {
       const isMajority = row.agreed.length >= row.needed;
       const look = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
       return {
@@ -45,12 +45,12 @@ export function Clashing({ clash }: { readonly clash: Clash }) {
   );
   return (
     <section className={styles.clash}>
-      <Title title={title} lead={<Said parts={violationHeadline(clash.violation)} bullets />} />
+      <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(clash.violation)} bullets />} />
       <QuorumGrid label={words.grid} rows={rows} {...(decisions.length > 1 && { foot: footOf(clash) })} />
       {both.length > 0 && (
-        <Quiet size="lead">
+        <PanelNote size="lead">
           {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {words.elsewhere}
-        </Quiet>
+        </PanelNote>
       )}
     </section>
   );
@@ -62,7 +62,7 @@ const Name = ({ number, name }: { readonly number: number; readonly name: string
   </>
 );
 
-function footOf({ both, violation }: Clash): GridRow {
+function footOf({ both, violation }: QuorumConflict): QuorumGridRow {
   const servers = both.map(({ server }) => server);
   const isNobody = servers.length === 0;
   return {

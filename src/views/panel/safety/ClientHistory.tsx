@@ -1,14 +1,14 @@
 import type { MouseEvent } from 'react';
 import { BarLegend } from '../../../components/bars/BarLegend.tsx';
-import { useAlone } from '../../../components/measuring/useScreen.ts';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { useLogsPlacement } from '../../../components/measuring/useScreen.ts';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { Button } from '../../../design/controls/index.ts';
-import { restOn } from '../../../design/controls/restingFocus.ts';
+import { focusPassively } from '../../../design/controls/restingFocus.ts';
 import { barSentence } from '../../../narration/barWords.ts';
 import { formatCount } from '../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import { LineButton, Quiet, Title } from '../parts.tsx';
-import { askAbout, Misled, SixWaysButton } from './Misled.tsx';
+import { LineButton, PanelNote, SelectionTitle } from '../parts.tsx';
+import { explainOperation, LinearizabilityViolation, CompareReadModesButton } from './Misled.tsx';
 import styles from './Safety.module.css';
 
 const words = {
@@ -25,18 +25,18 @@ const words = {
 } as const;
 
 /** Whether one order explains what the clients were told up to the present. */
-export function ClientHistory() {
+export function LinearizabilitySection() {
   const verdict = useStore((state) => state.verdict);
-  const alone = useAlone();
+  const alone = useLogsPlacement();
   // Under the logs, where they stand beside the timeline.
   const hasLegend = useStore((state) => state.dock === 'timeline') && !alone;
   if (verdict.kind === 'unchecked') return null;
   return (
     <div className={styles.history} onClick={keepFocus}>
-      {verdict.kind === 'checking' && <Quiet size="lead">{words.checking}</Quiet>}
+      {verdict.kind === 'checking' && <PanelNote size="lead">{words.checking}</PanelNote>}
       {verdict.kind === 'linearizable' && <Order />}
-      {verdict.kind === 'undecided' && <Title title={words.undecided} lead={words.tooHard(verdict.key)} />}
-      {verdict.kind === 'notLinearizable' && <Misled conflict={verdict.conflict} />}
+      {verdict.kind === 'undecided' && <SelectionTitle title={words.undecided} lead={words.tooHard(verdict.key)} />}
+      {verdict.kind === 'notLinearizable' && <LinearizabilityViolation conflict={verdict.conflict} />}
       {/* Every stretch of a linearizable history is linearizable. */}
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
         <div>
@@ -53,20 +53,24 @@ export function ClientHistory() {
 /** These buttons lead to another tab, moment or branch, where they are gone. The focus waits at this panel's tab. */
 function keepFocus({ target, currentTarget }: MouseEvent): void {
   const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
-  if (tab && (target as Element).closest('button:not([aria-haspopup])')) restOn(document.getElementById(tab));
+  if (tab && (target as Element).closest('button:not([aria-haspopup])')) focusPassively(document.getElementById(tab));
 }
 
 function Order() {
-  const order = useAnswer(actions.fetchOrder, true);
+  const order = useWorkerQuery(actions.fetchOrder, true);
   if (!order) return null;
   const { last, length, waiting, wrongAhead } = order;
   return (
     <section>
-      {length === 0 ? <Title title={words.noAnswer} /> : <Title title={words.explained} lead={words.asOneStore} />}
+      {length === 0 ? (
+        <SelectionTitle title={words.noAnswer} />
+      ) : (
+        <SelectionTitle title={words.explained} lead={words.asOneStore} />
+      )}
       <ol className={styles.order} aria-label={words.order}>
         {last.map((bar, i) => (
           <li key={bar.id}>
-            <LineButton onClick={() => askAbout(bar)}>
+            <LineButton onClick={() => explainOperation(bar)}>
               <span>{formatCount(length - last.length + i + 1)}.</span> {barSentence(bar)}
             </LineButton>
           </li>
@@ -75,7 +79,7 @@ function Order() {
       <ul className={styles.order} aria-label={words.waiting}>
         {waiting.map((bar) => (
           <li key={bar.id}>
-            <LineButton onClick={() => askAbout(bar)}>
+            <LineButton onClick={() => explainOperation(bar)}>
               <span aria-hidden="true">…</span> {barSentence(bar)}
             </LineButton>
           </li>
@@ -83,7 +87,7 @@ function Order() {
       </ul>
       <div className={styles.acts}>
         {wrongAhead !== null && <Button onClick={() => actions.seekEvent(wrongAhead)}>{words.ahead}</Button>}
-        {[...last, ...waiting].some(({ op }) => op === 'get') && <SixWaysButton />}
+        {[...last, ...waiting].some(({ op }) => op === 'get') && <CompareReadModesButton />}
       </div>
     </section>
   );

@@ -1,29 +1,39 @@
 import { Button } from '../../../design/controls/index.ts';
 import { barSentence, barTimes, conflictSign } from '../../../narration/barWords.ts';
-import { causeText, causeTitle, conflictTitle, whyNoOrder } from '../../../narration/conflictReasons.ts';
+import {
+  conflictCauseText,
+  conflictCauseTitle,
+  conflictTitle,
+  whyNotLinearizable,
+} from '../../../narration/conflictReasons.ts';
 import { formatClock } from '../../../narration/index.ts';
 import { switchName } from '../../../narration/undoing.ts';
-import type { AnswerConflict, Bar, Cause, Reason } from '../../../sim/answers/types.ts';
-import type { SwitchId } from '../../../sim/index.ts';
+import type {
+  LinearizabilityViolation as AnswerConflict,
+  OperationBar,
+  AnomalyCause,
+  AnomalyReason,
+} from '../../../sim/answers/types.ts';
+import type { WhatIfSwitch } from '../../../sim/index.ts';
 import { actions } from '../../../store/index.ts';
-import { Title } from '../parts.tsx';
+import { SelectionTitle } from '../parts.tsx';
 import styles from './Safety.module.css';
 
 const words = {
   operations: 'The operations that no order explains',
   why: (times: string) => `Ran ${times}. Click to ask why.`,
   goThere: 'Go to this event',
-  replay: (cure: SwitchId) => `Replay with ${cure === 'sessions' ? cure : switchName(cure)}`,
+  replay: (cure: WhatIfSwitch) => `Replay with ${cure === 'sessions' ? cure : switchName(cure)}`,
   compareBoth: 'Compare both',
   sixWays: 'Compare all six ways',
 } as const;
 
 /** Answers that no order explains, the event in Raft behind them, and the same run with a cure. */
-export function Misled({ conflict }: { readonly conflict: AnswerConflict }) {
+export function LinearizabilityViolation({ conflict }: { readonly conflict: AnswerConflict }) {
   const { operations, cause } = conflict;
   return (
     <section className={styles.misled}>
-      <Title title={conflictTitle(conflict)} />
+      <SelectionTitle title={conflictTitle(conflict)} />
       <ol className={styles.pair} aria-label={words.operations}>
         {operations.map((bar, i) => (
           <li key={bar.id}>
@@ -31,18 +41,23 @@ export function Misled({ conflict }: { readonly conflict: AnswerConflict }) {
           </li>
         ))}
       </ol>
-      <p>{whyNoOrder(conflict)}</p>
+      <p>{whyNotLinearizable(conflict)}</p>
       {cause && <CauseCard cause={cause} />}
       {cause?.reason && <Cure reason={cause.reason} />}
     </section>
   );
 }
 
-export const askAbout = ({ id }: Bar): void => actions.askWhy({ about: 'operation', operation: id });
+export const explainOperation = ({ id }: OperationBar): void => actions.askWhy({ about: 'operation', operation: id });
 
-function OperationCard({ bar, sign }: { readonly bar: Bar; readonly sign: string }) {
+function OperationCard({ bar, sign }: { readonly bar: OperationBar; readonly sign: string }) {
   return (
-    <button type="button" className={styles.card} title={words.why(barTimes(bar))} onClick={() => askAbout(bar)}>
+    <button
+      type="button"
+      className={styles.card}
+      title={words.why(barTimes(bar))}
+      onClick={() => explainOperation(bar)}
+    >
       <span className={styles.number}>{sign}</span>
       <span className={styles.text}>
         <b>{barSentence(bar)}</b>
@@ -52,7 +67,7 @@ function OperationCard({ bar, sign }: { readonly bar: Bar; readonly sign: string
   );
 }
 
-function CauseCard({ cause }: { readonly cause: Cause }) {
+function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
   const goThere = () => {
     actions.seekEvent(cause.event);
     actions.askWhy(null);
@@ -61,15 +76,15 @@ function CauseCard({ cause }: { readonly cause: Cause }) {
   return (
     <button type="button" className={styles.card} data-cause="" title={words.goThere} onClick={goThere}>
       <span className={styles.text}>
-        <b>{causeTitle(cause)}</b>
+        <b>{conflictCauseTitle(cause)}</b>
       </span>
       <span className={styles.clock}>{formatClock(cause.at)}</span>
-      <span>{causeText(cause)}</span>
+      <span>{conflictCauseText(cause)}</span>
     </button>
   );
 }
 
-function Cure({ reason }: { readonly reason: Reason }) {
+function Cure({ reason }: { readonly reason: AnomalyReason }) {
   const cure = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.acts}>
@@ -77,7 +92,7 @@ function Cure({ reason }: { readonly reason: Reason }) {
         {words.replay(cure)}
       </Button>
       {cure === 'readIndex' ? (
-        <SixWaysButton />
+        <CompareReadModesButton />
       ) : (
         <Button onClick={() => actions.replayWith(cure, true)}>{words.compareBoth}</Button>
       )}
@@ -85,7 +100,7 @@ function Cure({ reason }: { readonly reason: Reason }) {
   );
 }
 
-export const SixWaysButton = () => (
+export const CompareReadModesButton = () => (
   <Button aria-haspopup="dialog" onClick={() => actions.openDialog('sixWays')}>
     {words.sixWays}
   </Button>

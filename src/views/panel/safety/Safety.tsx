@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { RuleCard } from '../../../components/rules/FiredCards.tsx';
-import { Said } from '../../../components/text/Said.tsx';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { useEventRow } from '../../../components/useEventRow.ts';
 import { Button } from '../../../design/controls/index.ts';
 import {
@@ -13,14 +13,14 @@ import {
   sentenceOf,
   violationHeadline,
 } from '../../../narration/index.ts';
-import { ruleOff } from '../../../narration/rulesOff.ts';
+import { brokenRuleText } from '../../../narration/rulesOff.ts';
 import type { MutantId } from '../../../raft/mutants.ts';
 import type { EventId, Violation } from '../../../sim/types.ts';
 import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInfo } from '../../../store/index.ts';
-import { Quiet, Scroll, Title } from '../parts.tsx';
-import { Clashing } from './Clashing.tsx';
-import { ClientHistory } from './ClientHistory.tsx';
-import { LINEARIZABILITY, Tick } from './SafetyStrip.tsx';
+import { PanelNote, TabScrollArea, SelectionTitle } from '../parts.tsx';
+import { ConflictingDecisions } from './Clashing.tsx';
+import { LinearizabilitySection } from './ClientHistory.tsx';
+import { LINEARIZABILITY, CheckMark } from './SafetyStrip.tsx';
 import styles from './Safety.module.css';
 
 const words = {
@@ -43,17 +43,17 @@ const words = {
 } as const;
 
 /** Whether the run is safe: what each property says, and where one broke the two events that exclude each other. */
-export function Safety() {
+export function SafetyTab() {
   const violations = useStore((state) => state.violations);
   const unsafe = useStore((state) => state.unsafe);
   // Another branch has another verdict, which stands at the top.
   const branch = useStore((state) => state.branch);
   return (
     // Where it is higher than its room it scrolls by keys too: nothing in it takes the focus.
-    <Scroll key={branch} className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
+    <TabScrollArea key={branch} className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
       {violations.length === 0 ? (
         <>
-          <ClientHistory />
+          <LinearizabilitySection />
           <AllHold />
         </>
       ) : (
@@ -63,14 +63,14 @@ export function Safety() {
           ))}
         </Conflicts>
       )}
-      {violations.length > 0 && <ClientHistory />}
+      {violations.length > 0 && <LinearizabilitySection />}
       <ul className={styles.properties}>
         {catalog.checks.map(({ id, label, section, statement }) => {
           const times = violations.filter(({ check }) => check === id).length;
           if (times === 0 && isEarlyCheck(id)) return null;
           return (
             <li key={id}>
-              <Tick holds={times === 0} />
+              <CheckMark holds={times === 0} />
               <div>
                 <b>{label}</b> <span>{times === 0 ? words.ok : words.times(times)}</span>
                 <p>{words.statement(statement, section)}</p>
@@ -81,7 +81,7 @@ export function Safety() {
         })}
         <Linearizability />
       </ul>
-    </Scroll>
+    </TabScrollArea>
   );
 }
 
@@ -91,7 +91,7 @@ function Linearizability() {
   const { holds, text } = LINEARIZABILITY[kind];
   return (
     <li>
-      <Tick holds={holds} />
+      <CheckMark holds={holds} />
       <div>
         <b>{words.linearizability}</b> <span>{text}</span>
         <p>{words.promise}</p>
@@ -101,7 +101,7 @@ function Linearizability() {
 }
 
 function AllHold() {
-  return <Quiet size="lead">{words.allHold(formatCount(useStore((state) => state.events)))}</Quiet>;
+  return <PanelNote size="lead">{words.allHold(formatCount(useStore((state) => state.events)))}</PanelNote>;
 }
 
 /** One broken property, one pair, and what it comes from; further pairs one by one. */
@@ -125,15 +125,15 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
 function Conflict({ violation }: { violation: Violation }) {
   const { check, against, event, index } = violation;
   const question = useMemo(() => ({ about: 'event', event }) as const, [event]);
-  const clashes = useAnswer(actions.fetchExplanation, question)?.clashes ?? [];
+  const clashes = useWorkerQuery(actions.fetchExplanation, question)?.clashes ?? [];
   const clash = clashes.find((one) => one.violation.check === check && one.violation.index === index);
   const property = catalog.checks.find(({ id }) => id === check)!;
   const events = [against, event].filter((id) => id >= 0);
-  if (clash) return <Clashing clash={clash} />;
+  if (clash) return <ConflictingDecisions clash={clash} />;
   return (
     <section>
-      <Title
-        title={<Said parts={violationHeadline(violation)} />}
+      <SelectionTitle
+        title={<NarrationText parts={violationHeadline(violation)} />}
         lead={isEarlyCheck(check) ? namedViolationSentence(violation) : words.never(property.label)}
       />
       <ol className={styles.pair} aria-label={events.length === 2 ? words.pair : words.single}>
@@ -160,10 +160,10 @@ function Card({ event, number }: { event: EventId; number: number }) {
     >
       <span className={styles.number}>{number}</span>
       <span className={styles.text}>
-        <b>{sentence ? <Said parts={sentence.headline} /> : words.event(formatCount(event))}</b>
+        <b>{sentence ? <NarrationText parts={sentence.headline} /> : words.event(formatCount(event))}</b>
         {sentence && sentence.reason.length > 0 && (
           <span>
-            <Said parts={sentence.reason} bullets />
+            <NarrationText parts={sentence.reason} bullets />
           </span>
         )}
       </span>
@@ -185,7 +185,7 @@ const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo |
 /** What a rule that is off would have asked, and what would have become of the run with it. */
 function RuleOffCard({ id }: { id: MutantId }) {
   const branches = useStore((state) => state.branches);
-  const { rule, short, help } = ruleOff(id);
+  const { rule, short, help } = brokenRuleText(id);
   const replayed = replayOf(branches, id);
   return (
     <section>

@@ -1,4 +1,4 @@
-import { selectIsBroken, showMe } from '../../../components/showMe.ts';
+import { selectHasViolation, showFirstViolation } from '../../../components/showMe.ts';
 import { Button } from '../../../design/controls/index.ts';
 import { formatCount } from '../../../narration/index.ts';
 import { catalog, isEarlyCheck, mainViolation, useStore } from '../../../store/index.ts';
@@ -34,7 +34,7 @@ export function SafetyStrip() {
   const broken = new Set(violations.map(({ check }) => check));
   const verdict = useStore((state) => state.verdict);
   const sixth = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
-  const isBroken = useStore(selectIsBroken);
+  const isBroken = useStore(selectHasViolation);
   const main = mainViolation(violations)?.check;
   const early = catalog.checks.find(({ id }) => id === main && isEarlyCheck(id));
   return (
@@ -42,12 +42,12 @@ export function SafetyStrip() {
       <ul className={styles.ticks}>
         {PROPERTIES.map(({ id, label }) => (
           <li key={id} title={words.tick(label, !broken.has(id))}>
-            <Tick holds={!broken.has(id)} label={words.tick(label, !broken.has(id))} />
+            <CheckMark holds={!broken.has(id)} label={words.tick(label, !broken.has(id))} />
           </li>
         ))}
         {sixth && (
           <li className={styles.sixth} title={words.sixth(sixth.text)}>
-            <Tick holds={sixth.holds} label={words.sixth(sixth.text)} />
+            <CheckMark holds={sixth.holds} label={words.sixth(sixth.text)} />
           </li>
         )}
       </ul>
@@ -55,7 +55,7 @@ export function SafetyStrip() {
       {!isBroken ? (
         <CheckedAt />
       ) : (
-        <Button className={styles.show} onClick={showMe}>
+        <Button className={styles.show} onClick={showFirstViolation}>
           {words.showMe}
         </Button>
       )}
@@ -73,7 +73,7 @@ function CheckedAt() {
 const QUESTION_MARK = 'M7 7.5c0-4 6-4 6 0c0 2-3 2-3 4.5M10 13.8v2';
 
 /** A box with a tick, a cross on danger, or a question mark where nobody knows. */
-export const Tick = ({ holds, label }: { holds: boolean | null; label?: string }) => (
+export const CheckMark = ({ holds, label }: { holds: boolean | null; label?: string }) => (
   <svg
     className={styles.tick}
     data-holds={holds}

@@ -1,12 +1,20 @@
 /** Answers about the scene's moment, as the worker would give them. */
 import type { Happening } from '../../../sim/happening.ts';
 import type { EventRow } from '../../../sim/types.ts';
-import type { Choice, Comparison, EventDetail, Explanation, Knowledge, Link, RuleCount } from '../../../store/index.ts';
-import { scene, server } from '../../../components/testing/scene.ts';
+import type {
+  NextEventChoice,
+  BranchComparison,
+  EventDetail,
+  Explanation,
+  ServerKnowledge,
+  CausalLink,
+  RuleCount,
+} from '../../../store/index.ts';
+import { scene, makeServer } from '../../../components/testing/scene.ts';
 
 const MS = 1000;
 
-export const row = (
+export const makeEventRow = (
   id: number,
   at: number,
   server: number,
@@ -18,7 +26,7 @@ export const row = (
   ...more,
 });
 
-const cut = row(100, 1104, 0, {
+const cut = makeEventRow(100, 1104, 0, {
   what: 'commanded',
   name: 'partition',
   args: {
@@ -31,15 +39,17 @@ const cut = row(100, 1104, 0, {
 });
 const times = scene.feed.rows[1]!;
 /** S3's vote, the event of the main picture. */
-export const vote = scene.feed.rows[0]!;
-const link = (row: EventRow, by: Link['by']): Link => ({ row, by });
+export const voteEvent = scene.feed.rows[0]!;
+const link = (row: EventRow, by: CausalLink['by']): CausalLink => ({ row, by });
 
-export const explanation: Explanation = {
-  question: { about: 'event', event: vote.id },
+export const voteExplanation: Explanation = {
+  question: { about: 'event', event: voteEvent.id },
   now: scene.clock,
-  event: vote,
-  causes: [link(cut, 'silence'), link(times, 'message'), link(vote, 'self')],
-  effects: [row(144, 1298, 4, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 })],
+  event: voteEvent,
+  causes: [link(cut, 'silence'), link(times, 'message'), link(voteEvent, 'self')],
+  effects: [
+    makeEventRow(144, 1298, 4, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }),
+  ],
   onTheirWay: [{ message: 77, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
   decision: null,
   clashes: [],
@@ -47,21 +57,23 @@ export const explanation: Explanation = {
 };
 
 /** Eight causes: more than are shown at once. */
-export const long: Explanation = {
-  ...explanation,
+export const longExplanation: Explanation = {
+  ...voteExplanation,
   causes: [
     ...[10, 20, 30, 40, 50, 60].map((id) =>
-      link(row(id, 500 + id, 1, { what: 'sendsHeartbeats', term: 3, entries: 0 }), 'timer'),
+      link(makeEventRow(id, 500 + id, 1, { what: 'sendsHeartbeats', term: 3, entries: 0 }), 'timer'),
     ),
-    ...explanation.causes.slice(1),
+    ...voteExplanation.causes.slice(1),
   ],
 };
 
-export const notCommitted: Explanation = {
+export const notCommittedExplanation: Explanation = {
   question: { about: 'entry', server: 1, index: 6, term: 3 },
   now: scene.clock,
-  event: row(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
-  causes: [link(row(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self')],
+  event: makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
+  causes: [
+    link(makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self'),
+  ],
   effects: [],
   onTheirWay: [],
   decision: null,
@@ -87,7 +99,7 @@ export const notCommitted: Explanation = {
   },
 };
 
-export const noLeader: Explanation = {
+export const noLeaderExplanation: Explanation = {
   ...{ question: { about: 'leader' }, now: scene.clock, event: null, causes: [], effects: [], onTheirWay: [] },
   decision: null,
   clashes: [],
@@ -103,39 +115,39 @@ export const noLeader: Explanation = {
   },
 };
 
-export const detail: EventDetail = {
-  row: vote,
-  before: server(3, { votedFor: 0 }),
-  after: server(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
+export const voteDetail: EventDetail = {
+  row: voteEvent,
+  before: makeServer(3, { votedFor: 0 }),
+  after: makeServer(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
   timerBefore: 61 * MS,
   timerAfter: 207 * MS,
   ...{ logFirst: 1, logBefore: [1, 1, 2, 3, 3], logAfter: [1, 1, 2, 3, 3] },
 };
 
-export const counts: readonly RuleCount[] = [
+export const sampleRuleCounts: readonly RuleCount[] = [
   { rule: 'RV-3', acted: 4, refused: 2 },
   { rule: 'EL-1', acted: 1, refused: 0 },
   { rule: 'CM-1', acted: 0, refused: 2 },
 ];
 
-const deliver = (message: number, then: Happening, server: number): Choice => ({
+const deliver = (message: number, then: Happening, server: number): NextEventChoice => ({
   what: { kind: 'message', message },
   acts: [
     { name: 'deliver', args: { message } },
     { name: 'drop', args: { message } },
   ],
-  then: row(141, 1289, server, then),
+  then: makeEventRow(141, 1289, server, then),
   dueAt: Infinity,
 });
-const fire = (server: number, timer: 'election' | 'heartbeat', share: number, then: Happening): Choice => ({
+const fire = (server: number, timer: 'election' | 'heartbeat', share: number, then: Happening): NextEventChoice => ({
   what: { kind: 'timer', server, timer, share },
   acts: [{ name: timer === 'election' ? 'timeout' : 'heartbeat', args: { server } }],
-  then: row(141, 1289, server, then),
+  then: makeEventRow(141, 1289, server, then),
   dueAt: Infinity,
 });
 const starts = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
 
-export const choices: readonly Choice[] = [
+export const sampleChoices: readonly NextEventChoice[] = [
   deliver(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }, 4),
   deliver(76, { what: 'votes', candidate: 4, term: 4, again: false }, 5),
   {
@@ -144,14 +156,14 @@ export const choices: readonly Choice[] = [
       { name: 'completeWrite', args: { server: 2 } },
       { name: 'crash', args: { server: 2 } },
     ],
-    then: row(141, 1289, 2, { what: 'writesDisk', last: 6 }),
+    then: makeEventRow(141, 1289, 2, { what: 'writesDisk', last: 6 }),
     dueAt: Infinity,
   },
   fire(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entries: 0 }),
   ...[2, 3, 4, 5].map((id) => fire(id, 'election', 0.15 * id, starts)),
 ];
 
-export const comparison: Comparison = {
+export const sampleComparison: BranchComparison = {
   ...{ a: 1, b: 2, at: 1330 * MS, partAt: 1288 * MS, aEndsAt: null, bEndsAt: null },
   differences: [
     { what: 'role', servers: [4], a: 'leader', b: 'candidate' },
@@ -163,7 +175,7 @@ export const comparison: Comparison = {
   atEnds: [],
 };
 
-export const knowledge: Knowledge = {
+export const sampleKnowledge: ServerKnowledge = {
   server: 3,
   others: [
     { ...{ server: 1, event: 88, at: 1100 * MS, term: 3 }, role: 'leader', lastIndex: 5 },

@@ -1,9 +1,16 @@
 import { useState, type ReactNode } from 'react';
-import { Said } from '../../../components/text/Said.tsx';
-import { formatClock, onItsWayText, plain, sentenceOf, storyOf, type SentenceMark } from '../../../narration/index.ts';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import {
+  formatClock,
+  inFlightText,
+  plainText,
+  sentenceOf,
+  causalChainText,
+  type SentenceMark,
+} from '../../../narration/index.ts';
 import type { EventId, EventRow, Micros } from '../../../sim/types.ts';
-import { actions, type Explanation, type Link } from '../../../store/index.ts';
-import { LineButton, MomentButton, Section } from '../parts.tsx';
+import { actions, type Explanation, type CausalLink } from '../../../store/index.ts';
+import { LineButton, MomentButton, PanelSection } from '../parts.tsx';
 import styles from './Why.module.css';
 
 const words = {
@@ -16,7 +23,7 @@ const words = {
 const SHOWN = 5;
 
 interface ChainProps {
-  readonly causes: readonly Link[];
+  readonly causes: readonly CausalLink[];
   /** Above it, where the panel's title does not say what it tells; '' elsewhere. */
   readonly title?: string;
   /** The event of the chain at which the reader stands, -1 for none. */
@@ -25,12 +32,12 @@ interface ChainProps {
 }
 
 /** A story in order: what began it, how each step led to the next, the event itself. */
-export function Chain({ causes, title = '', at, onJump }: ChainProps) {
+export function CausalChain({ causes, title = '', at, onJump }: ChainProps) {
   const [open, setOpen] = useState(false);
   // The middle of a client's story holds its point: the cut, the slow clock, the lost answer.
   const hidden = open || causes.some(({ by }) => by === 'client') ? 0 : Math.max(0, causes.length - SHOWN);
   const last = causes.length - 1;
-  const story = storyOf(causes);
+  const story = causalChainText(causes);
   const list = (
     <ol aria-label={title || words.chain}>
       {causes.map((link, i) => {
@@ -48,23 +55,23 @@ export function Chain({ causes, title = '', at, onJump }: ChainProps) {
             mark={mark}
             here={link.row.id === at}
             itself={i === last}
-            name={plain(text)}
+            name={plainText(text)}
             onJump={() => onJump(link.row.id)}
           >
-            <Said parts={text} bullets />
+            <NarrationText parts={text} bullets />
           </Step>
         );
       })}
     </ol>
   );
-  return title ? <Section title={title}>{list}</Section> : list;
+  return title ? <PanelSection title={title}>{list}</PanelSection> : list;
 }
 
 /** So many steps does a story have in few words. */
 const FEW = 4;
 
 /** The last steps of a story in few words; the whole of it is in Why?. */
-export function ShortChain({ causes, onJump }: Pick<ChainProps, 'causes' | 'onJump'>) {
+export function ShortCausalChain({ causes, onJump }: Pick<ChainProps, 'causes' | 'onJump'>) {
   const last = causes.at(-1);
   return (
     <ol aria-label={words.chain}>
@@ -83,12 +90,12 @@ interface LeadsProps {
 }
 
 /** What the event led to so far, and what it sent that is still on its way. */
-export function Leads({ explanation: { effects, onTheirWay }, now, at, onJump }: LeadsProps) {
+export function Consequences({ explanation: { effects, onTheirWay }, now, at, onJump }: LeadsProps) {
   // Of a moment gone back to it is known what came of what was on its way: that is told once.
   const open = onTheirWay.filter(({ message }) => effects.every((row) => row.message !== message));
   if (effects.length + open.length === 0) return null;
   return (
-    <Section title={words.leadsTo}>
+    <PanelSection title={words.leadsTo}>
       <ol aria-label={words.leadsTo}>
         {effects.map((row) => (
           <EventStep key={row.id} row={row} here={row.id === at} onJump={onJump} />
@@ -98,14 +105,14 @@ export function Leads({ explanation: { effects, onTheirWay }, now, at, onJump }:
             key={`m${message.message}`}
             clock={Number.isFinite(message.deliverAt) ? formatClock(message.deliverAt) : '…'}
             mark="hollow"
-            name={plain(onItsWayText(message, now))}
+            name={plainText(inFlightText(message, now))}
             onJump={() => actions.select({ kind: 'message', message: message.message })}
           >
-            <Said parts={onItsWayText(message, now)} bullets />
+            <NarrationText parts={inFlightText(message, now)} bullets />
           </Step>
         ))}
       </ol>
-    </Section>
+    </PanelSection>
   );
 }
 
@@ -118,8 +125,8 @@ interface EventStepProps extends Pick<StepProps, 'here' | 'itself'> {
 function EventStep({ row, onJump, ...where }: EventStepProps) {
   const { headline, mark } = sentenceOf(row);
   return (
-    <Step clock={formatClock(row.at)} mark={mark} name={plain(headline)} onJump={() => onJump(row.id)} {...where}>
-      <Said parts={headline} bullets />
+    <Step clock={formatClock(row.at)} mark={mark} name={plainText(headline)} onJump={() => onJump(row.id)} {...where}>
+      <NarrationText parts={headline} bullets />
     </Step>
   );
 }

@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import { Said } from '../../../components/text/Said.tsx';
+import { NarrationText } from '../../../components/text/Said.tsx';
 import { Button } from '../../../design/controls/index.ts';
-import { isLed, questionText } from '../../../narration/index.ts';
-import { actions, useStore, type Explanation, type Question, type State } from '../../../store/index.ts';
+import { hasWorkingLeader, whyQuestionText } from '../../../narration/index.ts';
+import { actions, useStore, type Explanation, type ExplanationQuery, type State } from '../../../store/index.ts';
 import styles from './Why.module.css';
 
 /** Nobody leads a majority. */
-const selectNobodyLeads = (state: State) => !isLed(state);
+const selectNobodyLeads = (state: State) => !hasWorkingLeader(state);
 
 /** An entry that a follower needs and its leader has dropped, as "leader index"; '' for none. */
 function selectUnsent({ servers }: State): string {
@@ -40,13 +40,13 @@ function selectWaiting({ playing, servers, clients }: State): number {
 
 interface Props {
   /** What was asked already. */
-  readonly asked: Question | null;
+  readonly asked: ExplanationQuery | null;
   /** What the story above says anyway. */
   readonly absence: Explanation['absence'];
 }
 
 /** What everybody asks at such a moment, whatever is selected. */
-export function Questions({ asked, absence }: Props) {
+export function SuggestedQuestions({ asked, absence }: Props) {
   const nobodyLeads = useStore(selectNobodyLeads);
   const unsent = useStore(selectUnsent);
   const changes = useStore(selectChanges);
@@ -55,7 +55,7 @@ export function Questions({ asked, absence }: Props) {
   const waiting = useStore(selectWaiting);
   const questions = useMemo(() => {
     const [server, index] = unsent.split(' ').map(Number);
-    const all: Question[] = [];
+    const all: ExplanationQuery[] = [];
     if (nobodyLeads) all.push({ about: 'leader' });
     if (unsent !== '') all.push({ about: 'unsent', server: server!, index: index! });
     if (changes) all.push({ about: 'change' });
@@ -70,7 +70,7 @@ export function Questions({ asked, absence }: Props) {
     .filter(({ about }) => !(about === 'client' && absence?.kind === 'noAnswer'))
     .map((question) => (
       <Button key={question.about} className={styles.ask} onClick={() => actions.askWhy(question)}>
-        <Said parts={questionText(question)} />
+        <NarrationText parts={whyQuestionText(question)} />
       </Button>
     ));
 }

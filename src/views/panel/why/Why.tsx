@@ -1,27 +1,27 @@
 import { useMemo, useState, type FocusEvent, type PointerEvent } from 'react';
-import { questionOf } from '../../../components/questionOf.ts';
-import { selectMembersChange } from '../../../components/quorum/names.ts';
-import { FiredCards } from '../../../components/rules/FiredCards.tsx';
-import { Said } from '../../../components/text/Said.tsx';
-import { useAnswer } from '../../../components/useAnswer.ts';
+import { whyQueryFor } from '../../../components/questionOf.ts';
+import { selectHasMembershipChanged } from '../../../components/quorum/names.ts';
+import { FiredRuleCards } from '../../../components/rules/FiredCards.tsx';
+import { NarrationText } from '../../../components/text/Said.tsx';
+import { useWorkerQuery } from '../../../components/useAnswer.ts';
 import { Button } from '../../../design/controls/index.ts';
 import {
   absenceText,
   explanationTitle,
   formatClock,
   formatCount,
-  plain,
-  questionText,
+  plainText,
+  whyQuestionText,
 } from '../../../narration/index.ts';
 import type { EventId, Micros } from '../../../sim/types.ts';
-import { actions, useStore, type Explanation, type Question, type Selection } from '../../../store/index.ts';
-import { AllRuns, AskAbout } from '../AllRuns.tsx';
-import { WhoMustAgree } from '../members/WhoMustAgree.tsx';
-import { LineButton, Quiet, Scroll, Section, Title } from '../parts.tsx';
-import { shared } from '../words.ts';
-import { Chain, Leads } from './Chain.tsx';
-import { explain, LATEST } from './explain.ts';
-import { Questions } from './Questions.tsx';
+import { actions, useStore, type Explanation, type ExplanationQuery, type Selection } from '../../../store/index.ts';
+import { ModelCheckerSection, ModelCheckerButton } from '../AllRuns.tsx';
+import { QuorumSection } from '../members/WhoMustAgree.tsx';
+import { LineButton, PanelNote, TabScrollArea, PanelSection, SelectionTitle } from '../parts.tsx';
+import { sidePanelText } from '../words.ts';
+import { CausalChain, Consequences } from './Chain.tsx';
+import { loadExplanation, LATEST_KEY_EVENT } from './explain.ts';
+import { SuggestedQuestions } from './Questions.tsx';
 import styles from './Why.module.css';
 
 const words = {
@@ -49,30 +49,31 @@ const words = {
 } as const;
 
 /** Why is it so? The story of the selection, or of what was asked, or else of what happened last. */
-export function Why() {
+export function WhyTab() {
   const selection = useStore((state) => state.selection);
   const asked = useStore((state) => state.question);
   const playing = useStore((state) => state.playing);
   const { held, handlers } = useHeld();
-  const about = useMemo(() => asked ?? questionOf(selection) ?? LATEST, [asked, selection]);
-  const answer = useLast(useAnswer(explain, about, held && playing && about === LATEST));
+  const about = useMemo(() => asked ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT, [asked, selection]);
+  const answer = useLast(useWorkerQuery(loadExplanation, about, held && playing && about === LATEST_KEY_EVENT));
   // A click on a step goes there and selects it; the story that the reader walks through stays.
   const [walk, setWalk] = useState<{ story: Explanation; step: EventId } | null>(null);
   const walking = walk !== null && selection.kind === 'event' && selection.event === walk.step ? walk : null;
   const astray = walking !== null && walking.step !== walking.story.event?.id;
   const story = walking?.story ?? answer;
-  const membersChange = useStore(selectMembersChange);
+  const membersChange = useStore(selectHasMembershipChanged);
   return (
-    <Scroll className={styles.panel} {...handlers}>
+    <TabScrollArea className={styles.panel} {...handlers}>
       {astray ? (
         <Aside text={words.pinned} action={words.unpin} onAct={() => setWalk(null)} />
       ) : asked !== null ? (
         <Aside text={words.asked} question={asked} action={words.back} onAct={() => actions.askWhy(null)} />
       ) : (
-        about === LATEST && story && <Quiet size="lead">{selection.kind === 'link' ? words.link : words.latest}</Quiet>
+        about === LATEST_KEY_EVENT &&
+        story && <PanelNote size="lead">{selection.kind === 'link' ? words.link : words.latest}</PanelNote>
       )}
       {story ? (
-        <Story
+        <ExplanationView
           story={story}
           asks
           at={astray ? walking.step : -1}
@@ -82,12 +83,12 @@ export function Why() {
           }}
         />
       ) : (
-        story === null && <Quiet size="lead">{nothingAbout(selection, about)}</Quiet>
+        story === null && <PanelNote size="lead">{nothingAbout(selection, about)}</PanelNote>
       )}
-      {membersChange && story?.decision && <WhoMustAgree decision={story.decision} isPart isDone />}
-      <Questions asked={asked} absence={story?.absence ?? null} />
-      <AllRuns />
-    </Scroll>
+      {membersChange && story?.decision && <QuorumSection decision={story.decision} isPart isDone />}
+      <SuggestedQuestions asked={asked} absence={story?.absence ?? null} />
+      <ModelCheckerSection />
+    </TabScrollArea>
   );
 }
 
@@ -98,21 +99,21 @@ interface StoryProps {
   readonly at: EventId;
   readonly onJump: (event: EventId) => void;
 }
-export function Story({ story, asks = false, at, onJump }: StoryProps) {
+export function ExplanationView({ story, asks = false, at, onJump }: StoryProps) {
   const { now, event, causes, absence } = story;
   return (
     <div className={styles.story} key={event?.id}>
-      <Title
-        title={<Said parts={explanationTitle(story)} />}
+      <SelectionTitle
+        title={<NarrationText parts={explanationTitle(story)} />}
         lead={absence === null && event && words.when(formatClock(event.at), formatCount(event.id + 1))}
       />
-      {asks && <AskAbout story={story} />}
+      {asks && <ModelCheckerButton story={story} />}
       {absence && <Absent absence={absence} now={now} />}
       {event && (
         <>
-          <Chain causes={causes} title={absence ? originOf(story) : ''} at={at} onJump={onJump} />
-          <FiredCards row={event} />
-          <Leads explanation={story} now={now} at={at} onJump={onJump} />
+          <CausalChain causes={causes} title={absence ? originOf(story) : ''} at={at} onJump={onJump} />
+          <FiredRuleCards row={event} />
+          <Consequences explanation={story} now={now} at={at} onJump={onJump} />
         </>
       )}
     </div>
@@ -130,29 +131,29 @@ function Absent({ absence, now }: AbsentProps) {
   const { sentences, lines } = absenceText(absence, now);
   const title = absence.kind === 'noAnswer' ? words.noAnswer : 'safety' in absence ? words.at : words.whyNot;
   return (
-    <Section title={absence.kind === 'stale' ? words.stale : title(formatClock(now))}>
+    <PanelSection title={absence.kind === 'stale' ? words.stale : title(formatClock(now))}>
       {sentences.map((sentence, i) => (
         <p key={i} className={styles.missing}>
-          <Said parts={sentence} bullets />
+          <NarrationText parts={sentence} bullets />
         </p>
       ))}
       {lines.length > 0 && (
         <ul className={styles.waits}>
           {lines.map(({ servers, text }) => (
-            <li key={plain(text)}>
+            <li key={plainText(text)}>
               {servers.map((server) => (
                 <LineButton key={server} onClick={() => actions.select({ kind: 'server', server })}>
-                  <b className={styles.token}>{shared.server(server)}</b>
+                  <b className={styles.token}>{sidePanelText.server(server)}</b>
                 </LineButton>
               ))}
               <span>
-                <Said parts={text} bullets />
+                <NarrationText parts={text} bullets />
               </span>
             </li>
           ))}
         </ul>
       )}
-    </Section>
+    </PanelSection>
   );
 }
 
@@ -163,7 +164,7 @@ function originOf({ question, absence }: Explanation): string {
 
 interface AsideProps {
   readonly text: string;
-  readonly question?: Question;
+  readonly question?: ExplanationQuery;
   readonly action: string;
   readonly onAct: () => void;
 }
@@ -171,14 +172,14 @@ interface AsideProps {
 const Aside = ({ text, question, action, onAct }: AsideProps) => (
   <div className={styles.aside}>
     <span>
-      {text} {question && <b>{<Said parts={questionText(question)} />}</b>}
+      {text} {question && <b>{<NarrationText parts={whyQuestionText(question)} />}</b>}
     </span>
     <Button onClick={onAct}>{action}</Button>
   </div>
 );
 
-function nothingAbout(selection: Selection, about: Question | typeof LATEST): string {
-  if (about === LATEST) return words.nothing;
+function nothingAbout(selection: Selection, about: ExplanationQuery | typeof LATEST_KEY_EVENT): string {
+  if (about === LATEST_KEY_EVENT) return words.nothing;
   return selection.kind === 'event' || selection.kind === 'message' ? words.gone[selection.kind] : words.unknown;
 }
 
