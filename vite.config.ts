@@ -2,10 +2,10 @@ import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironmentOptions, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { serviceWorker } from './src/tools/build/offline.ts';
-import { contentSecurityPolicy } from './src/tools/build/policy.ts';
-import { registries } from './src/tools/build/registries.ts';
-import { singleFile } from './src/tools/build/single.ts';
+import { serviceWorker } from './src/dev/build/service-worker.ts';
+import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
+import { registries } from './src/dev/build/registries.ts';
+import { singleFile } from './src/dev/build/single-file.ts';
 
 /**
  * What the page begins with is one file, and so is what the worker begins with: in a dozen small ones it compresses
@@ -72,7 +72,7 @@ export default defineConfig(({ mode }) => {
     test: {
       environment: 'node',
       include: ['src/**/*.test.{ts,tsx}'],
-      setupFiles: 'src/testing/setup.ts',
+      setupFiles: 'src/dev/testing/setup.ts',
       // Test files share their modules: to load them for each anew takes longer than all tests. So what a test leaves
       // behind meets the next one, and spies end with their test.
       isolate: false,

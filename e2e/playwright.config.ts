@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'playwright/test';
-import { browserArguments, browserVariable } from '../src/tools/browser.mjs';
+import { browserArguments, browserVariable } from '../src/dev/browser/chromium.mjs';
 
 // Playwright loads this file again in each of its workers, so what must stay the same comes from the environment.
 const port = process.env['RAFTARIUM_PORT'] ?? '4173';

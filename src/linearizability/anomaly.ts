@@ -1,8 +1,8 @@
 /** Names what went wrong in a conflict. Where that is not plain, the history is mended one way and searched again. */
-import { type OperationInterval, byReturn, precedes } from './bars.ts';
+import { type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { ANYTHING, holdsForValue } from './conditions.ts';
-import { decideRegister } from './decide.ts';
+import { decideRegister } from './decision.ts';
 import { isReadOnly, valueLeft, valueWritten } from './model.ts';
 import { createRegister, type Register } from './register.ts';
 import type { Anomaly, HistoryOperation } from './types.ts';

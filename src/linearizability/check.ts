@@ -1,10 +1,10 @@
 /** A history is linearizable exactly if the history of each key is (Herlihy and Wing call this locality). */
 import { anomalyOf, backgroundOf } from './anomaly.ts';
-import { type OperationInterval, IntervalIndex } from './bars.ts';
+import { type OperationInterval, IntervalIndex } from './intervals.ts';
 import { StepBudget, defaultBudget } from './budget.ts';
 import { addToGroup } from './collections.ts';
 import { type RegisterFailure, firstFailure, orderDespite, shrinkConflict } from './conflict.ts';
-import { decideRegister, type RegisterDecision } from './decide.ts';
+import { decideRegister, type RegisterDecision } from './decision.ts';
 import { linearizationPointsOf } from './points.ts';
 import { createRegister, type Register } from './register.ts';
 import type {

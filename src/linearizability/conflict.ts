@@ -1,8 +1,8 @@
 /** Narrows a key that no order explains down to its first wrong answer and the few answers that contradict it. */
-import { type OperationInterval, byReturn, precedes } from './bars.ts';
+import { type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
-import { decideRegister } from './decide.ts';
+import { decideRegister } from './decision.ts';
 import { isReadOnly } from './model.ts';
 import type { Register } from './register.ts';
 import { type OrderSearchOutcome, OrderSearch } from './search.ts';

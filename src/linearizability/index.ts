@@ -9,4 +9,4 @@ export type {
   RegisterValue,
   LinearizabilityVerdict,
 } from './types.ts';
-export { serializeHistory } from './write.ts';
+export { serializeHistory } from './serialization.ts';

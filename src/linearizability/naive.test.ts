@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { cases } from '../testing/cases.ts';
+import { cases } from '../dev/testing/cases.ts';
 import { checkHistory } from './check.ts';
 import { requestOf } from './model.ts';
 import { faultOf } from './testing/naive.ts';
 import type { RegisterAction, HistoryOperation, RegisterValue } from './types.ts';
 import { type RandomInt, OPERATION_MIXES, generateHistory, seededRandomInt, withResult } from './workloads.ts';
-import { serializeHistory } from './write.ts';
+import { serializeHistory } from './serialization.ts';
 
 /** Holds verdict, order, points and conflict to the definition. True if the history is linearizable. */
 function verified(history: readonly HistoryOperation[], initial: RegisterValue): boolean {

@@ -1,5 +1,5 @@
 /** Who can have read from whom. The search uses it to see at once that a move leaves a result without a source. */
-import { type OperationInterval, IntervalIndex, precedes } from './bars.ts';
+import { type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { addToGroup, firstWhere } from './collections.ts';
 import { ANYTHING, type ValueCondition, holdsForValue, stepsFor } from './conditions.ts';

@@ -1,5 +1,5 @@
 /** The history of one key, prepared once for all searches in it. */
-import { type OperationInterval, isAnswered } from './bars.ts';
+import { type OperationInterval, isAnswered } from './intervals.ts';
 import { firstWhere, getOrCreate } from './collections.ts';
 import { createPrecondition, type Precondition } from './conditions.ts';
 import { requestOf, resultOf, valueWritten } from './model.ts';

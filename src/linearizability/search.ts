@@ -1,5 +1,5 @@
 /** Best-first search for an order of one key's operations. It can be interrupted and taken up again. */
-import type { OperationInterval } from './bars.ts';
+import type { OperationInterval } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { addToGroup } from './collections.ts';
 import { ANYTHING } from './conditions.ts';

@@ -1,5 +1,5 @@
 /** The states of the search and the moves between them. An order is built from its last operation to its first. */
-import { type OperationInterval, IntervalIndex, byClosing } from './bars.ts';
+import { type OperationInterval, IntervalIndex, byClosing } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
 import { ANYTHING, type ValueCondition, holdsForValue, implies, stepsFor, IMPOSSIBLE } from './conditions.ts';

@@ -1,5 +1,5 @@
 /** The writes to one key, found by the values that they can lead to. */
-import { type OperationInterval, IntervalIndex, isAnswered } from './bars.ts';
+import { type OperationInterval, IntervalIndex, isAnswered } from './intervals.ts';
 import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
 import { type ValueCondition, holdsForValue } from './conditions.ts';
 import { valueWritten } from './model.ts';

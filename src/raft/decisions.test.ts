@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nextConfiguration } from './configuration.ts';
+import { nextConfiguration } from './core/configuration.ts';
 import { committedIndex, voteResult } from './decisions.ts';
-import { rulesWith } from './mutants.ts';
-import { rules } from './rules.ts';
-import type { Configuration, ServerId } from './types.ts';
+import { rulesWith } from './mutants/index.ts';
+import { rules } from './core/rules.ts';
+import type { Configuration, ServerId } from './core/types.ts';
 
 const IDS = [1, 2, 3, 4, 5, 6];
 const some = fc.subarray(IDS, { minLength: 1 });

@@ -2,11 +2,11 @@
  * What the members decide, asked without a server: how far copies commit, and how votes end. Servers count in the same way,
  * with the rules that are in force for them.
  */
-import { allVotersIn } from './configuration.ts';
-import { configurationFromSpec, type Members } from './given.ts';
-import { agreedByAll, countQuorum, hasQuorum, type ServerSlots } from './quorum.ts';
-import { rules } from './rules.ts';
-import { type Index, NOBODY, type ServerId } from './types.ts';
+import { allVotersIn } from './core/configuration.ts';
+import { configurationFromSpec, type Members } from './server-spec.ts';
+import { agreedByAll, countQuorum, hasQuorum, type ServerSlots } from './core/quorum.ts';
+import { rules } from './core/rules.ts';
+import { type Index, NOBODY, type ServerId } from './core/types.ts';
 
 /** CM-1, JC-1: how far the entries of a leader's term are committed. Who is not in `matchIndex` holds nothing. */
 export const committedIndex = (members: Members, matchIndex: Readonly<Record<ServerId, Index>>): Index =>

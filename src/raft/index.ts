@@ -1,8 +1,8 @@
 /** Raft as a pure function: `step(server, input, options)`. A server starts as `bootServer(...)` plus a `restart`. */
-export { configurationOf, majorityOf, nextConfiguration, votersOf } from './configuration.ts';
+export { configurationOf, majorityOf, nextConfiguration, votersOf } from './core/configuration.ts';
 export { committedIndex, type VoteResult, voteResult } from './decisions.ts';
-export type { Facts, Fired } from './fired.ts';
-export { type Given, type GivenChange, type Members, serverGiven } from './given.ts';
+export type { Facts, Fired } from './core/reports.ts';
+export { type Given, type GivenChange, type Members, serverGiven } from './server-spec.ts';
 export {
   append,
   compacted,
@@ -17,13 +17,13 @@ export {
   snapshotOf,
   termAt,
   truncate,
-} from './log.ts';
-export type * from './messages.ts';
-export { MUTANT_RULES, type MutantId, rulesWith } from './mutants.ts';
+} from './core/log.ts';
+export type * from './core/messages.ts';
+export { MUTANT_RULES, type MutantId, rulesWith } from './mutants/index.ts';
 export { defaultOptions } from './options.ts';
-export { bootNewcomer, bootServer } from './recovery.ts';
-export { RULES, type RuleBox, type RuleEntry, type RuleId } from './rule-ids.ts';
-export { type Rules, rules } from './rules.ts';
+export { bootNewcomer, bootServer } from './persistence/recovery.ts';
+export { RULES, type RuleBox, type RuleEntry, type RuleId } from './catalog/index.ts';
+export { type Rules, rules } from './core/rules.ts';
 export {
   executeOnce,
   registerClient,
@@ -32,6 +32,6 @@ export {
   type Session,
   type Sessions,
   type SessionStep,
-} from './sessions.ts';
+} from './clients/sessions.ts';
 export { step } from './step.ts';
-export * from './types.ts';
+export * from './core/types.ts';

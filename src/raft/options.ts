@@ -1,5 +1,5 @@
-import { rules } from './rules.ts';
-import type { Options } from './types.ts';
+import { rules } from './core/rules.ts';
+import type { Options } from './core/types.ts';
 
 /**
  * Raft as published for servers 1 to `n`, with a no-op on election and fast back-off. What else there is, is off. Whoever

@@ -1,11 +1,11 @@
 /** A step changes nothing that it was given, and makes nothing that it does not need. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Log } from './log.ts';
+import type { Log } from './core/log.ts';
 import { defaultOptions } from './options.ts';
 import { step } from './step.ts';
-import { appendEntriesResponse } from './messages.ts';
-import { anyOptions, randomSteps, randomRun } from './testing/randomRun.ts';
+import { appendEntriesResponse } from './core/messages.ts';
+import { anyOptions, randomSteps, randomRun } from './testing/random-run.ts';
 import {
   asksPreVote,
   candidate,
@@ -18,7 +18,7 @@ import {
   sendsSnapshot,
   SILENCE,
 } from './testing/servers.ts';
-import { cases } from '../testing/cases.ts';
+import { cases } from '../dev/testing/cases.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 

@@ -1,14 +1,14 @@
 /** What must hold whatever happens. The schedules know no mercy: any message may come late, twice or never. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { configurationOf, membersIn } from './configuration.ts';
-import { entryAt, lastIndex, lastTerm, termAt } from './log.ts';
-import { rulesWith } from './mutants.ts';
+import { configurationOf, membersIn } from './core/configuration.ts';
+import { entryAt, lastIndex, lastTerm, termAt } from './core/log.ts';
+import { rulesWith } from './mutants/index.ts';
 import { defaultOptions } from './options.ts';
 import type { Cluster } from './testing/cluster.ts';
-import { anyOptions, randomSteps, randomMembershipSteps, randomRun } from './testing/randomRun.ts';
-import type { Server } from './types.ts';
-import { cases } from '../testing/cases.ts';
+import { anyOptions, randomSteps, randomMembershipSteps, randomRun } from './testing/random-run.ts';
+import type { Server } from './core/types.ts';
+import { cases } from '../dev/testing/cases.ts';
 
 test('the five safety properties hold in any order of events', () => {
   fc.assert(

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as clients from './testing/clients.ts';
 import * as example from './testing/example.ts';
 import * as extensions from './testing/extensions.ts';
-import * as members from './testing/members.ts';
+import * as members from './testing/membership-example.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { defaultOptions } from './options.ts';
 import { step } from './step.ts';
-import type { Server } from './types.ts';
-import { appendEntriesResponse } from './messages.ts';
+import type { Server } from './core/types.ts';
+import { appendEntriesResponse } from './core/messages.ts';
 import { ELECTION_TIMEOUT, from, HEARTBEAT_TIMEOUT, leader } from './testing/servers.ts';
 
 const options = defaultOptions(3);

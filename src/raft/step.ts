@@ -1,27 +1,27 @@
 /** The door: an input goes to the concept it concerns. No rule stands here. */
-import { handleAppendEntriesRequest } from './appending.ts';
-import { handleClientRequest } from './clients.ts';
-import { compact } from './compaction.ts';
-import { finishTurn } from './durability.ts';
-import { handleRequestVoteResponse } from './elections.ts';
-import { handleReadIndexRequest, handleReadIndexResponse } from './follower-reads.ts';
-import { handleInstallSnapshotRequest } from './installing.ts';
-import { ignoresVoteRequest } from './loyalty.ts';
-import { changeMembership, continueChange } from './membership.ts';
-import { handlePreVoteRequest, handlePreVoteResponse } from './prevote.ts';
-import { continueReads } from './read-index.ts';
-import { handleRead } from './reads.ts';
-import { restart, start } from './recovery.ts';
-import { handleAppendEntriesResponse } from './replication.ts';
-import { handleInstallSnapshotResponse } from './snapshots.ts';
-import { updateTerm } from './terms.ts';
+import { handleAppendEntriesRequest } from './replication/follower.ts';
+import { handleClientRequest } from './clients/requests.ts';
+import { compact } from './snapshots/compaction.ts';
+import { finishTurn } from './core/durability.ts';
+import { handleRequestVoteResponse } from './elections/candidate.ts';
+import { handleReadIndexRequest, handleReadIndexResponse } from './clients/follower-reads.ts';
+import { handleInstallSnapshotRequest } from './snapshots/follower.ts';
+import { ignoresVoteRequest } from './roles/leader-stickiness.ts';
+import { changeMembership, continueChange } from './membership/changes.ts';
+import { handlePreVoteRequest, handlePreVoteResponse } from './elections/prevote.ts';
+import { continueReads } from './clients/read-index.ts';
+import { handleRead } from './clients/reads.ts';
+import { restart, start } from './persistence/recovery.ts';
+import { handleAppendEntriesResponse } from './replication/leader.ts';
+import { handleInstallSnapshotResponse } from './snapshots/leader.ts';
+import { updateTerm } from './roles/terms.ts';
 import { handleTimeout } from './timeouts.ts';
-import { handleTimeoutNowRequest, transferLeadership } from './transfer.ts';
-import { type Turn, turnOf } from './turn.ts';
-import type { Message } from './messages.ts';
-import type { Clock, Input, Options, Server, ServerId, Step } from './types.ts';
-import { handleRequestVoteRequest } from './voting.ts';
-import { handleWriteCompleted } from './written.ts';
+import { handleTimeoutNowRequest, transferLeadership } from './elections/leadership-transfer.ts';
+import { type Turn, turnOf } from './core/turn.ts';
+import type { Message } from './core/messages.ts';
+import type { Clock, Input, Options, Server, ServerId, Step } from './core/types.ts';
+import { handleRequestVoteRequest } from './elections/voter.ts';
+import { handleWriteCompleted } from './persistence/write-completion.ts';
 
 /** One input at one server. Pure: the same arguments give the same result, and nothing given is changed. */
 export function step(server: Server, input: Input, options: Options, clock?: Clock): Step {

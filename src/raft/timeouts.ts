@@ -1,16 +1,16 @@
 /** What it means to each role that a timer ran out. */
-import { handleCatchUpTimeout } from './catching-up.ts';
-import { checkQuorum } from './check-quorum.ts';
-import { canCampaign } from './election-timer.ts';
-import { campaign } from './elections.ts';
-import { refused } from './fired.ts';
-import { handleSilenceTimeout } from './loyalty.ts';
-import { preCampaign } from './prevote.ts';
-import { sendHeartbeats } from './replication.ts';
-import { extrasIn } from './state.ts';
-import { abortTransfer } from './transfer.ts';
-import { report, type Turn } from './turn.ts';
-import { type Leader, NOBODY, type Options, type TimerKind } from './types.ts';
+import { handleCatchUpTimeout } from './membership/catch-up.ts';
+import { checkQuorum } from './roles/check-quorum.ts';
+import { canCampaign } from './roles/election-timer.ts';
+import { campaign } from './elections/candidate.ts';
+import { refused } from './core/reports.ts';
+import { handleSilenceTimeout } from './roles/leader-stickiness.ts';
+import { preCampaign } from './elections/prevote.ts';
+import { sendHeartbeats } from './replication/leader.ts';
+import { extrasIn } from './core/state.ts';
+import { abortTransfer } from './elections/leadership-transfer.ts';
+import { report, type Turn } from './core/turn.ts';
+import { type Leader, NOBODY, type Options, type TimerKind } from './core/types.ts';
 
 const NO_CANDIDATE = refused('LN-1', {});
 

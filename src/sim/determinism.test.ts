@@ -11,8 +11,8 @@ import {
   parseRun,
   type Run,
   takeEvent,
-} from './index.ts';
-import { busyHistory, MS, runWith } from './testing/lives.ts';
+} from '../history/index.ts';
+import { busyHistory, MS, runWith } from './testing/fixtures.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 

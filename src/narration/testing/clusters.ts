@@ -1,5 +1,5 @@
 /** Clusters to be described, drawn in a few words. */
-import type { ClusterView, MessageView, ServerView } from '../view.ts';
+import type { ClusterView, MessageView, ServerView } from '../state/cluster-view.ts';
 
 export function server(id: number, changes: Partial<ServerView> = {}): ServerView {
   return {

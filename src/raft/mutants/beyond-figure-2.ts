@@ -1,6 +1,6 @@
 /** Rules that can be switched off of snapshots, of staying available and of changing the members. */
-import { union } from '../configuration.ts';
-import { termAt } from '../log.ts';
+import { union } from '../core/configuration.ts';
+import { termAt } from '../core/log.ts';
 import type { Mutant } from './define.ts';
 
 export const BEYOND_FIGURE_2 = {

@@ -1,6 +1,6 @@
 /** What a rule that can be switched off declares. */
-import type { RuleId } from '../rule-ids.ts';
-import type { Rules } from '../rules.ts';
+import type { RuleId } from '../catalog/index.ts';
+import type { Rules } from '../core/rules.ts';
 
 export interface Mutant {
   readonly rule: RuleId;

@@ -1,8 +1,8 @@
 /** Rules of Figure 2 that can be switched off, in the order of its boxes. */
-import { lastIndex } from '../log.ts';
-import { rules } from '../rules.ts';
-import { persistentOf } from '../state.ts';
-import { NOBODY } from '../types.ts';
+import { lastIndex } from '../core/log.ts';
+import { rules } from '../core/rules.ts';
+import { persistentOf } from '../core/state.ts';
+import { NOBODY } from '../core/types.ts';
 import type { Mutant } from './define.ts';
 
 export const FIGURE_2_MUTANTS = {

@@ -1,7 +1,7 @@
 /** Joint consensus (§6, diss. §4.3): old and new members both decide until they have agreed that the new ones do. */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type Given, type Input, serverGiven, step } from '../index.ts';
-import { appendEntriesResponse, preVoteResponse, requestVoteResponse } from '../messages.ts';
+import { appendEntriesResponse, preVoteResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { ELECTION_TIMEOUT, factsOf, from, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
 

@@ -1,7 +1,7 @@
 /** §7 and Figure 13, log compaction, with what chapter 5 of the dissertation adds. */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
-import { appendEntriesResponse, installSnapshotResponse } from '../messages.ts';
+import { appendEntriesResponse, installSnapshotResponse } from '../core/messages.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { logOf, snapshotAt, termsOf } from '../testing/logs.ts';
 import {

@@ -1,10 +1,10 @@
 /** Reads that bypass the log (§8, diss. §6.4). An answer names the index of its state, which shows whether it is stale. */
 import { describe, expect, test } from 'vitest';
-import { type MutantId, rulesWith } from '../mutants.ts';
-import { MAX_WAITING_READS } from '../read-index.ts';
+import { type MutantId, rulesWith } from '../mutants/index.ts';
+import { MAX_WAITING_READS } from '../clients/read-index.ts';
 import { Cluster, LEASE } from '../testing/cluster.ts';
-import { bounce, tryElect, write } from '../testing/exposing.ts';
-import type { Options, ReadWay } from '../types.ts';
+import { bounce, tryElect, write } from '../testing/safety-counterexamples.ts';
+import type { Options, ReadWay } from '../core/types.ts';
 
 /** S1 leads, and all three have applied entry 1. */
 function settled(options: Partial<Options> = {}, ...off: MutantId[]) {

@@ -1,7 +1,7 @@
 /** Each command once (§8, diss. §6.3), with a counter as the state machine. */
 import { expect, test } from 'vitest';
-import { type MutantId, rulesWith } from '../mutants.ts';
-import { executeOnce, registerClient, serialOf, type Sessions } from '../sessions.ts';
+import { type MutantId, rulesWith } from '../mutants/index.ts';
+import { executeOnce, registerClient, serialOf, type Sessions } from '../clients/sessions.ts';
 import { Cluster } from '../testing/cluster.ts';
 
 function counter(sessions: Sessions = registerClient([], 1, 2).sessions) {

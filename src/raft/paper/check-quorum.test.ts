@@ -1,7 +1,7 @@
 /** CheckQuorum (diss. §6.2) and voters that are loyal to a leader they hear (§6, diss. §4.2.3). */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
-import { appendEntriesResponse, installSnapshotResponse, requestVoteResponse } from '../messages.ts';
+import { appendEntriesResponse, installSnapshotResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   asksPreVote,

@@ -10,8 +10,8 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster } from '../testing/cluster.ts';
-import { rulesWith } from '../mutants.ts';
-import type { Rules } from '../rules.ts';
+import { rulesWith } from '../mutants/index.ts';
+import type { Rules } from '../core/rules.ts';
 
 /** Up to (c): entry 2 of term 2 lies on S1, S2 and S3, and S1 leads term 4. Its own entry 3:4 is still on S1 alone. */
 function untilC(options: { rules?: Rules } = {}): Cluster {

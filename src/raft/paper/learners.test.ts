@@ -1,7 +1,7 @@
 /** Learners, and how a server catches up before it votes (diss. §4.2.1). */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, emptyLog, type MutantId, rulesWith, serverGiven, step } from '../index.ts';
-import { timeoutNowRequest } from '../messages.ts';
+import { timeoutNowRequest } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { asksVote, ELECTION_TIMEOUT, firedOf, from, messagesOf, setsTimer } from '../testing/servers.ts';
 

@@ -3,12 +3,12 @@
  * what every rule is there for, and a proof that every rule can be replaced.
  */
 import { expect, test } from 'vitest';
-import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants.ts';
+import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants/index.ts';
 import { CLIENT_MUTANTS } from '../mutants/clients.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { SAFETY_COUNTEREXAMPLES, write } from '../testing/exposing.ts';
-import { MEMBERSHIP_COUNTEREXAMPLES } from '../testing/exposing-members.ts';
-import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/stalling.ts';
+import { SAFETY_COUNTEREXAMPLES, write } from '../testing/safety-counterexamples.ts';
+import { MEMBERSHIP_COUNTEREXAMPLES } from '../testing/membership-counterexamples.ts';
+import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/availability-counterexamples.ts';
 
 const titleOf = (off: MutantId): string => `${MUTANTS[off].number}: ${MUTANTS[off].label}`;
 

@@ -1,7 +1,7 @@
 /** What a disk must hold before what is said or counted, and what a crash takes (Figure 2 "State", diss. §3.8). */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
-import { appendEntriesResponse, requestVoteResponse } from '../messages.ts';
+import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   asksVote,

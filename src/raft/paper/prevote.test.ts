@@ -1,7 +1,7 @@
 /** PreVote (diss. §9.6), with what etcd makes of the cases that the dissertation leaves open. */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
-import { preVoteRequest, preVoteResponse, requestVoteRequest, requestVoteResponse } from '../messages.ts';
+import { preVoteRequest, preVoteResponse, requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   asksPreVote,

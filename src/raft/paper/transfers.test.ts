@@ -1,7 +1,7 @@
 /** Transfer of leadership (diss. §3.10), with what etcd makes of the cases that the dissertation leaves open. */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, NOBODY, step } from '../index.ts';
-import { appendEntriesResponse, requestVoteResponse, timeoutNowRequest } from '../messages.ts';
+import { appendEntriesResponse, requestVoteResponse, timeoutNowRequest } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   asksVote,

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type MutantId, rulesWith, type Server, serverGiven, step } from '../index.ts';
-import { appendEntriesResponse } from '../messages.ts';
+import { appendEntriesResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { membersText, termsOf } from '../testing/logs.ts';
 import {

@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, rules, type Rules, step } from '../index.ts';
-import { appendEntriesResponse, requestVoteResponse } from '../messages.ts';
-import { MUTANTS } from '../mutants.ts';
+import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
+import { MUTANTS } from '../mutants/index.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { termsOf } from '../testing/logs.ts';
 import {

@@ -2,14 +2,14 @@
  * Servers and the messages between them without time: nothing arrives, and no timer runs out, unless the test says
  * so. The verbs are those in which the scenarios of Raft are usually told.
  */
-import { configurationOf } from '../configuration.ts';
+import { configurationOf } from '../core/configuration.ts';
 import { defaultOptions } from '../options.ts';
-import { bootNewcomer, bootServer } from '../recovery.ts';
-import { persistentOf } from '../state.ts';
+import { bootNewcomer, bootServer } from '../persistence/recovery.ts';
+import { persistentOf } from '../core/state.ts';
 import { step } from '../step.ts';
-import type { Entry } from '../log.ts';
-import type { Fired } from '../fired.ts';
-import type { Message } from '../messages.ts';
+import type { Entry } from '../core/log.ts';
+import type { Fired } from '../core/reports.ts';
+import type { Message } from '../core/messages.ts';
 import type {
   Answer,
   Command,
@@ -21,7 +21,7 @@ import type {
   RequestId,
   Server,
   ServerId,
-} from '../types.ts';
+} from '../core/types.ts';
 import { logOf, membersText, termsOf } from './logs.ts';
 import { Oracle } from './oracles.ts';
 

@@ -2,9 +2,9 @@
  * Logs drawn as small strings: '1 1 4' is three entries of terms 1, 1 and 4; '[2:1] 4' is a snapshot whose last included entry
  * has index 2 and term 1, and an entry of term 4 behind it.
  */
-import { logFromSpec } from '../given.ts';
-import { compacted, type Log, type Snapshot } from '../log.ts';
-import type { Configuration } from '../types.ts';
+import { logFromSpec } from '../server-spec.ts';
+import { compacted, type Log, type Snapshot } from '../core/log.ts';
+import type { Configuration } from '../core/types.ts';
 
 export function logOf(drawn: string): Log {
   const [, index = 0, term = 0, behind = drawn] = /^\[(\d+):(\d+)\](.*)$/.exec(drawn) ?? [];

@@ -1,6 +1,6 @@
 /** The five safety properties of Figure 3 in their naive form: slow, short, and easy to believe. */
-import { type Entry, entryAt, lastIndex, type Log, termAt } from '../log.ts';
-import type { Index, Server, ServerId, Term } from '../types.ts';
+import { type Entry, entryAt, lastIndex, type Log, termAt } from '../core/log.ts';
+import type { Index, Server, ServerId, Term } from '../core/types.ts';
 
 export type SafetyProperty =
   | 'Election Safety'

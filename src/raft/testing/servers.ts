@@ -1,15 +1,15 @@
 /** Servers drawn in the middle of a run, and what one step did to them. */
-import { type Given, serverGiven } from '../given.ts';
-import { lastIndex, lastTerm } from '../log.ts';
+import { type Given, serverGiven } from '../server-spec.ts';
+import { lastIndex, lastTerm } from '../core/log.ts';
 import {
   appendEntriesRequest,
   installSnapshotRequest,
   preVoteRequest,
   requestVoteRequest,
   type Message,
-} from '../messages.ts';
+} from '../core/messages.ts';
 import { defaultOptions } from '../options.ts';
-import type { Effect, Index, Input, Options, Server, ServerId, Step, Term, TimerKind } from '../types.ts';
+import type { Effect, Index, Input, Options, Server, ServerId, Step, Term, TimerKind } from '../core/types.ts';
 import { logOf, snapshotAt } from './logs.ts';
 
 export interface TestServerSpec {

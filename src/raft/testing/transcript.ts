@@ -1,8 +1,8 @@
 /** What happened in a cluster as lines of text, for the golden files. */
-import type { Fired } from '../fired.ts';
-import type { Entry } from '../log.ts';
-import type { Message } from '../messages.ts';
-import type { ServerId } from '../types.ts';
+import type { Fired } from '../core/reports.ts';
+import type { Entry } from '../core/log.ts';
+import type { Message } from '../core/messages.ts';
+import type { ServerId } from '../core/types.ts';
 import type { ClusterEvent } from './cluster.ts';
 
 /** `names` are by server id. */

@@ -1,4 +1,4 @@
-import { NO_EVENT } from '../types.ts';
+import { NO_EVENT } from '../state/types.ts';
 import type { CheckDefinition } from './define.ts';
 
 /** Figure 2's rule for lastApplied. A server can break it without applying an entry that differs from another server's. */

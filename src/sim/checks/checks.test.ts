@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { MutantId } from '../../raft/mutants.ts';
+import type { MutantId } from '../../raft/mutants/index.ts';
 import {
   executeCommand,
   advanceTo,
@@ -11,8 +11,8 @@ import {
   messagesInFlight,
   toArray,
   violationSentence,
-} from '../index.ts';
-import { MS, runWith, settledWorld } from '../testing/lives.ts';
+} from '../../history/index.ts';
+import { MS, runWith, settledWorld } from '../testing/fixtures.ts';
 
 describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
   test('has words', () => {

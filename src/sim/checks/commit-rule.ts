@@ -1,9 +1,9 @@
-import { type Entry, entryAt, sameEntry } from '../../raft/log.ts';
-import type { Persistent } from '../../raft/types.ts';
-import { itemAt } from '../tail.ts';
-import { NO_EVENT, type Violation } from '../types.ts';
+import { type Entry, entryAt, sameEntry } from '../../raft/core/log.ts';
+import type { Persistent } from '../../raft/core/types.ts';
+import { itemAt } from '../util/append-only-list.ts';
+import { NO_EVENT, type Violation } from '../state/types.ts';
 import type { CheckDefinition } from './define.ts';
-import { type Ghost, type LeaderGhost, leaderGhost } from './ghost.ts';
+import { type Ghost, type LeaderGhost, leaderGhost } from '../state/ghost.ts';
 
 /** Fails at Figure 8 (c), where commitIndex advances too early. State Machine Safety holds until (d). */
 export const commitRule: CheckDefinition<'commitRule'> = {

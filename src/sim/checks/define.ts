@@ -1,8 +1,8 @@
 /** What a check declares: its words, and the moments at which it looks. */
-import type { Entry, Snapshot } from '../../raft/log.ts';
-import type { Index, Server, ServerId } from '../../raft/types.ts';
-import type { CheckId, EventId, Violation } from '../types.ts';
-import type { Ghost, CommittedRecord } from './ghost.ts';
+import type { Entry, Snapshot } from '../../raft/core/log.ts';
+import type { Index, Server, ServerId } from '../../raft/core/types.ts';
+import type { CheckId, EventId, Violation } from '../state/types.ts';
+import type { Ghost, CommittedRecord } from '../state/ghost.ts';
 
 /** What an event changed at one server. */
 export interface ServerChange {

@@ -1,5 +1,5 @@
 import type { CheckDefinition } from './define.ts';
-import { termGhost } from './ghost.ts';
+import { termGhost } from '../state/ghost.ts';
 
 export const electionSafety: CheckDefinition<'electionSafety'> = {
   id: 'electionSafety',

@@ -1,5 +1,5 @@
 /** Everything that is checked after each event. */
-import type { Violation } from '../types.ts';
+import type { Violation } from '../state/types.ts';
 import { applyOrder } from './apply-order.ts';
 import { commitRule } from './commit-rule.ts';
 import type { CheckDefinition } from './define.ts';

@@ -1,8 +1,8 @@
-import { lastIndex, termAt } from '../../raft/log.ts';
-import type { Server } from '../../raft/types.ts';
+import { lastIndex, termAt } from '../../raft/core/log.ts';
+import type { Server } from '../../raft/core/types.ts';
 import type { CheckDefinition } from './define.ts';
-import { createdAt, termGhost } from './ghost.ts';
-import { NO_EVENT } from '../types.ts';
+import { createdAt, termGhost } from '../state/ghost.ts';
+import { NO_EVENT } from '../state/types.ts';
 
 export const leaderAppendOnly: CheckDefinition<'leaderAppendOnly'> = {
   id: 'leaderAppendOnly',

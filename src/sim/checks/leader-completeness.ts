@@ -1,7 +1,7 @@
-import { entryAt, sameEntry } from '../../raft/log.ts';
-import { itemAt } from '../tail.ts';
+import { entryAt, sameEntry } from '../../raft/core/log.ts';
+import { itemAt } from '../util/append-only-list.ts';
 import type { CheckDefinition } from './define.ts';
-import { allLeaders, type CommittedRecord } from './ghost.ts';
+import { allLeaders, type CommittedRecord } from '../state/ghost.ts';
 
 export const leaderCompleteness: CheckDefinition<'leaderCompleteness'> = {
   id: 'leaderCompleteness',

@@ -1,6 +1,6 @@
-import { entryAt, lastIndex, sameEntry, termAt } from '../../raft/log.ts';
+import { entryAt, lastIndex, sameEntry, termAt } from '../../raft/core/log.ts';
 import type { CheckDefinition } from './define.ts';
-import { createdAt, termGhost } from './ghost.ts';
+import { createdAt, termGhost } from '../state/ghost.ts';
 
 export const logMatching: CheckDefinition<'logMatching'> = {
   id: 'logMatching',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MUTANT_IDS, type MutantId } from '../../raft/mutants.ts';
+import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
 import {
   executeCommand,
   COMMANDS,
@@ -10,11 +10,11 @@ import {
   takeEvent,
   toArray,
   type World,
-} from '../index.ts';
-import { cases } from '../../testing/cases.ts';
-import { OPTION_IDS, toRunOptions } from '../options.ts';
-import { createSafetyOracle, logsMatch } from '../testing/oracle.ts';
-import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../swarm.ts';
+} from '../../history/index.ts';
+import { cases } from '../../dev/testing/cases.ts';
+import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
+import { createSafetyOracle, logsMatch } from '../testing/safety-oracle.ts';
+import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../random-runs/fault-runs.ts';
 
 /** Logs such as Raft can bring about: each begins like one before it, and goes on in a term of its own. */
 function someLogs(dice: RandomSource, servers: number): InitialServer[] {

@@ -1,6 +1,6 @@
-import { sameEntry } from '../../raft/log.ts';
-import { restoreStateMachine } from '../machine.ts';
-import { itemAt } from '../tail.ts';
+import { sameEntry } from '../../raft/core/log.ts';
+import { restoreStateMachine } from '../state/state-machine.ts';
+import { itemAt } from '../util/append-only-list.ts';
 import type { CheckDefinition } from './define.ts';
 
 export const stateMachineSafety: CheckDefinition<'stateMachineSafety'> = {

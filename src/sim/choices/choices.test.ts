@@ -13,8 +13,8 @@ import {
   randomChoice,
   describeEvent,
   takeEvent,
-} from '../index.ts';
-import { busyHistory, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
+} from '../../history/index.ts';
+import { busyHistory, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { MANUAL_STEP_TIME, MAX_CHOICES } from './index.ts';
 
 const named = ({ what }: NextEventChoice): string =>

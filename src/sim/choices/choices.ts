@@ -2,18 +2,18 @@
  * What can happen next, as commands that make it happen. Of a clock that runs these are the events that the queue holds
  * and a client's patience, which no command ends; of a manual clock, all there is.
  */
-import { MANUAL_STEP_TIME } from '../choice-time.ts';
-import { commandRejection, executeCommand } from '../commands/take-command.ts';
-import { describeEvent } from '../describe/describe.ts';
-import { messagesInFlight } from '../network.ts';
-import type { Envelope } from '../envelope.ts';
-import type { TimerKind } from '../../raft/types.ts';
-import type { SimNode } from '../node.ts';
-import { advanceTo } from '../take.ts';
-import { timerOf, TIMERS } from '../timers.ts';
-import { toArray } from '../tail.ts';
-import type { EventRow, Micros } from '../types.ts';
-import { forkWorld, type World } from '../world.ts';
+import { MANUAL_STEP_TIME } from '../util/time.ts';
+import { commandRejection, executeCommand } from '../command-handlers/execution.ts';
+import { describeEvent } from '../../history/describe/event-row.ts';
+import { messagesInFlight } from '../network/network.ts';
+import type { Envelope } from '../state/envelope.ts';
+import type { TimerKind } from '../../raft/core/types.ts';
+import type { SimNode } from '../state/node.ts';
+import { advanceTo } from '../event-loop.ts';
+import { timerOf, TIMERS } from '../engine/timers.ts';
+import { toArray } from '../util/append-only-list.ts';
+import type { EventRow, Micros } from '../state/types.ts';
+import { forkWorld, type World } from '../state/world.ts';
 import type { NextEventChoice } from './types.ts';
 
 /** More are not told: nobody reads them. */

@@ -1,6 +1,6 @@
 /** What can happen next: each choice is a command of the registry, so choosing is an act like any other. */
-import type { MessageId, Micros, CommandArgs, EventRow } from '../types.ts';
-import type { ServerId, TimerKind } from '../../raft/types.ts';
+import type { MessageId, Micros, CommandArgs, EventRow } from '../state/types.ts';
+import type { ServerId, TimerKind } from '../../raft/core/types.ts';
 
 /** One way to go on, with what would follow at once. */
 export interface NextEventChoice {

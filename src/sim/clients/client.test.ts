@@ -9,10 +9,10 @@ import {
   type SimOperation,
   toArray,
   type World,
-} from '../index.ts';
-import { itemAt } from '../tail.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
-import { DEFAULT_SETTINGS } from '../dials.ts';
+} from '../../history/index.ts';
+import { itemAt } from '../util/append-only-list.ts';
+import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { DEFAULT_SETTINGS } from '../settings/settings.ts';
 import { MAX_ATTEMPTS } from './client.ts';
 import { clientStatusOf } from './knowledge.ts';
 

@@ -3,18 +3,18 @@
  * that may have been taken is sent again only as often as its retries allow: without a session it could be executed twice
  * (§8). Where it cannot know, the outcome is *unknown*.
  */
-import type { Command, Index, RequestId, ServerId } from '../../raft/types.ts';
-import type { ClientResponse, Envelope } from '../envelope.ts';
-import { transmit } from '../network.ts';
-import { DueKind, enqueue, removeWhere } from '../queue.ts';
-import { appendItem } from '../tail.ts';
-import { CLIENT, type EventId, EventMark, type Micros, NO_EVENT } from '../types.ts';
-import type { World } from '../world.ts';
-import { anotherServer, firstServer, needsLeader } from './choosing.ts';
-import type { SimOperation, OperationOutcome, PendingStep } from './operation.ts';
+import type { Command, Index, RequestId, ServerId } from '../../raft/core/types.ts';
+import type { ClientResponse, Envelope } from '../state/envelope.ts';
+import { transmit } from '../network/network.ts';
+import { DueKind, enqueue, removeWhere } from '../state/event-queue.ts';
+import { appendItem } from '../util/append-only-list.ts';
+import { CLIENT, type EventId, EventMark, type Micros, NO_EVENT } from '../state/types.ts';
+import type { World } from '../state/world.ts';
+import { anotherServer, firstServer, needsLeader } from './server-selection.ts';
+import type { SimOperation, OperationOutcome, PendingStep } from '../state/operation.ts';
 import { mustQueue, withSequenceNum, requestFor } from './requests.ts';
-import { type SimClient, clientOf, clientSetting } from './state.ts';
-import type { ReadModeId } from './ways.ts';
+import { type SimClient, clientOf, clientSetting } from '../state/clients.ts';
+import type { ReadModeId } from '../settings/read-modes.ts';
 import { isOpenLoop, nextWorkloadCommand, scheduleNextOperation } from './workload.ts';
 
 /** Pause before another server is tried where nobody named a leader: an election takes about that long. */

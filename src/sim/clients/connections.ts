@@ -1,10 +1,10 @@
 /** The server's end of a client's connection. Raft knows a request by its number; who asked, and for what, is kept here. */
-import type { Answer, Input, RequestId } from '../../raft/types.ts';
-import type { ClientResponse, ClientRequest } from '../envelope.ts';
-import { type ApplyResult, readKey } from '../machine.ts';
-import type { SimNode } from '../node.ts';
-import { EventMark } from '../types.ts';
-import type { World } from '../world.ts';
+import type { Answer, Input, RequestId } from '../../raft/core/types.ts';
+import type { ClientResponse, ClientRequest } from '../state/envelope.ts';
+import { type ApplyResult, readKey } from '../state/state-machine.ts';
+import type { SimNode } from '../state/node.ts';
+import { EventMark } from '../state/types.ts';
+import type { World } from '../state/world.ts';
 
 const NO_REPLY: ApplyResult = { result: '', remark: '' };
 

@@ -1,8 +1,8 @@
 /** What the client knows of an operation: it has asked, and it hears answers alone. */
-import type { ServerId } from '../../raft/types.ts';
-import { clientCommandText } from '../machine.ts';
-import type { SimEvent } from '../types.ts';
-import type { SimOperation, OperationOutcome, PendingStep } from './operation.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import { clientCommandText } from '../state/state-machine.ts';
+import type { SimEvent } from '../state/types.ts';
+import type { SimOperation, OperationOutcome, PendingStep } from '../state/operation.ts';
 
 export interface ClientStatus {
   readonly state: PendingStep | Exclude<OperationOutcome, 'pending'>;

@@ -1,9 +1,9 @@
 /** What a client sends for an operation (diss. Figure 6.1). */
-import type { Command } from '../../raft/types.ts';
-import type { ClientRequest } from '../envelope.ts';
-import type { World } from '../world.ts';
-import type { SimOperation } from './operation.ts';
-import { type SimClient, clientOf, type ClientPool } from './state.ts';
+import type { Command } from '../../raft/core/types.ts';
+import type { ClientRequest } from '../state/envelope.ts';
+import type { World } from '../state/world.ts';
+import type { SimOperation } from '../state/operation.ts';
+import { type SimClient, clientOf, type ClientPool } from '../state/clients.ts';
 
 /** CL-3: a write gets its number as soon as its client has a session, and keeps it however often it is sent. */
 export function withSequenceNum(client: SimClient, operation: SimOperation): SimOperation {

@@ -1,7 +1,7 @@
 /** One wrong answer ends the check of a history. Later stale reads are known by the index that each answer rests on. */
-import { partitionPoint } from '../history/sorted.ts';
-import type { World } from '../world.ts';
-import type { SimOperation } from './operation.ts';
+import { partitionPoint } from '../util/binary-search.ts';
+import type { World } from '../state/world.ts';
+import type { SimOperation } from '../state/operation.ts';
 
 /** So many operations before a read are looked at: a frame must not cost more as the run grows. */
 const SEARCHED = 200;

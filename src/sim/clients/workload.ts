@@ -1,11 +1,11 @@
 /** What clients do by themselves, and when: one turn of a dial in the run, however long it goes on. */
-import type { Command } from '../../raft/types.ts';
-import type { ClientSettingId, SettingId } from '../dials.ts';
-import { DueKind, enqueue } from '../queue.ts';
-import type { EventId, Micros } from '../types.ts';
-import type { World } from '../world.ts';
-import { drawForClient } from './choosing.ts';
-import { type SimClient, clientOf, createClient, clientSetting } from './state.ts';
+import type { Command } from '../../raft/core/types.ts';
+import type { ClientSettingId, SettingId } from '../settings/settings.ts';
+import { DueKind, enqueue } from '../state/event-queue.ts';
+import type { EventId, Micros } from '../state/types.ts';
+import type { World } from '../state/world.ts';
+import { drawForClient } from './server-selection.ts';
+import { type SimClient, clientOf, createClient, clientSetting } from '../state/clients.ts';
 
 const SECOND: Micros = 1_000_000;
 /** A store that grew with every write would soon be all that a snapshot is made of. */

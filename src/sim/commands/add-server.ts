@@ -1,4 +1,4 @@
-import { addServerNode } from '../adding.ts';
+import { addServerNode } from '../engine/new-server.ts';
 import { defineCommand } from './define.ts';
 import {
   requestMembershipChanges,
@@ -8,7 +8,7 @@ import {
   noLeader,
   plannedConfiguration,
   withMemberStatus,
-} from './members.ts';
+} from '../command-handlers/membership.ts';
 
 export const addServer = defineCommand({
   id: 'addServer',

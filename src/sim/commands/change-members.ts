@@ -1,11 +1,17 @@
-import { countDifferences } from '../../raft/configuration.ts';
-import type { ServerId } from '../../raft/types.ts';
-import { addServerNode } from '../adding.ts';
-import { serversText } from '../members.ts';
-import type { World } from '../world.ts';
+import { countDifferences } from '../../raft/core/configuration.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import { addServerNode } from '../engine/new-server.ts';
+import { serversText } from '../analysis/configuration.ts';
+import type { World } from '../state/world.ts';
 import { defineCommand, MAX_SERVER_ID } from './define.ts';
-import { requestMembershipChanges, LEADER_PARAM, askedLeader, noLeader, plannedConfiguration } from './members.ts';
-import { rejectCommand } from './refusals.ts';
+import {
+  requestMembershipChanges,
+  LEADER_PARAM,
+  askedLeader,
+  noLeader,
+  plannedConfiguration,
+} from '../command-handlers/membership.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const changeMembers = defineCommand({
   id: 'changeMembers',

@@ -16,9 +16,9 @@ import {
   commandRejectionText,
   shortMessageName,
   takeEvent,
-} from '../index.ts';
-import { busyHistory, followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
-import { createRandomSource, randomArgs } from '../swarm.ts';
+} from '../../history/index.ts';
+import { busyHistory, followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { createRandomSource, randomArgs } from '../random-runs/fault-runs.ts';
 
 describe.each<CommandDefinition>(COMMANDS)('the command $id', (definition) => {
   const dice = createRandomSource(7);

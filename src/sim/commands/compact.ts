@@ -1,9 +1,9 @@
-import { setEventServer } from '../draft.ts';
-import { compactServerLog as compactLog } from '../handle.ts';
-import { stateMachineAt } from '../machine.ts';
-import { nodeOf } from '../world.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { compactServerLog as compactLog } from '../engine/raft-driver.ts';
+import { stateMachineAt } from '../state/state-machine.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, rejectCommand } from './refusals.ts';
+import { notRunning, rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const compact = defineCommand({
   id: 'compact',

@@ -1,7 +1,7 @@
-import { finishWrite } from '../occur.ts';
-import { nodeOf } from '../world.ts';
+import { finishWrite } from '../engine/event-handlers.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const completeWrite = defineCommand({
   id: 'completeWrite',

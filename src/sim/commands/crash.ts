@@ -1,8 +1,8 @@
-import { setEventServer } from '../draft.ts';
-import { dropTimers } from '../timers.ts';
-import { nodeOf } from '../world.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { dropTimers } from '../engine/timers.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const crash = defineCommand({
   id: 'crash',

@@ -1,10 +1,10 @@
-import { countDifferences } from '../../raft/configuration.ts';
+import { countDifferences } from '../../raft/core/configuration.ts';
 import { ensureClient } from '../clients/workload.ts';
-import { serverNames } from '../english.ts';
-import { cutClientFrom } from '../network.ts';
-import { FIRST_CLIENT } from '../types.ts';
+import { serverNames } from '../util/english.ts';
+import { cutClientFrom } from '../network/network.ts';
+import { FIRST_CLIENT } from '../state/types.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const cutClient = defineCommand({
   id: 'cutClient',

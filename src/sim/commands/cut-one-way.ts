@@ -1,6 +1,6 @@
-import { cutLink } from '../network.ts';
+import { cutLink } from '../network/network.ts';
 import { defineCommand } from './define.ts';
-import { isCut, rejectCommand, unknownLink } from './refusals.ts';
+import { isCut, rejectCommand, unknownLink } from '../command-handlers/preconditions.ts';
 
 export const cutOneWay = defineCommand({
   id: 'cutOneWay',

@@ -2,10 +2,10 @@
  * What a command is: its parameters, its words and what it does. From this one declaration come menus, forms, keyboard
  * help, validation of stored runs and links, narration and random fuzzing.
  */
-import type { Index, RoleName, ServerId } from '../../raft/types.ts';
-import type { CommandArgs, Micros, CommandRejection } from '../types.ts';
-import type { MemberStatus } from '../members.ts';
-import type { World } from '../world.ts';
+import type { Index, RoleName, ServerId } from '../../raft/core/types.ts';
+import type { CommandArgs, Micros, CommandRejection } from '../state/types.ts';
+import type { MemberStatus } from '../analysis/configuration.ts';
+import type { World } from '../state/world.ts';
 
 /** What a command is done to: where menus offer it. */
 export type CommandSubject =

@@ -1,7 +1,7 @@
-import { messageInFlight, removeFromFlight } from '../network.ts';
-import { deliverMessage } from '../occur.ts';
+import { messageInFlight, removeFromFlight } from '../network/network.ts';
+import { deliverMessage } from '../engine/event-handlers.ts';
 import { defineCommand } from './define.ts';
-import { notInFlight } from './refusals.ts';
+import { notInFlight } from '../command-handlers/preconditions.ts';
 
 export const deliver = defineCommand({
   id: 'deliver',

@@ -1,9 +1,9 @@
-import { setEventServer } from '../draft.ts';
-import { setClockRate } from '../own-clock.ts';
-import { freezeTimers, thawTimers } from '../timers.ts';
-import { nodeOf } from '../world.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { setClockRate } from '../engine/server-clock.ts';
+import { freezeTimers, thawTimers } from '../engine/timers.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, rejectCommand } from './refusals.ts';
+import { notRunning, rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const drift = defineCommand({
   id: 'drift',

@@ -1,7 +1,7 @@
-import { messageInFlight, removeFromFlight } from '../network.ts';
-import { loseMessage } from '../occur.ts';
+import { messageInFlight, removeFromFlight } from '../network/network.ts';
+import { loseMessage } from '../engine/event-handlers.ts';
 import { defineCommand } from './define.ts';
-import { notInFlight } from './refusals.ts';
+import { notInFlight } from '../command-handlers/preconditions.ts';
 
 export const drop = defineCommand({
   id: 'drop',

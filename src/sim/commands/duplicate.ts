@@ -1,7 +1,7 @@
 import { markDuplicated } from '../clients/client.ts';
-import { messageInFlight, sendDuplicate } from '../network.ts';
+import { messageInFlight, sendDuplicate } from '../network/network.ts';
 import { defineCommand } from './define.ts';
-import { notInFlight } from './refusals.ts';
+import { notInFlight } from '../command-handlers/preconditions.ts';
 
 export const duplicate = defineCommand({
   id: 'duplicate',

@@ -1,6 +1,6 @@
-import { restoreLink } from '../network.ts';
+import { restoreLink } from '../network/network.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand } from './refusals.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const healAll = defineCommand({
   id: 'healAll',

@@ -1,6 +1,6 @@
-import { restoreLink } from '../network.ts';
+import { restoreLink } from '../network/network.ts';
 import { defineCommand } from './define.ts';
-import { isFaulty, rejectCommand, unknownLink } from './refusals.ts';
+import { isFaulty, rejectCommand, unknownLink } from '../command-handlers/preconditions.ts';
 
 export const healOneWay = defineCommand({
   id: 'healOneWay',

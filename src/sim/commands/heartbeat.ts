@@ -1,7 +1,7 @@
-import { fireTimer } from '../occur.ts';
-import { nodeOf } from '../world.ts';
+import { fireTimer } from '../engine/event-handlers.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, rejectCommand } from './refusals.ts';
+import { notRunning, rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const heartbeat = defineCommand({
   id: 'heartbeat',

@@ -1,6 +1,6 @@
-import { messageInFlight, rescheduleMessage } from '../network.ts';
+import { messageInFlight, rescheduleMessage } from '../network/network.ts';
 import { defineCommand } from './define.ts';
-import { notInFlight, rejectCommand } from './refusals.ts';
+import { notInFlight, rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const hold = defineCommand({
   id: 'hold',

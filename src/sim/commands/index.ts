@@ -8,7 +8,7 @@ import { crash } from './crash.ts';
 import { cutClient } from './cut-client.ts';
 import { cut } from './cut.ts';
 import { cutOneWay } from './cut-one-way.ts';
-import type { CommandArgs } from '../types.ts';
+import type { CommandArgs } from '../state/types.ts';
 import type { CommandDefinition } from './define.ts';
 import { demote } from './demote.ts';
 import { delay } from './delay.ts';

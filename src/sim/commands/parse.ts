@@ -1,7 +1,7 @@
 /** Unknown input becomes a command, or a sentence that says what is wrong with it, where, and what would be right. */
-import { MAX_CLIENTS } from '../dials.ts';
-import { describeAllowed } from '../spelling.ts';
-import { type ArgValue, type CommandArgs, FIRST_CLIENT } from '../types.ts';
+import { MAX_CLIENTS } from '../settings/settings.ts';
+import { describeAllowed } from '../util/spelling.ts';
+import { type ArgValue, type CommandArgs, FIRST_CLIENT } from '../state/types.ts';
 import { MAX_SERVER_ID, type CommandParam } from './define.ts';
 import { COMMANDS, findCommand } from './index.ts';
 

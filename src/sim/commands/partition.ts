@@ -1,9 +1,9 @@
-import type { ServerId } from '../../raft/types.ts';
-import { cutLink, openLink } from '../network.ts';
-import type { World } from '../world.ts';
-import { serverNames } from '../english.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import { cutLink, openLink } from '../network/network.ts';
+import type { World } from '../state/world.ts';
+import { serverNames } from '../util/english.ts';
 import { defineCommand } from './define.ts';
-import { isCut, rejectCommand, unknownServer } from './refusals.ts';
+import { isCut, rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 type Sides = readonly (readonly ServerId[])[];
 

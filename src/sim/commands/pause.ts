@@ -1,8 +1,8 @@
-import { setEventServer } from '../draft.ts';
-import { freezeTimers } from '../timers.ts';
-import { nodeOf } from '../world.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { freezeTimers } from '../engine/timers.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning } from './refusals.ts';
+import { notRunning } from '../command-handlers/preconditions.ts';
 
 export const pause = defineCommand({
   id: 'pause',

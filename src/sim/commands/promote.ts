@@ -1,6 +1,12 @@
 import { defineCommand } from './define.ts';
-import { requestMembershipChanges, LEADER_PARAM, noLeader, plannedConfiguration, withMemberStatus } from './members.ts';
-import { rejectCommand, unknownServer } from './refusals.ts';
+import {
+  requestMembershipChanges,
+  LEADER_PARAM,
+  noLeader,
+  plannedConfiguration,
+  withMemberStatus,
+} from '../command-handlers/membership.ts';
+import { rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const promote = defineCommand({
   id: 'promote',

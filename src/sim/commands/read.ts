@@ -1,9 +1,9 @@
 import { invokeOperation } from '../clients/client.ts';
-import { isReadModeId, READ_MODE_IDS, readModeOf } from '../clients/ways.ts';
+import { isReadModeId, READ_MODE_IDS, readModeOf } from '../settings/read-modes.ts';
 import { ensureClient } from '../clients/workload.ts';
-import { FIRST_CLIENT } from '../types.ts';
+import { FIRST_CLIENT } from '../state/types.ts';
 import { defineCommand } from './define.ts';
-import { unknownServer } from './refusals.ts';
+import { unknownServer } from '../command-handlers/preconditions.ts';
 import { KEY } from './write.ts';
 
 export const read = defineCommand({

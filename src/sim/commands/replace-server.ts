@@ -1,4 +1,4 @@
-import { addServerNode } from '../adding.ts';
+import { addServerNode } from '../engine/new-server.ts';
 import { defineCommand } from './define.ts';
 import {
   requestMembershipChanges,
@@ -8,8 +8,8 @@ import {
   noLeader,
   plannedConfiguration,
   withMemberStatus,
-} from './members.ts';
-import { rejectCommand, unknownServer } from './refusals.ts';
+} from '../command-handlers/membership.ts';
+import { rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const replaceServer = defineCommand({
   id: 'replaceServer',

@@ -1,13 +1,13 @@
-import { lastIndex, truncate } from '../../raft/log.ts';
-import { bootNewcomer } from '../../raft/recovery.ts';
-import { freshPersistent, persistentOf } from '../../raft/state.ts';
-import { NOBODY, type Persistent, type ServerId } from '../../raft/types.ts';
-import { setEventServer } from '../draft.ts';
-import { stepServer } from '../handle.ts';
-import { EMPTY_STATE_MACHINE } from '../machine.ts';
-import { nodeOf, type World } from '../world.ts';
+import { lastIndex, truncate } from '../../raft/core/log.ts';
+import { bootNewcomer } from '../../raft/persistence/recovery.ts';
+import { freshPersistent, persistentOf } from '../../raft/core/state.ts';
+import { NOBODY, type Persistent, type ServerId } from '../../raft/core/types.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { stepServer } from '../engine/raft-driver.ts';
+import { EMPTY_STATE_MACHINE } from '../state/state-machine.ts';
+import { nodeOf, type World } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const restart = defineCommand({
   id: 'restart',

@@ -1,10 +1,10 @@
-import { setEventServer } from '../draft.ts';
-import { setClockRate } from '../own-clock.ts';
-import { DueKind, FROM_INBOX, enqueue } from '../queue.ts';
-import { thawTimers } from '../timers.ts';
-import { nodeOf } from '../world.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { setClockRate } from '../engine/server-clock.ts';
+import { DueKind, FROM_INBOX, enqueue } from '../state/event-queue.ts';
+import { thawTimers } from '../engine/timers.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand, unknownServer } from './refusals.ts';
+import { rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const resume = defineCommand({
   id: 'resume',

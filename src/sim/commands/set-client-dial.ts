@@ -1,6 +1,6 @@
 import { ensureClient, ensureWorkload } from '../clients/workload.ts';
-import { type SettingDefinition, findSetting, settingProblem, SETTINGS, formatSetting } from '../dials.ts';
-import { FIRST_CLIENT } from '../types.ts';
+import { type SettingDefinition, findSetting, settingProblem, SETTINGS, formatSetting } from '../settings/settings.ts';
+import { FIRST_CLIENT } from '../state/types.ts';
 import { defineCommand } from './define.ts';
 
 const OWN_DIALS = SETTINGS.filter(({ of }: SettingDefinition) => of === 'eachClient');

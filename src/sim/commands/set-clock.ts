@@ -1,6 +1,6 @@
-import { switchToAutoClock, switchToManualClock } from '../clock.ts';
+import { switchToAutoClock, switchToManualClock } from '../engine/manual-clock.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand } from './refusals.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const setClock = defineCommand({
   id: 'setClock',

@@ -1,7 +1,7 @@
 import { applySettingToClients } from '../clients/workload.ts';
-import { SETTINGS, findSetting, settingProblem, settingsProblem, formatSetting } from '../dials.ts';
+import { SETTINGS, findSetting, settingProblem, settingsProblem, formatSetting } from '../settings/settings.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand } from './refusals.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const setDial = defineCommand({
   id: 'setDial',

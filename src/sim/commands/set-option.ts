@@ -1,13 +1,13 @@
-import { usesLeases, withoutLease } from '../../raft/rounds.ts';
-import { NOBODY } from '../../raft/types.ts';
-import type { SimNode } from '../node.ts';
-import { OPTION_IDS, type OptionId, optionOf, type OptionValues } from '../options.ts';
-import { serverTime } from '../own-clock.ts';
-import { clearTimer, isTimerRunning, setTimer } from '../timers.ts';
-import type { World } from '../world.ts';
-import { atApplySwitchRejection } from './at-apply-guard.ts';
+import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
+import { NOBODY } from '../../raft/core/types.ts';
+import type { SimNode } from '../state/node.ts';
+import { OPTION_IDS, type OptionId, optionOf, type OptionValues } from '../settings/options.ts';
+import { serverTime } from '../engine/server-clock.ts';
+import { clearTimer, isTimerRunning, setTimer } from '../engine/timers.ts';
+import type { World } from '../state/world.ts';
+import { atApplySwitchRejection } from '../command-handlers/at-apply-guard.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand } from './refusals.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const setOption = defineCommand({
   id: 'setOption',

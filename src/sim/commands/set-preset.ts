@@ -1,7 +1,7 @@
-import { matchesPreset, PRESETS, presetNamed, type PresetId, optionValuesOf } from '../options.ts';
-import { atApplySwitchRejection } from './at-apply-guard.ts';
+import { matchesPreset, PRESETS, presetNamed, type PresetId, optionValuesOf } from '../settings/options.ts';
+import { atApplySwitchRejection } from '../command-handlers/at-apply-guard.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand } from './refusals.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 import { switchOptions } from './set-option.ts';
 
 export const setPreset = defineCommand({

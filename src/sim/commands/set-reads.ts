@@ -1,7 +1,13 @@
-import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS, type ReadModeId, readModeOf } from '../clients/ways.ts';
-import type { OptionId } from '../options.ts';
+import {
+  DEFAULT_READ_MODE,
+  optionsRequiredBy,
+  READ_MODE_IDS,
+  type ReadModeId,
+  readModeOf,
+} from '../settings/read-modes.ts';
+import type { OptionId } from '../settings/options.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand } from './refusals.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 import { switchOptions } from './set-option.ts';
 
 export const setReads = defineCommand({

@@ -5,9 +5,9 @@ import {
   type MutantId,
   rulesWith,
   conflictingMutant,
-} from '../../raft/mutants.ts';
+} from '../../raft/mutants/index.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand } from './refusals.ts';
+import { rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const setRule = defineCommand({
   id: 'setRule',

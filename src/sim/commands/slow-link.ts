@@ -1,6 +1,6 @@
-import { degradeLink, findDegradedLink } from '../poor-links.ts';
+import { degradeLink, findDegradedLink } from '../network/degraded-links.ts';
 import { defineCommand } from './define.ts';
-import { rejectCommand, unknownLink } from './refusals.ts';
+import { rejectCommand, unknownLink } from '../command-handlers/preconditions.ts';
 
 export const slowLink = defineCommand({
   id: 'slowLink',

@@ -1,4 +1,4 @@
-import { nodeOf } from '../world.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
 import { pause } from './pause.ts';
 

@@ -1,8 +1,8 @@
-import { NOBODY } from '../../raft/types.ts';
-import { fireTimer } from '../occur.ts';
-import { nodeOf } from '../world.ts';
+import { NOBODY } from '../../raft/core/types.ts';
+import { fireTimer } from '../engine/event-handlers.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, rejectCommand } from './refusals.ts';
+import { notRunning, rejectCommand } from '../command-handlers/preconditions.ts';
 
 export const timeout = defineCommand({
   id: 'timeout',

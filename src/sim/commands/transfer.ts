@@ -1,9 +1,9 @@
-import { configurationOf, isVoterIn } from '../../raft/configuration.ts';
-import { setEventServer } from '../draft.ts';
-import { stepServer } from '../handle.ts';
-import { nodeOf } from '../world.ts';
+import { configurationOf, isVoterIn } from '../../raft/core/configuration.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { stepServer } from '../engine/raft-driver.ts';
+import { nodeOf } from '../state/world.ts';
 import { defineCommand } from './define.ts';
-import { notRunning, rejectCommand, unknownServer } from './refusals.ts';
+import { notRunning, rejectCommand, unknownServer } from '../command-handlers/preconditions.ts';
 
 export const transfer = defineCommand({
   id: 'transfer',

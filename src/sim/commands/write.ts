@@ -1,9 +1,9 @@
 import { invokeOperation } from '../clients/client.ts';
 import { ensureClient } from '../clients/workload.ts';
-import { clientCommandText } from '../machine.ts';
-import { FIRST_CLIENT } from '../types.ts';
+import { clientCommandText } from '../state/state-machine.ts';
+import { FIRST_CLIENT } from '../state/types.ts';
 import { defineCommand } from './define.ts';
-import { unknownServer } from './refusals.ts';
+import { unknownServer } from '../command-handlers/preconditions.ts';
 
 /** At most so many characters in a key and in a value: they are drawn in a log cell. */
 const LONGEST_KEY = 8;

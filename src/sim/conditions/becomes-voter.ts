@@ -1,4 +1,4 @@
-import type { Configuration, ServerId } from '../../raft/types.ts';
+import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { defineCondition } from './define.ts';
 import { committedConfigurationChange, serverOrAny, SERVER } from './parts.ts';
 

@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
-import { clientHistory } from '../clients/history.ts';
-import { type CommandArgs, createWorld, type History, type SimEvent, takeEvent, worldAt } from '../index.ts';
-import { randomClientHistory } from '../testing/client-lives.ts';
-import { changeSetting, INCREMENT_AGAIN, scriptedHistory, readAtOldLeader, set } from '../testing/misled.ts';
+import { clientHistory } from '../clients/client-history.ts';
+import { type CommandArgs, createWorld, type History, type SimEvent, takeEvent, worldAt } from '../../history/index.ts';
+import { randomClientHistory } from '../../history/testing/client-runs.ts';
+import {
+  changeSetting,
+  INCREMENT_AGAIN,
+  scriptedHistory,
+  readAtOldLeader,
+  set,
+} from '../../history/testing/scripted-runs.ts';
 import { type ConditionName, findCondition } from './index.ts';
 
 function stops({ end }: History, name: ConditionName, args: CommandArgs = {}): SimEvent[] {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { append, lastIndex, NOOP, truncate } from '../../raft/log.ts';
+import { append, lastIndex, NOOP, truncate } from '../../raft/core/log.ts';
 import {
   executeCommand,
   advanceTo,
@@ -13,11 +13,11 @@ import {
   type SimEvent,
   takeEvent,
   type World,
-} from '../index.ts';
-import { randomClientHistory } from '../testing/client-lives.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/lives.ts';
-import { createRandomSource, randomArgs, simulateFaultRun } from '../swarm.ts';
-import { currentConfiguration, configurationText } from '../members.ts';
+} from '../../history/index.ts';
+import { randomClientHistory } from '../../history/testing/client-runs.ts';
+import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { createRandomSource, randomArgs, simulateFaultRun } from '../random-runs/fault-runs.ts';
+import { currentConfiguration, configurationText } from '../analysis/configuration.ts';
 import type { ConditionDefinition } from './define.ts';
 import { CONDITIONS } from './index.ts';
 import { parseCondition } from './parse.ts';

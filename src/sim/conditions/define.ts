@@ -3,8 +3,8 @@
  * scenarios and lessons wait on the same conditions.
  */
 import type { ArgsOf, CommandParam } from '../commands/define.ts';
-import type { CommandArgs, SimEvent } from '../types.ts';
-import type { World } from '../world.ts';
+import type { CommandArgs, SimEvent } from '../state/types.ts';
+import type { World } from '../state/world.ts';
 
 export interface ConditionDefinitionOf<Id extends string, Params extends readonly CommandParam[]> {
   readonly id: Id;

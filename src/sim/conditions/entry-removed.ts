@@ -1,4 +1,4 @@
-import { EventMark } from '../types.ts';
+import { EventMark } from '../state/types.ts';
 import { defineCondition } from './define.ts';
 import { isAt, serverOrAny, SERVER } from './parts.ts';
 

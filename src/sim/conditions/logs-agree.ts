@@ -1,6 +1,6 @@
-import { lastIndex, lastTerm } from '../../raft/log.ts';
-import type { Server } from '../../raft/types.ts';
-import { EventMark } from '../types.ts';
+import { lastIndex, lastTerm } from '../../raft/core/log.ts';
+import type { Server } from '../../raft/core/types.ts';
+import { EventMark } from '../state/types.ts';
 import { defineCondition } from './define.ts';
 
 export const logsAgree = defineCondition({

@@ -1,4 +1,4 @@
-import { sameConfiguration } from '../../raft/log.ts';
+import { sameConfiguration } from '../../raft/core/log.ts';
 import { defineCondition } from './define.ts';
 import { committedConfigurationChange } from './parts.ts';
 

@@ -1,6 +1,6 @@
-import { endsMessage } from '../history/concerning.ts';
-import { messageKind } from '../message-kind.ts';
-import type { MessageKind } from '../types.ts';
+import { endsMessage } from '../../history/record/event-filter.ts';
+import { messageKind } from '../network/message-kind.ts';
+import type { MessageKind } from '../state/types.ts';
 import { defineCondition } from './define.ts';
 import { isAt, serverOrAny, SERVER } from './parts.ts';
 

@@ -1,4 +1,4 @@
-import { partitionSides } from '../network.ts';
+import { partitionSides } from '../network/network.ts';
 import { defineCondition } from './define.ts';
 import { executes } from './parts.ts';
 

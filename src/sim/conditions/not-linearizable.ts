@@ -1,7 +1,7 @@
-import { extendLinearization } from '../answers/ordering.ts';
-import { type LinearizationRecord, createLinearizationRecord } from '../answers/record.ts';
-import type { EventId } from '../types.ts';
-import type { World } from '../world.ts';
+import { extendLinearization } from '../linearization/incremental-check.ts';
+import { type LinearizationRecord, createLinearizationRecord } from '../linearization/record.ts';
+import type { EventId } from '../state/types.ts';
+import type { World } from '../state/world.ts';
 import { defineCondition } from './define.ts';
 
 /** A world only goes forward, so each of its answers is checked once. `wrong`: the first that no order explains. */

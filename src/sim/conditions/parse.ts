@@ -1,7 +1,7 @@
 /** Unknown input becomes a condition, or a sentence that says what is wrong with it. */
 import { isRecord, parseArgs, type ParseResult, showValue } from '../commands/parse.ts';
-import { describeAllowed } from '../spelling.ts';
-import type { CommandArgs } from '../types.ts';
+import { describeAllowed } from '../util/spelling.ts';
+import type { CommandArgs } from '../state/types.ts';
 import { findCondition, CONDITIONS, type ConditionName } from './index.ts';
 
 export interface NamedCondition {

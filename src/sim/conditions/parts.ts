@@ -1,10 +1,10 @@
 /** What several conditions ask of an event, and the parameters they share. */
-import type { Fired } from '../../raft/fired.ts';
+import type { Fired } from '../../raft/core/reports.ts';
 import type { CommandParam } from '../commands/define.ts';
 import type { CommandName } from '../commands/index.ts';
-import { configurationAt } from '../../raft/configuration.ts';
-import type { Configuration, Server, ServerId } from '../../raft/types.ts';
-import type { SimEvent } from '../types.ts';
+import { configurationAt } from '../../raft/core/configuration.ts';
+import type { Configuration, Server, ServerId } from '../../raft/core/types.ts';
+import type { SimEvent } from '../state/types.ts';
 
 /** A server, or any. */
 export const SERVER = {

@@ -1,4 +1,4 @@
-import type { WaitingRead } from '../../raft/types.ts';
+import type { WaitingRead } from '../../raft/core/types.ts';
 import { defineCondition } from './define.ts';
 import { isAt, serverOrAny, SERVER } from './parts.ts';
 

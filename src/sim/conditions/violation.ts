@@ -1,5 +1,5 @@
 import { type CheckId, checkName, CHECKS } from '../checks/index.ts';
-import { EventMark } from '../types.ts';
+import { EventMark } from '../state/types.ts';
 import { defineCondition } from './define.ts';
 
 const ANY = 'any';

@@ -7,7 +7,7 @@ import {
   messagesInFlight,
   type SimEvent,
   takeEvent,
-} from '../index.ts';
+} from '../../history/index.ts';
 import { findCondition, type ConditionName } from './index.ts';
 
 /** Plays steps such as "timeout 1" and "deliver 1 2", and returns the steps in which the condition is true. */

@@ -1,8 +1,8 @@
-import { configurationOf, isMajority } from '../../raft/configuration.ts';
+import { configurationOf, isMajority } from '../../raft/core/configuration.ts';
 import { NOBODY, type Server, type ServerId, type Term } from '../../raft/index.ts';
-import { isCut } from '../commands/refusals.ts';
-import { EventMark } from '../types.ts';
-import type { World } from '../world.ts';
+import { isCut } from '../command-handlers/preconditions.ts';
+import { EventMark } from '../state/types.ts';
+import type { World } from '../state/world.ts';
 import { defineCondition } from './define.ts';
 import { leads } from './parts.ts';
 

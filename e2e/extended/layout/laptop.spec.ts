@@ -1,0 +1,51 @@
+import { Cluster } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 657 } });
+
+test('on a laptop the cluster has the height, and E unfolds the timeline, then space-time', async ({ page }) => {
+  const cluster = new Cluster(page);
+  const high = async () => (await page.getByRole('region', { name: 'Cluster' }).boundingBox())?.height;
+  const unfold = cluster.button('Timeline ↑');
+  await cluster.open();
+  await expect(unfold).toBeVisible();
+  await expect(page.getByRole('region', { name: /^Logs/ })).toBeVisible();
+  await expect.poll(high).toBeGreaterThan(500);
+
+  await page.keyboard.press('e');
+  await expect(unfold).toHaveCount(0);
+  await expect.poll(high).toBeLessThan(340);
+  await expect.poll(high).toBeGreaterThan(310);
+
+  await page.keyboard.press('e');
+  await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
+  await page.keyboard.press('e');
+  await expect(unfold).toBeVisible();
+});
+
+test('a partition is drawn as a box around one side or as a line between two', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  const [s1, s2, s5] = [await cluster.middle(1), await cluster.middle(2), await cluster.middle(5)];
+  const drag = async (from: { x: number; y: number }, to: { x: number; y: number }) => {
+    await cluster.button('Partition').click();
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    await page.mouse.move(to.x, to.y, { steps: 6 });
+    await page.mouse.up();
+  };
+  const isCut = async () => {
+    await expect(cluster.button('Undo cut off S1 and S2')).toBeVisible();
+    await expect(page.getByText('Minority side: 2 of 5')).toBeVisible();
+    // The next click means a server again.
+    await expect(cluster.button('Select')).toHaveAttribute('aria-pressed', 'true');
+    await page.keyboard.press('h');
+    await expect(page.getByText('Minority side: 2 of 5')).toHaveCount(0);
+  };
+  await drag({ x: s1.x - 60, y: s1.y - 50 }, { x: s2.x + 60, y: s2.y + 60 });
+  await isCut();
+  await drag({ x: (s1.x + s5.x) / 2, y: (s1.y + s5.y) / 2 - 40 }, { x: s2.x - 60, y: s2.y + 120 });
+  await isCut();
+  await drag({ x: s5.x - 100, y: s5.y }, { x: s5.x - 100, y: s5.y + 100 });
+  await expect(page.getByText(/^Nobody is cut off: draw around/)).toBeVisible();
+});

@@ -1,0 +1,126 @@
+import type { Locator } from 'playwright/test';
+import { Cluster } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
+
+test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+test('by touch: a tap selects, the sheet acts, a long press opens the menu', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open({ seed: 6 });
+  await cluster.speed.selectOption('2');
+  await cluster.button('Play').tap();
+  await expect(cluster.headline).toHaveText(/^S\d leads term 1/);
+  await cluster.button('Pause').tap();
+  const leader = await cluster.leader();
+
+  await cluster.tap(leader);
+  const sheet = page.getByRole('region', { name: 'Selection' });
+  await sheet.getByRole('button', { name: 'Crash' }).tap();
+  await expect(cluster.server(leader)).toHaveAccessibleName(/down/);
+  await sheet.getByRole('button', { name: 'Restart', exact: true }).tap();
+  await expect(cluster.server(leader)).not.toHaveAccessibleName(/down/);
+  await cluster.button(/^Undo restart/).tap();
+  await expect(cluster.server(leader)).toHaveAccessibleName(/down/);
+
+  await cluster.longPress(leader);
+  await page.getByRole('menuitem', { name: /^Restart( C)?$/ }).tap();
+  await expect(cluster.server(leader)).not.toHaveAccessibleName(/down/);
+});
+
+test('a partition is drawn with a finger, and each side is told', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  const tool = cluster.button('Partition');
+  await tool.tap();
+  await expect(page.getByText(/^Draw a loop or a box/)).toBeVisible();
+  const [s1, s2] = [await cluster.middle(1), await cluster.middle(2)];
+  await page.mouse.move(s1.x - 40, s1.y - 40);
+  await page.mouse.down();
+  await page.mouse.move(s2.x + 40, s2.y + 40, { steps: 6 });
+  await page.mouse.up();
+  await expect(tool).toHaveAttribute('aria-pressed', 'false');
+  const sides = [page.getByText('Minority: 2 of 5'), page.getByText('Majority: 3 of 5')];
+  const boxes = await Promise.all([tool, ...sides, ...[1, 2, 3, 4, 5].map((id) => cluster.server(id))].map(boxOf));
+  for (const [i, a] of boxes.entries())
+    for (const b of boxes.slice(i + 1))
+      expect(
+        a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height,
+        JSON.stringify([a, b]),
+      ).toBe(false);
+});
+
+async function boxOf(locator: Locator) {
+  await expect(locator).toBeVisible();
+  return (await locator.boundingBox())!;
+}
+
+test('one view at a time', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open({ seed: 6 });
+  await cluster.button('Next key event').tap();
+  await expect(cluster.headline).toHaveText(/asks for votes$/);
+  const views = page.getByRole('navigation', { name: 'Views' });
+  const open = async (name: string) => {
+    await views.getByRole('button', { name }).tap();
+    await expect(views.getByRole('button', { name })).toHaveAttribute('aria-current', 'page');
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  };
+  await open('Logs');
+  await expect(page.getByText(/^Logs at/)).toBeVisible();
+  await open('Events');
+  await expect(cluster.eventList.getByText(/starts term 1/)).toBeVisible();
+  await open('More');
+  await expect(cluster.tab('Network')).toBeVisible();
+  await cluster.tab('Network').tap();
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await open('Stage');
+  await expect(cluster.server(1)).toBeVisible();
+});
+
+test('through time by touch: on, why, back, the diagram', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open({ seed: 6 });
+  const sheet = page.getByRole('region', { name: 'Selection' });
+  const transport = async (name: string) => cluster.transport.getByRole('button', { name, exact: true }).tap();
+  /** To the next key event, and waits until it is shown. */
+  const goOn = async () => {
+    // The event is selected, and the sheet says which.
+    const before = await sheet.innerText();
+    await transport('Next key event');
+    await expect(sheet).not.toHaveText(before, { useInnerText: true });
+  };
+  /** Something of the menu that has all there is no room for. */
+  const more = async (item: string) => {
+    await transport('More');
+    await page.getByRole('menuitem', { name: item, exact: true }).tap();
+  };
+  for (let key = 0; key < 20 && !/^S\d leads/.test(await cluster.headline.innerText()); key++) await goOn();
+  const leader = await cluster.leader();
+  const there = await cluster.clock.innerText();
+  const states = await cluster.states();
+
+  await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} leads term 1`);
+  await sheet.getByRole('button', { name: 'Why?' }).tap();
+  const why = page.getByRole('tabpanel', { name: 'Why?' });
+  const began = why.getByRole('list', { name: 'Because' }).getByRole('button').first();
+  const [time] = /^[\d.]+ s/.exec((await began.getAttribute('aria-label'))!)!;
+  await began.tap();
+  await expect(cluster.clock).toHaveText(time);
+  expect(time).not.toBe(there);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+
+  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Stage' }).tap();
+  await expect(cluster.server(leader)).toHaveAccessibleName(/candidate/);
+  await transport('Step one event');
+  await expect(cluster.clock).not.toHaveText(time);
+  await transport('Step back one event');
+  await expect(cluster.clock).toHaveText(time);
+  for (let key = 0; key < 20 && (await cluster.clock.innerText()) !== there; key++) await goOn();
+  await expect.poll(() => cluster.states()).toBe(states);
+
+  await more('Space-time');
+  await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await more('Back to stage');
+  await expect(cluster.server(leader)).toHaveAccessibleName(/leader/);
+});

@@ -1,0 +1,187 @@
+import type { Page } from 'playwright/test';
+import { Cluster, PANELS } from '../../support/cluster.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+
+const sizes = [
+  { width: 1440, height: 900 },
+  { width: 1920, height: 1080 },
+  { width: 1000, height: 700 },
+  { width: 820, height: 1180 },
+  { width: 844, height: 390 },
+  { width: 390, height: 844 },
+  { width: 320, height: 640 },
+] as const;
+
+/** By how much the page is larger than its window, and how many controls lie outside. */
+const over = (page: Page) =>
+  page.evaluate(async () => {
+    // A window of another size is laid out in the next frame, and what is measured there in the one after it.
+    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    const outside = [...document.querySelectorAll('button, select, input')].filter((element) => {
+      const { left, right, width: wide } = element.getBoundingClientRect();
+      const scrolls = element.closest('[role=tabpanel], [role=grid], [popover], [role=group]');
+      return wide > 0 && !scrolls && (left < -1 || right > innerWidth + 1);
+    });
+    return { width: scrollWidth - innerWidth, height: scrollHeight - innerHeight, outside: outside.length };
+  });
+
+test('one frame in a window of any size, and no scrolling of the page; the theme can be chosen and stays', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await page.getByRole('button', { name: 'Pause' }).click();
+  for (const { width, height } of sizes)
+    await test.step(`${width} by ${height}`, async () => {
+      await page.setViewportSize({ width, height });
+      await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+      await expect.poll(() => over(page)).toEqual({ width: 0, height: 0, outside: 0 });
+      if (width === 820 || width === 390) await expectAccessible(page);
+      if (width === 390) await expectHighControls(page);
+    });
+
+  await page.setViewportSize(sizes[0]);
+  await page.getByRole('button', { name: 'View' }).click();
+  await page.getByRole('radio', { name: 'Dark' }).click();
+  await expect(page.locator(':root')).toHaveAttribute('data-theme', 'dark');
+  await page.reload();
+  await expect(page.locator(':root')).toHaveAttribute('data-theme', 'dark');
+});
+
+/** On a phone every control is at least 44 pixels high. */
+async function expectHighControls(page: Page): Promise<void> {
+  const views = page.getByRole('navigation', { name: 'Views' });
+  await expect(views).toBeVisible();
+  for (const control of [
+    ...(await page.getByRole('region', { name: 'Transport' }).getByRole('button').all()),
+    ...(await views.getByRole('button').all()),
+  ]) {
+    const box = await control.boundingBox();
+    expect(box?.height, await control.innerText()).toBeGreaterThanOrEqual(44);
+    expect(box?.width, await control.innerText()).toBeGreaterThanOrEqual(44);
+  }
+}
+
+test('accessible in both themes: every panel, and a rule with its firings', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  await test.step('the main screen has the measures of the design', async () => {
+    const box = async (role: 'banner' | 'region', name?: string) => {
+      const found = await page.getByRole(role, name ? { name } : {}).boundingBox();
+      return found && [found.x, found.y, found.width, found.height].map(Math.round);
+    };
+    expect(await box('banner')).toEqual([0, 0, 1440, 80]);
+    expect(await box('region', 'Transport')).toEqual([0, 576, 1020, 52]);
+  });
+
+  await cluster.goUntil(/^S\d leads term 1/);
+  await page.keyboard.press('2');
+  for (const name of PANELS)
+    await test.step(name, async () => {
+      await cluster.openPanel(name);
+      await expectAccessible(page);
+    });
+  await test.step('a rule with its firings', async () => {
+    await cluster.openPanel('Rules');
+    await page.getByRole('tabpanel', { name: 'Rules' }).getByRole('button', { name: /RV-2/ }).first().click();
+    await expect(page.getByRole('list', { name: 'Firings, newest first' }).getByRole('button').first()).toBeVisible();
+    await expectAccessible(page);
+  });
+});
+
+test('accessible in both themes: every dialog', async ({ page }) => {
+  const cluster = new Cluster(page);
+  const dialog = page.getByRole('dialog');
+  await cluster.open();
+  await cluster.step(4);
+  for (const [name, open] of Object.entries({
+    Keys: () => cluster.button('Keys').click(),
+    'New run': () => cluster.button('New run').click(),
+    'Client write': () => cluster.button('Client write').click(),
+    'Go to time': () => page.keyboard.press('g'),
+    'Key events': () => cluster.way('Kinds of key events…'),
+    'Run until': async () => {
+      await cluster.way('Run until…');
+      // With the form of a condition open.
+      await dialog
+        .getByRole('button', { name: /applies/ })
+        .first()
+        .click();
+    },
+    Bookmarks: async () => {
+      await page.keyboard.press('b');
+      await cluster.more('Bookmarks…');
+      await dialog.getByRole('button', { name: 'Note' }).click();
+    },
+  }))
+    await test.step(name, async () => {
+      await page.keyboard.press('Escape');
+      await expect(dialog).toHaveCount(0);
+      await open();
+      await expect(page.getByRole('dialog', { name })).toBeVisible();
+      await expectAccessible(page);
+    });
+});
+
+test('accessible in both themes: branches, their dialog, two of them compared; what can happen next', async ({
+  page,
+}) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  await cluster.step(4);
+  await test.step('branches', async () => {
+    // Who acts before the end of what is known begins a branch.
+    await page.keyboard.press('ArrowLeft');
+    await cluster.server(3).dblclick();
+    await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
+    await expectAccessible(page);
+  });
+  await test.step('the dialog Branches', async () => {
+    await cluster.more('Branches…');
+    const dialog = page.getByRole('dialog', { name: 'Branches' });
+    await dialog
+      .getByRole('button', { name: /^Rename/ })
+      .last()
+      .click();
+    await expect(dialog).toBeVisible();
+    await expectAccessible(page);
+    await dialog.getByRole('button', { name: 'Close' }).click();
+    await expect(dialog).toHaveCount(0);
+  });
+  await test.step('two of them compared', async () => {
+    await page.getByRole('button', { name: 'Compare with branch 1' }).click();
+    await expect(page.getByRole('heading', { name: /^Compare at/ })).toBeVisible();
+    await expectAccessible(page);
+  });
+  await test.step('what can happen next', async () => {
+    await cluster.more(/^Manual clock/);
+    await expect(cluster.headline).toHaveText(/^Your move/);
+    const next = page.getByRole('region', { name: 'What can happen next' });
+    await next.getByRole('listitem').first().getByRole('button').first().click();
+    await expectAccessible(page);
+  });
+});
+
+test('accessible in both themes: the space-time diagram, with a selection, seen by one server', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  await cluster.goUntil(/^S\d leads term 1/);
+  await page.keyboard.press('e');
+  const diagram = page.getByRole('region', { name: 'Space-time diagram' });
+  await expect(diagram.getByRole('gridcell').first()).toBeAttached();
+  await expectAccessible(page);
+  await page.keyboard.press('Shift+ArrowLeft');
+  await cluster.tab('Events').click();
+  await cluster.eventList.getByRole('row').first().getByRole('button').first().click();
+  await expect(diagram.locator('[data-story]')).toHaveCount(1);
+  await expectAccessible(page);
+  await page.keyboard.press('3');
+  await cluster.tab('Inspect').click();
+  await page.getByRole('button', { name: 'View as S3' }).click();
+  await expect(page.getByText('What S3 knows')).toBeVisible();
+  await expectAccessible(page);
+  await page.keyboard.press('e');
+  await expect(page.getByText('Seen by S3', { exact: true })).toBeVisible();
+  await expectAccessible(page);
+});

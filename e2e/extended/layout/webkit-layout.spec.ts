@@ -1,0 +1,27 @@
+import { Cluster } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
+
+// Chromium tolerates these layout mistakes and WebKit does not, so the tests measure the causes.
+
+test('the outline of an empty log cell lies inside its SVG element', async ({ page }) => {
+  await new Cluster(page).open();
+  const outline = page.locator('[data-state=missing] rect').first();
+  const spaceBelow = await outline.evaluate((rect: SVGRectElement) => {
+    const { y, height } = rect.getBBox();
+    const stroke = Number.parseFloat(getComputedStyle(rect).strokeWidth);
+    return rect.ownerSVGElement!.clientHeight - (y + height + stroke / 2);
+  });
+  expect(spaceBelow).toBeGreaterThanOrEqual(0);
+});
+
+test('the footer of a lesson does not reach into the padding of the scrolling element', async ({ page }) => {
+  await page.goto('./#lesson/an-ordered-log');
+  const footer = page.getByRole('complementary', { name: 'Lesson' }).locator('[data-leads]');
+  const overlap = await footer.evaluate((element) => {
+    let scroller = element;
+    while (getComputedStyle(scroller).overflowY !== 'auto') scroller = scroller.parentElement!;
+    const padding = Number.parseFloat(getComputedStyle(scroller).paddingRight);
+    return element.getBoundingClientRect().right - (scroller.getBoundingClientRect().right - padding);
+  });
+  expect(overlap).toBeLessThanOrEqual(0);
+});

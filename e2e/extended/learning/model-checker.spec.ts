@@ -1,0 +1,165 @@
+import { Cluster } from '../../support/cluster.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+
+test('from a server to the run in which it wins, played as a branch and undone', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  await cluster.goUntil(/^S\d leads term 1/);
+  const follower = ((await cluster.leader()) % 5) + 1;
+  await page.keyboard.press(String(follower));
+  await cluster.button(`Can S${follower} win an election?`).click();
+  const over = page.getByRole('dialog', { name: 'Can this happen?' });
+  await expect(over.getByRole('heading', { level: 2 })).toHaveText('Yes. Here is the shortest run: 3 steps.');
+  await expectAccessible(page);
+
+  await test.step('a wrong bound is refused at its field, and two steps are too few', async () => {
+    const steps = over.getByRole('textbox', { name: 'Steps' });
+    await steps.fill('many');
+    await over.getByRole('button', { name: 'Search again' }).click();
+    await expect(steps).toBeFocused();
+    await expect(steps).toHaveAccessibleDescription(/whole number from 1/);
+    await steps.fill(' 2 ');
+    await expect(over).toContainText('what the form said before');
+    await steps.press('Enter');
+    await expect(over.getByRole('status')).toContainText(['No, within these bounds. Every run of up to 2 steps']);
+    await expectAccessible(page);
+  });
+
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await over.getByRole('list', { name: 'Asked before' }).getByRole('button', { name: 'Show' }).click();
+  await over.getByRole('button', { name: 'Play it' }).click();
+  await expect(over).toBeHidden();
+  await page.keyboard.press('End');
+  await expect(page.getByRole('banner')).toContainText(new RegExp(`S${follower}.* term 2`));
+  await page.keyboard.press('Control+z');
+  await expect(cluster.headline).toHaveText(/^S\d leads term 1/);
+});
+
+test('a found run is presented step by step, and the step that decides names its own rule', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await page.goto('./#figure-8-with-rule');
+  await expect(page.getByText('Figure 8, with the rule').first()).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(page.getByText('16 of 16', { exact: true })).toBeVisible();
+  await page.keyboard.press('Shift+Q');
+  await page.getByRole('radio', { name: /still be lost/ }).check();
+  await page.keyboard.press('Enter');
+  const answer = page.getByRole('region', { name: 'Answer' });
+  await expect(answer).toContainText(/Step 3 decides: .* replaces its entry 2 · AE-3/);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await answer.getByRole('button', { name: 'Present' }).click();
+  await expect(answer).toBeHidden();
+  await expect(cluster.button(/^Next step/)).toBeVisible();
+  const said = page.getByRole('banner');
+  await expect(said).toContainText('Can entry 2 of term 2 still be lost?');
+  for (const step of ['S1 restarts.', 'but learns of term 5.', 'replaces its entry 2.']) {
+    await cluster.button(/^Next step/).click();
+    await expect(said).toContainText(step);
+  }
+});
+
+test('a question about an entry follows the chosen term where the logs differ', async ({ page }) => {
+  await page.goto('./#figure-8-with-rule');
+  await expect(page.getByText('Figure 8, with the rule').first()).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(page.getByText('16 of 16', { exact: true })).toBeVisible();
+  await page.keyboard.press('Shift+Q');
+  const answer = page.getByRole('region', { name: 'Answer' });
+  const term = page.getByRole('combobox', { name: 'Which of the entries at that index' });
+  const search = page.getByRole('form', { name: 'Question and bounds' }).getByRole('button', { name: /^Search/ });
+
+  await page.getByRole('combobox', { name: 'What happens to the entry' }).selectOption('committed');
+  await term.selectOption('the one of term 3');
+  await search.click();
+  await expect(answer).toContainText('Can entry 2 of term 3 be committed?');
+  await expect(answer).toContainText('Yes.');
+
+  await page.getByRole('radio', { name: /without entry/ }).check();
+  await term.selectOption('the one of term 2');
+  await search.click();
+  await expect(answer).toContainText('without entry 2 of term 2?');
+  await expectAccessible(page);
+});
+
+test('Escape stops a search, which can go on, and then leaves', async ({ page }) => {
+  await new Cluster(page).open();
+  await page.keyboard.press('Shift+Q');
+  const over = page.getByRole('dialog', { name: 'Can this happen?' });
+  const answer = over.getByRole('heading', { level: 2 });
+  await over.getByRole('textbox', { name: 'Highest term' }).fill('9');
+  await over.getByRole('textbox', { name: 'Steps' }).fill('');
+  await page.keyboard.press('Enter');
+  await expect(over).toContainText(/states in [\d.]+ s, [\d,]+ a second/);
+  await page.keyboard.press('Escape');
+  await expect(answer).toHaveText('Not finished.');
+  await over.getByRole('button', { name: 'Go on' }).click();
+  await expect(answer).toHaveText(/^Searching: step/);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+  await expect(over).toBeHidden();
+  await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('rules, logs, conditions and lessons each bring their question', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  const answer = page.getByRole('region', { name: 'Answer' });
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).click();
+  const answers = async (text: RegExp) => {
+    await expect(answer.getByRole('heading', { level: 2 })).toHaveText(text);
+    await press('Back to the run');
+  };
+  await press('What could come next?');
+  await answers(/can be different within two steps/);
+
+  await page.keyboard.press('u');
+  await press('Is “one vote a term” needed?');
+  await expect(answer).toContainText(/decides: .* RV-2/);
+  await press('Search with the rule on');
+  await answers(/^No, within/);
+
+  await page.keyboard.press('Shift+E');
+  await press('Empty logs');
+  await page.getByRole('textbox', { name: 'Log of S2:' }).fill('1');
+  await press('Can these logs come about?');
+  await answers(/^Yes.* 4 steps/);
+
+  await page.keyboard.press('Shift+G');
+  await page.getByRole('radio', { name: 'In all runs' }).check();
+  await press('a split vote occurs');
+  await answers(/^Yes.* 4 steps/);
+
+  await page.goto('./#lesson/split-vote/summary');
+  await page.getByText('Test it in all runs').click();
+  await press('Look for a counterexample');
+  await answers(/^No, within/);
+  await expect(page.getByText('Test it in all runs')).toBeVisible();
+});
+
+test('a level is solved by hand and with a hint, resists with all rules on, and its link shows the solution', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('./#break-it');
+  const game = page.getByRole('dialog', { name: 'Break it' });
+  const press = (name: string | RegExp) => game.getByRole('button', { name }).click();
+  for (const [i, step] of [/^S1 times out/, /^S2 times out/, /^S3 votes for S1, so/].entries()) {
+    await press(step);
+    await expect(game).toContainText(`Choose step ${i + 2} of at most 6`);
+  }
+  await expectAccessible(page);
+  await press(/^Hint$/);
+  await press(/^Hint: /);
+  await expect(game).toContainText('You broke Election safety in 4 steps: par, 1 hint.');
+  await press('Copy link');
+  await expect(game.getByRole('button', { name: 'Copied' })).toBeVisible();
+  await press('Now with all rules on');
+  await expect(game).toContainText('No, within these bounds.');
+
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(page.getByText('Break it: Election safety in 4 steps').first()).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(page.getByRole('banner')).toContainText('two leaders in term 1');
+});

@@ -1,0 +1,147 @@
+import { expectAccessible } from '../../support/axe.ts';
+import { speedUpClock } from '../../support/fast-clock.ts';
+import { expect, test } from '../../support/test.ts';
+import { Presentation } from '../../support/presentation.ts';
+
+// A lesson in front of a class, on a projector.
+test.use({ viewport: { width: 1920, height: 1080 } });
+
+test.beforeEach(({ page }) => speedUpClock(page));
+
+test('hands are counted unseen, in the presentation and in the notes, then revealed with what was right', async ({
+  page,
+  context,
+}) => {
+  // A window that opens ends the full screen, and the page waits some seconds for that: too few by a clock in a hurry.
+  await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
+  const presentation = new Presentation(page);
+  await presentation.presentLesson('several-copies/stored');
+  const pressForNotes = async () =>
+    (await Promise.all([context.waitForEvent('page', { timeout: 3000 }), page.keyboard.press('Shift+N')]))[0];
+  // A browser may still give the window that is just being closed to whoever asks for it by its name.
+  const openNotes = () => pressForNotes().catch(pressForNotes);
+  const notes = await openNotes();
+
+  await test.step('the notes are in a second window of their own', async () => {
+    await expect(notes.getByRole('heading', { name: 'Several copies' })).toBeVisible();
+    await expect(notes.getByText(/^Step 2 of/)).toBeVisible();
+    const own = notes.getByRole('region', { name: 'For the whole lesson' });
+    const note = await own.getByRole('paragraph').first().innerText();
+    expect(note.length).toBeGreaterThan(10);
+    await expect(presentation.whole.getByText(note)).toHaveCount(0);
+    await expectAccessible(notes);
+  });
+
+  await test.step('hands are counted unseen', async () => {
+    await presentation.goOnTo('asking', () => notes.getByRole('button', { name: 'Next step' }).click());
+    expect(await presentation.tooSmall()).toEqual([]);
+    await presentation.button(/^A: /).click();
+    for (const key of ['2', '2', '2', 'u']) await page.keyboard.press(key);
+    await expect(presentation.whole.getByText('3 hands')).toBeVisible();
+    // A press too many, back and forth, costs no count.
+    await page.keyboard.press('PageUp');
+    await expect(presentation.reveal).toBeHidden();
+    await presentation.goOnTo('asking');
+    await expect(presentation.reveal).toBeVisible();
+    await expect(presentation.whole.getByText('3 hands')).toBeVisible();
+    await expect(presentation.chart).toBeHidden();
+    await expectAccessible(page);
+  });
+
+  await test.step('the notes steer the presentation', async () => {
+    await notes.getByRole('button', { name: 'One hand more for B' }).click();
+    await notes.getByLabel('Hands for A').fill('12');
+    await expect(presentation.whole.getByText('15 hands')).toBeVisible();
+    await notes.getByRole('button', { name: 'Blank' }).click();
+    await expect(page.locator('[data-blank]')).toBeVisible();
+    await notes.getByRole('button', { name: 'Show again' }).click();
+    await expect(page.locator('[data-blank]')).toBeHidden();
+    await notes.getByRole('button', { name: 'Start' }).click();
+    await expect(notes.getByRole('button', { name: 'Stop' })).toBeVisible();
+  });
+
+  await test.step('the notes find the presentation again', async () => {
+    // Closed and opened again they know where the talk is.
+    await notes.close();
+    const again = await openNotes();
+    await expect(again.getByRole('button', { name: 'Stop' })).toBeVisible();
+    await expect(again.getByText(/^15 hands/)).toBeVisible();
+    await page.mouse.move(900, 500);
+    await presentation.button('Leave').click();
+    await expect(again.getByRole('status').first()).toHaveText(/^The presentation is closed/);
+    await expect(again.getByRole('button', { name: 'Next step' })).toHaveAttribute('aria-disabled', 'true');
+    await page.keyboard.press('F');
+    await expect(again.getByText(/^The presentation is closed/)).toBeHidden();
+    // The clock of the talk has gone on.
+    await expect(again.getByRole('button', { name: 'Stop' })).toBeVisible();
+  });
+
+  await test.step('what was right is revealed, with the hands of each answer', async () => {
+    await page.keyboard.press('Enter');
+    await expect(presentation.reveal).toBeHidden();
+    await presentation.goOnTo('explaining');
+    await expect(presentation.chart.getByRole('listitem')).toHaveText([/12 hands, right/, /3 hands/, /0 hands/]);
+    expect(await presentation.tooSmall()).toEqual([]);
+    await expectAccessible(page);
+  });
+});
+
+test('a question in the presentation gives nothing away; its numbers are counted, and Enter reveals', async ({
+  page,
+}) => {
+  const presentation = new Presentation(page);
+  await presentation.presentLesson('log-replication/appended');
+  await presentation.goOnTo('asking');
+  await expect(presentation.reveal).toBeVisible();
+
+  // S1 leads and wants a majority: that is what is asked.
+  const headline = presentation.whole.getByRole('heading', { level: 1 });
+  await expect(headline).toHaveText('From a write to its commit');
+  for (const judged of await presentation.whole.locator('[data-judges]').all()) await expect(judged).toBeHidden();
+  const after = await presentation.whole
+    .locator('[data-beyond]')
+    .evaluate((it) => getComputedStyle(it, '::after').content);
+  expect(after).toContain('Predict first');
+
+  // A large class is counted by rows: the sum is typed, for one answer after the other, and hidden.
+  await page.keyboard.press('v');
+  for (const hands of ['12', '60']) {
+    await page.keyboard.type(hands);
+    await page.keyboard.press('Enter');
+  }
+  await expect(presentation.whole.getByText('72 hands')).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(presentation.whole.getByText('72 hands')).toBeVisible();
+  for (let hand = 0; hand < 72; hand++) await page.keyboard.press('u');
+
+  await page.keyboard.press('3');
+  await expect(presentation.whole.getByText('1 hand')).toBeVisible();
+  // Whoever clicks a server has the focus there, and cannot act on it.
+  await presentation.whole.locator('[data-thing]').first().click();
+  await page.keyboard.press('c');
+  await expect(presentation.whole.getByText(/^Reveal the answer first/)).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(presentation.reveal).toBeHidden();
+  await presentation.goOnTo('explaining');
+  await expect(presentation.chart.getByRole('listitem').filter({ hasText: 'right' })).toHaveText(/3, 1 hand, right/);
+  await expect(headline).toHaveText('S1 leads term 1');
+});
+
+test('after the last step the presentation tells what comes next, and one more press opens it', async ({ page }) => {
+  const presentation = new Presentation(page);
+  await presentation.presentLesson('several-copies/agree');
+  const ending = presentation.whole.getByRole('status', { name: 'End of the lesson' });
+  await presentation.goOnTo('ended');
+  await expect(ending.getByRole('heading', { name: /^Next: / })).toBeVisible();
+  expect(await presentation.tooSmall()).toEqual([]);
+  await expectAccessible(page);
+  // Back shows the last step again.
+  await page.keyboard.press('PageUp');
+  await expect(ending).toBeHidden();
+  await presentation.goOnTo('ended');
+  await expect(ending).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(ending).toBeHidden();
+  await expect.poll(() => page.url()).toContain('#lesson/a-majority/');
+  await expect(presentation.whole).toBeVisible();
+});

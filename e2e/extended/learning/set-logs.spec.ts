@@ -1,0 +1,164 @@
+import { Cluster } from '../../support/cluster.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+
+test('the number of servers chosen last holds, and typing takes the place of an example', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  const over = page.getByRole('dialog', { name: 'Set the logs' });
+  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id}:` });
+  const logs = over.getByRole('textbox', { name: /^Log of/ });
+  const openFor = async (servers: string) => {
+    await cluster.button('New run').click();
+    const dialog = page.getByRole('dialog', { name: 'New run' });
+    await dialog.getByRole('radio', { name: servers }).click();
+    await dialog.getByRole('button', { name: 'Set the logs…' }).click();
+  };
+
+  await test.step('chosen for a new run, on the page, and again for a new run', async () => {
+    await openFor('3');
+    await expect(logs).toHaveCount(3);
+    await over.getByRole('radio', { name: '4', exact: true }).check({ force: true });
+    await over.getByRole('button', { name: 'Empty logs' }).click();
+    await expect(logs).toHaveCount(4);
+    await log(1).fill('1 1');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Shift+E');
+    await expect(logs).toHaveCount(4);
+    await page.keyboard.press('Escape');
+    await openFor('2');
+    await expect(logs).toHaveCount(2);
+    await expect(log(1)).toHaveValue('1 1');
+  });
+
+  await test.step('one press and the log of an example is replaced, two and a part of it is changed', async () => {
+    await over.getByRole('button', { name: 'Figure 8 (c)' }).click();
+    await log(1).click();
+    await page.keyboard.type('1 1 2');
+    await expect(log(1)).toHaveValue('1 1 2');
+    await log(5).click();
+    await log(5).click();
+    await page.keyboard.type(' 3');
+    await expect(log(5)).toHaveValue('1 3 3');
+    await log(1).click();
+    await page.keyboard.type(' 3');
+    await expect(log(1)).toHaveValue('1 1 2 3');
+  });
+
+  await test.step('whoever types fewer logs than there are servers is told that the others have a vote', async () => {
+    await over.getByRole('button', { name: 'Empty logs' }).click();
+    for (const [i, terms] of ['1 1 2', '1 1 1', '1 1 2 3'].entries()) await log(i + 1).fill(terms);
+    await expect(over.getByRole('heading', { name: 'S1, S2 and S3 can win' })).toBeVisible();
+    await over.getByRole('button', { name: 'There are only 3' }).click();
+    await expect(over.getByRole('heading', { name: 'S1 and S3 can win' })).toBeVisible();
+  });
+});
+
+test('on a phone a short answer stays in sight while one types, and leads to the whole', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#cluster?seed=1&servers=5');
+  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  await page.keyboard.press('Shift+E');
+  const over = page.getByRole('dialog', { name: 'Set the logs' });
+  await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
+  for (const [i, log] of ['1 1 2', '1 1 1', '1 1 2 3'].entries())
+    await over.getByRole('textbox', { name: `Log of S${i + 1}:` }).fill(log);
+  const short = over.getByRole('button', { name: 'S1 or S3 can win' });
+  await expect(short).toBeInViewport({ ratio: 1 });
+  const answer = over.getByRole('heading', { name: 'S1 and S3 can win an election now' });
+  await expect(answer).not.toBeInViewport();
+  await expectAccessible(page);
+  await short.click();
+  await expect(answer).toBeInViewport({ ratio: 1 });
+  await expect(short).toBeInViewport({ ratio: 1 });
+  await expect(over.getByRole('button', { name: 'Back to the run' })).toBeInViewport({ ratio: 1 });
+});
+
+test('logs are typed, answered, refused, and played on from', async ({ page }) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  await page.keyboard.press('Shift+E');
+  const over = page.getByRole('dialog', { name: 'Set the logs' });
+  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id}:` });
+  const start = over.getByRole('button', { name: 'Start from here' });
+
+  await test.step('by keyboard, each key answered at once and said after a while', async () => {
+    await expect(log(1)).toBeFocused();
+    await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
+    await log(1).fill('1 2');
+    await log(1).press('ArrowDown');
+    await expect(log(2)).toBeFocused();
+    await log(2).fill('11');
+    await expect(log(2)).toHaveAccessibleDescription(/^“11” is read as 2 entries/);
+    await log(2).fill('112');
+    await log(2).press('Enter');
+    await log(3).fill('1');
+    await expect(over.getByRole('heading', { name: 'No answer yet' })).toBeVisible();
+    await log(1).fill('1 1');
+    await expect(over.getByRole('heading', { name: 'S1 and S2 can win an election now' })).toBeVisible();
+    await expect(over.getByRole('status')).toContainText('Safe: entries 1 and 2.');
+    await expect(over.getByText('S2 refuses S1: its own log ends in term 2, a later one than 1.')).toBeVisible();
+    await expectAccessible(page);
+  });
+
+  await test.step('the rule behind a refusal is one press away, and the logs are kept meanwhile', async () => {
+    await over.getByRole('button', { name: 'What rule RV-3 says' }).click();
+    await expect(over).toBeHidden();
+    await expect(page.getByRole('tab', { name: 'Rules' })).toHaveAttribute('aria-selected', 'true');
+    await page.keyboard.press('Shift+E');
+    await expect(log(2)).toHaveValue('112');
+  });
+
+  await test.step('what cannot be is told where it stands, no row grows, and nothing starts', async () => {
+    const row = over.getByRole('listitem', { name: 'S3' });
+    const before = await row.boundingBox();
+    await log(3).fill('2');
+    await expect(log(3)).toHaveAccessibleDescription(
+      'Term 2 would need two leaders: it begins at entry 3 of S2 and at entry 1 of S3.',
+    );
+    expect(await row.boundingBox()).toEqual(before);
+    await expect(start).toBeDisabled();
+    await expectAccessible(page);
+    await log(3).fill('1');
+  });
+
+  await test.step('the run begins with them, paused, and can be taken back', async () => {
+    await over
+      .getByRole('radiogroup', { name: 'State of S1' })
+      .getByRole('radio', { name: 'Down' })
+      .check({ force: true });
+    await start.click();
+    await expect(over).toBeHidden();
+    await expect(page.getByRole('heading', { level: 1, name: 'Waiting: nobody leads' })).toBeVisible();
+    await expect(cluster.server(1)).toHaveAccessibleName(/down/);
+    await cluster.goUntil(/^S2 leads term/);
+    await cluster.button('Undo new run').click();
+    await expect(cluster.server(5)).toBeVisible();
+  });
+});
+
+test('a pasted exam table is read with its index row, and all impossible logs are marked', async ({ page }) => {
+  await new Cluster(page).open();
+  await page.keyboard.press('Shift+E');
+  const over = page.getByRole('dialog', { name: 'Set the logs' });
+  const first = over.getByRole('textbox', { name: 'Log of S1:' });
+  const paste = (text: string) =>
+    first.evaluate((field, data) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', data);
+      const event = new Event('paste', { bubbles: true, cancelable: true });
+      field.dispatchEvent(Object.assign(event, { clipboardData }));
+    }, text);
+
+  await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
+  await paste('  7 8 9\n  2\n  2 2 3\n  2 2 4\n');
+  await expectAccessible(page);
+  await over.getByRole('button', { name: 'Use as header' }).click();
+  await expect(first).toBeFocused();
+  await expect(over.getByRole('heading', { name: 'S2 and S3 can win an election now' })).toBeVisible();
+  await expect(over.getByRole('textbox', { name: 'First index' })).toHaveValue('7');
+
+  await paste('1 1 4 4 4 6\n1 1 2 2 4\n1 1 2 2 5 6\n1 1 7 7 7\n1 1 4 4 2\n1 1 1 1\n');
+  await expect(over.locator('[aria-invalid=true]')).toHaveCount(3);
+  await expect(over.getByText('Fix the problems shown at S2, S3 and S5 first.')).toBeVisible();
+});

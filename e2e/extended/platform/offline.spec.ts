@@ -1,0 +1,178 @@
+import { createHash } from 'node:crypto';
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test, type Page } from 'playwright/test';
+import { Cluster } from '../../support/cluster.ts';
+import { serve, type Host } from '../../support/host.ts';
+import { Presentation } from '../../support/presentation.ts';
+
+// The page without its server: not a switch of the browser's, the server is closed. It lies under a path of its own.
+
+test.use({ serviceWorkers: 'allow' });
+
+const build = new URL('../dist', import.meta.url).pathname;
+let folder: string;
+let host: Host;
+let complaints: string[];
+
+test.beforeEach(async ({ context }) => {
+  folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
+  await cp(build, folder, { recursive: true });
+  host = await serve({ '/course/raft/': folder });
+  complaints = [];
+  context.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
+  context.on('weberror', (error) => complaints.push(String(error.error())));
+});
+test.afterEach(async () => {
+  await host.close();
+  await rm(folder, { recursive: true });
+  expect(complaints).toEqual([]);
+});
+
+/** A run that waits: one that plays would take the processor from what is loaded beside it. */
+const RUN = '#cluster?seed=3';
+
+/** Until the browser has every file. */
+async function visit(page: Page, address = host.address): Promise<void> {
+  await page.goto(address + RUN);
+  await page.waitForFunction(async () => {
+    await navigator.serviceWorker.ready;
+    return navigator.serviceWorker.controller?.state === 'activated';
+  });
+}
+
+test('everything works when the server is closed after the first visit', async ({ page, context }) => {
+  await visit(page);
+  await host.close();
+  const before = host.asked();
+
+  await page.reload();
+  const cluster = new Cluster(page);
+  await expect(page.getByText(/newer version could not be looked for/)).toBeVisible();
+  await expect(cluster.server(5)).toBeVisible();
+  const clock = await cluster.clock.innerText();
+  await page.keyboard.press('ArrowRight');
+  await expect(cluster.clock).not.toHaveText(clock);
+
+  await test.step('parts that come when they are asked for, the worker’s among them', async () => {
+    await page.keyboard.press('s');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await page.keyboard.press('Shift+S');
+    await expect(page.getByRole('heading', { name: 'A normal election' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await page.keyboard.press('u');
+    await expect(page.getByRole('tabpanel', { name: 'Rules' })).toContainText('RequestVote');
+    await page.keyboard.press('e');
+    await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
+    const missing = await page.evaluate(async () => {
+      const answers = await Promise.all(
+        ['manifest.webmanifest', 'scenario.schema.json', 'icon-192.png', 'index.html', './?embed'].map((path) =>
+          fetch(path).then(
+            ({ ok }) => (ok ? '' : path),
+            () => path,
+          ),
+        ),
+      );
+      return answers.filter(Boolean);
+    });
+    expect(missing).toEqual([]);
+  });
+
+  await test.step('a class is taught: the presentation, and the notes in their window', async () => {
+    await new Presentation(page).present();
+    const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
+    await expect(notes.getByRole('button', { name: 'Blank' })).toBeVisible();
+  });
+  expect(host.asked()).toBe(before);
+});
+
+test('a newer version comes whole or not at all, is offered, and takes over in the tab that wants it', async ({
+  page,
+  context,
+}) => {
+  await visit(page);
+  const completeUpdate = await beginUpdate();
+
+  await test.step('a host in the middle of an update gives no mixture of two versions', async () => {
+    await page.reload();
+    await page.waitForFunction(async () => {
+      const { installing, waiting } = (await (
+        await navigator.serviceWorker.ready
+      ).update()) as ServiceWorkerRegistration;
+      return installing === null && waiting === null;
+    });
+    await host.close();
+    await page.reload();
+    await expect(new Cluster(page).server(5)).toBeVisible();
+    await host.open();
+  });
+
+  const other = await context.newPage();
+  await test.step('a newer version is offered, waits, and takes over at the same moment', async () => {
+    await completeUpdate();
+    // The browser looks for it when a page is loaded, and shows the version that it has.
+    await other.goto(host.address + RUN);
+    const cluster = new Cluster(other);
+    await expect(other.getByText('A newer version is ready.')).toBeVisible();
+    expect(await other.title()).toBe('Raftarium');
+    await cluster.goUntil(/^S\d leads term 1/);
+    await cluster.step(2);
+    const clock = await cluster.clock.innerText();
+    const headline = await cluster.headline.innerText();
+    await other.getByRole('button', { name: 'Reload with it' }).click();
+
+    await expect(other).toHaveTitle('Newer');
+    await expect(cluster.clock).toHaveText(clock);
+    await expect(cluster.headline).toHaveText(headline);
+    await expect(other.getByText('A newer version is ready.')).toBeHidden();
+  });
+
+  await test.step('another tab keeps its version, and finds the parts of it', async () => {
+    await host.close();
+    expect(await page.title()).toBe('Raftarium');
+    await page.keyboard.press('s');
+    await expect(page.getByRole('dialog')).toBeVisible();
+  });
+});
+
+test('two copies on one host do not share their files', async ({ page, context }) => {
+  const second = await mkdtemp(join(tmpdir(), 'raftarium-'));
+  await host.close();
+  await cp(build, second, { recursive: true });
+  host = await serve({ '/one/': folder, '/one/two/': second });
+  await visit(page);
+  const other = await context.newPage();
+  await visit(other, `${host.address}two/`);
+  // The first copy's worker answers for what lies below it until the second has one of its own.
+  const names = () => other.evaluate(async () => (await caches.keys()).map((name) => / \S*\/(\w+)\/ /.exec(name)?.[1]));
+  await expect.poll(async () => (await names()).sort()).toEqual(['one', 'two']);
+  await other.evaluate(async () => {
+    for (const name of await caches.keys()) if (name.includes('/two/ ')) await caches.delete(name);
+  });
+  await other.close();
+  await host.close();
+  await page.reload();
+  await expect(new Cluster(page).server(5)).toBeVisible();
+  await rm(second, { recursive: true });
+});
+
+/**
+ * Publishes the service worker of a newer version: another page belongs to it. What is given back publishes that page.
+ */
+async function beginUpdate(): Promise<() => Promise<void>> {
+  const page = join(folder, 'index.html');
+  const newer = (await readFile(page, 'utf8')).replace('<title>Raftarium<', '<title>Newer<');
+  const integrity = `sha256-${createHash('sha256').update(newer).digest('base64')}`;
+  const script = join(folder, 'sw.js');
+  const text = await readFile(script, 'utf8');
+  const changed = text
+    .replace(/(\[``,`)sha256-[^`]*/, (_, start: string) => start + integrity)
+    .replace(/(version:`)[0-9a-f]{16}/, '$1newer');
+  if (changed === text) throw new Error('The service worker names no version.');
+  await writeFile(script, changed);
+  return () => writeFile(page, newer);
+}

@@ -1,0 +1,24 @@
+import { Cluster } from '../../support/cluster.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+
+for (const [scenario, condition, heading, reason] of [
+  ['stale-read', 'an answer is not linearizable', 'Why is this answer stale?', 'S1 had not heard that S3 won'],
+  ['read-index', 'a read has to wait…', 'Why no answer yet?', 'cut off from S1'],
+] as const) {
+  test(`run until ${condition}, and ask why`, async ({ page }) => {
+    const cluster = new Cluster(page);
+    await page.goto(`/#${scenario}`);
+    await expect(cluster.button(/^S5, /)).toBeVisible();
+    await page.keyboard.press('Shift+G');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('button', { name: condition }).click();
+    if (condition.endsWith('…')) await dialog.getByRole('button', { name: 'Run', exact: true }).click();
+    await page.getByRole('tab', { name: 'Why?' }).click();
+    const panel = page.getByRole('tabpanel', { name: 'Why?' });
+    await expect(panel).toContainText(heading);
+    await expect(panel).toContainText(reason);
+    await expect(panel).toContainText('C1 reads x at S1');
+    await expectAccessible(page);
+  });
+}

@@ -1,0 +1,62 @@
+import type { Page } from 'playwright/test';
+import { Cluster } from '../../support/cluster.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+
+const CONCURRENT_PUTS = `{"client":1,"op":"put","key":"k","value":"a","call":1,"return":9}
+{"client":2,"op":"put","key":"k","value":"b","call":2,"return":10}
+{"client":3,"op":"get","key":"k","result":"b","call":3,"return":5}
+{"client":3,"op":"get","key":"k","result":"a","call":6,"return":8}`;
+
+const READS_ZERO = `{:process 0, :type :invoke, :f :read, :value nil}
+{:process 0, :type :ok, :f :read, :value 0}
+{:process 0, :type :invoke, :f :write, :value 1}`;
+
+async function dropFile(page: Page, name: string, text: string): Promise<void> {
+  await page.evaluate(
+    (file) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([file.text], file.name));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    { name, text },
+  );
+}
+
+test('a dropped history is checked and drawn, and a dropped scenario still opens in the editor', async ({ page }) => {
+  await new Cluster(page).open();
+  const dialog = page.getByRole('dialog', { name: 'Linearizability check' });
+  const verdict = dialog.getByRole('heading', { level: 3 });
+  const rows = dialog.locator('tbody').getByRole('row');
+
+  await test.step('the linearization order', async () => {
+    await dropFile(page, 'history.jsonl', CONCURRENT_PUTS);
+    await expect(verdict).toHaveText('Linearizable');
+    await expect(rows.locator('td:nth-child(2)')).toHaveText(['2', '3', '1', '4']);
+    await dialog.getByRole('img').getByText('put k = a').click();
+    await expect(rows.nth(2)).toHaveAttribute('aria-selected', 'true');
+    await rows.first().press('ArrowDown');
+    await expect(rows.nth(1)).toHaveAttribute('aria-selected', 'true');
+    await expectAccessible(page);
+  });
+
+  await test.step('a conflict, and the initial value that explains it', async () => {
+    await dropFile(page, 'history.edn', READS_ZERO);
+    await expect(verdict).toHaveText('Not linearizable');
+    await expect(rows).toHaveText([/^!20get: 0/]);
+    await dialog.getByRole('radio', { name: 'All operations' }).check();
+    await expect(rows).toHaveCount(2);
+    await expectAccessible(page);
+    await dialog.getByRole('button', { name: 'Check again with initial value "0"' }).click();
+    await expect(verdict).toHaveText('Linearizable');
+  });
+
+  await test.step('a misnamed field', async () => {
+    await dropFile(page, 'history.json', CONCURRENT_PUTS.replace('result', 'value'));
+    await expect(dialog).toContainText('Line 3: This operation has “value” but no “result”.');
+  });
+
+  await dropFile(page, 'mine.json', '{ "raftarium": 1, "title": "Mine", "steps": [] }');
+  await expect(page.getByRole('textbox', { name: 'Scenario as text' })).toHaveValue(/"Mine"/);
+  await expect(dialog).toBeHidden();
+});

@@ -1,0 +1,90 @@
+import { Cluster } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
+
+test('keys lead to the transport, say how things stand, what they need and what they wait for, and are listed', async ({
+  page,
+}) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+
+  await test.step('the skip link leads to the transport', async () => {
+    await page.keyboard.press('Tab');
+    await expect(page.getByRole('link', { name: 'Skip to transport' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(cluster.button('Play')).toBeFocused();
+  });
+
+  await test.step('J says how things stand', async () => {
+    await page.keyboard.press('j');
+    await expect(page.getByRole('status').filter({ hasText: /^Time 0\.\d+ seconds, paused\./ })).toHaveCount(1);
+  });
+
+  await test.step('the list of keys opens with ?, is searchable, and gives the focus back', async () => {
+    await cluster.button('Keys').focus();
+    await page.keyboard.press('?');
+    const dialog = page.getByRole('dialog', { name: 'Keys' });
+    const search = dialog.getByRole('searchbox', { name: 'Search the keys' });
+    await expect(search).toBeFocused();
+    await search.fill('partition');
+    await expect(dialog.getByRole('definition')).toHaveCount(1);
+    await search.fill('teleport');
+    await expect(dialog.getByText('No key does “teleport”')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await expect(cluster.button('Keys')).toBeFocused();
+  });
+
+  await test.step('keys that need a selection say so; keys that need numbers say what they wait for', async () => {
+    await page.keyboard.press('c');
+    await expect(page.getByText('Select a server first: press its number.')).toBeVisible();
+    await page.keyboard.press('8');
+    await expect(page.getByText('There is no S8. This cluster has S1 to S5.')).toBeVisible();
+    await page.keyboard.press('k');
+    await expect(page.getByText('Cut a link: press two server numbers. Esc leaves.')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByText('Cut a link: press two')).toBeHidden();
+    await page.keyboard.press('Shift+K');
+    await page.keyboard.press('1');
+    await page.keyboard.press('2');
+    await expect(page.getByRole('button', { name: /^Undo/ })).not.toHaveAttribute('aria-disabled', 'true');
+    await expect(cluster.server(1)).toBeVisible();
+  });
+
+  await test.step('Escape closes an open panel while its button still has the focus', async () => {
+    const view = cluster.button('View');
+    await view.click();
+    await expect(page.getByRole('group', { name: 'View' })).toBeVisible();
+    await expect(view).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('group', { name: 'View' })).toBeHidden();
+  });
+
+  await test.step('a key that follows Escape at once is not lost, even while the page is busy', async () => {
+    for (const time of [1, 2, 3]) {
+      await page.keyboard.press('s');
+      await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
+      await Promise.all([
+        page.evaluate(() => {
+          const until = performance.now() + 200;
+          while (performance.now() < until);
+        }),
+        page.keyboard.press('Escape'),
+        page.keyboard.press('?'),
+      ]);
+      await expect(page.getByRole('dialog', { name: 'Keys' }), `the ${time}. time`).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+    }
+  });
+
+  await test.step('single keys can be switched off', async () => {
+    await cluster.button('View').click();
+    await page.getByRole('switch', { name: /^Single keys/ }).uncheck();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('group', { name: 'View' })).toBeHidden();
+    await page.keyboard.press('?');
+    await page.keyboard.press('0');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(cluster.speed).toHaveValue('follow');
+  });
+});

@@ -1,0 +1,38 @@
+import type { Page } from 'playwright/test';
+import { Cluster } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
+
+// On a plain http address, as in a class's network, browsers give pages no clipboard.
+
+async function openShare(page: Page) {
+  await page.addInitScript(() => {
+    Object.assign(window, { kept: navigator.clipboard });
+    Reflect.deleteProperty(Navigator.prototype, 'clipboard');
+  });
+  await new Cluster(page).open({ seed: 3 });
+  await page.keyboard.press('s');
+  const dialog = page.getByRole('dialog', { name: 'Share this moment' });
+  await expect(dialog.getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(/#/);
+  return dialog;
+}
+
+test('a link and a code for other pages are copied all the same', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const clipboard = () => page.evaluate(() => (window as unknown as { kept: Clipboard }).kept.readText());
+  const dialog = await openShare(page);
+  await dialog.getByRole('button', { name: 'Copy link' }).click();
+  await expect(dialog.getByRole('button', { name: 'Copied' })).toBeFocused();
+  expect(await clipboard()).toBe(await dialog.getByRole('textbox', { name: 'Link', exact: true }).inputValue());
+  await dialog.getByRole('button', { name: /Markdown/ }).click();
+  await expect.poll(clipboard).toMatch(/^\[/);
+});
+
+test.describe('on a phone', () => {
+  test.use({ isMobile: true, hasTouch: true, viewport: { width: 390, height: 844 } });
+  test('that refuses even that, the text is to be held', async ({ page }) => {
+    await page.addInitScript(() => void (document.execCommand = () => false));
+    const dialog = await openShare(page);
+    await dialog.getByRole('button', { name: 'Copy link' }).click();
+    await expect(dialog.getByText('Hold the text to copy it.')).toBeVisible();
+  });
+});

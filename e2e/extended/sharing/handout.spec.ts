@@ -1,0 +1,34 @@
+import type { Page } from 'playwright/test';
+import { expect, test } from '../../support/test.ts';
+
+/** What is printed, without the browser's dialog. */
+async function open(page: Page, address: string) {
+  await page.addInitScript(() => {
+    window.print = () => undefined;
+  });
+  await page.goto(address);
+  return page.getByRole('article', { includeHidden: true });
+}
+
+test('a question is printed with the logs that it is about, and the page stays where it was', async ({ page }) => {
+  const handout = await open(page, './#figure-8');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Print a handout' }).click();
+  await expect(handout).toBeAttached();
+  await page.emulateMedia({ media: 'print' });
+  await expect(handout.getByRole('row', { name: 'S3' })).toHaveText('S31x=12x=A');
+  await expect(handout.getByRole('heading', { name: 'Answers, for the teacher' })).toBeVisible();
+  await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
+  await page.emulateMedia({ media: 'screen' });
+  await expect(page.getByText('Logs at 0.000 s')).toBeVisible();
+});
+
+test("the browser's own command prints no logs of another moment than that of the question", async ({ page }) => {
+  const handout = await open(page, './#figure-8?at=0.112');
+  await expect(async () => {
+    await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+    await expect(handout).toHaveCount(1, { timeout: 500 });
+  }).toPass();
+  await expect(handout).toContainText('Will entry 2 be safe then?');
+  await expect(handout.locator('table')).toHaveCount(0);
+});

@@ -1,0 +1,33 @@
+import { readFile } from 'node:fs/promises';
+import { Cluster } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
+
+test('a picture is the same in programs that know neither its fonts nor what browsers alone can draw', async ({
+  page,
+  context,
+}) => {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  await cluster.goUntil(/^S\d leads term 1/);
+  await page.keyboard.press('s');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('dialog').getByRole('button', { name: 'SVG', exact: true }).click(),
+  ]);
+  const svg = await readFile(await download.path(), 'utf8');
+  expect(svg).not.toMatch(/ (class|style|vector-effect|paint-order|pathLength)="/);
+
+  const viewer = await context.newPage();
+  await viewer.setContent(svg);
+  const texts = await viewer.locator('text').evaluateAll(async (all) => {
+    await document.fonts.ready;
+    return (all as SVGTextElement[]).map((text) => {
+      const meant = Number(text.getAttribute('textLength'));
+      text.removeAttribute('textLength');
+      return { text: text.textContent, meant, inItsFont: text.getComputedTextLength() };
+    });
+  });
+  expect(texts.length).toBeGreaterThan(30);
+  expect(texts.filter(({ meant, inItsFont }) => Math.abs(meant - inItsFont) > 1)).toEqual([]);
+  for (const part of ['stage', 'timeline', 'logs']) await expect(viewer.locator(`#${part}`)).toBeVisible();
+});

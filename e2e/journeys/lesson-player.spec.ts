@@ -1,0 +1,196 @@
+import type { Locator, Page } from 'playwright/test';
+import { Cluster } from '../support/cluster.ts';
+import { Keyboard } from '../support/keyboard.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { speedUpClock } from '../support/fast-clock.ts';
+import { expect, test } from '../support/test.ts';
+
+/** A lesson as somebody is led through it. "An ordered log" asks for an option, an entry of a log, and a log. */
+class Lesson {
+  readonly page: Page;
+  readonly panel: Locator;
+
+  constructor(page: Page) {
+    this.page = page;
+    this.panel = page.getByRole('complementary', { name: 'Lesson' });
+  }
+
+  async open(step = ''): Promise<void> {
+    await this.page.goto(`./#lesson/an-ordered-log${step === '' ? '' : `/${step}`}`);
+    await expect(this.panel).toBeVisible();
+  }
+
+  /** The reader is to read, to predict, to watch...: the panel's heading says which. */
+  async expectTo(what: string): Promise<void> {
+    await expect(this.panel.getByRole('heading', { level: 2, name: what })).toBeVisible();
+  }
+
+  button(name: string): Locator {
+    return this.panel.getByRole('button', { name, exact: true });
+  }
+
+  option(name: RegExp): Locator {
+    return this.panel.getByRole('radio', { name });
+  }
+
+  get lockIn(): Locator {
+    return this.button('Lock in and watch');
+  }
+}
+
+test.beforeEach(({ page }) => speedUpClock(page));
+
+test('by mouse: predict wrongly, look again, be told why, and go on; each phase is accessible in both themes', async ({
+  page,
+}) => {
+  const lesson = new Lesson(page);
+  await lesson.open('logs');
+  await expect(page.getByRole('heading', { level: 1, name: 'Lesson 3: An ordered log' })).toBeVisible();
+  await expect(page.getByText('Step 1 of 5')).toBeVisible();
+  await lesson.expectTo('Read');
+  await expectAccessible(page);
+  await lesson.button('Continue').click();
+
+  await lesson.expectTo('Predict');
+  await expect(lesson.lockIn).toHaveAttribute('aria-disabled', 'true');
+  await lesson.button('Show a hint').click();
+  await expect(lesson.panel).toContainText('S1 puts each write behind what its log already holds.');
+  await lesson.option(/^x=1, then x=2, on every server/).check({ force: true });
+  await lesson.button('Ask a class').click();
+  await expectAccessible(page);
+  await lesson.button('Close').click();
+  await lesson.lockIn.click();
+  await lesson.expectTo('Watch');
+  await lesson.expectTo('What did you see?');
+  await expectAccessible(page);
+  await lesson.panel.getByRole('button', { name: 'x=1' }).click();
+  await lesson.expectTo('Watch again');
+  await lesson.expectTo('What did you see?');
+  await lesson.panel.getByRole('button', { name: 'x=2' }).click();
+  await lesson.expectTo('Why');
+  await expect(lesson.panel).toContainText('You said: x=1, then x=2, on every server');
+  await expect(lesson.panel).toContainText('It was: x=2, then x=1, on every server');
+  await expect(lesson.panel).toContainText('Writes are ordered by the time at which they were sent.');
+  await lesson.button('Show the event that disproves it').click();
+  await expect(lesson.panel.getByRole('region', { name: 'The event' })).toContainText('x=2');
+  await expectAccessible(page);
+  await lesson.button('Continue').click();
+
+  // On the picture: the cell of a log.
+  await lesson.expectTo('Predict');
+  await page.getByRole('gridcell', { name: /^Entry 2 at S3/ }).click();
+  await expect(lesson.panel.getByRole('button', { name: /^Entry 2 at S3/ })).toHaveAttribute('aria-pressed', 'true');
+  await lesson.lockIn.click();
+  // Whoever was right is not asked what he saw.
+  await lesson.expectTo('Why');
+  await expect(page.getByText('Step 3 of 5')).toBeVisible();
+});
+
+test('by keyboard alone: the lesson from its first step to its end', async ({ page }) => {
+  const keyboard = new Keyboard(page);
+  const lesson = new Lesson(page);
+  await lesson.open('logs');
+  await lesson.expectTo('Read');
+  await keyboard.press('Enter');
+  await lesson.expectTo('Predict');
+  await keyboard.press('2');
+  await expect(lesson.option(/^x=2, then x=1/)).toBeChecked();
+  await keyboard.press('Enter');
+  await lesson.expectTo('Why');
+  await expect(lesson.panel.getByRole('heading', { name: 'Why' })).toBeFocused();
+  await keyboard.goTo(lesson.button('Show the event that proves it'));
+  await keyboard.press('Enter');
+  await expect(lesson.panel.getByRole('region', { name: 'The event' })).toBeVisible();
+  await keyboard.goTo(lesson.button('Continue'));
+  await keyboard.press('Enter');
+
+  await lesson.expectTo('Predict');
+  const entry = lesson.panel.getByRole('button', { name: /^Entry 1 at S1/ });
+  await keyboard.goTo(entry);
+  await keyboard.press('Enter');
+  await keyboard.goTo(lesson.lockIn);
+  await keyboard.press('Enter');
+  await lesson.expectTo('What did you see?');
+  await keyboard.press('1');
+  await lesson.expectTo('Why');
+  await keyboard.press('Enter');
+
+  await lesson.expectTo('Predict');
+  await keyboard.goTo(lesson.panel.getByRole('textbox', { name: 'The log of S3, as terms' }));
+  await page.keyboard.type('1 1');
+  await keyboard.goTo(lesson.lockIn);
+  await keyboard.press('Enter');
+  await lesson.expectTo('Why');
+  await expect(lesson.panel).toContainText('You said: 1 1');
+  await keyboard.press('Enter');
+  await lesson.expectTo('Read');
+  await keyboard.press('Backspace');
+  await lesson.expectTo('Predict');
+});
+
+test('the reader gets a stale answer by hand, and the lesson notices', async ({ page }) => {
+  const [lesson, cluster] = [new Lesson(page), new Cluster(page)];
+  await page.goto('./#lesson/stale-read/your-turn');
+  await lesson.expectTo('Your turn');
+  await cluster.choose(4, 'Read here');
+  await page.getByRole('radio', { name: /^Any server/ }).check();
+  await cluster.button('Send').click();
+  await expect(lesson.panel).toContainText('That server had not applied x=2 yet');
+  // The scenario's own stale read comes at 0.623 s.
+  await expect(cluster.clock).toHaveText(/^0\.59\d s$/);
+});
+
+test('while it asks, a lesson covers the future, and its way on is within any window', async ({ page }) => {
+  const lesson = new Lesson(page);
+  await lesson.open('two-writes');
+  await lesson.expectTo('Predict');
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveAttribute('aria-disabled', 'true');
+  const moment = page.getByRole('heading', { name: /^Logs at/ });
+  const here = await moment.innerText();
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('End');
+  await page.keyboard.press('Space');
+  await expect(moment).toHaveText(here);
+  await lesson.expectTo('Predict');
+
+  for (const [width, height] of [
+    [820, 1180],
+    [720, 450],
+    [390, 844],
+  ] as const)
+    await test.step(`${width} by ${height}: nothing scrolls sideways, and the way on is large enough`, async () => {
+      await page.setViewportSize({ width, height });
+      await expect(lesson.lockIn).toBeInViewport({ ratio: 1 });
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
+      const high = async () => (await lesson.lockIn.boundingBox())?.height;
+      await expect.poll(high).toBeGreaterThanOrEqual(width < 600 ? 44 : 34);
+    });
+});
+
+test('the stage shows neither the scenario title nor the replica counts while a question is open', async ({ page }) => {
+  const lesson = new Lesson(page);
+  await page.goto('./#lesson/both-must-agree/three-of-five');
+  await lesson.expectTo('Predict');
+  const count = page.getByText('New members: only 1 of 3');
+  await expect(count).toBeAttached();
+  await expect(count).toBeHidden();
+  await expect(page.getByText('Other members, not just more')).toHaveCount(0);
+  await page.goto('./#lesson/both-must-agree/both');
+  await expect(page.getByText(/^New members: /)).toBeVisible();
+});
+
+test('a link to a question tells nothing of the run while the panel of the lesson is still on its way', async ({
+  page,
+}) => {
+  let deliver = () => {};
+  const delivered = new Promise<void>((resolve) => (deliver = resolve));
+  await page.route(/LessonFrame-.*\.js/, (route) => delivered.then(() => route.continue()));
+  const asked = page.waitForRequest(/LessonFrame-.*\.js/);
+  await page.goto('./#lesson/leases/slow');
+  await asked;
+  await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0);
+  deliver();
+  await new Lesson(page).expectTo('Predict');
+  await expect(page.getByText(/lease still holds/)).toHaveCount(0);
+});

@@ -1,0 +1,336 @@
+import jsQR from 'jsqr';
+import type { Page } from 'playwright/test';
+import { PNG } from 'pngjs';
+import { Cluster } from '../support/cluster.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { expect, test } from '../support/test.ts';
+import { Presentation } from '../support/presentation.ts';
+
+// A run in front of a class, on a projector; `presenter-question.spec.ts` has the lessons.
+test.use({ viewport: { width: 1920, height: 1080 } });
+
+/** A run with a leader. */
+async function openRun(page: Page): Promise<Cluster> {
+  const cluster = new Cluster(page);
+  await cluster.open();
+  await cluster.goUntil(/^S\d leads term 1/);
+  return cluster;
+}
+
+test('what a lecturer does with a clicker, the keys and the pointer, in type that the last row can read', async ({
+  page,
+}) => {
+  const cluster = await openRun(page);
+  const presentation = new Presentation(page);
+  await presentation.present();
+
+  await test.step('what fills the presentation is the picture', async () => {
+    await expect(page.getByRole('region', { name: 'Transport' })).toBeHidden();
+    await expect(page.getByRole('toolbar')).toBeHidden();
+    expect(await presentation.tooSmall()).toEqual([]);
+  });
+
+  await test.step('the list of keys begins with those of the presentation, and leads nowhere else', async () => {
+    await page.keyboard.press('?');
+    const list = page.getByRole('dialog');
+    await expect(list.getByRole('heading', { level: 3 }).first()).toHaveText('In front of a class');
+    await expect(list.getByText('Go to a time')).toBeHidden();
+    await expect(list.getByRole('button', { name: /tour/i })).toBeHidden();
+    await page.keyboard.press('Escape');
+    await expect(list).toBeHidden();
+  });
+
+  await test.step('a clicker steps, and blanks; any key shows the presentation again and does nothing else', async () => {
+    const before = await cluster.headline.innerText();
+    const address = page.url();
+    await page.keyboard.press('PageDown');
+    await expect.poll(() => page.url()).not.toBe(address);
+    const after = page.url();
+    await page.keyboard.press('.');
+    const blank = page.locator('[data-blank]');
+    await expect(blank).toBeVisible();
+    await expect(blank.getByRole('status')).toHaveText('The screen is blank. Press any key to show it again.');
+    await page.keyboard.press('PageDown');
+    await expect(blank).toBeHidden();
+    await page.keyboard.press('b');
+    await expect(blank).toBeVisible();
+    await page.mouse.click(960, 500);
+    await expect(blank).toBeHidden();
+    expect(page.url()).toBe(after);
+    await page.keyboard.press('PageUp');
+    await expect.poll(() => page.url()).not.toBe(after);
+    await page.keyboard.press('PageUp');
+    await expect(cluster.headline).not.toHaveText(before);
+    await page.keyboard.press('PageDown');
+    await expect(cluster.headline).toHaveText(before);
+    // Also where a server has just been clicked, whose menu the dot opens on the page.
+    await cluster.server(2).click();
+    await page.keyboard.press('.');
+    await expect(blank).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(blank).toBeHidden();
+    await page.keyboard.press('Escape');
+    await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'false');
+  });
+
+  await test.step('the ring follows the pointer, is put down by a click, and is in nobody’s way', async () => {
+    const ring = page.locator('[data-ring] > i');
+    await page.mouse.move(600, 400);
+    await page.keyboard.press('q');
+    const middle = async () => {
+      const { x, y, width, height } = (await ring.boundingBox())!;
+      return [x + width / 2, y + height / 2, width];
+    };
+    expect(await middle()).toEqual([600, 400, 86]);
+    const { x, y } = await cluster.middle(2);
+    await page.mouse.move(x, y);
+    await expect.poll(async () => Math.hypot((await middle())[0]! - x, (await middle())[1]! - y)).toBeLessThan(1);
+    await page.mouse.click(x, y);
+    await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'false');
+    await page.mouse.move(300, 300);
+    expect(Math.hypot((await middle())[0]! - x, (await middle())[1]! - y)).toBeLessThan(1);
+    await page.mouse.click(x, y);
+    await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'true');
+    await page.keyboard.press('q');
+    await expect(ring).toBeHidden();
+  });
+
+  await test.step('the spotlight leaves only what is selected bright', async () => {
+    const S2 = (await cluster.server(2).boundingBox())!;
+    // Within the circle and below its id; and a corner of the stage where nothing is.
+    const [inside, outside] = [
+      [Math.round(S2.x + S2.width / 2), Math.round(S2.y + S2.height * 0.66)],
+      [60, 300],
+    ] as const;
+    const light = async ([x, y]: readonly [number, number]) => {
+      const { data } = PNG.sync.read(await page.screenshot({ clip: { x, y, width: 1, height: 1 } }));
+      return data[0]! + data[1]! + data[2]!;
+    };
+    const before = [await light(inside), await light(outside)] as const;
+    await page.keyboard.press('z');
+    await expect.poll(() => light(outside)).toBeLessThan(before[1] - 100);
+    expect(await light(inside)).toBe(before[0]);
+    await page.keyboard.press('z');
+    await expect.poll(() => light(outside)).toBe(before[1]);
+  });
+
+  await test.step('what is done to the servers is read from the last row, too, and undone with one key', async () => {
+    await cluster.server(3).dblclick();
+    await expect(cluster.server(3)).toHaveAccessibleName(/down/);
+    await page.keyboard.press('u');
+    await expect(cluster.server(3)).not.toHaveAccessibleName(/down/);
+    // The leader's first entry is there, and with it the logs. Without them the stage has room for what each side can do.
+    const logs = presentation.whole.getByRole('region', { name: 'Logs' });
+    await expect(logs).toBeVisible();
+    await page.keyboard.press('g');
+    await expect(logs).toBeHidden();
+    await page.keyboard.press('l');
+    for (const key of ['1', '2', 'Enter']) await page.keyboard.press(key);
+    await expect(presentation.whole.getByText(/^Majority side: 3 of 5/)).toBeVisible();
+    expect(await presentation.tooSmall()).toEqual([]);
+    await page.keyboard.press('e');
+    await expect(
+      presentation.whole.locator('[data-picture="spaceTime"], [data-shows="spaceTime"]').first(),
+    ).toBeVisible();
+    expect(await presentation.tooSmall()).toEqual([]);
+  });
+});
+
+test('whoever has no clicker goes on and back by two buttons, which say what comes and lie on no picture', async ({
+  page,
+}) => {
+  // A full screen has one size.
+  await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
+  const presentation = new Presentation(page);
+  const { whole, next, back } = presentation;
+  const headline = whole.getByRole('heading', { level: 1 });
+  await page.goto('./#figure-8');
+  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  await presentation.present();
+  await expect(next).toHaveText('Next step');
+
+  await test.step('while a step plays a press skips to its end, and no further', async () => {
+    await next.click();
+    await expect(next).toHaveText('PlayingSkip ahead');
+    await next.click();
+    await expect(next).toHaveText('Next step');
+    await expect(headline).toHaveText('S1 leads term 2');
+    await back.click();
+    await expect(headline).toHaveText('S2 leads term 1');
+    await next.press('Enter');
+    await expect(next).toHaveText('PlayingSkip ahead');
+    await page.keyboard.press('PageDown');
+    await expect(headline).toHaveText('S1 leads term 2');
+  });
+
+  await test.step('a finger finds them on every screen', async () => {
+    for (const [width, height] of [
+      [1920, 1080],
+      [1440, 900],
+      [1366, 657],
+      [390, 844],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      const stage = (await whole.locator('[data-picture="stage"]').boundingBox())!;
+      for (const button of [back, next]) {
+        await expect(button).toBeInViewport({ ratio: 0.999 });
+        const box = (await button.boundingBox())!;
+        expect(Math.min(box.width, box.height), `${width}`).toBeGreaterThanOrEqual(40);
+        expect(box.y + box.height, `${width}`).toBeLessThanOrEqual(stage.y);
+      }
+    }
+    await expectAccessible(page);
+  });
+});
+
+test('the presentation is as high as planned, lies within any screen, and is not left by accident', async ({
+  page,
+}) => {
+  // Where the browser allows no full screen the window is the presentation.
+  await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
+  // Back would lead there.
+  await page.goto('./#figure-8');
+  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  const cluster = await openRun(page);
+  const presentation = new Presentation(page);
+  await presentation.present();
+
+  await test.step('the sign, the stage and the timeline are as high as planned; nothing lies beyond the screen', async () => {
+    const high = async (selector: string) => (await presentation.whole.locator(selector).boundingBox())?.height ?? 0;
+    expect(await high('header')).toBeCloseTo(140, 0);
+    expect(await high('[data-picture="stage"]')).toBeGreaterThan(600);
+    expect(await high('section[aria-label="Timeline"], [data-picture="timeline"]')).toBeCloseTo(312, 0);
+    for (const size of [
+      { width: 1440, height: 900 },
+      { width: 1280, height: 720 },
+      { width: 1024, height: 768 },
+    ]) {
+      await page.setViewportSize(size);
+      const over = await page.evaluate(() => [
+        document.documentElement.scrollWidth,
+        document.documentElement.scrollHeight,
+      ]);
+      expect(over).toEqual([size.width, size.height]);
+      await expect(presentation.button(/^Show QR/)).toBeInViewport({ ratio: 0.999 });
+    }
+  });
+
+  await test.step('every key of a clicker closes the code, and F5 leaves all as it is', async () => {
+    const sign = await cluster.headline.innerText();
+    for (const key of ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'Space', '.', 'F5', 'Escape']) {
+      await page.keyboard.press('a');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await page.keyboard.press(key);
+      await expect(page.getByRole('dialog'), key).toHaveCount(0);
+    }
+    await page.keyboard.press('F5');
+    await expect(page.locator('[data-blank]')).toBeHidden();
+    expect(await cluster.headline.innerText()).toBe(sign);
+  });
+
+  await test.step('a reload leads back to the same moment of the presentation', async () => {
+    const sign = await cluster.headline.innerText();
+    page.once('dialog', (dialog) => void dialog.accept());
+    await page.reload();
+    await expect(presentation.whole).toBeVisible();
+    await expect(cluster.headline).toHaveText(sign);
+  });
+
+  await test.step('Back leads nowhere, and closing asks first', async () => {
+    const sign = await cluster.headline.innerText();
+    // There, and at once forward again.
+    await page.evaluate(
+      () =>
+        new Promise<void>((resolve) => {
+          let moves = 0;
+          window.addEventListener('popstate', () => ++moves === 2 && resolve());
+          window.history.back();
+        }),
+    );
+    await expect(presentation.whole).toBeVisible();
+    expect(await cluster.headline.innerText()).toBe(sign);
+    let asked = '';
+    page.on('dialog', (dialog) => {
+      asked = dialog.type();
+      void dialog.accept();
+    });
+    await page.close({ runBeforeUnload: true });
+    await expect.poll(() => asked).toBe('beforeunload');
+  });
+});
+
+test('the code in the presentation opens this moment, leaving leads back to the page as it was, and another presentation stays alone', async ({
+  page,
+  context,
+}) => {
+  const cluster = await openRun(page);
+  const presentation = new Presentation(page);
+  await page.getByRole('tab', { name: 'Events' }).click();
+  // Servers stay where they were put.
+  const from = await cluster.middle(3);
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(from.x - 90, from.y - 90, { steps: 4 });
+  await page.mouse.up();
+  const put = await cluster.server(3).boundingBox();
+  await page.keyboard.press('s');
+  const link = page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true });
+  await expect(link).toHaveValue(/#1/);
+  const address = await link.inputValue();
+  await page.keyboard.press('Escape');
+  await presentation.present();
+  await expectAccessible(page);
+
+  const other = await context.newPage();
+  await test.step('the code opens this moment', async () => {
+    await page.keyboard.press('a');
+    const code = page.getByRole('dialog').getByRole('img', { name: 'QR code of the link' });
+    await expect(code).toBeVisible();
+    expect((await code.boundingBox())!.height).toBeGreaterThan(0.6 * 1080);
+    const { data, width, height } = PNG.sync.read(await code.screenshot());
+    const scanned = jsQR(new Uint8ClampedArray(data), width, height)?.data ?? '';
+    expect(scanned).toContain('#');
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await expect(presentation.whole).toBeVisible();
+    await other.goto(scanned);
+    await expect(new Cluster(other).headline).toHaveText(await cluster.headline.innerText());
+  });
+
+  await test.step('a second presentation neither takes the notes over nor hears them', async () => {
+    const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
+    await expect(notes.getByRole('button', { name: 'Blank' })).toBeVisible();
+    // A copy of the tab knows the name of the presentation, too.
+    const name = new URL(notes.url()).search.slice('?speaker='.length);
+    await other.evaluate((kept) => sessionStorage.setItem('raftarium.wall', kept), name);
+    await other.reload();
+    await other.getByRole('button', { name: 'Present' }).click();
+    await expect(new Presentation(other).whole).toBeVisible();
+    await notes.getByRole('button', { name: 'Blank' }).click();
+    await expect(page.locator('[data-blank]')).toBeVisible();
+    await expect(other.locator('[data-blank]')).toBeHidden();
+    await notes.getByRole('button', { name: 'Show again' }).click();
+    await expect(page.locator('[data-blank]')).toBeHidden();
+    await notes.close();
+  });
+
+  await test.step('leaving leads back to the page as it was', async () => {
+    await page.keyboard.press('Escape');
+    await expect(presentation.whole).toBeHidden();
+    await expect(page.getByRole('tab', { name: 'Events' })).toHaveAttribute('aria-selected', 'true');
+    expect(await cluster.server(3).boundingBox()).toEqual(put);
+    await expect.poll(() => page.url()).toBe(address);
+  });
+});
+
+test('a notice that is higher than the headline begins within the screen', async ({ page }) => {
+  await page.goto('./#cluster?options=etdc');
+  const notice = page.getByRole('list', { name: 'Notices' }).filter({ visible: true }).getByRole('listitem');
+  await expect(notice).toContainText('not “etdc”');
+  await new Presentation(page).present();
+  await expect(notice).toContainText('not “etdc”');
+  const { y, height } = (await notice.boundingBox())!;
+  expect(y).toBeGreaterThan(0);
+  // Else there would be nothing to hold here.
+  expect(y + height).toBeGreaterThan(110);
+});

@@ -1,0 +1,41 @@
+#!/usr/bin/env node
+/** What `npx raftarium` runs: the page, or with a command the command line. */
+import { fileURLToPath } from 'node:url';
+import { errorLine } from './escape-controls.mjs';
+import { readListenOptions } from './server/listen-options.mjs';
+import { serveFolder } from './server/static-server.ts';
+
+const args = process.argv.slice(2);
+if (args.every((arg, i) => isOfPlace(arg) || isOfPlace(args[i - 1]))) await open();
+else {
+  // A script of another package runs in that package's folder, and names files from there.
+  process.env['INIT_CWD'] = process.cwd();
+  await import('./main.ts');
+}
+
+function isOfPlace(arg = ''): boolean {
+  return /^--(host|port)(=|$)/.test(arg);
+}
+
+function readArguments(): ReturnType<typeof readListenOptions> {
+  try {
+    return readListenOptions(args);
+  } catch (error) {
+    console.error(errorLine(error));
+    return process.exit(2);
+  }
+}
+
+async function open(): Promise<void> {
+  const place = readArguments();
+  try {
+    const { addresses } = await serveFolder(fileURLToPath(new URL('./page', import.meta.url)), place);
+    for (const address of addresses) console.log(address);
+    console.log('\nOpen the address in a browser. Ctrl+C stops.');
+    if (place.host === undefined)
+      console.log('`npx raftarium --host` lets other devices in your network open it, too.');
+  } catch (error) {
+    console.error(`The page cannot be served: ${errorLine(error)}`);
+    process.exitCode = 1;
+  }
+}

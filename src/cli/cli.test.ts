@@ -1,0 +1,302 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, describe, expect, test } from 'vitest';
+import { writeRunLink } from '../formats/link/index.ts';
+import { SCENARIO_LIBRARY } from '../content/scenarios/index.ts';
+import {
+  advance,
+  createHistory,
+  defaultRun,
+  stateHash,
+  endMoment,
+  issueCommand,
+  currentMoment,
+} from '../history/index.ts';
+import { simulateCombinedRun } from '../sim/random-runs/combined-runs.ts';
+import { simulateFaultRun } from '../sim/random-runs/fault-runs.ts';
+import { readTraceHeader, playTrace, traceLines } from '../formats/trace/index.ts';
+import { playInput } from './playback.ts';
+import { readSource } from './input.ts';
+import { callCli, createTempFolder, scenario } from './testing/session.ts';
+
+const files = createTempFolder();
+afterAll(() => {
+  files.remove();
+});
+
+/** A run of some seconds with a write and a crash. */
+function life() {
+  const history = createHistory(defaultRun(7));
+  advance(history, 1_000_000);
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
+  advance(history, 1_500_000);
+  issueCommand(history, 'crash', { server: history.world.clients.all[0]!.leader || 1 });
+  advance(history, 3_000_000);
+  const hash = stateHash(history.end).toString(16).padStart(8, '0');
+  const shared = {
+    run: history.end.run,
+    branches: null,
+    moment: currentMoment(history),
+    end: endMoment(history),
+    look: {},
+    title: 'A life',
+  };
+  return { history, hash, shared };
+}
+
+describe('run', () => {
+  test('a scenario of the library, by name and by link', async () => {
+    const named = await callCli('run', 'figure-8');
+    expect(named.code).toBe(0);
+    expect(named.out).toMatch(/Leaders: .*S1 in term 2.*S5 in term 3/);
+    expect(named.out).toContain('Leader completeness is broken');
+    expect(named.out).toContain('All expectations hold.');
+    expect(await callCli('run', '#figure-8?at=0.050.1')).toEqual(named);
+    expect(await callCli('run', 'https://example.org/raftarium/#figure-8')).toEqual(named);
+  });
+
+  test('a link, a trace and a run alone come to the same state', async () => {
+    const { history, hash, shared } = life();
+    const link = await callCli('run', await writeRunLink(shared));
+    expect(link).toMatchObject({ code: 0, err: '' });
+    expect(link.out).toContain(`State hash: ${hash}`);
+    expect(link.out).toContain('A life');
+    const trace = files.file('life.ndjson', [...traceLines(history)].join('\n'));
+    expect((await callCli('run', trace)).out).toContain(`State hash: ${hash}`);
+    const alone = files.file('run.json', JSON.stringify(history.end.run));
+    expect((await callCli('run', alone, '--until', '3s')).out).toContain(`State hash: ${hash}`);
+  });
+
+  test('another seed, and a later end', async () => {
+    const [own, other] = [
+      await callCli('run', '#cluster?seed=1'),
+      await callCli('run', '#cluster?seed=1', '--seed', '2'),
+    ];
+    expect(other.out).toContain('seed 2');
+    expect(other.out).not.toBe(own.out);
+    expect(await callCli('run', '#cluster?seed=2')).toEqual(other);
+    expect((await callCli('run', '#cluster?seed=2', '--until', '0.5min')).out).toContain('in 30.000 s');
+  });
+
+  test('other options than its own, by the name of a preset or one by one', async () => {
+    const fresh = '#cluster?seed=1';
+    const named = await callCli('run', fresh, '--options', 'etcd');
+    expect(named.out).toContain('Options from the start: etcd\n');
+    const all = 'preVote,checkQuorum,stickiness,noop,fastBacktrack,membersAtApply';
+    expect(await callCli('run', fresh, '--options', all)).toEqual(named);
+    expect((await callCli('run', fresh, '--options', 'preVote')).out).toContain('Options from the start: PreVote\n');
+    expect(await callCli('run', fresh, '--options', 'paper')).toEqual(await callCli('run', fresh));
+    const wrong = await callCli('run', fresh, '--options', 'prevote');
+    expect(wrong.code).toBe(2);
+    expect(wrong.err).toContain('did you mean “preVote”?');
+  });
+
+  test('says which logs begin with a snapshot', async () => {
+    const steps = [
+      { do: 'elect', server: 'S1', via: ['S2'] },
+      { do: 'client', key: 'x', value: '1' },
+      { do: 'replicate', from: 'S1', to: 'S2' },
+      { do: 'snapshot', server: 'S1' },
+    ];
+    const { out } = await callCli('run', files.file('snapshot.json', scenario({}, steps)));
+    expect(out).toMatch(/\nSnapshots: S1 up to \d\n/);
+  });
+
+  test('says who the members are where somebody has come or gone', async () => {
+    const steps = [{ do: 'deliverAll' }, { do: 'add S4 learner' }, { do: 'deliverAll' }];
+    const { out } = await callCli('run', files.file('members.json', scenario({}, steps)));
+    expect(out).toContain('\nMembers: S1–3, learner S4\n');
+    expect((await callCli('run', '#cluster?seed=1')).out).not.toContain('Members:');
+  });
+
+  test('writes a trace that plays to the same state', async () => {
+    const path = files.path('out.ndjson');
+    const { out } = await callCli('run', 'minority-partition', '--trace', path);
+    const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
+    const read = readTraceHeader(lines[0]!);
+    expect(read.ok && [...traceLines(playTrace(read.head))]).toEqual(lines);
+    expect(out).toContain(`${lines.length} lines`);
+  });
+
+  test('says honestly that another version made it', async () => {
+    const { shared } = life();
+    const { code, out } = await callCli(
+      'run',
+      await writeRunLink({ ...shared, run: { ...shared.run, simulatorVersion: 99 } }),
+    );
+    expect(code).toBe(0);
+    expect(out).toContain('Made with simulator version 99');
+    // No file of another version can be read yet: version 1 is the first.
+    const source = await readSource('figure-8');
+    if (source.kind !== 'scenario') throw new Error('This is a scenario.');
+    const start = { ...source.scenario.start, simulatorVersion: 99 };
+    const { notice, failures } = playInput({ ...source, scenario: { ...source.scenario, start } });
+    expect([notice, failures]).toEqual([expect.stringContaining('Made with simulator version 99'), []]);
+  });
+});
+
+describe('check', () => {
+  test('the whole library', async () => {
+    const { code, out, err } = await callCli('check', ...SCENARIO_LIBRARY.map(({ name }) => name));
+    expect([code, err]).toEqual([0, '']);
+    expect(out.split('\n')).toHaveLength(SCENARIO_LIBRARY.length);
+  });
+
+  test('a step or an expectation that fails is told with its place in the file', async () => {
+    const good = files.file('good.json', scenario({ leader: 'S1' }));
+    const bad = files.file(
+      'bad.json',
+      scenario({ leader: 'S2' }, [
+        { do: 'crash', server: 'S1', expect: { role: { S2: 'follower', S1: 'leader' } } },
+        { do: 'crash', server: 'S1' },
+      ]),
+    );
+    const { code, out, err } = await callCli('check', good, bad);
+    expect(code).toBe(1);
+    expect(out).toMatch(/^ok .*good\.json/);
+    expect(err).toMatch(/^FAILED .*bad\.json/);
+    const lines = readFileSync(bad, 'utf8').split('\n');
+    const place = (part: string) => {
+      const line = lines.findIndex((text) => text.includes(part));
+      return `${line + 1}:${lines[line]!.indexOf(part) + part.lastIndexOf('"', part.length - 2) + 1}`;
+    };
+    expect(err).toContain(`bad.json:${place('"S1": "leader"')}: steps[1].expect.role.S1: Step 2:`);
+    expect(err).toMatch(/bad\.json:\d+:\d+: steps\[2\]: Step 3: S1 is down\. Restart it first\./);
+    expect(err).toContain(`bad.json:${place('"leader": "S2"')}: expect.leader: At the end: `);
+  });
+
+  test('a safety property that breaks unexpectedly fails it', async () => {
+    const text = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
+    const silent = files.file('silent.json', text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'));
+    const { code, err } = await callCli('check', silent);
+    expect(code).toBe(1);
+    expect(err).toContain('Commit rule is broken, which was not expected');
+    expect(err).toContain('Leader completeness is broken, which was not expected');
+  });
+
+  test('a file that expects stateMachineSafety to break also expects the commit rule to', async () => {
+    const text = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
+    const released = text.replaceAll('"commitRule", ', '').replaceAll('"commitRule"', '"stateMachineSafety"');
+    expect(await callCli('check', files.file('released.json', released))).toMatchObject({ code: 0, err: '' });
+  });
+
+  test('what cannot be read is told with file, line, path and what is allowed; the others are still checked', async () => {
+    const wrong = files.file(
+      'wrong.json',
+      scenario({}, [
+        { do: 'crahs', server: 'S1' },
+        { do: 'crash', server: 'S9' },
+      ]),
+    );
+    const { code, out, err } = await callCli('check', wrong, 'figure-7', files.path('none.json'));
+    expect(code).toBe(2);
+    expect(out).toContain('ok figure-7');
+    expect(err).toMatch(/wrong\.json:\d+:\d+: steps\[1\]\.do: .*crash/);
+    expect(err).toContain('There is no file');
+  });
+});
+
+describe('swarm', () => {
+  test('nothing fails', async () => {
+    expect(await callCli('swarm', '--seeds', '1-20')).toMatchObject({ code: 0, err: '' });
+    expect((await callCli('swarm', '--seeds', '3', '--servers', '9')).out).toMatch(
+      /^1 random run with \d+ events: nothing failed/,
+    );
+  });
+
+  test('adds a combined run for every tenth seed, unless --only selects one kind', async () => {
+    const counts = async (...args: string[]) =>
+      (await callCli('swarm', '--seeds', '10', ...args)).out.match(/\d+/g)!.map(Number);
+    const [basic, combined] = [await counts('--only', 'basic'), await counts('--only', 'combined')];
+    expect([basic, combined]).toEqual([
+      [1, simulateFaultRun(10).events],
+      [1, simulateCombinedRun(10).events],
+    ]);
+    expect(await counts()).toEqual([2, basic[1]! + combined[1]!]);
+  });
+
+  test.each(['etcd', 'preVote,noop', 'paper'])('with the options that were asked for: %s', async (options) => {
+    expect(await callCli('swarm', '--seeds', '1-20', '--options', options)).toMatchObject({ code: 0, err: '' });
+  });
+
+  test('with a rule off it is noticed, with the seed and a link to a run that breaks', async () => {
+    const { code, err } = await callCli('swarm', '--seeds', '1-200', '--unsafe', 'votesTwice', '--page', 'http://x/');
+    expect(code).toBe(1);
+    const [, seed, link] = /^FAILED seed (\d+): event .* leader in term.*\n {2}http:\/\/x\/(#1\S+)$/m.exec(err)!;
+    const again = await callCli('run', link!);
+    expect(again.code).toBe(1);
+    expect(again.out).toContain(`Swarm, seed ${seed}`);
+    expect(again.err).toContain('Election safety is broken');
+  });
+});
+
+describe('what is wrong with what was typed', () => {
+  test.each([
+    [['run'], 'one file, link or name'],
+    [['run', 'a', 'b'], 'one file, link or name'],
+    [['run', 'figur-8'], 'did you mean “figure-8”'],
+    [['run', 'figure-8.json'], 'no file'],
+    [['run', 'figure-9?at=0.1'], 'did you mean “figure-7”'],
+    [['run', '#figure-8?at=soon'], '“at” must be'],
+    [['run', '#1AAAA'], 'cut short'],
+    [['run', ''], 'no file'],
+    [['run', 'figure-8', '--seed', '1e3'], '0 to 4294967295'],
+    [['run', 'figure-8', '--until', '5'], '60s, 1500ms'],
+    [['run', 'figure-8', '--until', '9999999h'], 'a year'],
+    [['run', 'figure-8', '--unti', '5s'], '--until'],
+    [['run', 'figure-8', '--trace'], '--trace wants a value'],
+    [['run', 'figure-8', '--until', '-5s'], '60s, 1500ms'],
+    [['run', 'figure-8', '--until='], '60s, 1500ms'],
+    [['run', '-x'], 'no option “-x”'],
+    [['run', '-s'], 'no option “-s”'],
+    [['run', files.path('')], 'is a folder'],
+    [['check', files.path('')], 'is a folder'],
+    [['run', 'figure-8', '--trace', '/nowhere/at/all'], 'cannot be written'],
+    [['check'], 'one or more files'],
+    [['check', '--seed', '1'], 'no option “--seed”'],
+    [['swarm', 'x'], '“x”'],
+    [['swarm', '--seeds', '5-1'], '1-1000'],
+    [['swarm', '--seeds', '1-2-3'], '1-1000'],
+    [['swarm', '--servers', '52'], '1 to 51'],
+    [['swarm', '--minutes', '0'], 'from 1'],
+    [['swarm', '--options', 'preVot'], 'did you mean “preVote”'],
+    [['swarm', '--unsafe', 'commitByCount'], 'did you mean “commitsByCount”'],
+    [['swarm', '--unsafe', 'losesTail,forgetsVote'], 'the same decision'],
+    [['rum'], 'run, check, swarm'],
+    [['constructor'], 'run, check, swarm'],
+  ])('%j', async (args, part) => {
+    const { code, err } = await callCli(...args);
+    expect(code).toBe(2);
+    expect(err).toContain(part);
+  });
+
+  test.each([
+    '{"raftarium":"trace","version":9}',
+    JSON.stringify({ raftarium: 'trace', version: 1, run: defaultRun(1), end: { events: 1e15, now: 1e15 } }),
+    '{"simulatorVersion":1}',
+    '{"simulatorVersion":',
+    '[]',
+    '',
+  ])('a file with %s', async (text) => {
+    const { code, err } = await callCli('run', files.file('x.json', text));
+    expect(code).toBe(2);
+    expect(err).toMatch(/x\.json.*\.$/m);
+  });
+});
+
+test('a file that is not UTF-8 is refused, with the place', async () => {
+  const ansi = files.file('ansi.json', Buffer.from(scenario({}).replace('A test', 'Wer führt?'), 'latin1'));
+  const { code, out, err } = await callCli('check', ansi);
+  expect([code, out]).toEqual([2, '']);
+  expect(err).toMatch(/ansi\.json:3:18: .*UTF-8/);
+});
+
+test('help, for all and for each', async () => {
+  for (const name of ['run', 'check', 'swarm']) {
+    expect((await callCli('--help')).out).toContain(name);
+    for (const args of [[name, '--help'], ['--help', name], ['help', name], ['help']]) {
+      const { code, out } = await callCli(...args);
+      expect([code, out.includes('Exit code')]).toEqual([0, true]);
+    }
+  }
+  expect((await callCli()).code).toBe(2);
+});

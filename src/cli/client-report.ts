@@ -1,0 +1,56 @@
+/** What the clients of a run saw, in lines. */
+import { checkHistory, type LinearizabilityVerdict } from '../linearizability/index.ts';
+import { clientHistory } from '../sim/clients/client-history.ts';
+import type { SimOperation } from '../sim/state/operation.ts';
+import { readModeOf } from '../sim/settings/read-modes.ts';
+import { pluralize } from '../sim/util/english.ts';
+import type { World } from '../history/index.ts';
+import { clientCommandText } from '../sim/state/state-machine.ts';
+import { timeText } from './summary.ts';
+
+const MOST_SHOWN = 10;
+
+export const VERDICT_LABELS: Readonly<Record<LinearizabilityVerdict['kind'], string>> = {
+  linearizable: 'linearizable',
+  notLinearizable: 'not linearizable',
+  undecided: 'linearizability undecided',
+};
+
+interface Checked {
+  readonly operations: readonly SimOperation[];
+  readonly verdict: LinearizabilityVerdict;
+}
+
+/** Null where nobody has read or retried: then the five safety properties say it all. */
+export function checkClients(world: World): Checked | null {
+  const { operations, recorded } = clientHistory(world);
+  if (!operations.some(({ way, retries }) => way !== null || retries > 0)) return null;
+  return { operations, verdict: checkHistory(recorded) };
+}
+
+export function clientLines(world: World): string[] {
+  const checked = checkClients(world);
+  if (checked === null) return [];
+  const { operations, verdict } = checked;
+  const reads = operations.filter(({ way }) => way !== null).length;
+  const unanswered = operations.filter(({ outcome }) => outcome !== 'done').length;
+  const size = `${pluralize(operations.length - reads, 'write', 'writes')}, ${pluralize(reads, 'read', 'reads')}, ${unanswered} without a result`;
+  const head = `Clients: ${VERDICT_LABELS[verdict.kind]} (${size})`;
+  if (verdict.kind !== 'notLinearizable') return [head];
+  const conflict = verdict.conflict.operations.flatMap((i) => operations[i] ?? []);
+  const which = conflict.length > MOST_SHOWN ? `${conflict.length} operations, which end with` : 'this';
+  return [
+    head,
+    `  No order explains ${which}:`,
+    ...conflict.slice(-MOST_SHOWN).map((one) => `  ${operationText(one)}`),
+  ];
+}
+
+function operationText(operation: SimOperation): string {
+  const { client, command, way, invokedAt, returnedAt, asked, retries, result, remark } = operation;
+  const call = way === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(way).how}`;
+  const again = retries === 0 ? '' : ` and repeats it ${retries === 1 ? 'once' : `${retries} times`}`;
+  const value = remark === 'noValue' ? 'that there is no value' : `“${result}”`;
+  const answer = command['op'] === 'set' ? 'that it is done' : value;
+  return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${again}; S${asked} answers ${answer}`;
+}

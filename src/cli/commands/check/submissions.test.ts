@@ -1,0 +1,100 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { writeRunLink } from '../../../formats/link/index.ts';
+import { advance, createHistory, defaultRun, endMoment, issueCommand, currentMoment } from '../../../history/index.ts';
+import { traceLines } from '../../../formats/trace/index.ts';
+import { callCli, createTempFolder, scenario } from '../../testing/session.ts';
+
+const files = createTempFolder();
+afterAll(() => {
+  files.remove();
+});
+
+/** A run in which the first leader is down; `early` is a link to the moment before. */
+async function handedIn(seed: number) {
+  const history = createHistory(defaultRun(seed));
+  advance(history, 1_000_000);
+  const before = currentMoment(history);
+  const leader = history.world.nodes.find(({ server }) => server.volatile.role.name === 'leader')!.id;
+  issueCommand(history, 'crash', { server: leader });
+  const shared = { run: history.end.run, branches: null, end: endMoment(history), look: {}, title: '' };
+  return {
+    history,
+    leader,
+    link: `https://example.org/raft/${await writeRunLink({ ...shared, moment: endMoment(history) })}`,
+    early: await writeRunLink({ ...shared, moment: before }),
+  };
+}
+
+/** A task that accepts any cluster. */
+const openTask = (expect: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], expect });
+
+let work: Awaited<ReturnType<typeof handedIn>>;
+let task = '';
+beforeAll(async () => {
+  work = await handedIn(7);
+  task = files.file('task.json', openTask({ role: { [`S${work.leader}`]: 'down' } }));
+});
+
+describe('--expect', () => {
+  test('a link is held to what the teacher expects, as it opens', async () => {
+    expect(await callCli('check', work.link, '--expect', task)).toMatchObject({ code: 0, err: '' });
+    const { code, out, err } = await callCli('check', work.early, '--expect', task);
+    expect([code, out]).toEqual([1, '']);
+    expect(err).toMatch(/^FAILED #1/);
+    expect(err).toMatch(
+      /task\.json:\d+:\d+: expect\.role: At 0\.9\d+ s: The role of S\d should be down, and is leader\./,
+    );
+  });
+
+  test('a folder of what students hand in: lists, pages, notes of PowerShell, traces', async () => {
+    const { link, early, history } = work;
+    mkdirSync(files.path('in/anna'), { recursive: true });
+    files.file('in/anna/page.html', `<p>\n<a href="${link}">${link}</a></p>`);
+    files.file('in/list.csv', `name;link\r\nBen;${link}\r\nCleo;"${early}"\r\n`);
+    writeFileSync(files.path('in/note.txt'), Buffer.from(`\ufeffMine: ${link}.`, 'utf16le'));
+    files.file('in/trace.ndjson', [...traceLines(history)].join('\n'));
+    files.file('in/.hidden', 'no link');
+    const { code, out, err } = await callCli('check', files.path('in'), '--expect', task);
+    expect(code).toBe(1);
+    expect(out.match(/(?<=^ok .*in.)\w.*(?= \()/gm)).toEqual([
+      'anna/page.html:2',
+      'list.csv:2',
+      'note.txt:1',
+      'trace.ndjson',
+    ]);
+    expect(err.match(/^[A-Z]+ .*/gm)).toEqual([`FAILED ${files.path('in/list.csv')}:3`]);
+  });
+
+  test('what holds no run is told, and the others are still checked', async () => {
+    const empty = files.file('empty.txt', 'I am number #1.');
+    const { code, out, err } = await callCli('check', empty, work.link.slice(0, -5), work.link, '--expect', task);
+    expect([code, out.split('\n').length]).toEqual([2, 1]);
+    expect(err).toContain('There is no link to a run in it.');
+    expect(err).toContain('cut short');
+  });
+
+  test('what the teacher expects to break may break', async () => {
+    const bare = files.file('bare.json', openTask({ leader: 'S5' }));
+    const breaks = files.file('breaks.json', openTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }));
+    expect((await callCli('check', 'figure-8', '--expect', bare)).err).toContain('which was not expected');
+    expect(await callCli('check', 'figure-8', '--expect', breaks)).toMatchObject({ code: 0, err: '' });
+  });
+
+  test.each([
+    ['a scenario that expects nothing', scenario({}), 'expects nothing of the end'],
+    ['a run', JSON.stringify(defaultRun(1)), 'wants a scenario file'],
+    ['what is no scenario', '{', 'task-2.json:1'],
+  ])('of %s is refused', async (_, text, part) => {
+    const { code, err } = await callCli('check', work.link, '--expect', files.file('task-2.json', text));
+    expect(code).toBe(2);
+    expect(err).toContain(part);
+  });
+});
+
+test('a run of which nothing was expected is not called ok', async () => {
+  const silent = files.file('silent.json', scenario({}));
+  const { code, out } = await callCli('check', work.link, silent, 'figure-8');
+  expect(code).toBe(0);
+  expect(out.split('\n').map((line) => line.split(' ', 1)[0])).toEqual(['nothing', 'nothing', 'ok']);
+});

@@ -1,0 +1,107 @@
+/** Finds the actions by which a submission changes the conditions of its task instead of solving it. */
+import type { MutantId } from '../../../raft/mutants/index.ts';
+import { optionsRequiredBy } from '../../../sim/settings/read-modes.ts';
+import {
+  createWorld,
+  findSetting,
+  eventsFrom,
+  type History,
+  type OptionId,
+  type RunCommand,
+  type ReadModeId,
+  type World,
+} from '../../../history/index.ts';
+import {
+  OPTIONS,
+  PRESET_OPTIONS,
+  type PresetId,
+  presetNamed,
+  type OptionValues,
+  optionValuesOf,
+} from '../../../sim/settings/options.ts';
+import { timeText } from '../../summary.ts';
+import type { HomeworkTask, TaskFailure } from './task.ts';
+
+/** The submission must start as the task does: see `startDifferences`. Each change is reported once. */
+export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
+  const given = task.opening ?? createWorld(task.scenario.start);
+  const firstTimes = new Map<string, string>();
+  const note = (change: string | null, when: string): void => {
+    if (change !== null && !firstTimes.has(change)) firstTimes.set(change, when);
+  };
+  for (const rule of history.end.run.options.unsafe ?? []) {
+    if (!task.definesStart) note(ruleChange(rule, 'off', task, given), 'At the start');
+  }
+  for (const { command, refusal, at } of eventsFrom(history, given.events)) {
+    if (command !== null && refusal === null) note(changeBy(command, task, given), `At ${timeText(at)}`);
+  }
+  return [...firstTimes].map(([change, when]) => ({
+    path: [],
+    problem: `${when}: The submission ${change}, which the task does not allow.`,
+  }));
+}
+
+/** Continues "The submission ..."; null for an action that is allowed. `given` is the world that the task hands out. */
+function changeBy({ name, args }: RunCommand, task: HomeworkTask, given: World): string | null {
+  switch (name) {
+    case 'setRule':
+      return ruleChange(args['rule'] as MutantId, String(args['state']), task, given);
+    case 'restart':
+      if (args['lose'] === 'none' || needsUnsafeAction(task, given)) return null;
+      return `restarts S${String(args['server'])} with persistent state lost (${String(args['lose'])})`;
+    case 'setOption':
+      return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, given);
+    case 'setPreset':
+      return optionChange(presetNamed(args['preset'] as PresetId).switches, task, given);
+    case 'setReads':
+      return (
+        readChange(args['way'] as ReadModeId, task, given) ??
+        optionChange(optionsRequiredBy(args['way'] as ReadModeId), task, given)
+      );
+    case 'read':
+      return args['way'] === 'usual' ? null : readChange(args['way'] as ReadModeId, task, given);
+    case 'setDial':
+    case 'setClientDial':
+      return dialChange(String(args['dial']), Number(args['value']), task, given);
+    default:
+      return null;
+  }
+}
+
+/** A task that expects a safety violation with every rule on cannot be solved by safe actions. */
+const needsUnsafeAction = ({ scenario }: HomeworkTask, given: World): boolean =>
+  given.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
+
+function ruleChange(rule: MutantId, state: string, task: HomeworkTask, given: World): string | null {
+  const isAsGiven = given.unsafe.includes(rule) === (state === 'off');
+  const isFreeChoice = !task.definesStart && needsUnsafeAction(task, given);
+  return isAsGiven || isFreeChoice ? null : `turns rule ${rule} ${state}`;
+}
+
+function readChange(way: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {
+  const isFixed = stated.has('reads') || run.commands.some(({ name }) => name === 'setReads');
+  return isFixed && way !== clients.reads ? `uses the read method “${way}” instead of “${clients.reads}”` : null;
+}
+
+/** A student may switch the options that the task's cluster and opening steps don't set. */
+function optionChange(
+  switches: Partial<OptionValues>,
+  { stated, scenario }: HomeworkTask,
+  { run, options }: World,
+): string | null {
+  const setsPreset = stated.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
+  const isFixed = (id: OptionId): boolean =>
+    stated.has(id) ||
+    (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
+    run.commands.some(({ args }) => args['option'] === id) ||
+    options[id] !== optionValuesOf(scenario.start)[id];
+  const changed = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
+  return changed === undefined ? null : `turns ${changed.label} ${switches[changed.id] === true ? 'on' : 'off'}`;
+}
+
+function dialChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {
+  const dial = findSetting(id)!;
+  // Any request can bring in a new client, so their number is never fixed.
+  const isFixed = id !== 'clients' && (stated.has(id) || run.commands.some(({ args }) => args['dial'] === id));
+  return isFixed && value !== dials[dial.id] ? `changes the setting “${dial.label}”` : null;
+}

@@ -1,0 +1,97 @@
+/** Compares the start of a submission with the cluster and the opening steps of its task. */
+import { isDeepStrictEqual } from 'node:util';
+import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
+import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
+import { SETTINGS, formatSetting, OPTIONS, type Run, type RunCommand, type World } from '../../../history/index.ts';
+import { timeText } from '../../summary.ts';
+import type { HomeworkTask, TaskFailure } from './task.ts';
+
+/** `end` is the world at the end of the submission. */
+export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] {
+  if (!task.definesStart) return [];
+  const differences = clusterDifferences(end.run, task);
+  if (differences.length > 0 || task.opening === null) return differences;
+  const problem = openingDifference(end, task.opening);
+  return problem === null ? [] : [{ path: ['steps'], problem: `The opening steps differ: ${problem}.` }];
+}
+
+function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: HomeworkTask): TaskFailure[] {
+  const servers = Math.min(start.options.servers, run.options.servers);
+  const submitted = settingsOf(run, servers);
+  // Opening steps depend on the seed. Without them, a task that states no seed accepts any.
+  const fixesSeed = stated.has('seed') || opening !== null;
+  return settingsOf(start, servers).flatMap(({ path, label, value }, i) => {
+    const actual = submitted[i]!.value;
+    if (actual === value || (path[0] === 'seed' && !fixesSeed)) return [];
+    const problem = `The starting state differs: ${label} should be ${value}, but is ${actual}.`;
+    return [{ path: ['cluster', ...path], problem }];
+  });
+}
+
+interface Setting {
+  /** Within `cluster`. */
+  readonly path: readonly string[];
+  readonly label: string;
+  readonly value: string;
+}
+
+/** Everything that a run starts with, in a fixed order, including the state of its first `count` servers. */
+function settingsOf({ seed, clock, options, initial = [] }: Run, count: number): Setting[] {
+  const {
+    servers,
+    dials,
+    unsafe = [],
+    reads = DEFAULT_READ_MODE,
+    maxEntries,
+    snapshotParts,
+    writeJitter,
+    askWithin,
+  } = options;
+  const fields = { seed, clock, reads, maxEntries, snapshotParts, writeJitter, askWithin };
+  const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
+  return [
+    { path: ['servers'], label: 'the number of servers', value: String(servers) },
+    ...Object.entries(fields).map(([id, value = 'not set']) => ({ path: [id], label: id, value: String(value) })),
+    ...OPTIONS.map(({ id, label }) => ({ path: [id], label, value: onOff(options[id] === true) })),
+    ...MUTANT_IDS.map((id) => ({ path: ['unsafe'], label: `rule ${id}`, value: onOff(!unsafe.includes(id)) })),
+    ...SETTINGS.map((dial) => ({
+      path: ['dials', dial.id],
+      label: `“${dial.label}”`,
+      value: formatSetting(dial, dials[dial.id] ?? dial.default),
+    })),
+    ...Array.from({ length: count }, (_, i) => {
+      const name = `S${i + 1}`;
+      const { currentTerm = 0, votedFor = NOBODY, log = [] } = initial.find(({ id }) => id === i + 1) ?? {};
+      const vote = votedFor === NOBODY ? 'null' : `S${votedFor}`;
+      const value = `{currentTerm ${currentTerm}, votedFor ${vote}, log [${log.join(' ')}]}`;
+      return { path: ['initial', name], label: name, value };
+    }),
+  ];
+}
+
+/** Null if the submission plays all the opening steps before the student's first action. */
+function openingDifference(end: World, opening: World): string | null {
+  const expected = opening.run.commands;
+  // A link also holds the commands that come after the moment at which it opens.
+  const taken = end.run.commands.slice(0, end.nextCommand);
+  const index = expected.findIndex((command, i) => !isDeepStrictEqual(command, taken[i]));
+  const own = taken[index < 0 ? expected.length : index];
+  if (index >= 0) {
+    const instead = own === undefined ? 'the submission ends without it' : `the submission has ${actionText(own)}`;
+    return `the task has ${actionText(expected[index]!)}, but ${instead}`;
+  }
+  const lastUntil = `they last until ${timeText(opening.now)} (${opening.events} events)`;
+  if (own !== undefined && (own.at - opening.now || own.after - opening.takenNow) < 0) {
+    return `${lastUntil}, but the submission has ${actionText(own)} before that`;
+  }
+  if (end.now < opening.now || end.events < opening.events) {
+    return `${lastUntil}, but the submission ends at ${timeText(end.now)} (${end.events} events)`;
+  }
+  return null;
+}
+
+/** With the exact position, because two actions may differ in nothing else. */
+function actionText({ name, args, at, after }: RunCommand): string {
+  return `${name} ${JSON.stringify(args)} at ${at / 1000} ms${after === 0 ? '' : ` (n = ${after})`}`;
+}

@@ -1,0 +1,216 @@
+import { afterAll, describe, expect, test } from 'vitest';
+import { writeRunLink } from '../../../formats/link/index.ts';
+import { readScenario, runScenarioWithHistory } from '../../../formats/scenario/index.ts';
+import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
+import { endMoment, type Moment } from '../../../history/index.ts';
+import { callCli, createTempFolder } from '../../testing/session.ts';
+
+const files = createTempFolder();
+afterAll(() => {
+  files.remove();
+});
+
+const textOf = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], ...parts });
+
+/** The link to the run of a scenario. It opens at the end, or at `moment`. */
+function linkTo(parts: object, moment?: Moment): Promise<string> {
+  const read = readScenario(textOf(parts));
+  if (!read.ok) throw new Error(read.problems[0]!.problem);
+  const { history } = runScenarioWithHistory(read.scenario);
+  const end = endMoment(history);
+  return writeRunLink({ run: history.end.run, branches: null, moment: moment ?? end, end, look: {}, title: '' });
+}
+
+/** Unless the task says otherwise, it expects only what every run here meets. */
+function check(task: object, submission: string): ReturnType<typeof callCli> {
+  const path = files.file('task.json', textOf({ expect: { holds: ['electionSafety'] }, ...task }));
+  return callCli('check', submission, '--expect', path);
+}
+
+async function expectPass(task: object, submission: object): Promise<void> {
+  expect(await check(task, await linkTo(submission))).toMatchObject({ code: 0, err: '' });
+}
+
+async function expectFailure(task: object, submission: object, reason: string): Promise<void> {
+  expect(await check(task, await linkTo(submission))).toMatchObject({ code: 1, err: expect.stringContaining(reason) });
+}
+
+const initial = { S1: { currentTerm: 2, votedFor: 'S1', log: '1 2' }, S2: { currentTerm: 2, log: '1' } };
+const cluster = { servers: 3, seed: 7, initial };
+const crash = { after: 10, do: 'crash', server: 'S3' };
+const ruleOff = { do: 'setRule', rule: 'votesTwice', state: 'off' };
+const diskLoss = [crash, { do: 'restart', server: 'S3', lose: 'vote' }];
+
+describe('the starting state', () => {
+  test('an empty cluster fails a task with starting logs, even if the expected leader is elected', async () => {
+    const task = { cluster: { initial }, expect: { leader: 'S2' } };
+    const { code, out, err } = await check(task, '#1AAA4WlN0izbUMdQx1TGAQiUjUwMzo1QjJZ1oQyMdEyMDUwuQeGwsAA');
+    expect([code, out]).toEqual([1, '']);
+    expect(err).toMatch(/task\.json:1:\d+: cluster\.initial\.S1: The starting state differs/);
+    expect(err).toContain(
+      'should be {currentTerm 2, votedFor S1, log [1 2]}, but is {currentTerm 0, votedFor null, log []}',
+    );
+    expect(err).not.toContain('expect.leader');
+  });
+
+  test.each([
+    [{ servers: 5 }, 'the number of servers should be 3, but is 5'],
+    [{ seed: 8 }, 'seed should be 7, but is 8'],
+    [{ clock: 'manual' }, 'clock should be auto, but is manual'],
+    [{ preVote: true }, 'PreVote should be off, but is on'],
+    [{ reads: 'any' }, 'reads should be readIndex, but is any'],
+    [{ maxEntries: 1 }, 'maxEntries should be 64, but is 1'],
+    [{ askWithin: 5 }, 'askWithin should be not set, but is 5'],
+    [{ dials: { latency: 9 } }, 'should be 5 ms, but is 9 ms'],
+    [{ unsafe: ['votesTwice'] }, 'rule votesTwice should be on, but is off'],
+    [{ initial: { ...initial, S2: { currentTerm: 2, log: '1 2' } } }, 'S2 should be'],
+    [{ initial: { ...initial, S2: { currentTerm: 3, log: '1' } } }, 'S2 should be'],
+    [{ initial: { ...initial, S2: { currentTerm: 2, votedFor: 'S1', log: '1' } } }, 'S2 should be'],
+    [{ initial: { ...initial, S3: { currentTerm: 1 } } }, 'S3 should be'],
+  ])('fails with %j', (change, reason) => expectFailure({ cluster }, { cluster: { ...cluster, ...change } }, reason));
+
+  test('passes when the same state is written differently', () =>
+    expectPass(
+      { cluster },
+      { cluster: { ...cluster, preVote: false, initial: { S3: { currentTerm: 0 }, S2: initial.S2, S1: initial.S1 } } },
+    ));
+
+  test('any seed passes if the task states none', () =>
+    expectPass({ cluster: { servers: 3 } }, { cluster: { servers: 3, seed: 99 } }));
+
+  test('a task without a cluster accepts any cluster, options and settings', () => {
+    const steps = [
+      { do: 'setOption', option: 'sessions', state: 'on' },
+      { do: 'setPreset', preset: 'paper' },
+      { do: 'setReads', way: 'lease' },
+      { do: 'setDial', dial: 'latency', value: 9 },
+    ];
+    return expectPass({ steps: [{ note: 'Good luck.' }] }, { cluster: { ...cluster, preset: 'etcd' }, steps });
+  });
+});
+
+describe('the opening steps', () => {
+  const elected = { when: { condition: 'leaderElected' } };
+  const timeout = { do: 'timeout', server: 'S2' };
+  const task = { cluster, steps: [crash, elected] };
+
+  test('pass when the student continues after them, as a link or a scenario file', async () => {
+    const submission = { cluster, steps: [...task.steps, timeout] };
+    await expectPass(task, submission);
+    expect((await check(task, files.file('submission.json', textOf(submission)))).code).toBe(0);
+  });
+
+  test.each([
+    ['is left out', [elected], 'the task has crash {"server":3} at 10 ms, but the submission ends without it'],
+    ['is changed', [{ ...crash, server: 'S2' }, elected], 'but the submission has crash {"server":2} at 10 ms'],
+    ['is moved', [{ ...crash, after: 11 }, elected], 'but the submission has crash {"server":3} at 11 ms'],
+    ['is preceded by an action', [timeout, crash, elected], 'but the submission has timeout {"server":2}'],
+    ['is interrupted by an action', [crash, timeout, { after: 2000 }], 'at 10 ms (n = 1) before that'],
+    ['is not waited for', [crash], 'but the submission ends at 0.010 s'],
+  ])('fail when one %s', (_, steps, reason) => expectFailure(task, { cluster, steps }, reason));
+
+  test('fail when the link holds them but opens before them', async () => {
+    const { code, err } = await check(task, await linkTo(task, { events: 3, now: 0 }));
+    expect([code, err]).toEqual([1, expect.stringContaining('the submission ends without it')]);
+  });
+
+  test('fix the default cluster if the task states none', async () => {
+    await expectPass({ steps: [crash] }, { steps: [crash] });
+    await expectFailure({ steps: [crash] }, { cluster: { seed: 2 }, steps: [crash] }, 'seed should be 1');
+  });
+
+  test('end at the last question', async () => {
+    const ask = { question: 'Can S2 win?', answers: [{ text: 'Yes', right: true }, { text: 'No' }] };
+    const solved = { cluster, steps: [{ ask }, crash, { ask }, elected, timeout] };
+    await expectPass(solved, { cluster, steps: [crash, timeout] });
+    await expectFailure(solved, { cluster, steps: [timeout] }, 'The opening steps differ');
+  });
+
+  test('do not include the time at which the page stopped recording', () =>
+    expectPass({ cluster, steps: [crash, { at: 3000 }] }, { cluster, steps: [crash, timeout] }));
+
+  test('may turn off a rule and lose state', () => {
+    const opening = { cluster, steps: [ruleOff, ...diskLoss] };
+    return expectPass(opening, opening);
+  });
+
+  test('of every library scenario survive the trip through a link', async () => {
+    for (const { name, text } of SCENARIO_LIBRARY) {
+      const file = JSON.parse(text) as { readonly expect?: object };
+      if (file.expect === undefined) continue;
+      const { err } = await callCli('check', await linkTo(file), '--expect', name);
+      expect(err, name).not.toMatch(/differ(s|:)/);
+    }
+  });
+});
+
+describe('changes during the run', () => {
+  const fixed = {
+    ...cluster,
+    preVote: false,
+    reads: 'log',
+    unsafe: ['commitsByCount'],
+    dials: { loss: 100, retries: 1, clients: 2 },
+  };
+
+  test.each([
+    [[ruleOff], 'turns rule votesTwice off'],
+    [[ruleOff, { ...ruleOff, state: 'on' }], 'turns rule votesTwice off'],
+    [[{ do: 'setRule', rule: 'commitsByCount', state: 'on' }], 'turns rule commitsByCount on'],
+    [diskLoss, 'At 0.010 s: The submission restarts S3 with persistent state lost (vote)'],
+    [[{ do: 'setOption', option: 'preVote', state: 'on' }], 'turns PreVote on'],
+    [[{ do: 'setPreset', preset: 'etcd' }], 'turns PreVote on'],
+    [[{ do: 'setReads', way: 'any' }], 'uses the read method “any” instead of “log”'],
+    [[{ do: 'read', key: 'x', way: 'any' }], 'uses the read method “any” instead of “log”'],
+    [[{ do: 'setDial', dial: 'loss', value: 0 }], 'changes the setting “Loss”'],
+    [[{ do: 'setClientDial', dial: 'retries', value: 0 }], 'changes the setting “Retries”'],
+  ])('%j fails', (steps, reason) => expectFailure({ cluster: fixed }, { cluster: fixed, steps }, reason));
+
+  test('ordinary faults, refused actions and settings that the task does not set pass', () => {
+    const steps = [
+      crash,
+      { do: 'restart', server: 'S3' },
+      { do: 'restart', server: 'S3', lose: 'all' },
+      { do: 'setClock', clock: 'manual' },
+      { do: 'setDial', dial: 'latency', value: 9 },
+      { do: 'setDial', dial: 'clients', value: 3 },
+      { do: 'read', key: 'x' },
+    ];
+    return expectPass({ cluster: fixed }, { cluster: fixed, steps });
+  });
+
+  test('a setting from the opening steps is fixed', () => {
+    const lossy = { do: 'setDial', dial: 'loss', value: 100 };
+    return expectFailure({ steps: [lossy] }, { steps: [lossy, { ...lossy, value: 0 }] }, 'changes the setting');
+  });
+
+  test('the read method is free if the task states none, unless it switches an option that the task sets', async () => {
+    await expectPass({ cluster }, { cluster, steps: [{ do: 'setReads', way: 'any' }] });
+    const paper = { ...cluster, preset: 'paper' };
+    const steps = [{ do: 'setReads', way: 'lease' }];
+    await expectFailure({ cluster: paper }, { cluster: paper, steps }, 'turns CheckQuorum on');
+  });
+
+  test('an option is free unless the cluster or an opening step sets it', async () => {
+    const preVote = { do: 'setOption', option: 'preVote', state: 'on' };
+    await expectPass({ cluster }, { cluster, steps: [preVote, { do: 'setPreset', preset: 'etcd' }] });
+    await expectFailure({ steps: [preVote] }, { steps: [preVote, { ...preVote, state: 'off' }] }, 'turns PreVote off');
+  });
+
+  test('a task without a cluster still forbids turning off rules and losing state', async () => {
+    await expectFailure({}, { cluster: { unsafe: ['votesTwice'] } }, 'At the start: The submission turns rule');
+    await expectFailure({}, { steps: [ruleOff] }, 'turns rule votesTwice off');
+    await expectFailure({}, { steps: diskLoss }, 'persistent state lost');
+  });
+
+  test('a task that expects a violation allows lost state only if it has every rule on', async () => {
+    const breaks = { breaks: ['electionSafety'] };
+    const manual = { servers: 3, clock: 'manual' };
+    const steps = [{ do: 'elect', server: 'S1', via: ['S3'] }, ...diskLoss, { do: 'elect', server: 'S2', via: ['S3'] }];
+    const task = { cluster: manual, expect: breaks };
+    await expectPass(task, { cluster: manual, steps });
+    await expectFailure(task, { cluster: manual, steps: [ruleOff, ...steps] }, 'turns rule votesTwice off');
+    const unsafe = { ...manual, unsafe: ['votesTwice'] };
+    await expectFailure({ ...task, cluster: unsafe }, { cluster: unsafe, steps }, 'persistent state lost');
+  });
+});

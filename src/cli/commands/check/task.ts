@@ -1,0 +1,62 @@
+/** A homework task: where submissions must start, what they may change, and what must be true at their end. */
+import type { FileCluster } from '../../../formats/scenario/file/types.ts';
+import { parseJson } from '../../../formats/scenario/file/json-parser.ts';
+import { findExpectation } from '../../../formats/scenario/expectations/index.ts';
+import { type ScenarioFailure, runScenarioWithHistory, type ScenarioStep } from '../../../formats/scenario/index.ts';
+import type { History, World } from '../../../history/index.ts';
+import { UsageError } from '../../options.ts';
+import { readSource, type CliInput } from '../../input.ts';
+import { timeText } from '../../summary.ts';
+
+export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
+  /** The fields of `cluster` that the file states, and those of `cluster.dials`. */
+  readonly stated: ReadonlySet<string>;
+  /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
+  readonly definesStart: boolean;
+  /** The world after the opening steps, where the student takes over; null if there are no opening steps. */
+  readonly opening: World | null;
+};
+
+/** One way in which a submission falls short. `path` is a place in the task's file, or empty. */
+export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
+
+/** Throws `BadInput`. */
+export async function readTask(name: string): Promise<HomeworkTask> {
+  const source = await readSource(name);
+  if (source.kind !== 'scenario') throw new UsageError(`--expect wants a scenario file, and “${name}” is a run.`);
+  const { scenario, text } = source;
+  if (scenario.expect.length === 0)
+    throw new UsageError(`${name} expects nothing of the end. Say it in "expect", beside "steps".`);
+  const cluster = statedCluster(text);
+  const steps = openingSteps(scenario.steps);
+  const opening = steps.length === 0 ? null : runScenarioWithHistory({ ...scenario, steps, expect: [] }).history.end;
+  const stated = new Set(Object.keys({ ...cluster, ...cluster?.dials }));
+  return { ...source, stated, definesStart: cluster !== undefined || opening !== null, opening };
+}
+
+/** A parsed scenario has its defaults filled in, so only the text shows what the teacher wrote. */
+function statedCluster(text: string): FileCluster | undefined {
+  const read = parseJson(text);
+  return read.ok ? (read.value as { readonly cluster?: FileCluster }).cluster : undefined;
+}
+
+/** The steps that every submission must play before the student acts. */
+function openingSteps(steps: readonly ScenarioStep[]): readonly ScenarioStep[] {
+  // The link for students ends at a question. The steps after the last one show the solution.
+  const question = steps.findLastIndex((step) => step.question !== null);
+  const given = question >= 0 ? steps.slice(0, question + 1) : steps;
+  const opening = given.slice(0, given.findLastIndex((step) => !isEndMarker(step)) + 1);
+  return opening.some(({ wait, act }) => wait !== null || act !== null) ? opening : [];
+}
+
+/** The page ends a saved scenario with a bare time, which only records how far the run had been played. */
+const isEndMarker = ({ wait, act, note, question, expect }: ScenarioStep): boolean =>
+  wait?.kind === 'at' && act === null && note === '' && question === null && expect.length === 0;
+
+/** The task's expectations that do not hold at the end of a submission. */
+export function unmetExpectations(history: History, { scenario }: HomeworkTask): TaskFailure[] {
+  return scenario.expect.flatMap(({ name, value }) => {
+    const problem = findExpectation(name)?.check(history, value as never) ?? '';
+    return problem === '' ? [] : [{ path: ['expect', name], problem: `At ${timeText(history.world.now)}: ${problem}` }];
+  });
+}

@@ -1,0 +1,137 @@
+import { Readable } from 'node:stream';
+import { afterAll, expect, test, vi } from 'vitest';
+import { serializeHistory } from '../../linearizability/index.ts';
+import { OPERATION_MIXES, generateHistory, seededRandomInt } from '../../linearizability/workloads.ts';
+import { historyHelp } from './history.ts';
+import { callCli, createTempFolder } from '../testing/session.ts';
+
+const files = createTempFolder();
+afterAll(() => files.remove());
+
+const EXAMPLE = historyHelp.match(/\{.*\}/g)!;
+
+test.each([
+  ['as it stands', EXAMPLE.join('\n')],
+  ['backwards, in UTF-16, with empty lines', Buffer.from(`\uFEFF${EXAMPLE.toReversed().join('\r\n\r\n')}`, 'utf16le')],
+])('the example of the help is linearizable %s', async (_, content) =>
+  expect(await callCli('history', files.file('good', content))).toEqual({
+    code: 0,
+    out: 'Linearizable: 4 operations on 1 key.',
+    err: '',
+  }),
+);
+
+test('an empty history is linearizable, and is said to be empty', async () =>
+  expect(await callCli('history', files.file('empty', ''))).toMatchObject({
+    code: 0,
+    out: 'Linearizable: 0 operations on 0 keys.',
+  }));
+
+test('a stale read on standard input is told with its lines', async () => {
+  const stale = '{"client":2,"op":"get","key":"x","result":"12","call":23,"return":24}';
+  const input = Readable.from([[...EXAMPLE, '', stale].join('\n')]);
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as typeof process.stdin);
+  const { code, out } = await callCli('history', '-');
+  expect(code).toBe(1);
+  expect(out).toContain(`No order explains these 2 operations:\n  -:4: ${EXAMPLE[3]}\n  -:6: ${stale}\n`);
+  expect(out).toContain('A stale read: the write on line 4 completed before the read on line 6 started');
+});
+
+test('--initial may be empty, and is suggested where it is missing', async () => {
+  const file = files.file('initial', '{"client":0,"op":"get","key":"x","result":"","call":1,"return":2}');
+  expect(await callCli('history', file)).toMatchObject({ code: 1, out: expect.stringContaining('--initial ""') });
+  expect(await callCli('history', file, '--initial', '')).toMatchObject({ code: 0 });
+});
+
+const PUT_1 = '{"client":0,"op":"put","key":"x","value":"1","call":1,"return":2}';
+const PUT_2 = '{"client":0,"op":"put","key":"x","value":"2","call":3,"return":4}';
+const GET_1 = '{"client":1,"op":"get","key":"x","result":"1","call":5,"return":6}';
+
+test('a put that timed out does not fail a correct store', async () => {
+  const text = [PUT_1, PUT_2.replace('}', ',"result":"timeout"}'), GET_1].join('\n');
+  expect(await callCli('history', files.file('timed-out', text), '--order')).toEqual({
+    code: 0,
+    out: expect.stringContaining('The order leaves out 1 operation with an unknown outcome.'),
+    err: expect.stringContaining('timed-out:2: A “result” of "timeout" means that the outcome is unknown'),
+  });
+});
+
+test('a read in the wrong field is bad input, and the error quotes its line', async () => {
+  const get = GET_1.replace('result', 'value');
+  const { code, out, err } = await callCli('history', files.file('misnamed', [PUT_1, PUT_2, get].join('\n')));
+  expect({ code, out }).toEqual({ code: 2, out: '' });
+  expect(err).toContain('misnamed:3: This operation has “value” but no “result”.');
+  expect(err).toContain(`\n  ${get}`);
+});
+
+test.each([
+  [
+    'read and write, after a comment',
+    ['// two writes, then an old read', PUT_1, PUT_2, GET_1]
+      .join('\n')
+      .replaceAll('put', 'write')
+      .replace('get', 'read'),
+    'the write on line 3 completed before the read on line 4 started',
+  ],
+  [
+    'an array on one line',
+    `[${PUT_1},${PUT_2},${GET_1}]`,
+    'the write on line 1:68 completed before the read on line 1:134',
+  ],
+  [
+    'EDN',
+    `{:process 1, :type :invoke, :f :write, :value 10}
+     {:process 1, :type :ok, :f :write, :value 10}
+     {:process 1, :type :invoke, :f :write, :value 20}
+     {:process 1, :type :ok, :f :write, :value 20}
+     {:process 2, :type :invoke, :f :read, :value nil}
+     {:process 2, :type :ok, :f :read, :value 10}`,
+    'the write on line 4 completed before the read on line 6 started',
+  ],
+])('finds a stale read in %s', async (_, text, sentence) =>
+  expect(await callCli('history', files.file('stale', text))).toEqual({
+    code: 1,
+    out: expect.stringContaining(`A stale read: ${sentence}`),
+    err: '',
+  }),
+);
+
+test('--order prints the linearization order', async () => {
+  const file = files.file(
+    'order',
+    `{"client":1,"op":"put","key":"k","value":"a","call":1,"return":9}
+     {"client":2,"op":"put","key":"k","value":"b","call":2,"return":10}
+     {"client":3,"op":"get","key":"k","result":"b","call":3,"return":5}
+     {"client":3,"op":"get","key":"k","result":"a","call":6,"return":8}`,
+  );
+  const { code, out } = await callCli('history', '--order', file);
+  expect(code).toBe(0);
+  expect([...out.matchAll(/order:(\d): /g)].map(([, line]) => Number(line))).toEqual([2, 3, 1, 4]);
+});
+
+test('explains the two places where a Jepsen test may assume something else', async () => {
+  const read = (value: string): string => `1 :invoke :read nil\n1 :ok :read ${value}`;
+  expect((await callCli('history', files.file('zero', read('0')))).out).toContain('add --initial "0"');
+  const lost = files.file('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
+  expect(await callCli('history', lost)).toMatchObject({ code: 1, out: expect.stringContaining('Knossos differs') });
+});
+
+test('a history beyond the budget is undecided', async () => {
+  const hard = generateHistory(
+    { mix: OPERATION_MIXES.store, operations: 2000, clients: 500, keys: 1, lost: 5 },
+    seededRandomInt(1),
+  );
+  const answer = await callCli('history', files.file('hard', serializeHistory(hard)), '--budget', '1');
+  expect(answer).toMatchObject({ code: 3, out: expect.stringContaining('The budget ended on key "k0"') });
+});
+
+test.each([
+  ['wants one file', []],
+  ['There is no file', [files.path('missing')]],
+  ['is a folder', [files.path('')]],
+  ['bad:2: “op” is missing', [files.file('bad', '\n{}')]],
+  ['--order takes no value', ['-', '--order=yes']],
+  ['more than 500000 lines', [files.file('long', '{}\n'.repeat(500_001))]],
+])('bad input: %s', async (message, args) =>
+  expect(await callCli('history', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) }),
+);

@@ -1,0 +1,49 @@
+/** `search --rule all`: what each rule is needed for, as the tables of `questions/RULES.md`. */
+import { boundsText } from '../../../model-checker/bounds.ts';
+import { type RuleNecessity, getRuleNecessity, worldAfter } from '../../../model-checker/index.ts';
+import { MUTANT_IDS, MUTANT_RULES } from '../../../raft/mutants/index.ts';
+import { searchToEnd } from './progress.ts';
+import type { Terminal } from '../../terminal.ts';
+
+export const describeEvidence = ({ scenario, file }: Exclude<RuleNecessity, { kind: 'search' }>): string =>
+  scenario === null ? `\`src/${file}\`` : `the scenario \`${scenario}\``;
+
+const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
+const head = (title: string, ...cells: readonly string[]): string[] => [
+  `## ${title}`,
+  '',
+  row(...cells),
+  row(...cells.map(() => '---')),
+];
+
+const TITLES = {
+  beyond: 'Unsafe in runs that the search lacks',
+  progress: 'Safe without the rule, but worse',
+} as const;
+
+export function* printRuleTables(terminal: Terminal): Generator<string> {
+  const needs = MUTANT_IDS.map((id) => ({ rule: `${MUTANT_RULES[id]} \`${id}\``, need: getRuleNecessity(id) }));
+  yield* head('Shown by the search', 'rule off', 'breaks', 'steps', 'states', 'seconds', 'start', 'bounds');
+  for (const { rule, need } of needs) {
+    if (need.kind !== 'search') continue;
+    const { run, question, bounds } = need.inquiry;
+    const {
+      progress: { ending, states },
+      seconds,
+    } = searchToEnd(worldAfter(run), question, bounds, terminal);
+    const steps = ending?.kind === 'found' ? ending.found.steps.length : 'none found';
+    yield row(
+      rule,
+      need.property,
+      steps,
+      states.toLocaleString('en-US'),
+      seconds.toFixed(1),
+      need.from,
+      boundsText(bounds),
+    );
+  }
+  for (const kind of ['beyond', 'progress'] as const) {
+    yield* ['', ...head(TITLES[kind], 'rule off', 'what happens', 'shown by')];
+    for (const { rule, need } of needs) if (need.kind === kind) yield row(rule, need.why, describeEvidence(need));
+  }
+}

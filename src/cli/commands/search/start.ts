@@ -1,0 +1,82 @@
+/** Where a search of the command line begins: a moment of a run, or given logs. */
+import {
+  impossibleLogsWarning,
+  impossibleStartWarning,
+  impossibleLogsText,
+  findLogProblems,
+  withCurrentTerms,
+} from '../../../narration/safety/impossible-logs.ts';
+import { worldAfter } from '../../../model-checker/index.ts';
+import { MAX_SEARCH_SERVERS } from '../../../model-checker/limits.ts';
+import { runFrom } from '../../../model-checker/problems.ts';
+import type { Term } from '../../../raft/index.ts';
+import {
+  executeCommand,
+  forkWorld,
+  parseRun,
+  commandRejectionText,
+  seekTime,
+  type World,
+} from '../../../history/index.ts';
+import { readAsOpened } from '../check/submissions.ts';
+import { UsageError, type ParsedArguments, readDuration, readNumber, readRules } from '../../options.ts';
+import { playInput } from '../../playback.ts';
+import { asWarning, logsError, readLogs } from '../../starting-logs.ts';
+import type { Terminal } from '../../terminal.ts';
+
+export async function readSearchStart(
+  { names, values: { at, logs, servers, unsafe } }: ParsedArguments,
+  terminal: Terminal,
+): Promise<World> {
+  if ([...names, logs, servers].filter((start) => start !== undefined).length !== 1) {
+    throw new UsageError(
+      'search wants one start: a file, a link, a name, --logs or --servers. Links and questions want quotes.',
+    );
+  }
+  const [name] = names;
+  if (name === undefined && at !== undefined)
+    throw new UsageError('--at names a moment of a file, a link or a scenario.');
+  const world = name === undefined ? given(logs, servers, terminal) : await momentIn(name, at, terminal);
+  for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
+    const refusal = world.unsafe.includes(rule)
+      ? null
+      : executeCommand(world, 'setRule', { rule, state: 'off' }).refusal;
+    if (refusal !== null) throw new UsageError(`--unsafe: ${commandRejectionText(refusal)}`);
+  }
+  return world;
+}
+
+async function momentIn(name: string, at: string | undefined, terminal: Terminal): Promise<World> {
+  const until = at === undefined ? undefined : readDuration('--at', at);
+  const source = await readAsOpened(name);
+  if (source.kind === 'run' && source.end === null && until === undefined) {
+    warn(impossibleStartWarning(source.run), terminal);
+    return worldAfter(source.run);
+  }
+  const { history, failures, notice } = playInput(source, { until });
+  if (notice !== '') terminal.out(notice);
+  // From another state than its author meant, any answer would mislead.
+  const failed = failures.find(({ path }) => path[0] === 'steps');
+  if (failed !== undefined) throw new UsageError(`${name} does not play as it is written: ${failed.problem}`);
+  if (until !== undefined) seekTime(history, until);
+  return forkWorld(history.world);
+}
+
+function given(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
+  if (text === undefined)
+    return worldAfter(runFrom({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
+  const logs = readLogs(text, terminal);
+  const parsed = parseRun(runFrom({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
+  // The simulator can't start from decreasing terms or from a Log Matching violation. Other problems are a warning.
+  if (!parsed.ok) throw logsError(impossibleReasons(logs));
+  warn(impossibleLogsWarning(withCurrentTerms(logs)), terminal);
+  return worldAfter(parsed.run);
+}
+
+function warn(text: string, terminal: Terminal): void {
+  if (text !== '') terminal.out(asWarning(text));
+}
+
+/** Why no run leads to these logs, whatever the current terms are. Empty if no reason is known. */
+export const impossibleReasons = (logs: readonly (readonly Term[])[]): readonly string[] =>
+  findLogProblems(withCurrentTerms(logs)).map(impossibleLogsText);

@@ -1,0 +1,140 @@
+/** What a command is to work on: a file, a link, or a scenario of the library by its name. */
+import { readFileSync, type Stats, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { readLink as readAddress, type SharedRun } from '../formats/link/index.ts';
+import { decodeText, type DecodedText } from '../formats/scenario/file/encoding.ts';
+import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
+import { readScenario, type Scenario, type TextProblem } from '../formats/scenario/index.ts';
+import { findLibraryScenario, SCENARIO_LIBRARY } from '../content/scenarios/index.ts';
+import { defaultRun, type Moment, parseRun, type Run } from '../history/index.ts';
+import { looksLikeTrace, readTraceHeader } from '../formats/trace/index.ts';
+import { UsageError } from './options.ts';
+
+export type CliInput =
+  | { readonly kind: 'scenario'; readonly name: string; readonly text: string; readonly scenario: Scenario }
+  /** `end` is null where nothing says how far the run goes. `title` is '' for none. */
+  | { readonly kind: 'run'; readonly title: string; readonly run: Run; readonly end: Moment | null };
+
+/** A run that a test has printed, or a trace, may be long. */
+const MOST_BYTES = 500_000_000;
+
+/** `name`: a file that is there goes before a scenario of that name. Throws `BadInput`. */
+export async function readSource(name: string): Promise<CliInput> {
+  const path = resolveUserPath(name);
+  const found = name === '' ? undefined : statUserPath(path);
+  if (found?.isDirectory() === false) return readFile(name, path, found);
+  const entry = findLibraryScenario(name);
+  if (entry !== undefined) return readScenarioText(name, entry.text);
+  if (found !== undefined) throw new UsageError(`${name} is a folder; name the files in it.`);
+  if (/[\\/.]|^$/.test(name) && !/[#?]/.test(name)) throw new UsageError(`There is no file “${name}”.`);
+  return readLink(name);
+}
+
+/** Where the user stands: npm runs scripts in the folder of the package, whoever calls it from where. */
+export const resolveUserPath = (name: string): string => resolve(process.env['INIT_CWD'] ?? process.cwd(), name);
+
+/** A link is no name that a file could have, and may be longer than any. */
+export function statUserPath(path: string): Stats | undefined {
+  try {
+    return statSync(path, { throwIfNoEntry: false });
+  } catch {
+    return undefined;
+  }
+}
+
+/** The text of a file, or of standard input for `-`. Throws `BadInput`. */
+export async function readTextFile(name: string): Promise<string> {
+  if (name === '-') {
+    const bytes = await buffer(process.stdin);
+    return textOf(name, bytes.length, () => bytes);
+  }
+  const path = resolveUserPath(name);
+  const found = name === '' ? undefined : statUserPath(path);
+  if (found === undefined) throw new UsageError(`There is no file “${name}”.`);
+  if (found.isDirectory()) throw new UsageError(`${name} is a folder; name a file in it.`);
+  return textOf(name, found.size, () => readFileSync(path));
+}
+
+function textOf(name: string, size: number, read: () => Uint8Array): string {
+  if (size > MOST_BYTES) throw new UsageError(`${name} is too large to be read.`);
+  let decoded: DecodedText;
+  try {
+    decoded = decodeText(read());
+  } catch (error) {
+    throw new UsageError(`${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+  }
+  if (!decoded.ok) throw new UsageError(located(name, decoded.problem));
+  return decoded.text;
+}
+
+/** Pipes are read like files. */
+function readFile(name: string, path: string, { size }: Stats): CliInput {
+  const text = textOf(name, size, () => readFileSync(path));
+  if (looksLikeTrace(text)) return readTraceText(name, text);
+  return readRunText(name, text) ?? readScenarioText(name, text);
+}
+
+function readTraceText(name: string, text: string): CliInput {
+  const [line = ''] = text.trimStart().split('\n', 1);
+  const read = readTraceHeader(line);
+  if (!read.ok) throw new UsageError(`${name}:1: ${read.problem}`);
+  return { kind: 'run', title: '', run: read.head.run, end: read.head.end };
+}
+
+/** A run alone, as the tests print it; null for what does not look like one. */
+function readRunText(name: string, text: string): CliInput | null {
+  if (!/^\s*\{\s*"simulatorVersion"/.test(text)) return null;
+  let raw: unknown;
+  try {
+    raw = JSON.parse(text);
+  } catch {
+    throw new UsageError(`${name}: this begins like a run, but it is not JSON.`);
+  }
+  const parsed = parseRun(raw);
+  if (!parsed.ok) throw new UsageError(`${name}: ${parsed.problem}`);
+  return { kind: 'run', title: '', run: parsed.run, end: null };
+}
+
+function readScenarioText(name: string, text: string): CliInput {
+  const read = readScenario(text);
+  if (!read.ok) throw new UsageError(read.problems.map((problem) => located(name, problem)));
+  return { kind: 'scenario', name, text, scenario: read.scenario };
+}
+
+/** As compilers write it, so that editors make links of it. */
+function located(name: string, { line, column, path, problem }: TextProblem): string {
+  return `${name}${line > 0 ? `:${line}:${column}` : ''}: ${path === '' ? '' : `${path}: `}${problem}`;
+}
+
+async function readLink(link: string): Promise<CliInput> {
+  const address = await readAddress(link);
+  switch (address.kind) {
+    case 'run':
+      return ofShared(address.shared);
+    case 'scenario': {
+      const entry = findLibraryScenario(address.name);
+      const names = SCENARIO_LIBRARY.map(({ name }) => name);
+      if (entry === undefined)
+        throw new UsageError(unknownNameMessage('There is no file and no scenario', address.name, names));
+      return readScenarioText(address.name, entry.text);
+    }
+    case 'cluster':
+      return { kind: 'run', title: '', run: defaultRun(address.seed ?? 1, address.servers, address.preset), end: null };
+    case 'lesson':
+    case 'lessons':
+    case 'experiment':
+    case 'game':
+      throw new UsageError(
+        'This link leads to a lesson, which is for the page. Name the scenario that it plays, or a link of a run.',
+      );
+    case 'none':
+      throw new UsageError('This link is empty.');
+    case 'unreadable':
+      throw new UsageError(address.problem);
+  }
+}
+
+function ofShared({ run, end, title }: SharedRun): CliInput {
+  return { kind: 'run', title, run, end };
+}

@@ -1,0 +1,138 @@
+/** What stands behind a command, read and checked; whatever is wrong with it is said in a sentence. */
+import { parseArgs, type ParseArgsConfig } from 'node:util';
+import { isMutantId, MUTANT_IDS, type MutantId } from '../raft/mutants/index.ts';
+import { formatList } from '../sim/util/english.ts';
+import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, PRESETS, optionValuesOf } from '../history/index.ts';
+import { isOptionId } from '../sim/settings/options.ts';
+import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
+import type { Terminal } from './terminal.ts';
+
+/** Something in what was typed or read is wrong: the program says the message and ends with 2. */
+export class UsageError extends Error {
+  /** The message, line by line. A newline inside a line came from the input and is printed as `\n`. */
+  readonly lines: readonly string[];
+
+  constructor(message: string | readonly string[]) {
+    const lines = [message].flat();
+    super(lines.join('\n'));
+    this.lines = lines;
+  }
+}
+
+/** What links begin with unless `--page` says otherwise. */
+export const DEFAULT_PAGE_URL = 'http://localhost:5173/';
+
+export interface ParsedArguments {
+  readonly names: readonly string[];
+  /** By option; undefined where it was not given. */
+  readonly values: Readonly<Partial<Record<string, string>>>;
+  /** The options without a value that were given. */
+  readonly flags: ReadonlySet<string>;
+}
+
+/** `known` options take a value and `knownFlags` take none. `terminal` receives the warnings about repeated options. */
+export function readOptions(
+  args: readonly string[],
+  known: readonly string[],
+  terminal: Terminal,
+  knownFlags: readonly string[] = [],
+): ParsedArguments {
+  const options: ParseArgsConfig['options'] = Object.fromEntries(
+    known.map((name) => [name, { type: 'string', multiple: true }]),
+  );
+  const { values, positionals, tokens } = parseArgs({
+    args: [...args],
+    options,
+    allowPositionals: true,
+    strict: false,
+    tokens: true,
+  });
+  for (const token of tokens) if (token.kind === 'option') demandKnown(token, known, knownFlags);
+  const merged = Object.entries(values)
+    .filter(([name]) => known.includes(name))
+    .map(([name, all]) => [name, mergeValues(name, all as string[], terminal)]);
+  return {
+    names: positionals,
+    values: Object.fromEntries(merged),
+    flags: new Set(knownFlags.filter((name) => name in values)),
+  };
+}
+
+/** Options that say what to check. If one of two values were dropped, the exit code would answer only half of the request. */
+const CHECK_OPTIONS: readonly string[] = ['can', 'cannot', 'rule', 'expect'];
+
+/** The values of a repeated list option add up. For a setting, the last value overrides the others, with a warning. */
+function mergeValues(name: string, values: readonly string[], terminal: Terminal): string {
+  if (name === 'logs' && values.length > 1) return values.map((log) => (log.trim() === '' ? '-' : log)).join('\n');
+  const distinct = [...new Set(values)];
+  if (name === 'options' || name === 'unsafe') return distinct.join(',');
+  const last = values.at(-1)!;
+  if (distinct.length === 1) return last;
+  const quoted = distinct.map((value) => `“${value}”`);
+  const repeated = `--${name} takes one value, but was given ${formatList(quoted, 'and')}.`;
+  if (CHECK_OPTIONS.includes(name)) throw new UsageError(`${repeated} Run the command once for each value.`);
+  terminal.err(`Warning: ${repeated} Only the last value, “${last}”, is used.`);
+  return last;
+}
+
+interface Option {
+  readonly name: string;
+  /** As it was typed, without its value. */
+  readonly rawName: string;
+  readonly value?: string | undefined;
+}
+
+function demandKnown({ name, rawName, value }: Option, known: readonly string[], flags: readonly string[]): void {
+  const names = [...known, ...flags].map((word) => `--${word}`);
+  if (!names.includes(rawName)) throw new UsageError(unknownNameMessage('There is no option', rawName, names));
+  if (flags.includes(name)) {
+    if (value !== undefined) throw new UsageError(`${rawName} takes no value.`);
+  } else if (value === undefined) throw new UsageError(`${rawName} wants a value behind it.`);
+}
+
+/** A whole number from `min` to `max`. */
+export function readNumber(option: string, text: string, min: number, max: number): number {
+  const number = /^\d{1,15}$/.test(text) ? Number(text) : NaN;
+  if (number >= min && number <= max) return number;
+  throw new UsageError(`${option} wants a whole number from ${min} to ${max}, not “${text}”.`);
+}
+
+const UNITS: Readonly<Record<string, Micros>> = { ms: 1000, s: 1_000_000, min: 60_000_000, h: 3_600_000_000 };
+
+/** `60s`, `1500ms`, `2.5min`, `1h`: simulated time. */
+export function readDuration(option: string, text: string): Micros {
+  const [, number, unit] = /^(\d{1,9}(?:\.\d{1,6})?)(ms|s|min|h)$/.exec(text) ?? [];
+  const duration = Math.round(Number(number) * (UNITS[unit ?? ''] ?? NaN));
+  if (duration <= MAX_RUN_TIME) return duration;
+  throw new UsageError(`${option} wants a time, such as 60s, 1500ms, 2min or 1h, and at most a year, not “${text}”.`);
+}
+
+/** `1-1000`, or one number. */
+export function readRange(option: string, text: string, max: number): readonly [from: number, to: number] {
+  const [first = '', last = first, ...more] = text.split('-');
+  const from = readNumber(option, first, 0, max);
+  const to = readNumber(option, last, 0, max);
+  if (more.length === 0 && from <= to) return [from, to];
+  throw new UsageError(`${option} wants a range from a lower to a higher number, such as 1-1000, not “${text}”.`);
+}
+
+/** What is on of the options, separated by commas; the name of a preset stands for all that it switches on. */
+export function readSwitches(option: string, text: string): readonly OptionId[] {
+  const ids = OPTIONS.map(({ id }) => id);
+  return text.split(',').flatMap((name): readonly OptionId[] => {
+    const preset = PRESETS.find(({ id }) => id === name);
+    if (preset !== undefined) return ids.filter((id) => optionValuesOf({ options: preset.switches })[id]);
+    if (isOptionId(name)) return [name];
+    throw new UsageError(
+      unknownNameMessage(`${option}: there is no option`, name, [...ids, ...PRESETS.map(({ id }) => id)]),
+    );
+  });
+}
+
+/** Rules that are off, separated by commas. */
+export function readRules(option: string, text: string): readonly MutantId[] {
+  return text.split(',').map((name) => {
+    if (isMutantId(name)) return name;
+    throw new UsageError(unknownNameMessage(`${option}: there is no rule`, name, MUTANT_IDS));
+  });
+}

@@ -1,0 +1,41 @@
+import { spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { restoreNpmArguments, readListenOptions } from './listen-options.mjs';
+
+test.each([
+  [[], { host: undefined, port: 5173 }],
+  [['--host'], { host: true, port: 5173 }],
+  [['--host', '--port', '8080'], { host: true, port: 8080 }],
+  [['--port=8080', '--host', '0.0.0.0'], { host: '0.0.0.0', port: 8080 }],
+])('%j', (args, place) => expect(readListenOptions(args)).toEqual(place));
+
+test.each([
+  [['--port', '0'], 'from 1 to 65535, not “0”.'],
+  [['--port', '65536'], 'not “65536”'],
+  [['--port', '-1'], 'not “-1”'],
+  [['--port', '80.5'], 'not “80.5”'],
+  [['--port', '80a'], 'not “80a”'],
+  [['--port', '--host'], '--port needs a whole number'],
+  [['--port'], 'from 1 to 65535.'],
+  [['--port='], 'from 1 to 65535.'],
+  [['--hots'], 'Unexpected argument “--hots”'],
+  [['8080'], 'Unexpected argument “8080”'],
+])('%j is rejected', (args, message) => expect(() => readListenOptions(args)).toThrow(message));
+
+test('npm start exits with 2 for a bad port and escapes it', () => {
+  const script = fileURLToPath(new URL('../../dev/start.mjs', import.meta.url));
+  const result = spawnSync(process.execPath, [script, '--port', 'abc\u001b'], { encoding: 'utf8' });
+  expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining('not “abc\\u001b”') });
+});
+
+// What npm leaves of `npm start -- ...` where a shell has taken the `--` away.
+test.each([
+  ['--host', [], { host: 'true' }, { host: true, port: 5173 }],
+  ['--host --port 8080', ['8080'], { host: 'true', port: 'true' }, { host: true, port: 8080 }],
+  ['--host 0.0.0.0 --port 8080', ['0.0.0.0', '8080'], { host: 'true', port: 'true' }, { host: '0.0.0.0', port: 8080 }],
+  ['--host=0.0.0.0 --port=8080', [], { host: '0.0.0.0', port: '8080' }, { host: '0.0.0.0', port: 8080 }],
+])('%s, kept by npm', (_, left, kept, place) => {
+  const variables = Object.fromEntries(Object.entries(kept).map(([name, value]) => [`npm_config_${name}`, value]));
+  expect(readListenOptions(restoreNpmArguments(left, variables))).toEqual(place);
+});

@@ -1,0 +1,44 @@
+import { mkdirSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createTempFolder } from '../testing/session.ts';
+import { serveFolder, type StaticServer } from './static-server.ts';
+
+const files = createTempFolder();
+const servers: StaticServer[] = [];
+const start = async (port: number) => {
+  const served = await serveFolder(files.path('page'), { host: '127.0.0.1', port });
+  servers.push(served);
+  return served.addresses[0]!;
+};
+let address = '';
+beforeAll(async () => {
+  mkdirSync(files.path('page/assets'), { recursive: true });
+  files.file('page/index.html', 'the page');
+  files.file('page/assets/a.js', 'a part');
+  files.file('secret.txt', 'not of the page');
+  address = await start(0);
+});
+afterAll(() => {
+  for (const { server } of servers) server.close();
+  files.remove();
+});
+
+test.each([
+  ['', 'the page', 'text/html; charset=utf-8'],
+  ['?embed', 'the page', 'text/html; charset=utf-8'],
+  ['assets/a.js', 'a part', 'text/javascript; charset=utf-8'],
+])('/%s', async (path, text, type) => {
+  const response = await fetch(address + path);
+  expect([response.status, await response.text(), response.headers.get('content-type')]).toEqual([200, text, type]);
+});
+
+test('nothing but the page is served', async () => {
+  for (const path of ['none.js', 'assets', '..%2fsecret.txt', '%2e%2e/secret.txt'])
+    expect((await fetch(address + path)).status).toBe(404);
+  expect((await fetch(address, { method: 'POST' })).status).toBe(405);
+});
+
+test('a port that is taken gives way to the next free one', async () => {
+  const taken = Number(new URL(address).port);
+  expect(Number(new URL(await start(taken)).port)).toBeGreaterThan(taken);
+});

@@ -1,0 +1,106 @@
+/** What became of a run, in lines. */
+import { pluralize } from '../sim/util/english.ts';
+import {
+  checkOf,
+  currentConfiguration,
+  configurationText,
+  stateHash,
+  eventsFrom,
+  type History,
+  EventMark,
+  type Micros,
+  OPTIONS,
+  presetOf,
+  type Run,
+  optionValuesOf,
+  toArray,
+  type Violation,
+  violationSentence,
+} from '../history/index.ts';
+
+/** More leaders are counted, not named. */
+const MOST_LEADERS = 12;
+const MOST_VIOLATIONS = 5;
+
+export function summaryLines(history: History): string[] {
+  const { run, events, now } = history.end;
+  const { servers, unsafe = [] } = run.options;
+  return [
+    `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
+    ...optionsOf(run),
+    ...(unsafe.length === 0 ? [] : [`Rules off from the start: ${unsafe.join(', ')}`]),
+    `Leaders: ${leadersOf(history)}`,
+    `Commits: ${commitsOf(history)}`,
+    ...membersOf(history),
+    ...snapshotsOf(history),
+    ...violationsOf(history),
+  ];
+}
+
+/** Nothing of those that the paper has. */
+function optionsOf(run: Run): string[] {
+  const switches = optionValuesOf(run);
+  const preset = presetOf(switches);
+  // A preset says nothing of the options for clients.
+  const others = OPTIONS.filter((option) => switches[option.id] && (preset === undefined || 'of' in option));
+  const names = [
+    ...(preset === undefined || preset.id === 'paper' ? [] : [preset.id]),
+    ...others.map(({ label }) => label),
+  ];
+  return names.length === 0 ? [] : [`Options from the start: ${names.join(', ')}`];
+}
+
+/** Nothing where nobody has come or gone. */
+function membersOf({ end }: History): string[] {
+  const { voters, learners, outgoing } = currentConfiguration(end);
+  const isAsBegun = voters.length === end.nodes.length && learners.length + outgoing.length === 0;
+  const hasGrown = end.nodes.length > end.run.options.servers;
+  return isAsBegun && !hasGrown ? [] : [`Members: ${configurationText(currentConfiguration(end))}`];
+}
+
+function snapshotsOf({ end }: History): string[] {
+  const taken = end.nodes.filter(({ server }) => server.persistent.log.base.index > 0);
+  const each = taken.map(({ id, server }) => `S${id} up to ${server.persistent.log.base.index}`);
+  return taken.length === 0 ? [] : [`Snapshots: ${each.join(', ')}`];
+}
+
+/** Equal states have equal hashes, on every machine. */
+export const stateHashText = ({ end }: History): string => stateHash(end).toString(16).padStart(8, '0');
+
+/** Simulated seconds. */
+export const timeText = (time: Micros): string => `${(time / 1_000_000).toFixed(3)} s`;
+
+export function violationText(history: History, { event, check, ...rest }: Violation): string {
+  const [found] = eventsFrom(history, event);
+  const when = found === undefined ? '' : ` (${timeText(found.at)})`;
+  return `${checkOf(check).label} is broken at event ${event + 1}${when}: ${violationSentence({ event, check, ...rest })}`;
+}
+
+function leadersOf(history: History): string {
+  const leaders: string[] = [];
+  for (const { marks, before, after, at } of eventsFrom(history, 0)) {
+    if ((marks & EventMark.role) === 0 || after?.volatile.role.name !== 'leader') continue;
+    if (before?.volatile.role.name === 'leader') continue;
+    leaders.push(`S${after.id} in term ${after.persistent.currentTerm} (${timeText(at)})`);
+  }
+  if (leaders.length === 0) return 'nobody was elected';
+  const more = leaders.length - MOST_LEADERS;
+  return [...leaders.slice(0, MOST_LEADERS), ...(more > 0 ? [`and ${more} more`] : [])].join(', ');
+}
+
+function commitsOf({ end }: History): string {
+  const committed = toArray(end.ghost!.ledger).findLastIndex(({ claimed }) => !claimed) + 1;
+  // Entries in the starting logs may have been committed before the run began.
+  const none = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
+  const reached = committed === 0 ? none : `up to index ${committed}`;
+  if (end.nodes.every(({ server }) => server.volatile.commitIndex === 0)) return reached;
+  const each = end.nodes.map(({ id, server }) => `S${id} ${server.volatile.commitIndex}`);
+  return `${reached} (commitIndex: ${each.join(', ')})`;
+}
+
+function violationsOf(history: History): string[] {
+  const violations = toArray(history.end.violations);
+  if (violations.length === 0) return ['Violations: none'];
+  const told = violations.slice(0, MOST_VIOLATIONS).map((violation) => `  ${violationText(history, violation)}`);
+  return [`Violations: ${violations.length}`, ...told];
+}

@@ -1,0 +1,72 @@
+import { mkdirSync } from 'node:fs';
+import { afterAll, describe, expect, test } from 'vitest';
+import { escapeControls } from './escape-controls.mjs';
+import { runCli } from './cli.ts';
+import { createTempFolder, scenario } from './testing/session.ts';
+
+const files = createTempFolder();
+afterAll(() => {
+  files.remove();
+});
+
+test.each([
+  ['a\nb\r', 'a\\nb\\r'],
+  ['\u001b[31m\u0000\u0008\u007f', '\\u001b[31m\\u0000\\u0008\\u007f'],
+  ['\u0085\u009b', '\\u0085\\u009b'],
+  ['\u2028\u2029', '\\u2028\\u2029'],
+  ['\u202e\u2066\u200f\u061c', '\\u202e\\u2066\\u200f\\u061c'],
+])('escapes the control characters in %j', (text, escaped) => expect(escapeControls(text)).toBe(escaped));
+
+test('leaves printable text, tabs and Windows paths unchanged', () => {
+  const text = 'C:\\new\\Zoë\t“שלום” 日本語 👩\u200d💻';
+  expect(escapeControls(text)).toBe(text);
+});
+
+describe('input cannot forge a line of output', () => {
+  const FORGED = 'x\nok forged\r\u001b[2K\u009b\u2028\u202e';
+  const file = (text: string): string => files.file('input.json', text);
+  const titled = (): string => file(JSON.stringify({ raftarium: 1, title: 'x\u2028ok forged\u202e', steps: [] }));
+  const operation = { client: 0, op: 'get', key: 'x', result: 'a\u009b\u2028\u202e', call: 1, return: 2 };
+
+  /** Everything that the command prints, one item per call of the terminal. */
+  async function printed(args: readonly string[]): Promise<string[]> {
+    const lines: string[] = [];
+    const keep = (line: string): void => void lines.push(line);
+    await runCli(args, { out: keep, err: keep, progress: keep });
+    return lines;
+  }
+
+  function expectEscaped(lines: readonly string[]): void {
+    expect(lines.join('')).toMatch(/\\n|\\u[0-9a-f]{4}/);
+    expect(lines.join('')).not.toMatch(/[\p{Cc}\u2028\u202e]/u);
+    expect(lines.filter((line) => /^\s*ok forged/.test(line))).toEqual([]);
+  }
+
+  test.each<[string, () => string[]]>([
+    ['check: a verb', () => ['check', file(scenario({}, [{ do: FORGED }]))]],
+    ['check: a field name', () => ['check', file(scenario({ [FORGED]: 1 }))]],
+    ['check: an expected value', () => ['check', file(scenario({ store: { S1: { x: FORGED } } }))]],
+    ['run: a verb', () => ['run', file(scenario({}, [{ do: FORGED }]))]],
+    ['run: a title', () => ['run', titled()]],
+    ['search: a verb', () => ['search', file(scenario({}, [{ do: FORGED }])), '--can', 'S1 win']],
+    ['swarm: an argument', () => ['swarm', '--unsafe', FORGED]],
+    ['history: a value', () => ['history', file(JSON.stringify(operation))]],
+    ['an unknown command', () => [FORGED]],
+  ])('%s', async (_, args) => expectEscaped(await printed(args())));
+
+  // Windows does not allow control characters in file names.
+  test.skipIf(process.platform === 'win32')('check: the name of a submitted file', async () => {
+    mkdirSync(files.path('submissions'));
+    files.file(`submissions/${FORGED}`, 'no link');
+    const task = file(scenario({ leader: 'S1' }));
+    expectEscaped(await printed(['check', files.path('submissions'), '--expect', task]));
+  });
+
+  test('help and lists of problems still have several lines', async () => {
+    for (const args of [['--help'], ['check', '--help'], ['run', file(scenario({ one: 1 }, [{ do: 'two' }]))]]) {
+      const lines = await printed(args);
+      expect(lines.length).toBeGreaterThan(1);
+      expect(lines.join('')).not.toContain('\\n');
+    }
+  });
+});

@@ -1,0 +1,25 @@
+/** The words of the textbook, concept by concept. */
+import { availability } from './availability.ts';
+import { beyondRaft } from './beyond-raft.ts';
+import { clients } from './clients.ts';
+import { elections } from './elections.ts';
+import { faults } from './faults.ts';
+import { membership } from './membership.ts';
+import { replication } from './replication.ts';
+import { safety } from './safety.ts';
+import { snapshots } from './snapshots.ts';
+import type { GlossarySection } from './types.ts';
+
+export type * from './types.ts';
+
+export const GLOSSARY: readonly GlossarySection[] = [
+  elections,
+  replication,
+  safety,
+  faults,
+  clients,
+  availability,
+  snapshots,
+  membership,
+  beyondRaft,
+];

@@ -1,0 +1,94 @@
+/** Lessons made of what a scenario says and asks by itself: for a class, or for whoever opens the link of a question. */
+import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
+import type { StoryStep, ScenarioResult } from '../../formats/scenario/index.ts';
+import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
+import { isBefore } from '../../history/record/moment.ts';
+import type { Run } from '../../history/index.ts';
+import type { Lesson, LessonStep, AnswerOption, RunMarker, LessonQuestion } from './types.ts';
+
+/** What a step's moment is called in such a lesson; `step` counts from 0. No label of a scenario has a space. */
+export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
+
+type Played = Pick<ScenarioResult, 'story' | 'places'>;
+
+/** What is asked by a link: nothing of the run lies beyond the question, which comes last. */
+export interface LinkedQuestion {
+  readonly title: string;
+  readonly run: Run;
+  readonly story: readonly Pick<StoryStep, 'moment' | 'note' | 'question'>[];
+}
+
+export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesson {
+  const places = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
+  return {
+    id: 'question',
+    part: 'first-steps',
+    title,
+    goal: '',
+    misconception: '',
+    minutes: 0,
+    sections: [],
+    teacher: '',
+    runs: { asked: { title, run, places } },
+    steps: story.map((step, i) => openOf(stepOf(step, i, stepMarker(i), defaultViewFor(run)))),
+    quiz: [],
+  };
+}
+
+const openOf = (step: LessonStep): LessonStep =>
+  step.question === undefined ? step : { ...step, question: { ...step.question, open: true } };
+
+/** Null where it neither says nor asks anything. */
+export function lessonFromScenario(about: ScenarioMetadata, text: string, played: Played): Lesson | null {
+  const { story } = played;
+  if (story.length === 0) return null;
+  const { title, goal, misconception, minutes, sections, teacher, shows } = about;
+  return {
+    id: 'scenario',
+    part: 'first-steps',
+    title,
+    goal,
+    misconception,
+    minutes,
+    sections,
+    teacher,
+    runs: { scenario: { text } },
+    steps: story.flatMap((step, i) => (isPassed(i, played) ? [] : stepOf(step, i, decisive(i, played), shows))),
+    quiz: [],
+  };
+}
+
+/** Where the question of a step is decided. */
+function decisive(i: number, { story, places }: Played): RunMarker {
+  const until = story[i]?.question?.until ?? '';
+  if (until === 'end' || until in places) return until;
+  return i === story.length - 1 ? 'end' : stepMarker(i + 1);
+}
+
+/** The class watches past it, from a question to what decides it. */
+function isPassed(i: number, { story, places }: Played): boolean {
+  const { moment, question } = story[i]!;
+  const asks = story.slice(0, i).findLast((step) => step.question !== null);
+  const until = places[asks?.question?.until ?? ''];
+  return question === null && until !== undefined && isBefore(moment, until);
+}
+
+function stepOf(
+  { note, question }: Pick<StoryStep, 'note' | 'question'>,
+  i: number,
+  until: RunMarker,
+  shows: ScenarioMetadata['shows'],
+): LessonStep {
+  const step: LessonStep = { id: stepMarker(i), text: note, at: stepMarker(i), shows };
+  return question === null ? step : { ...step, question: asked(question, until) };
+}
+
+/** What was seen is not asked: nobody has written what there is to see. */
+function asked({ text, answers }: NonNullable<StoryStep['question']>, until: RunMarker): LessonQuestion {
+  const options = answers.map(({ text, right, because }): AnswerOption => ({
+    text,
+    wrong: right ? null : { misconception: '', because },
+  }));
+  const because = answers.find(({ right }) => right)?.because ?? '';
+  return { ask: text, prompt: { kind: 'choice', options }, until, observe: null, because };
+}

@@ -1,0 +1,78 @@
+/** The form of a question must not reveal its answer. Covers lessons, the quiz and the scenario library. */
+import { expect, test } from 'vitest';
+import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
+import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { type PollChoice, pollChoicesFor, optionText } from './poll-choices.ts';
+import { LESSONS, QUIZ } from './index.ts';
+
+interface MultipleChoice {
+  readonly name: string;
+  readonly options: readonly Pick<PollChoice, 'text' | 'detail' | 'right'>[];
+}
+
+const LESSON_QUESTIONS = LESSONS.flatMap((lesson) =>
+  lesson.steps.flatMap((step) =>
+    step.question ? [{ name: `${lesson.id}/${step.id}`, step, prompt: step.question.prompt }] : [],
+  ),
+);
+
+const MULTIPLE_CHOICE: readonly MultipleChoice[] = [
+  ...LESSON_QUESTIONS.flatMap(({ name, prompt }) =>
+    prompt.kind === 'choice' ? [{ name, options: pollChoicesFor(prompt, 0) }] : [],
+  ),
+  ...QUIZ.flatMap(({ id, forms }) =>
+    forms.map(({ ask, options }) => ({
+      name: `${id}: ${ask}`,
+      options: pollChoicesFor({ kind: 'choice', options }, 0),
+    })),
+  ),
+  ...SCENARIO_LIBRARY.flatMap(({ name, text }) =>
+    scenarioOf(text)
+      .steps.flatMap(({ question }) => question ?? [])
+      .map((question) => ({
+        name: `${name}: ${question.text}`,
+        options: question.answers.map((answer) => ({ ...answer, detail: '' })),
+      })),
+  ),
+];
+
+const namesOf = (questions: readonly { readonly name: string }[]): string[] => questions.map(({ name }) => name);
+
+function lengthsOf({ options }: MultipleChoice, right: boolean): number[] {
+  return options.filter((option) => option.right === right).map((option) => optionText(option).length);
+}
+
+test('either every option has a second line, or none does', () => {
+  const mixed = MULTIPLE_CHOICE.filter(({ options }) => new Set(options.map(({ detail }) => detail === '')).size > 1);
+  expect(namesOf(mixed)).toEqual([]);
+});
+
+test('the correct option is not much longer than every wrong option', () => {
+  const revealing = MULTIPLE_CHOICE.filter((question) => {
+    const longestWrong = Math.max(...lengthsOf(question, false));
+    return Math.max(...lengthsOf(question, true)) > Math.max(longestWrong * 1.3, longestWrong + 10);
+  });
+  expect(namesOf(revealing)).toEqual([]);
+});
+
+test('the correct option is not a single short word among longer phrases', () => {
+  const revealing = MULTIPLE_CHOICE.filter(
+    (question) => Math.min(...lengthsOf(question, true)) <= 4 && Math.min(...lengthsOf(question, false)) >= 12,
+  );
+  expect(namesOf(revealing)).toEqual([]);
+});
+
+test('a step does not highlight exactly the servers or entries that answer its question', () => {
+  const revealing = LESSON_QUESTIONS.filter(({ step: { highlight = [] }, prompt }) => {
+    if (prompt.kind === 'server') {
+      const servers = new Set(highlight.flatMap((one) => ('server' in one ? one.server : [])));
+      return servers.size === prompt.right.length && prompt.right.every((server) => servers.has(server));
+    }
+    if (prompt.kind !== 'entry') return false;
+    const entries = highlight.filter((one) => one.kind === 'entry');
+    const isAnswer = ({ server, index }: (typeof entries)[number]): boolean =>
+      prompt.right.some((right) => right.server === server && right.index === index);
+    return entries.length > 0 && entries.every(isAnswer);
+  });
+  expect(namesOf(revealing)).toEqual([]);
+});

@@ -1,0 +1,51 @@
+/** The door of the room: the syllabus, and the machine that leads through a lesson. */
+import { SYLLABUS_PARTS } from './parts.ts';
+import { createPlaylists } from './playlists.ts';
+import { QUIZ } from '../quiz/index.ts';
+import { availability } from './syllabus/availability/index.ts';
+import { clients } from './syllabus/clients/index.ts';
+import { elections } from './syllabus/elections/index.ts';
+import { firstSteps, tour } from './syllabus/first-steps/index.ts';
+import { loss } from './syllabus/loss/index.ts';
+import { membership } from './syllabus/membership/index.ts';
+import { partitions } from './syllabus/partitions/index.ts';
+import { replication } from './syllabus/replication/index.ts';
+import { safety } from './syllabus/safety/index.ts';
+import { snapshots } from './syllabus/snapshots/index.ts';
+import type { Lesson } from './types.ts';
+
+export type * from './types.ts';
+export {
+  startLesson,
+  reduceLesson,
+  type LessonEvent,
+  type LessonPhase,
+  type PlaybackTarget,
+  type LessonPosition,
+  playbackTargetFor,
+} from './player.ts';
+export { markerOfStep, runNameOfStep } from './player.ts';
+export { isCompleteAnswer, normalizeLogAnswer, type AnswerGrade, gradeAnswer } from './grading.ts';
+export { stepMarker, lessonFromScenario } from './from-scenario.ts';
+export { type NextLesson, findNextLesson } from './next-lesson.ts';
+export { dueQuizItems } from '../quiz/review-schedule.ts';
+export { SYLLABUS_PARTS, QUIZ, tour };
+
+/** In teaching order. */
+export const LESSONS: readonly Lesson[] = [
+  ...firstSteps,
+  ...elections,
+  ...replication,
+  ...safety,
+  ...partitions,
+  ...loss,
+  ...availability,
+  ...snapshots,
+  ...membership,
+  ...clients,
+];
+
+export const PLAYLISTS = createPlaylists(LESSONS);
+
+/** The tour as well, which is in no list. */
+export const findLesson = (id: string): Lesson | undefined => [...LESSONS, tour].find((lesson) => lesson.id === id);

@@ -1,0 +1,79 @@
+/** The runs of a lesson, really played, and what is true at their places. */
+import { lastIndex, termAt } from '../../../raft/core/log.ts';
+import { endMoment, messagesInFlight, type Moment, worldAt, type World } from '../../../history/index.ts';
+import {
+  type MessageRef,
+  readScenario,
+  runScenarioWithHistory,
+  type ScenarioWithHistory,
+} from '../../../formats/scenario/index.ts';
+import { findLibraryScenario } from '../../scenarios/index.ts';
+import type { Lesson, RunMarker, LessonRunSource } from '../types.ts';
+
+export interface LessonRun {
+  readonly problems: readonly string[];
+  readonly servers: number;
+  readonly places: ReadonlyMap<RunMarker, Moment>;
+  worldAt(place: RunMarker): World;
+}
+
+export function playLessonRun(source: LessonRunSource): LessonRun {
+  const text = 'text' in source ? source.text : findLibraryScenario(source.scenario)?.text;
+  if (text === undefined) throw new Error(`There is no scenario “${'scenario' in source ? source.scenario : ''}”.`);
+  const read = readScenario(text);
+  if (!read.ok) throw new Error(read.problems.map(({ problem }) => problem).join(' '));
+  return staged(runScenarioWithHistory(read.scenario));
+}
+
+function staged({ performance, history }: ScenarioWithHistory): LessonRun {
+  const servers = history.world.nodes.length;
+  const places = new Map(Object.entries(performance.places));
+  places.set('start', { events: performance.run.options.servers, now: 0 });
+  places.set('end', endMoment(history));
+  return {
+    problems: performance.failures.map(({ problem }) => problem),
+    servers,
+    places,
+    worldAt(place) {
+      const moment = places.get(place);
+      if (moment === undefined) throw new Error(`The run has no place “${place}”: ${[...places.keys()].join(', ')}.`);
+      return worldAt(history, moment);
+    },
+  };
+}
+
+const known = new Map<Lesson, ReadonlyMap<string, LessonRun>>();
+
+/** Of each run by its name, played once. */
+export function playLessonRuns(lesson: Lesson): ReadonlyMap<string, LessonRun> {
+  const stages =
+    known.get(lesson) ??
+    new Map(
+      Object.entries(lesson.runs).flatMap(([name, source]) => ('run' in source ? [] : [[name, playLessonRun(source)]])),
+    );
+  known.set(lesson, stages);
+  return stages;
+}
+
+/** The terms of a server's log, "1 1 4"; of one that is down what its disk holds. */
+export function logAt(world: World, server: number): string {
+  const node = world.nodes[server - 1]!;
+  const log = node.status === 'down' ? node.durable.log : node.server.persistent.log;
+  return Array.from({ length: lastIndex(log) }, (_, i) => termAt(log, i + 1)).join(' ');
+}
+
+export const entriesAt = (world: World, server: number): number =>
+  logAt(world, server).split(' ').filter(Boolean).length;
+
+/** How many servers have an entry as far as its leader knows, the leader included. */
+export function copiesKnown(world: World, leader: number, index: number): number {
+  const node = world.nodes[leader - 1]!;
+  const role = node.status === 'down' ? undefined : node.server.volatile.role;
+  if (role?.name !== 'leader') throw new Error(`S${leader} does not lead.`);
+  return role.matchIndex.filter((match, id) => id === leader || match >= index).length;
+}
+
+export const isInFlight = (world: World, { type, from, to }: MessageRef): boolean =>
+  messagesInFlight(world).some(
+    (one) => one.from === from && one.to === to && (one.body.type === type || one.body.type === `${type}Request`),
+  );

@@ -1,0 +1,49 @@
+/** Checks on the teaching text of the lessons, the quiz, the glossary and the scenario library. */
+import { expect, test } from 'vitest';
+import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
+import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { sentencesIn } from '../testing/general-statements.ts';
+import { LESSONS, SYLLABUS_PARTS, QUIZ, tour } from './index.ts';
+import { PROOF_CAPTIONS } from '../quiz/proof-captions.ts';
+import { GLOSSARY } from '../glossary/index.ts';
+
+const SCENARIOS = SCENARIO_LIBRARY.map(({ text }) => scenarioOf(text));
+
+test('every "Needs:" and "Next:" in a scenario names scenarios of the library', () => {
+  // "Figure 11" is short for "Figure 11: ...". Longer titles go first, because a title can contain another one.
+  const titles = SCENARIOS.flatMap(({ title }) => [title, title.split(':')[0]!]).sort((a, b) => b.length - a.length);
+  const references = SCENARIOS.flatMap(({ teacher }) => teacher.split(/(?:Needs|Next): /).slice(1));
+  const unresolved = references.filter(
+    (reference) => !/^(?:[\s,.]|and)*$/.test(titles.reduce((rest, title) => rest.replace(title, ''), reference)),
+  );
+  expect(references).not.toEqual([]);
+  expect(unresolved).toEqual([]);
+});
+
+test('every "Next:" in a lesson names the lesson or the part that follows it', () => {
+  const references = LESSONS.flatMap(({ id, teacher }, i) => {
+    const [, named] = teacher.split('Next: ');
+    return named === undefined ? [] : [{ id, named, next: LESSONS[i + 1]! }];
+  });
+  const wrong = references.filter(({ named, next }) => {
+    const part = SYLLABUS_PARTS.find(({ id }) => id === next.part)!;
+    return named.startsWith('the part ')
+      ? !named.toLowerCase().includes(part.title.toLowerCase())
+      : !named.startsWith(next.title);
+  });
+  expect(references).not.toEqual([]);
+  expect(wrong.map(({ id, named }) => `${id}: ${named}`)).toEqual([]);
+});
+
+test('every lesson that a step names in quotes exists', () => {
+  const named = JSON.stringify(LESSONS).match(/lesson “[^”]+”/g) ?? [];
+  expect(named).not.toEqual([]);
+  for (const reference of named) expect(LESSONS.map(({ title }) => `lesson “${title}”`)).toContain(reference);
+});
+
+// An entry is committed once it is replicated (§5.3). A server learns that later, and advances its commitIndex.
+test('no text says that a server commits an entry', () => {
+  const scenarios = SCENARIO_LIBRARY.map(({ text }): unknown => JSON.parse(text));
+  const sentences = sentencesIn([LESSONS, tour, QUIZ, PROOF_CAPTIONS, GLOSSARY, scenarios]);
+  expect(sentences.filter((sentence) => /\bS\d+ (?:ha[sd] |have )?commit(?:s|ted)\b/.test(sentence))).toEqual([]);
+});

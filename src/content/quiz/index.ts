@@ -1,0 +1,27 @@
+/** All quiz items, part by part. */
+import type { QuizItem } from '../lessons/types.ts';
+import { availability } from './availability.ts';
+import { elections } from './elections.ts';
+import { leases } from './leases.ts';
+import { loss } from './loss.ts';
+import { membership } from './membership.ts';
+import { partitions } from './partitions.ts';
+import { reads } from './reads.ts';
+import { replication } from './replication.ts';
+import { safety } from './safety.ts';
+import { sessions } from './sessions.ts';
+import { snapshots } from './snapshots.ts';
+
+export const QUIZ: readonly QuizItem[] = [
+  ...elections,
+  ...replication,
+  ...safety,
+  ...partitions,
+  ...loss,
+  ...availability,
+  ...snapshots,
+  ...membership,
+  ...reads,
+  ...sessions,
+  ...leases,
+];

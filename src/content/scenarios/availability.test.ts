@@ -1,0 +1,146 @@
+/** What is said of the options of “Staying available”: their scenarios again, with every combination of them and with other seeds. */
+import { describe, expect, test } from 'vitest';
+import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
+import { executeCommand, advanceTo, createWorld, type OptionId, type World } from '../../history/index.ts';
+import { runScenario } from '../../formats/scenario/runner/runner.ts';
+import { play, scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import type { ScenarioFailure } from '../../formats/scenario/types.ts';
+import { findLibraryScenario } from './index.ts';
+
+const SECOND = 1_000_000;
+/** With each of these S1 is elected first, whatever is on. */
+const SEEDS = [24, 28, 40];
+
+interface File {
+  readonly cluster: object;
+  readonly steps: readonly { readonly do?: string; readonly expect?: unknown; readonly ask?: unknown }[];
+}
+const fileOf = (name: string): File => JSON.parse(findLibraryScenario(name)!.text) as File;
+
+/** The scenario up to its last fault, as it would go with these options alone. */
+function brokenWorld(name: string, on: readonly OptionId[], seed: number): World {
+  const { cluster, steps } = fileOf(name);
+  const fault = steps.findLastIndex((step) => step.do === 'cut' || step.do === 'cutOneWay');
+  const bare = steps.slice(0, fault + 1).map(({ expect: _, ask: __, ...step }) => step);
+  const options = { preVote: false, checkQuorum: false, stickiness: false, noop: true };
+  const switches = { ...options, ...Object.fromEntries(on.map((id) => [id, true])) };
+  const { performance } = play({ ...cluster, ...switches, seed }, bare);
+  expect(performance.failures).toEqual([]);
+  const world = createWorld(performance.run);
+  advanceTo(world, performance.end.now);
+  return world;
+}
+
+/** The terms that have a leader at some time in the next `seconds`, while a client writes now and then. */
+function termsLed(world: World, seconds: number): ReadonlySet<number> {
+  const led = new Set<number>();
+  const end = world.now + seconds * SECOND;
+  for (let round = 0; world.now < end; round++) {
+    if (round % 50 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: String(round), target: 0 });
+    advanceTo(world, world.now + SECOND / 200);
+    for (const { status, server } of world.nodes) {
+      if (status === 'up' && server.volatile.role.name === 'leader') led.add(server.persistent.currentTerm);
+    }
+  }
+  return led;
+}
+const committed = ({ nodes }: World): number => Math.max(...nodes.map(({ server }) => server.volatile.commitIndex));
+
+type Fate =
+  /** No leader gets a write through any more. */
+  | 'stuck'
+  /** One leader follows the other, as long as the links are down. */
+  | 'restless'
+  /** One leader serves its clients, and stays when the links are back. */
+  | 'quiet'
+  /** The same, but the end of the fault costs an election. */
+  | 'one more election';
+
+function fateOf(name: string, on: readonly OptionId[], seed: number): Fate {
+  const world = brokenWorld(name, on, seed);
+  termsLed(world, 5);
+  const before = committed(world);
+  const led = termsLed(world, 5);
+  if (led.size > 2) return 'restless';
+  if (committed(world) === before) return 'stuck';
+  executeCommand(world, 'healAll', {});
+  return termsLed(world, 3).size > 1 ? 'one more election' : 'quiet';
+}
+
+describe.each([
+  {
+    name: 'deaf-leader',
+    fates: {
+      nothing: 'stuck',
+      preVote: 'stuck',
+      stickiness: 'stuck',
+      'preVote stickiness': 'stuck',
+      checkQuorum: 'restless',
+      'checkQuorum stickiness': 'one more election',
+      'checkQuorum preVote': 'quiet',
+      'checkQuorum preVote stickiness': 'quiet',
+    },
+  },
+  {
+    name: 'few-links',
+    fates: {
+      nothing: 'restless',
+      checkQuorum: 'restless',
+      stickiness: 'one more election',
+      'checkQuorum stickiness': 'one more election',
+      preVote: 'quiet',
+      'preVote stickiness': 'quiet',
+      'checkQuorum preVote': 'quiet',
+      'checkQuorum preVote stickiness': 'quiet',
+    },
+  },
+  {
+    name: 'prevote-alone',
+    fates: {
+      nothing: 'quiet',
+      checkQuorum: 'quiet',
+      preVote: 'stuck',
+      stickiness: 'stuck',
+      'preVote stickiness': 'stuck',
+      // S2 leads then, and everyone who is up hears it.
+      'checkQuorum stickiness': 'quiet',
+      'checkQuorum preVote': 'quiet',
+      'checkQuorum preVote stickiness': 'quiet',
+    },
+  },
+])('$name', ({ name, fates }) => {
+  test.each(Object.entries(fates))('with %s: %s', (on, fate) => {
+    const options = on === 'nothing' ? [] : (on.split(' ') as OptionId[]);
+    expect(SEEDS.map((seed) => fateOf(name, options, seed))).toEqual(SEEDS.map(() => fate));
+  });
+});
+
+/** What a scenario finds wrong when these rules are off. */
+function failuresWithout(name: string, unsafe: readonly MutantId[]): readonly ScenarioFailure[] {
+  const file = fileOf(name);
+  return runScenario(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).failures;
+}
+
+const TELLING: readonly (readonly [MutantId, string])[] = [
+  ['installsOlder', 'late-snapshot'],
+  ['dropsLogForSnapshot', 'snapshot-keeps-suffix'],
+  ['refusesBelowSnapshot', 'own-snapshots'],
+  ['preVoteNamesOwnTerm', 'prevote-check-quorum'],
+  ['timerHearsPreVotes', 'prevote-check-quorum'],
+  ['leadsUnheard', 'prevote-check-quorum'],
+];
+
+test.each(TELLING)('with the broken rule %s, %s fails', (rule, name) => {
+  expect(failuresWithout(name, [])).toEqual([]);
+  expect(failuresWithout(name, [rule])).not.toEqual([]);
+});
+
+test('the successor is ignored because of the broken rule alone', () => {
+  expect(failuresWithout('transfer-ignored', ['ignoresSuccessor'])).toEqual([]);
+  expect(failuresWithout('transfer-ignored', [])).not.toEqual([]);
+});
+
+test('every rule beyond Figure 2 that can be broken has its scenario', () => {
+  const beyond = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
+  expect([...TELLING.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual([...beyond].sort());
+});

@@ -1,0 +1,84 @@
+/** What the scenarios about clients say of causes and cures: the same commands again, with one thing changed. */
+import { expect, test } from 'vitest';
+import { checkHistory } from '../../linearizability/index.ts';
+import type { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
+import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { clientHistory } from '../../sim/clients/client-history.ts';
+import { optionsRequiredBy, READ_MODES } from '../../sim/settings/read-modes.ts';
+import { advance, createHistory, DEFAULT_SETTINGS, type Run, type World } from '../../history/index.ts';
+import { leaseDuration, serverTime } from '../../sim/engine/server-clock.ts';
+import { runScenario } from '../../formats/scenario/runner/runner.ts';
+import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import type { ScenarioResult } from '../../formats/scenario/types.ts';
+import { findLibraryScenario } from './index.ts';
+
+const MS = 1000;
+const played = (name: string): ScenarioResult => runScenario(scenarioOf(findLibraryScenario(name)!.text));
+
+/** What is wrong with the answers, and the last of them: to say nothing at all would be linearizable too. */
+function outcomeOf(name: string, changed: Partial<Run['options']> = {}): [verdict: string, last: string] {
+  const { run, end } = played(name);
+  const history = createHistory({ ...run, options: { ...run.options, ...changed } });
+  advance(history, end.now + 2000 * MS);
+  const { operations, recorded } = clientHistory(history.world);
+  const verdict = checkHistory(recorded);
+  return [verdict.kind === 'notLinearizable' ? verdict.conflict.kind : verdict.kind, operations.at(-1)!.result];
+}
+
+function worldAt(name: string, label: string): World {
+  const { run, places } = played(name);
+  const history = createHistory(run);
+  advance(history, places[label]!.now, { maxEvents: places[label]!.events });
+  return history.world;
+}
+
+const CAUGHT: Record<keyof typeof CLIENT_MUTANTS, { name: string; anomaly: string; wrong: string; right: string }> = {
+  readsUnconfirmed: { name: 'read-unconfirmed', anomaly: 'staleRead', wrong: '1', right: '2' },
+  readsBeforeCommit: { name: 'new-leader-reads-early', anomaly: 'staleRead', wrong: '1', right: '2' },
+  leasesWithoutLoyalty: { name: 'lease-without-loyalty', anomaly: 'staleRead', wrong: '1', right: '2' },
+  // With the rule S3 is not elected, so x=2 is still under way when C1 reads.
+  votesAfterRestart: { name: 'lease-restarted-voter', anomaly: 'staleRead', wrong: '1', right: '1' },
+  executesRepeats: { name: 'sessions-ignored', anomaly: 'executedTwice', wrong: '2', right: '1' },
+};
+
+test.each(Object.entries(CAUGHT))('a client notices %s, and nothing with the rule on', (rule, caught) => {
+  expect(played(caught.name).run.options.unsafe).toEqual([rule]);
+  expect(outcomeOf(caught.name)).toEqual([caught.anomaly, caught.wrong]);
+  expect(outcomeOf(caught.name, { unsafe: [] })).toEqual(['linearizable', caught.right]);
+});
+
+test.each(READ_MODES)('the stale read is cured by $id just if that way is called safe', ({ id, isSafe }) => {
+  expect(outcomeOf('stale-read', { reads: id, ...optionsRequiredBy(id) })).toEqual(
+    isSafe ? ['linearizable', '2'] : ['staleRead', '1'],
+  );
+});
+
+test('sessions cure the retry', () => {
+  expect(outcomeOf('retry-twice')).toEqual(['executedTwice', '2']);
+  expect(outcomeOf('retry-twice', { sessions: true })).toEqual(['linearizable', '1']);
+});
+
+test.each(['lease-slow-clock', 'lease-fast-voters', 'lease-paused', 'lease-without-loyalty', 'lease-restarted-voter'])(
+  'ReadIndex is not misled in %s',
+  (name) => {
+    expect(outcomeOf(name, { reads: 'readIndex' })).toEqual(['linearizable', '2']);
+  },
+);
+
+test('a lease lasts 136 ms', () => {
+  expect(Math.round(leaseDuration(DEFAULT_SETTINGS) / MS)).toBe(136);
+});
+
+test.each([
+  ['lease-read', 'parted', [1]],
+  ['lease-read', 's3-leads', []],
+  ['lease-read', 'x-is-2', [3]],
+  ['lease-slow-clock', 'x-is-2', [1, 3]],
+  ['lease-fast-voters', 's2-leads', [1]],
+  ['lease-without-loyalty', 's3-leads', [1]],
+  ['lease-restarted-voter', 's3-leads', [1]],
+])('in %s at %s, the servers %j count on a lease', (name, label, holders) => {
+  const world = worldAt(name, label);
+  const holding = world.nodes.filter((node) => serverTime(world, node) < roundsOf(node.server).leaseUntil);
+  expect(holding.map(({ id }) => id)).toEqual(holders);
+});

@@ -1,0 +1,92 @@
+/** Figure 8 breaks the commit rule at (c), and State Machine Safety only at (d). */
+import { describe, expect, test } from 'vitest';
+import { commitmentAt, mainViolation, toArray, violationSentence } from '../../history/index.ts';
+import { findLibraryScenario } from './index.ts';
+import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
+import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+
+const figure8 = JSON.parse(findLibraryScenario('figure-8')!.text) as { cluster: object; steps: { label?: string }[] };
+
+/** Plays Figure 8 up to and including the step with this label, then the further steps. */
+function playTo(label: string, ...more: readonly object[]) {
+  const steps = figure8.steps.slice(0, figure8.steps.findIndex((step) => step.label === label) + 1);
+  const file = { raftarium: 1, title: 'Figure 8', cluster: figure8.cluster, steps: [...steps, ...more] };
+  const { history, performance } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
+  return {
+    world: history.world,
+    violations: toArray(history.world.violations),
+    problems: performance.failures.map(({ problem }) => problem),
+  };
+}
+
+test('at (c), only the commit rule is broken', () => {
+  const { violations } = playTo('counted');
+  expect(violations.map(({ check }) => check)).toEqual(['commitRule']);
+  expect(violationSentence(violations[0]!)).toBe(
+    'S1 advances commitIndex to 2, but entry 2 is not committed: it is on 3 of 5 servers, but its term is 2, not the current term 4.',
+  );
+});
+
+test('the election at (d) does not claim that entry 2 was committed', () => {
+  expect(violationSentence(mainViolation(playTo('s5-leads-again').violations)!)).toBe(
+    'S5 has become leader of term 5 without entry 2, which was treated as committed in term 4.',
+  );
+});
+
+test('State Machine Safety is broken when S5 applies a different entry', () => {
+  const broken = (label: string) => playTo(label).violations.filter(({ check }) => check === 'stateMachineSafety');
+  expect(broken('s2-overwritten')).toEqual([]);
+  expect(broken('applied-twice').map(violationSentence)).toEqual([
+    'S5 applies a different entry at index 2 than S1 did.',
+  ]);
+});
+
+test('an entry that was treated as committed becomes committed with a later entry of the same log', () => {
+  const replicas = ['S2', 'S3'].map((to) => ({ do: 'replicate', from: 'S1', to }));
+  const write = { do: 'client', target: 'S1', key: 'x', value: 'C' };
+  expect(commitmentAt(playTo('counted').world, 1, 2)).toMatchObject({ known: true, committed: false });
+  expect(commitmentAt(playTo('counted', write, ...replicas).world, 1, 2)).toMatchObject({ committed: true });
+});
+
+test('an entry that is committed after the election of a later leader is reported in that order', () => {
+  const removals = ['S5', 'S4', 'S3', 'S2'].map((server) => ({ after: 50, do: 'removeServer', server, leader: 'S1' }));
+  const steps = [
+    { do: 'timeout', server: 'S1' },
+    { when: { condition: 'leaderElected', server: 'S1' } },
+    { after: 200, do: 'partition', sides: [['S1'], ['S2', 'S3', 'S4', 'S5']] },
+    { after: 600 },
+    ...removals,
+  ];
+  const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['changesAgainAtOnce'] }, steps };
+  const { history } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
+  expect(violationSentence(mainViolation(toArray(history.world.violations))!)).toMatch(
+    /^Entry \d is now committed in term 1, but S\d was already elected leader of term 2 without it\.$/,
+  );
+});
+
+describe('stateMachineSafety in a scenario file at (c)', () => {
+  const problems = (expected: object) => playTo('counted', { expect: expected }).problems;
+
+  test('covers the commit rule in a breaks list, as in released files', () => {
+    expect(problems({ breaks: ['stateMachineSafety'] })).toEqual([]);
+  });
+
+  test('is exact in a breaks list that also names the commit rule', () => {
+    expect(problems({ breaks: ['commitRule', 'stateMachineSafety'] })).toEqual([
+      expect.stringContaining('State machine safety should be broken by now, and holds.'),
+    ]);
+  });
+
+  test('holds, while the commit rule does not', () => {
+    expect(problems({ holds: ['stateMachineSafety'] })).toEqual([]);
+    expect(problems({ holds: ['commitRule'] })).toHaveLength(1);
+  });
+
+  test('ends a wait, as in released files', () => {
+    const waitFor = (property: string) =>
+      playTo('counted', { when: { condition: 'violation', property, within: 10 } }).problems;
+    expect(waitFor('stateMachineSafety')).toEqual([]);
+    expect(waitFor('commitRule')).toEqual([]);
+    expect(waitFor('logMatching')).toHaveLength(1);
+  });
+});

@@ -1,0 +1,354 @@
+/** The library: canonical scenarios, hand-ordered: by pack, and in teaching order within it. */
+import type { LibraryScenario } from './types.ts';
+import addBeforeRemove from './add-before-remove.json?raw';
+import addedBehind from './added-behind.json?raw';
+import backWithPrevote from './back-with-prevote.json?raw';
+import backWithTerm17 from './back-with-term-17.json?raw';
+import bugOf2015Cured from './bug-of-2015-cured.json?raw';
+import bugOf2015FiveServers from './bug-of-2015-five-servers.json?raw';
+import bugOf2015 from './bug-of-2015.json?raw';
+import catchUpFirst from './catch-up-first.json?raw';
+import catchUpRounds from './catch-up-rounds.json?raw';
+import commitIndexFalls from './commit-index-falls.json?raw';
+import commitIndexNeverDecreases from './commit-index-never-decreases.json?raw';
+import deadAddress from './dead-address.json?raw';
+import deafLeaderCheckQuorum from './deaf-leader-check-quorum.json?raw';
+import deafLeaderLoyalVoters from './deaf-leader-loyal-voters.json?raw';
+import deafLeaderPrevote from './deaf-leader-prevote.json?raw';
+import deafLeader from './deaf-leader.json?raw';
+import deposedLeaderCommits from './deposed-leader-commits.json?raw';
+import fewLinksPrevote from './few-links-prevote.json?raw';
+import fewLinks from './few-links.json?raw';
+import figure10 from './figure-10.json?raw';
+import figure11CrashAfter from './figure-11-crash-after.json?raw';
+import figure11CrashBefore from './figure-11-crash-before.json?raw';
+import figure11CrashLate from './figure-11-crash-late.json?raw';
+import figure11 from './figure-11.json?raw';
+import figure7Skipping from './figure-7-skipping.json?raw';
+import figure7 from './figure-7.json?raw';
+import figure8OwnTerm from './figure-8-own-term.json?raw';
+import figure8ThreeServers from './figure-8-three-servers.json?raw';
+import figure8WithRule from './figure-8-with-rule.json?raw';
+import figure8 from './figure-8.json?raw';
+import followerRead from './follower-read.json?raw';
+import forgottenEntry from './forgotten-entry.json?raw';
+import forgottenVote from './forgotten-vote.json?raw';
+import fourServers from './four-servers.json?raw';
+import installSnapshot from './install-snapshot.json?raw';
+import isolatedLeaderStepsDown from './isolated-leader-steps-down.json?raw';
+import lateSnapshot from './late-snapshot.json?raw';
+import leaderCrashBeforeAppend from './leader-crash-before-append.json?raw';
+import leaderCrashEntryLost from './leader-crash-entry-lost.json?raw';
+import leaderCrashEntrySurvives from './leader-crash-entry-survives.json?raw';
+import leaderIsolated from './leader-isolated.json?raw';
+import leadershipTransfer from './leadership-transfer.json?raw';
+import learnerVotes from './learner-votes.json?raw';
+import learner from './learner.json?raw';
+import leaseFastVoters from './lease-fast-voters.json?raw';
+import leasePaused from './lease-paused.json?raw';
+import leaseRead from './lease-read.json?raw';
+import leaseRestartedVoter from './lease-restarted-voter.json?raw';
+import leaseSlowClock from './lease-slow-clock.json?raw';
+import leaseStalled from './lease-stalled.json?raw';
+import leaseWithoutLoyalty from './lease-without-loyalty.json?raw';
+import logReplication from './log-replication.json?raw';
+import minorityPartition from './minority-partition.json?raw';
+import monotonicReads from './monotonic-reads.json?raw';
+import newLeaderReadsEarly from './new-leader-reads-early.json?raw';
+import newLeaderWaits from './new-leader-waits.json?raw';
+import normalElection from './normal-election.json?raw';
+import oldNameEmptyDisk from './old-name-empty-disk.json?raw';
+import oneByOne from './one-by-one.json?raw';
+import otherMembers from './other-members.json?raw';
+import ownSnapshots from './own-snapshots.json?raw';
+import prevoteAlone from './prevote-alone.json?raw';
+import prevoteCheckQuorum from './prevote-check-quorum.json?raw';
+import randomTimeouts from './random-timeouts.json?raw';
+import readIndex from './read-index.json?raw';
+import readsGoBack from './reads-go-back.json?raw';
+import readThroughLog from './read-through-log.json?raw';
+import readUnconfirmed from './read-unconfirmed.json?raw';
+import removeBeforeAdd from './remove-before-add.json?raw';
+import removeLeaderOfTwo from './remove-leader-of-two.json?raw';
+import removeLeaderTooEarly from './remove-leader-too-early.json?raw';
+import removeLeader from './remove-leader.json?raw';
+import removedLeaderCounts from './removed-leader-counts.json?raw';
+import removedServerIgnored from './removed-server-ignored.json?raw';
+import removedServerPrevote from './removed-server-prevote.json?raw';
+import removedServer from './removed-server.json?raw';
+import replaceServer from './replace-server.json?raw';
+import retryAfterSnapshot from './retry-after-snapshot.json?raw';
+import retryTwice from './retry-twice.json?raw';
+import retryWithSession from './retry-with-session.json?raw';
+import secondChangeTooEarly from './second-change-too-early.json?raw';
+import sessionExpired from './session-expired.json?raw';
+import sessionsIgnored from './sessions-ignored.json?raw';
+import slowFollower from './slow-follower.json?raw';
+import snapshotKeepsSuffix from './snapshot-keeps-suffix.json?raw';
+import snapshotReplacesLog from './snapshot-replaces-log.json?raw';
+import splitVote from './split-vote.json?raw';
+import staleRead from './stale-read.json?raw';
+import threeInARow from './three-in-a-row.json?raw';
+import threeServers from './three-servers.json?raw';
+import transferIgnored from './transfer-ignored.json?raw';
+import transferTargetCrashes from './transfer-target-crashes.json?raw';
+import twoCopies from './two-copies.json?raw';
+import twoServers from './two-servers.json?raw';
+import wholeClusterRestart from './whole-cluster-restart.json?raw';
+
+export { type LibraryScenario, type ScenarioGroupId, SCENARIO_GROUPS } from './types.ts';
+
+export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
+  {
+    name: 'normal-election',
+    number: 1,
+    pack: 'basics',
+    text: normalElection,
+    claims: ['one-vote-per-term', 'votes-for-no-log-behind'],
+  },
+  {
+    name: 'log-replication',
+    number: 4,
+    pack: 'basics',
+    text: logReplication,
+    claims: ['commits-with-a-majority', 'a-minority-may-lack-it', 'followers-learn-of-commits'],
+  },
+  {
+    name: 'slow-follower',
+    number: 5,
+    pack: 'basics',
+    text: slowFollower,
+    claims: ['a-minority-may-lack-it', 'leads-until-a-later-term'],
+  },
+  {
+    name: 'split-vote',
+    number: 2,
+    pack: 'elections',
+    text: splitVote,
+    claims: ['one-vote-per-term', 'a-tie-has-no-leader', 'a-later-term-ends-a-tie'],
+  },
+  { name: 'random-timeouts', number: 3, pack: 'elections', text: randomTimeouts, claims: [] },
+  {
+    name: 'two-servers',
+    number: 29,
+    pack: 'elections',
+    text: twoServers,
+    claims: ['commits-with-a-majority', 'leads-until-a-later-term'],
+  },
+  { name: 'three-servers', number: 29, pack: 'elections', text: threeServers, claims: ['majority-goes-on'] },
+  {
+    name: 'four-servers',
+    number: 29,
+    pack: 'elections',
+    text: fourServers,
+    claims: ['half-decides-nothing', 'majority-goes-on'],
+  },
+  {
+    name: 'leader-crash-before-append',
+    number: 6,
+    pack: 'logs',
+    text: leaderCrashBeforeAppend,
+    claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
+  },
+  {
+    name: 'leader-crash-entry-survives',
+    number: 6,
+    pack: 'logs',
+    text: leaderCrashEntrySurvives,
+    claims: [
+      'a-write-can-outlive-its-leader',
+      'a-write-can-die-with-its-leader',
+      'commits-by-its-own-term',
+      'commits-older-entries-with-its-own',
+    ],
+  },
+  {
+    name: 'leader-crash-entry-lost',
+    number: 6,
+    pack: 'logs',
+    text: leaderCrashEntryLost,
+    claims: ['a-write-can-die-with-its-leader', 'only-leaders-change-logs', 'removes-only-by-replacing'],
+  },
+  {
+    name: 'figure-7',
+    number: 7,
+    pack: 'logs',
+    text: figure7,
+    claims: [
+      'votes-for-no-log-behind',
+      'followers-can-have-more',
+      'what-follows-a-conflict-goes-too',
+      'later-leaders-hold-it',
+    ],
+  },
+  { name: 'figure-7-skipping', number: 7, pack: 'logs', text: figure7Skipping },
+  {
+    name: 'leader-isolated',
+    number: 30,
+    pack: 'logs',
+    text: leaderIsolated,
+    claims: ['leaders-only-append', 'commits-with-a-majority', 'what-follows-a-conflict-goes-too'],
+  },
+  {
+    name: 'figure-8',
+    number: 8,
+    pack: 'commit',
+    text: figure8,
+    claims: ['four-of-five-can-be-lost', 'its-own-entry-protects-older-ones'],
+  },
+  {
+    name: 'figure-8-with-rule',
+    number: 9,
+    pack: 'commit',
+    text: figure8WithRule,
+    claims: ['four-of-five-can-be-lost', 'its-own-entry-protects-older-ones', 'commits-by-its-own-term'],
+  },
+  {
+    name: 'figure-8-own-term',
+    number: 9,
+    pack: 'commit',
+    text: figure8OwnTerm,
+    claims: [
+      'its-own-entry-protects-older-ones',
+      'commits-by-its-own-term',
+      'commits-older-entries-with-its-own',
+      'same-entry-same-log',
+    ],
+  },
+  {
+    name: 'figure-8-three-servers',
+    number: 9,
+    pack: 'commit',
+    text: figure8ThreeServers,
+    claims: ['counting-fails-after-four-elections'],
+  },
+  {
+    name: 'deposed-leader-commits',
+    number: 11,
+    pack: 'commit',
+    text: deposedLeaderCommits,
+    claims: [
+      'a-deposed-leader-can-commit',
+      'nothing-new-in-the-old-term',
+      'a-later-leader-can-commit-it',
+      'later-leaders-hold-it',
+      'leaders-only-append',
+    ],
+  },
+  {
+    name: 'commit-index-never-decreases',
+    number: 28,
+    pack: 'commit',
+    text: commitIndexNeverDecreases,
+    claims: ['commit-index-grows', 'committed-stays'],
+  },
+  {
+    name: 'commit-index-falls',
+    number: 28,
+    pack: 'commit',
+    text: commitIndexFalls,
+    claims: ['applies-what-is-committed'],
+  },
+  {
+    name: 'whole-cluster-restart',
+    number: 28,
+    pack: 'commit',
+    text: wholeClusterRestart,
+    claims: ['restarted-servers-wait-for-a-new-entry', 'later-leaders-hold-it', 'followers-learn-of-commits'],
+  },
+  {
+    name: 'minority-partition',
+    number: 10,
+    pack: 'faults',
+    text: minorityPartition,
+    claims: ['two-leaders-at-once', 'one-leader-per-term', 'nothing-new-in-the-old-term', 'committed-stays'],
+  },
+  { name: 'forgotten-vote', number: 27, pack: 'faults', text: forgottenVote, claims: [] },
+  { name: 'forgotten-entry', number: 27, pack: 'faults', text: forgottenEntry, claims: ['later-leaders-hold-it'] },
+  {
+    name: 'back-with-term-17',
+    number: 15,
+    pack: 'availability',
+    text: backWithTerm17,
+    claims: ['votes-for-no-log-behind', 'terms-only-grow'],
+  },
+  { name: 'back-with-prevote', number: 15, pack: 'availability', text: backWithPrevote },
+  { name: 'isolated-leader-steps-down', number: 30, pack: 'availability', text: isolatedLeaderStepsDown },
+  {
+    name: 'deaf-leader',
+    number: 17,
+    pack: 'availability',
+    text: deafLeader,
+    claims: ['leads-until-a-later-term'],
+  },
+  { name: 'deaf-leader-check-quorum', number: 17, pack: 'availability', text: deafLeaderCheckQuorum },
+  { name: 'deaf-leader-loyal-voters', number: 17, pack: 'availability', text: deafLeaderLoyalVoters },
+  { name: 'deaf-leader-prevote', number: 17, pack: 'availability', text: deafLeaderPrevote },
+  { name: 'few-links', number: 18, pack: 'availability', text: fewLinks },
+  { name: 'few-links-prevote', number: 18, pack: 'availability', text: fewLinksPrevote },
+  { name: 'prevote-alone', number: 18, pack: 'availability', text: prevoteAlone },
+  { name: 'prevote-check-quorum', number: 18, pack: 'availability', text: prevoteCheckQuorum },
+  { name: 'leadership-transfer', number: 19, pack: 'availability', text: leadershipTransfer },
+  { name: 'transfer-target-crashes', number: 19, pack: 'availability', text: transferTargetCrashes },
+  { name: 'transfer-ignored', number: 19, pack: 'availability', text: transferIgnored },
+  { name: 'own-snapshots', number: 25, pack: 'snapshots', text: ownSnapshots },
+  { name: 'install-snapshot', number: 25, pack: 'snapshots', text: installSnapshot },
+  { name: 'snapshot-replaces-log', number: 25, pack: 'snapshots', text: snapshotReplacesLog },
+  { name: 'snapshot-keeps-suffix', number: 25, pack: 'snapshots', text: snapshotKeepsSuffix },
+  { name: 'late-snapshot', number: 25, pack: 'snapshots', text: lateSnapshot },
+  { name: 'one-by-one', number: 24, pack: 'members', text: oneByOne },
+  { name: 'catch-up-first', number: 24, pack: 'members', text: catchUpFirst },
+  { name: 'added-behind', number: 24, pack: 'members', text: addedBehind },
+  { name: 'three-in-a-row', number: 24, pack: 'members', text: threeInARow },
+  { name: 'catch-up-rounds', number: 24, pack: 'members', text: catchUpRounds },
+  { name: 'dead-address', number: 24, pack: 'members', text: deadAddress },
+  { name: 'learner', number: 24, pack: 'members', text: learner },
+  { name: 'learner-votes', number: 24, pack: 'members', text: learnerVotes },
+  { name: 'figure-10', number: 22, pack: 'members', text: figure10 },
+  { name: 'second-change-too-early', number: 22, pack: 'members', text: secondChangeTooEarly },
+  { name: 'figure-11', number: 23, pack: 'members', text: figure11 },
+  { name: 'figure-11-crash-before', number: 23, pack: 'members', text: figure11CrashBefore },
+  { name: 'figure-11-crash-after', number: 23, pack: 'members', text: figure11CrashAfter },
+  { name: 'figure-11-crash-late', number: 23, pack: 'members', text: figure11CrashLate },
+  { name: 'other-members', number: 23, pack: 'members', text: otherMembers },
+  { name: 'bug-of-2015', number: 20, pack: 'members', text: bugOf2015 },
+  { name: 'bug-of-2015-five-servers', number: 20, pack: 'members', text: bugOf2015FiveServers },
+  { name: 'bug-of-2015-cured', number: 21, pack: 'members', text: bugOf2015Cured },
+  { name: 'replace-server', number: 24, pack: 'members', text: replaceServer },
+  { name: 'remove-before-add', number: 24, pack: 'members', text: removeBeforeAdd },
+  { name: 'add-before-remove', number: 24, pack: 'members', text: addBeforeRemove },
+  { name: 'old-name-empty-disk', number: 27, pack: 'members', text: oldNameEmptyDisk },
+  { name: 'remove-leader', number: 31, pack: 'members', text: removeLeader },
+  { name: 'remove-leader-too-early', number: 31, pack: 'members', text: removeLeaderTooEarly },
+  { name: 'remove-leader-of-two', number: 31, pack: 'members', text: removeLeaderOfTwo },
+  { name: 'removed-leader-counts', number: 31, pack: 'members', text: removedLeaderCounts },
+  { name: 'removed-server', number: 16, pack: 'members', text: removedServer },
+  { name: 'removed-server-ignored', number: 16, pack: 'members', text: removedServerIgnored },
+  { name: 'removed-server-prevote', number: 16, pack: 'members', text: removedServerPrevote },
+  { name: 'stale-read', number: 12, pack: 'reads', text: staleRead, claims: ['two-leaders-at-once'] },
+  { name: 'read-through-log', number: 13, pack: 'reads', text: readThroughLog },
+  { name: 'read-index', number: 13, pack: 'reads', text: readIndex },
+  { name: 'read-unconfirmed', number: 13, pack: 'reads', text: readUnconfirmed },
+  { name: 'follower-read', number: 13, pack: 'reads', text: followerRead },
+  { name: 'new-leader-waits', number: 13, pack: 'reads', text: newLeaderWaits, claims: ['later-leaders-hold-it'] },
+  { name: 'new-leader-reads-early', number: 13, pack: 'reads', text: newLeaderReadsEarly },
+  { name: 'reads-go-back', number: 12, pack: 'reads', text: readsGoBack },
+  { name: 'monotonic-reads', number: 12, pack: 'reads', text: monotonicReads },
+  { name: 'retry-twice', number: 26, pack: 'retries', text: retryTwice },
+  { name: 'retry-with-session', number: 26, pack: 'retries', text: retryWithSession },
+  { name: 'sessions-ignored', number: 26, pack: 'retries', text: sessionsIgnored },
+  { name: 'two-copies', number: 26, pack: 'retries', text: twoCopies, claims: ['leaders-only-append'] },
+  { name: 'retry-after-snapshot', number: 26, pack: 'retries', text: retryAfterSnapshot },
+  { name: 'session-expired', number: 26, pack: 'retries', text: sessionExpired },
+  { name: 'lease-read', number: 14, pack: 'leases', text: leaseRead },
+  { name: 'lease-slow-clock', number: 14, pack: 'leases', text: leaseSlowClock },
+  { name: 'lease-fast-voters', number: 14, pack: 'leases', text: leaseFastVoters },
+  { name: 'lease-paused', number: 14, pack: 'leases', text: leasePaused },
+  { name: 'lease-stalled', number: 14, pack: 'leases', text: leaseStalled },
+  { name: 'lease-without-loyalty', number: 14, pack: 'leases', text: leaseWithoutLoyalty },
+  { name: 'lease-restarted-voter', number: 14, pack: 'leases', text: leaseRestartedVoter },
+];
+
+export function findLibraryScenario(name: string): LibraryScenario | undefined {
+  return SCENARIO_LIBRARY.find((entry) => entry.name === name);
+}

@@ -1,0 +1,69 @@
+/** What is said of rules in “Changing the members”: their scenarios again, with the rules on and off. */
+import { describe, expect, test } from 'vitest';
+import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
+import { toArray } from '../../history/index.ts';
+import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
+import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
+import { findLibraryScenario } from './index.ts';
+
+interface File {
+  readonly cluster: object;
+}
+
+/** The properties that the same script breaks when these rules are off, and no others. */
+function brokenBy(name: string, unsafe: readonly MutantId[]): readonly string[] {
+  const file = JSON.parse(findLibraryScenario(name)!.text) as File;
+  const { history } = runScenarioWithHistory(
+    scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } })),
+  );
+  return [...new Set(toArray(history.world.violations).map(({ check }) => check))];
+}
+
+describe.each<readonly [name: string, rule: MutantId, property: string]>([
+  ['figure-10', 'switchesDirectly', 'electionSafety'],
+  ['figure-10', 'countsUnion', 'electionSafety'],
+  ['figure-10', 'newMembersDecide', 'electionSafety'],
+  ['second-change-too-early', 'changesAgainAtOnce', 'leaderCompleteness'],
+  ['bug-of-2015', 'changesBeforeCommit', 'leaderCompleteness'],
+  ['bug-of-2015-five-servers', 'changesBeforeCommit', 'leaderCompleteness'],
+  ['removed-leader-counts', 'countsRemovedLeader', 'leaderCompleteness'],
+])('%s with the broken rule %s', (name, rule, property) => {
+  test(`breaks ${property}`, () => {
+    expect(brokenBy(name, [rule])).toContain(property);
+  });
+  test('breaks nothing with all rules on', () => {
+    expect(brokenBy(name, [])).toEqual([]);
+  });
+});
+
+test('an entry that is applied after a membership change is attributed to the server that applied it', () => {
+  const { history } = runScenarioWithHistory(scenarioOf(findLibraryScenario('bug-of-2015')!.text));
+  const violation = toArray(history.world.violations).find(
+    ({ check, index }) => check === 'stateMachineSafety' && index === 2,
+  );
+  expect(violation?.servers).toEqual([1, 2]);
+});
+
+/** These endanger no property: the cluster stands still. */
+test.each<readonly [name: string, rule: MutantId]>([
+  ['remove-leader-too-early', 'resignsEarly'],
+  ['added-behind', 'addsBehind'],
+  ['three-in-a-row', 'addsBehind'],
+])('%s goes as it says because of the broken rule %s alone', (name, rule) => {
+  const file = JSON.parse(findLibraryScenario(name)!.text) as File;
+  const failures = (unsafe: readonly MutantId[]) =>
+    runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).performance
+      .failures;
+  expect(failures([rule])).toEqual([]);
+  expect(failures([])).not.toEqual([]);
+});
+
+test('every rule of changing the members that can be broken has its scenario', () => {
+  const rules = MUTANT_IDS.filter((id) => /^(MC|JC|LN)-/.test(MUTANT_RULES[id]));
+  const told = new Set(
+    ['figure-10', 'second-change-too-early', 'bug-of-2015', 'removed-leader-counts'].flatMap((name) =>
+      rules.filter((rule) => brokenBy(name, [rule]).length > 0),
+    ),
+  );
+  expect([...told, 'resignsEarly', 'addsBehind'].sort()).toEqual([...rules].sort());
+});

@@ -1,0 +1,30 @@
+import type { ClaimId } from '../../model-checker/claims/index.ts';
+
+/** What the library says of a scenario beyond its file. */
+export interface LibraryScenario {
+  /** In links: `#figure-8`. */
+  readonly name: string;
+  /** As the catalogue of canonical scenarios counts them: 8 is Figure 8. Variants share it. */
+  readonly number: number;
+  readonly pack: ScenarioGroupId;
+  /** The file as it stands in the repository; `readScenario` reads it. */
+  readonly text: string;
+  /** What its words say of all runs of Raft; none where "always" and "never" are meant of this run. */
+  readonly claims?: readonly ClaimId[];
+}
+
+/** In teaching order. */
+export const SCENARIO_GROUPS = [
+  { id: 'basics', title: 'First steps' },
+  { id: 'elections', title: 'Elections' },
+  { id: 'logs', title: 'Logs' },
+  { id: 'commit', title: 'Commit and safety' },
+  { id: 'faults', title: 'Faults' },
+  { id: 'availability', title: 'Staying available' },
+  { id: 'snapshots', title: 'Snapshots' },
+  { id: 'members', title: 'Changing the members' },
+  { id: 'reads', title: 'Reads' },
+  { id: 'retries', title: 'Retries and sessions' },
+  { id: 'leases', title: 'Leases and clocks' },
+] as const;
+export type ScenarioGroupId = (typeof SCENARIO_GROUPS)[number]['id'];

@@ -1,0 +1,12 @@
+// The engine in a module worker of a real Chromium: the place where it runs in the product.
+import { engineRows } from './rows.mjs';
+import { measureInWorkers } from '../harness/browser-runner.mjs';
+
+export const title = 'Engine, worker in Chromium';
+
+export async function measure() {
+  return measureInWorkers(title, async (page) => {
+    const result = await page.evaluate('runEngineBenchmark()');
+    return engineRows(/** @type {any} */ (result), true);
+  });
+}

@@ -1,0 +1,30 @@
+// A benchmark in Node: bundled (Node 20 does not strip types), then run in a process of its own.
+import { spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { build } from 'vite';
+import { root } from '../../setup/install.mjs';
+import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
+
+/**
+ * What `./<name>.node.ts` printed, a line of JSON.
+ * @param {string} name
+ * @returns {Promise<any>}
+ */
+export async function runInNode(name) {
+  const outDir = `${root}/node_modules/.cache/bench/${name}`;
+  const built = build({
+    configFile: false,
+    logLevel: 'warn',
+    build: { ssr: fileURLToPath(new URL(`./${name}.node.ts`, import.meta.url)), outDir, emptyOutDir: true },
+    ssr: { noExternal: true },
+  });
+  await withTimeout(LONG_WAIT_MS, `the build of the benchmark ${name}`, built);
+  const file = `${outDir}/${name}.node.js`;
+  const { stdout, stderr, status, error } = spawnSync(process.execPath, ['--expose-gc', file], {
+    encoding: 'utf8',
+    timeout: LONG_WAIT_MS,
+  });
+  if (error && 'code' in error && error.code === 'ETIMEDOUT') throw timeoutError(LONG_WAIT_MS, `the benchmark ${name}`);
+  if (status !== 0) throw new Error(`The benchmark ${name} failed.\n${stderr}`);
+  return JSON.parse(stdout);
+}

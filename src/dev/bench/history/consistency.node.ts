@@ -1,0 +1,9 @@
+/** Whether everything is as it was first seen, wherever one goes: prints its result as one line of JSON. */
+import { CONSISTENCY_WORKLOAD } from '../harness/workloads.ts';
+import { checkConsistency } from './consistency.ts';
+
+console.log(
+  JSON.stringify(
+    checkConsistency(CONSISTENCY_WORKLOAD.servers, CONSISTENCY_WORKLOAD.events, CONSISTENCY_WORKLOAD.comparisons),
+  ),
+);

@@ -1,0 +1,47 @@
+/** The linearizability checker in a module worker. Each history is checked once, as in the page: no warming up. */
+import { checkHistory, type HistoryOperation } from '../../../linearizability/index.ts';
+import {
+  OPERATION_MIXES,
+  generateHistory,
+  seededRandomInt,
+  withStaleRead,
+} from '../../../linearizability/workloads.ts';
+import type { BenchRow } from '../harness/row.d.ts';
+
+type Plan = readonly [
+  mix: keyof typeof OPERATION_MIXES,
+  operations: number,
+  clients: number,
+  keys: number,
+  boundMs?: number,
+];
+
+const PLANS: readonly Plan[] = [
+  ...(['register', 'appends', 'puts', 'counter', 'store'] as const).flatMap((mix): Plan[] => [
+    [mix, 1000, 10, 1, 1000],
+    [mix, 5000, 10, 1, 10_000],
+  ]),
+  ['appends', 5000, 50, 1],
+  ['puts', 100_000, 20, 3],
+];
+
+function rowsOf([mix, operations, clients, keys, boundMs]: Plan): BenchRow[] {
+  const good = generateHistory({ mix: OPERATION_MIXES[mix], operations, clients, keys, lost: 2 }, seededRandomInt(1));
+  // Among five values an old one is seldom wrong, so the register forgets its value instead.
+  const bad = withStaleRead(good, operations / 2, mix === 'register' ? operations : 10 * clients);
+  const row = (history: readonly HistoryOperation[], expected: string): BenchRow => {
+    const start = performance.now();
+    const { kind } = checkHistory(history);
+    const ms = performance.now() - start;
+    return {
+      figure: `${mix}, ${operations} operations of ${clients} clients, ${history === good ? 'correct' : 'one old read'}`,
+      value: `${ms.toFixed(0)} ms, ${kind}`,
+      reference: expected,
+      ...(boundMs !== undefined && { bound: `<= ${boundMs} ms` }),
+      met: kind === expected && ms <= (boundMs ?? Infinity),
+    };
+  };
+  return [row(good, 'linearizable'), row(bad, 'notLinearizable')];
+}
+
+self.onmessage = () => self.postMessage(PLANS.flatMap(rowsOf));

@@ -1,0 +1,141 @@
+/**
+ * Decides whether the fields that an operation doesn't use can be ignored. An annotation such as "node" can. A field
+ * that may hold the result, the return time, an argument or the outcome cannot, because the verdict could depend on it.
+ */
+import { HISTORY_FIELDS } from '../../linearizability/serialization.ts';
+import type { RegisterAction } from '../../linearizability/types.ts';
+import { closestMatch } from '../scenario/values/suggestions.ts';
+import { type FieldValue, type RecordFields, isScalar, quoteName, formatFieldValue } from './fields.ts';
+import { isNumeral } from './numbers.ts';
+import { isPlaceholder, outcomeOfField } from './outcomes.ts';
+import type { BadRecordError, WarningHandler } from './types.ts';
+
+export const OUTCOME_ADVICE =
+  'If the outcome is unknown, leave out “return”. If the operation certainly had no effect, leave out the whole operation.';
+
+const ARGUMENTS: Readonly<Record<RegisterAction['op'], readonly string[]>> = {
+  get: [],
+  put: ['value'],
+  append: ['value'],
+  cas: ['from', 'to'],
+  delete: [],
+  increment: [],
+};
+const COMMON: readonly string[] = ['client', 'op', 'key', 'result', 'call', 'return'];
+
+const RESULT_NAME = /^(val(ue)?|out(put)?|res(p(onse)?)?|reply|answer|got|read|data|ret|returned|ret(urn)?_?val(ue)?)$/;
+const RETURN_NAME = /^(end|ret|return|finish|stop|complete|response|reply)(e?d)?[_-]?(at|time|ts|[mnu]s)?$/;
+const CONDITION_NAME = /^(from|to|expect(ed)?|if_?(match|version|value))$/;
+const AMOUNT_NAME = /^(value|by|delta|amount)$/;
+
+/** What the record lacks that an extra field could hold under another name. */
+type Gap = 'result' | 'return';
+
+export class ExtraFields {
+  readonly #warn: WarningHandler;
+  /** A field that appears next to "result" or "return" somewhere in the file is not another name for it. */
+  readonly #seenBeside: Record<Gap, Set<string>> = { result: new Set(), return: new Set() };
+  /** The first record in which each field could fill each gap. */
+  readonly #suspects: Record<Gap, Map<string, RecordFields>> = { result: new Map(), return: new Map() };
+
+  constructor(warn: WarningHandler) {
+    this.#warn = warn;
+  }
+
+  /** `completed`: the operation is taken to have been executed and answered. */
+  check(fields: RecordFields, action: RegisterAction, completed: boolean): void {
+    const { op } = action;
+    for (const [name, datum] of fields.values) {
+      if (COMMON.includes(name) || ARGUMENTS[op].includes(name)) continue;
+      checkArgument(fields, op, name, datum);
+      const reportsFailure = checkOutcome(fields, action, completed, name, datum);
+      this.#checkReturn(fields, name, datum, reportsFailure);
+      if (!reportsFailure) this.#checkResult(fields, op, completed, name, datum);
+      if (!HISTORY_FIELDS.includes(name)) this.#warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
+    }
+  }
+
+  /** Call this after the last record. */
+  finish(): void {
+    for (const gap of ['return', 'result'] as const) {
+      for (const [name, fields] of this.#suspects[gap]) {
+        if (!this.#seenBeside[gap].has(name)) throw misnamed(fields, name, gap);
+      }
+    }
+  }
+
+  #checkReturn(fields: RecordFields, name: string, datum: FieldValue, reportsFailure: boolean): void {
+    if (fields.raw('return') != null) this.#seenBeside.return.add(name);
+    else if (isPlaceholder(datum) || datum === 0 || reportsFailure || name === 'timeout') return;
+    else if (RETURN_NAME.test(name) || closestMatch(name, ['return'])) throw misnamed(fields, name, 'return');
+    else if (!HISTORY_FIELDS.includes(name) && isScalar(datum) && isNumeral(String(datum)))
+      this.#suspect('return', name, fields);
+  }
+
+  #checkResult(
+    fields: RecordFields,
+    op: RegisterAction['op'],
+    completed: boolean,
+    name: string,
+    datum: FieldValue,
+  ): void {
+    if (op === 'put' || op === 'append' || (op === 'increment' && isOne(name, datum))) return;
+    const result = fields.raw('result');
+    if (result !== undefined) this.#seenBeside.result.add(name);
+    const isMissing = completed && result === undefined;
+    // A program that writes every field leaves a placeholder in "result" if it puts the value somewhere else, and a
+    // placeholder in "value" for operations that take none.
+    const mayHoldResult = isPlaceholder(datum) ? isMissing && op === 'get' : result == null || result === '';
+    if (mayHoldResult && (RESULT_NAME.test(name) || closestMatch(name, ['result'])))
+      throw misnamed(fields, name, 'result');
+    if (isMissing && !HISTORY_FIELDS.includes(name)) this.#suspect('result', name, fields);
+  }
+
+  #suspect(gap: Gap, name: string, fields: RecordFields): void {
+    if (!this.#suspects[gap].has(name)) this.#suspects[gap].set(name, fields);
+  }
+}
+
+function misnamed(fields: RecordFields, name: string, gap: Gap): BadRecordError {
+  const content = gap === 'result' ? 'what the operation returned' : 'the time of the response';
+  return fields.error(
+    `This operation has ${quoteName(name)} but no “${gap}”. If ${quoteName(name)} is ${content}, rename it to “${gap}”. Otherwise remove it.`,
+  );
+}
+
+const isOne = (name: string, datum: FieldValue): boolean => AMOUNT_NAME.test(name) && (datum === 1 || datum === '1');
+
+function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: string, datum: FieldValue): void {
+  if (isPlaceholder(datum)) return;
+  if (op === 'increment' && AMOUNT_NAME.test(name) && !isOne(name, datum) && datum !== fields.raw('result')) {
+    throw fields.error(
+      `An increment always adds 1, but ${quoteName(name)} is ${formatFieldValue(datum)}. The new value belongs in “result”.`,
+    );
+  }
+  if ((op === 'put' || op === 'delete') && CONDITION_NAME.test(name)) {
+    throw fields.error(
+      `A ${op} has no ${quoteName(name)}. For a conditional write, use "op":"cas". Otherwise remove it.`,
+    );
+  }
+}
+
+/** Returns whether the field says that the request did not succeed. Throws if the field contradicts the rest of the record. */
+function checkOutcome(
+  fields: RecordFields,
+  action: RegisterAction,
+  completed: boolean,
+  name: string,
+  datum: FieldValue,
+): boolean {
+  const outcome = outcomeOfField(name, datum);
+  if (outcome === undefined) return false;
+  const said = `${quoteName(name)} is ${formatFieldValue(datum)}`;
+  if (outcome === 'success' && fields.raw('return') == null && !RETURN_NAME.test(name)) {
+    throw fields.error(`${said}, but “return” is missing. A completed operation needs the time of its response.`);
+  }
+  const repeatsResult = action.op === 'cas' && action.result === false && datum === false;
+  if (outcome !== 'success' && completed && !repeatsResult) {
+    throw fields.error(`${said}, but an operation with “return” counts as successful. ${OUTCOME_ADVICE}`);
+  }
+  return outcome !== 'success';
+}

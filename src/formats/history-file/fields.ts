@@ -1,0 +1,94 @@
+/** The fields of one record, in any syntax. Each accessor checks the type and throws `BadRecord`. */
+import type { RegisterValue } from '../../linearizability/types.ts';
+import { formatList } from '../../sim/util/english.ts';
+import { isNumeral } from './numbers.ts';
+import { BadRecordError, type SourceSpan } from './types.ts';
+
+/** Stands for a nested object, map or set. No field may hold one, so its content is not kept. */
+export const NESTED: unique symbol = Symbol('nested');
+
+/** EDN keywords and symbols are strings without the colon. Numbers that a double would round are strings too. */
+export type FieldValue = string | number | boolean | null | typeof NESTED | readonly FieldValue[];
+
+const MAX_SHOWN = 40;
+
+export class RecordFields {
+  readonly span: SourceSpan;
+  /** By lowercase name. */
+  readonly values = new Map<string, FieldValue>();
+
+  constructor(span: SourceSpan) {
+    this.span = span;
+  }
+
+  add(writtenName: string, value: FieldValue): void {
+    const name = writtenName.trim().toLowerCase();
+    const earlier = this.values.get(name);
+    if (earlier !== undefined && earlier !== value) {
+      throw this.error(
+        `${quoteName(name)} appears twice, as ${formatFieldValue(earlier)} and as ${formatFieldValue(value)}.`,
+      );
+    }
+    this.values.set(name, value);
+  }
+
+  /** Undefined if the record has no such field. */
+  raw(name: string): FieldValue | undefined {
+    return this.values.get(name);
+  }
+
+  text(name: string, expected = 'a string or a number', datum: FieldValue | undefined = this.raw(name)): string {
+    if (isScalar(datum)) return String(datum);
+    throw this.wrongType(name, expected, datum);
+  }
+
+  /** `datum` is the field's value, or a part of it. */
+  value(name: string, datum: FieldValue | undefined = this.raw(name)): RegisterValue {
+    return datum === null ? null : this.text(name, 'a string, a number or null', datum);
+  }
+
+  /** The meaning of the field's word, in any letter case. */
+  choice<Meaning>(name: string, meanings: ReadonlyMap<string, Meaning>): Meaning {
+    const datum = this.raw(name);
+    const meaning = isScalar(datum) ? meanings.get(String(datum).trim().toLowerCase().replace(/^:/, '')) : undefined;
+    if (meaning === undefined) throw this.wrongType(name, formatList([...meanings.keys()], 'or'));
+    return meaning;
+  }
+
+  /** A number with all its digits. It may be in quotes, as many programs write 64-bit numbers. */
+  numeral(name: string): string {
+    const text = this.text(name, 'a number').trim();
+    if (!isNumeral(text)) throw this.wrongType(name, 'a number');
+    return text;
+  }
+
+  /** A client or process: a number stays a number. */
+  label(name: string): number | string {
+    const datum = this.raw(name);
+    return typeof datum === 'number' ? datum : this.text(name);
+  }
+
+  error(problem: string): BadRecordError {
+    return new BadRecordError(this.span, problem);
+  }
+
+  wrongType(name: string, expected: string, datum: FieldValue | undefined = this.raw(name)): BadRecordError {
+    if (datum === undefined) return this.error(`“${name}” is missing. It must be ${expected}.`);
+    return this.error(`“${name}” must be ${expected}, not ${formatFieldValue(datum)}.`);
+  }
+}
+
+export const isScalar = (datum: FieldValue | undefined): datum is string | number | boolean =>
+  typeof datum === 'string' || typeof datum === 'number' || typeof datum === 'boolean';
+
+export const isList = (datum: FieldValue | undefined): datum is readonly FieldValue[] => Array.isArray(datum);
+
+const shorten = (text: string): string => (text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text);
+
+export const quoteName = (name: string): string => `“${shorten(name)}”`;
+
+export function formatFieldValue(datum: FieldValue): string {
+  if (datum === NESTED) return 'an object';
+  if (isList(datum)) return 'a list';
+  return typeof datum === 'string' ? JSON.stringify(shorten(datum)) : String(datum);
+}

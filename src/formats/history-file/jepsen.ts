@@ -1,0 +1,167 @@
+/** Pairs the invocations and completions of a Jepsen history. The order of the events is their order in time. */
+import type { RegisterAction, HistoryOperation, RegisterValue } from '../../linearizability/types.ts';
+import { closestMatch } from '../scenario/values/suggestions.ts';
+import { type FieldValue, type RecordFields, isList, quoteName, formatFieldValue } from './fields.ts';
+import { OPERATION_NAMES } from './operations.ts';
+import { isStatusWord, outcomeOfField } from './outcomes.ts';
+import { BadRecordError, type SourcedOperation, type WarningHandler } from './types.ts';
+import { createMayBeStored, type MayBeStored } from './written-values.ts';
+
+/** The key of a history that has only one register. */
+export const REGISTER_KEY = '';
+
+const TYPES: ReadonlyMap<string, string> = new Map(['invoke', 'ok', 'fail', 'info'].map((type) => [type, type]));
+/** Jepsen tests have no common convention for the values of deletes and increments. */
+const FUNCTIONS = new Map([...OPERATION_NAMES].filter(([, op]) => op !== 'delete' && op !== 'increment'));
+const KNOWN_FIELDS: readonly string[] = ['process', 'type', 'f', 'value', 'key', 'index', 'time', 'error', 'exception'];
+
+/** Where a history keeps its keys: nowhere, in `:key`, or in `[key value]` tuples as `jepsen.independent` does. */
+type KeyStyle = 'none' | 'field' | 'tuple';
+
+interface Invocation {
+  readonly fields: RecordFields;
+  readonly client: number | string;
+  readonly key: string;
+  readonly request: RegisterAction;
+  readonly call: number;
+}
+
+export const isJepsenEvent = (fields: RecordFields): boolean =>
+  fields.raw('op') === undefined && (fields.raw('f') !== undefined || fields.raw('process') !== undefined);
+
+export function readJepsenEvents(
+  events: Iterable<RecordFields>,
+  initial: RegisterValue,
+  warn: WarningHandler,
+): SourcedOperation[] {
+  const open = new Map<string, Invocation>();
+  const found: SourcedOperation[] = [];
+  const requests: RegisterAction[] = [];
+  const addUnknown = ({ client, key, request, call, fields }: Invocation): number =>
+    found.push({ operation: { client, key, call, ...request }, span: fields.span });
+  let style: KeyStyle | undefined;
+  let time = -1;
+  let lastIndex = -1;
+  for (const fields of events) {
+    time++;
+    lastIndex = checkIndex(fields, lastIndex);
+    const client = fields.label('process');
+    if (client === 'nemesis' || client === ':nemesis') continue;
+    const type = fields.choice('type', TYPES);
+    const op = fields.choice('f', FUNCTIONS);
+    const invocation = open.get(String(client));
+    checkExtraFields(fields, type, warn);
+    if (type === 'invoke') {
+      if (invocation !== undefined) {
+        const { line } = invocation.fields.span;
+        throw fields.error(
+          `Process ${client} invokes an operation, but its operation on line ${line} has not completed.`,
+        );
+      }
+      style ??= keyStyleOf(fields, op);
+      const { key, argument } = splitKey(fields, style);
+      const request = readRequest(fields, op, argument);
+      requests.push(request);
+      open.set(String(client), { fields, client, key, request, call: time });
+      continue;
+    }
+    if (invocation === undefined) throw fields.error(`This :${type} has no earlier :invoke by process ${client}.`);
+    if (op !== invocation.request.op) throw mismatch(fields, invocation, 'function');
+    open.delete(String(client));
+    // A :fail certainly had no effect, so it is left out. An :info may still take effect at any later time.
+    if (type === 'ok') found.push({ operation: complete(invocation, fields, style!, time), span: fields.span });
+    if (type === 'info') addUnknown(invocation);
+  }
+  for (const invocation of open.values()) {
+    warn('This operation never completes, so it may or may not have taken effect.', invocation.fields.span.line);
+    addUnknown(invocation);
+  }
+  if (requests.length === 0) throw new BadRecordError(null, 'This Jepsen history contains no client operations.');
+  checkReads(
+    found,
+    createMayBeStored(() => requests, initial),
+  );
+  return found.sort((a, b) => a.operation.call - b.operation.call);
+}
+
+/** Returns the latest `:index`. A file that was sorted, or joined from several runs, has events out of order. */
+function checkIndex(fields: RecordFields, last: number): number {
+  const index = fields.raw('index');
+  if (typeof index !== 'number' || index < 0) return last;
+  if (index > last) return index;
+  throw fields.error(`:index ${index} comes after :index ${last}. The events must be in their original order.`);
+}
+
+function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandler): void {
+  for (const [name, datum] of fields.values) {
+    if (KNOWN_FIELDS.includes(name)) continue;
+    if (fields.raw('key') === undefined && (/^(k|reg|register)$/.test(name) || closestMatch(name, ['key']))) {
+      throw fields.error(`If ${quoteName(name)} is the key, rename it to “key”. Otherwise remove it.`);
+    }
+    const isResult = name === 'result' && datum !== null && datum !== fields.raw('value');
+    const outcome = isResult && datum !== true ? 'failure' : outcomeOfField(name, datum);
+    if (type === 'ok' && outcome !== undefined && outcome !== 'success') {
+      throw fields.error(
+        `${quoteName(name)} is ${formatFieldValue(datum)}, but only “type” and “value” say how an operation ended. Move it there, or remove it.`,
+      );
+    }
+    warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
+  }
+}
+
+const isPair = (datum: FieldValue | undefined): datum is readonly [FieldValue, FieldValue] =>
+  isList(datum) && datum.length === 2;
+
+/** The first invocation decides. Every other event must match it. */
+function keyStyleOf(fields: RecordFields, op: RegisterAction['op']): KeyStyle {
+  if (fields.raw('key') !== undefined) return 'field';
+  const value = fields.raw('value');
+  return isPair(value) && (op !== 'cas' || isList(value[1])) ? 'tuple' : 'none';
+}
+
+function splitKey(fields: RecordFields, style: KeyStyle): { key: string; argument: FieldValue | undefined } {
+  const value = fields.raw('value');
+  if (style === 'field') return { key: fields.text('key'), argument: value };
+  if (fields.raw('key') !== undefined)
+    throw fields.error('This operation has a “key”, but the first operation has none.');
+  if (style === 'none') return { key: REGISTER_KEY, argument: value };
+  if (!isPair(value)) throw fields.wrongType('value', 'a [key value] pair, as in the first operation');
+  return { key: fields.text('value', 'a pair whose key is a string or a number', value[0]), argument: value[1] };
+}
+
+function readRequest(fields: RecordFields, op: RegisterAction['op'], argument: FieldValue | undefined): RegisterAction {
+  if (op === 'put') return { op, value: fields.value('value', argument) };
+  if (op === 'append') return { op, value: fields.text('value', undefined, argument) };
+  if (op !== 'cas') return { op };
+  if (!isPair(argument)) throw fields.wrongType('value', 'an [old new] pair', argument);
+  return { op, from: fields.value('value', argument[0]), to: fields.value('value', argument[1]) };
+}
+
+function complete(invocation: Invocation, fields: RecordFields, style: KeyStyle, time: number): HistoryOperation {
+  const { client, key, request, call } = invocation;
+  const timed = { client, key, call, return: time };
+  // The completion of a write only repeats its invocation.
+  if (request.op === 'get' || fields.raw('value') !== undefined) {
+    const completion = splitKey(fields, style);
+    if (completion.key !== key) throw mismatch(fields, invocation, 'key');
+    if (request.op === 'get') return { ...timed, op: 'get', result: fields.value('value', completion.argument) };
+    const repeated = readRequest(fields, request.op, completion.argument);
+    if (JSON.stringify(repeated) !== JSON.stringify(request)) throw mismatch(fields, invocation, 'value');
+  }
+  return request.op === 'cas' ? { ...timed, ...request, result: true } : { ...timed, ...request };
+}
+
+const mismatch = (fields: RecordFields, invocation: Invocation, part: string): BadRecordError =>
+  fields.error(`This completion has a different ${part} than its invocation on line ${invocation.fields.span.line}.`);
+
+function checkReads(found: readonly SourcedOperation[], mayBeStored: MayBeStored): void {
+  for (const { operation, span } of found) {
+    if (operation.op !== 'get' || operation.result == null) continue;
+    if (isStatusWord(operation.result) && !mayBeStored(operation.result)) {
+      throw new BadRecordError(
+        span,
+        `This read returned ${formatFieldValue(operation.result)}, which no operation writes. Use nil for a key without a value, and :fail for a read that failed.`,
+      );
+    }
+  }
+}

@@ -1,0 +1,154 @@
+/** Reads Raftarium's own format: one record per operation, with its call and return times. */
+import { NOT_A_NUMBER } from '../../linearizability/model.ts';
+import type { RegisterAction, HistoryOperation, RegisterValue } from '../../linearizability/types.ts';
+import { ExtraFields, OUTCOME_ADVICE } from './extra-fields.ts';
+import { type RecordFields, isScalar, formatFieldValue } from './fields.ts';
+import { clockFor, compareNumerals } from './numbers.ts';
+import { isPlaceholder, isStatusWord, outcomeOfWord } from './outcomes.ts';
+import type { SourcedOperation, WarningHandler } from './types.ts';
+import { createMayBeStored, type MayBeStored } from './written-values.ts';
+
+export const OPERATION_NAMES: ReadonlyMap<string, RegisterAction['op']> = new Map([
+  ['get', 'get'],
+  ['read', 'get'],
+  ['put', 'put'],
+  ['write', 'put'],
+  ['set', 'put'],
+  ['append', 'append'],
+  ['cas', 'cas'],
+  ['delete', 'delete'],
+  ['increment', 'increment'],
+]);
+
+const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
+  ['true', true],
+  ['false', false],
+]);
+
+/** `records` may be iterated twice. */
+export function readOperations(
+  records: Iterable<RecordFields>,
+  initial: RegisterValue,
+  warn: WarningHandler,
+): SourcedOperation[] {
+  const mayBeStored = createMayBeStored(() => Array.from(records, readRequest), initial);
+  const extras = new ExtraFields(warn);
+  const times: string[] = [];
+  const rows = Array.from(records, (fields) => {
+    const request = readRequest(fields);
+    const call = fields.numeral('call');
+    const { action, end } = readResponse(fields, request, mayBeStored, warn);
+    if (end !== null && compareNumerals(end, call) < 0) {
+      throw fields.error(`“return” (${end}) is before “call” (${call}). Leave it out if there was no response.`);
+    }
+    extras.check(fields, action, end !== null);
+    times.push(call, end ?? call);
+    return { client: fields.label('client'), key: fields.text('key'), action, call, end, span: fields.span };
+  });
+  extras.finish();
+  const timeOf = clockFor(times);
+  return rows.map(({ client, key, action, call, end, span }) => {
+    const operation: HistoryOperation =
+      end === null
+        ? { client, key, call: timeOf(call), ...action }
+        : { client, key, call: timeOf(call), return: timeOf(end), ...action };
+    return { operation, span };
+  });
+}
+
+function readRequest(fields: RecordFields): RegisterAction {
+  const op = fields.choice('op', OPERATION_NAMES);
+  if (op === 'put') return { op, value: fields.value('value') };
+  if (op === 'append') return { op, value: fields.text('value') };
+  return op === 'cas' ? { op, from: fields.value('from'), to: fields.value('to') } : { op };
+}
+
+interface Response {
+  readonly action: RegisterAction;
+  /** The return time as it was written; null if the outcome is unknown. */
+  readonly end: string | null;
+}
+
+function readResponse(
+  fields: RecordFields,
+  request: RegisterAction,
+  mayBeStored: MayBeStored,
+  warn: WarningHandler,
+): Response {
+  const end = fields.raw('return') == null ? null : fields.numeral('return');
+  const result = fields.raw('result');
+  const { line } = fields.span;
+  const outcome = outcomeOfWord(result);
+  const returnsValue = request.op === 'get' || request.op === 'delete';
+  if (outcome === 'unknown' && !(returnsValue && mayBeStored(String(result)))) {
+    const word = formatFieldValue(result!);
+    warn(
+      `A “result” of ${word} means that the outcome is unknown: the operation may or may not have taken effect.`,
+      line,
+    );
+    return { action: request, end: null };
+  }
+  if (end !== null) {
+    const action = withResult(fields, request, mayBeStored, warn);
+    if (request.op === 'get' && result === undefined) warn('A get without “result” is not checked.', line);
+    return { action, end };
+  }
+  if (!isPlaceholder(result) && (outcome !== 'failure' || (returnsValue && mayBeStored(String(result))))) {
+    throw fields.error(
+      'This operation has a “result” but no “return”. Add the time of the response, or remove “result” if there was no response.',
+    );
+  }
+  if (result != null) warn('A “result” without “return” is ignored.', line);
+  return { action: request, end };
+}
+
+/** Adds the result of a completed operation to its request. */
+function withResult(
+  fields: RecordFields,
+  request: RegisterAction,
+  mayBeStored: MayBeStored,
+  warn: WarningHandler,
+): RegisterAction {
+  const result = fields.raw('result');
+  if (result === undefined) return request;
+  switch (request.op) {
+    case 'get':
+    case 'delete': {
+      const value = fields.value('result');
+      const isCount = request.op === 'delete' && (result === 0 || result === 1);
+      if (value !== null && (isCount || isStatusWord(value)) && !mayBeStored(value)) {
+        throw fields.error(
+          `“result” is ${formatFieldValue(result)}, which no operation writes. The result of a ${request.op} is the key's value, or null if it had none. ${OUTCOME_ADVICE}`,
+        );
+      }
+      return { op: request.op, result: value };
+    }
+    case 'put':
+    case 'append': {
+      const outcome = outcomeOfWord(result);
+      if (result === null || result === '' || outcome === 'success') return request;
+      // Some stores reply with the key's old or new value. The checker doesn't use it.
+      const text = isScalar(result) && result !== false ? String(result) : null;
+      if (text !== null && text === request.value) return request;
+      if (text !== null && outcome === undefined && mayBeStored(text)) {
+        warn(
+          'The “result” of this write is taken to be the key’s value, not a status, and is not checked.',
+          fields.span.line,
+        );
+        return request;
+      }
+      throw fields.error(
+        `“result” is ${formatFieldValue(result)}, so it is unclear whether this write took effect. If it did, leave out “result”. ${OUTCOME_ADVICE}`,
+      );
+    }
+    case 'cas':
+      return result === null ? request : { ...request, result: fields.choice('result', BOOLEANS) };
+    case 'increment': {
+      if (result === null) return request;
+      const expected = `a whole number or "${NOT_A_NUMBER}"`;
+      const text = fields.text('result', expected);
+      if (text !== NOT_A_NUMBER && !/^-?\d+$/.test(text)) throw fields.wrongType('result', expected);
+      return { op: 'increment', result: text };
+    }
+  }
+}

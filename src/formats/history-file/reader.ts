@@ -1,0 +1,63 @@
+/** Reads a history file in any supported format, or says where and why it can't be read. */
+import type { RegisterValue } from '../../linearizability/types.ts';
+import { toPlainText } from '../scenario/values/plain-text.ts';
+import { parseEdnRecord } from './edn.ts';
+import type { RecordFields } from './fields.ts';
+import { isJepsenEvent, readJepsenEvents } from './jepsen.ts';
+import { readLogEvents } from './jepsen-log.ts';
+import { parseJsonRecord } from './json.ts';
+import { readOperations } from './operations.ts';
+import { findRecords } from './records.ts';
+import { quoteSource } from './report.ts';
+import { syntaxOf } from './syntax.ts';
+import { BadRecordError, type ReadHistoryResult, type SourceSpan, type WarningHandler } from './types.ts';
+
+const MAX_LINES = 500_000;
+const MAX_WARNINGS = 20;
+
+/** `initial` is the value of keys that were never written. */
+export function readHistory(text: string, initial: RegisterValue = null): ReadHistoryResult {
+  const warnings = new Map<string, number>();
+  const warn: WarningHandler = (warning, line) => {
+    if (warnings.size < MAX_WARNINGS && !warnings.has(warning)) warnings.set(warning, line);
+  };
+  try {
+    const records = readRecords(text, warn);
+    const [first] = records;
+    const format = first !== undefined && isJepsenEvent(first) ? 'jepsen' : 'operations';
+    const found = (format === 'jepsen' ? readJepsenEvents : readOperations)(records, initial, warn);
+    return {
+      ok: true,
+      format,
+      text,
+      operations: found.map(({ operation }) => operation),
+      spans: found.map(({ span }) => span),
+      sharesLines: new Set(found.map(({ span }) => span.line)).size < found.length,
+      warnings,
+    };
+  } catch (error) {
+    if (!(error instanceof BadRecordError)) throw error;
+    const { span, message } = error;
+    return { ok: false, line: span?.line ?? 0, problem: message, source: span === null ? '' : quoteSource(text, span) };
+  }
+}
+
+/** Each iteration parses the records again, one at a time. Keeping them all would take more time and memory. */
+function readRecords(raw: string, warn: WarningHandler): Iterable<RecordFields> {
+  if (raw.trimEnd().split('\n', MAX_LINES + 1).length > MAX_LINES) throw tooLong('lines');
+  // `plain` keeps every offset. It is slow on large files, and changes nothing in ASCII text without code fences.
+  const text = /[^\t\n\r -_a-~]/.test(raw) ? toPlainText(raw) : raw;
+  const syntax = syntaxOf(text);
+  if (syntax === 'log') return { [Symbol.iterator]: () => readLogEvents(text, warn) };
+  const parse = syntax === 'json' ? parseJsonRecord : parseEdnRecord;
+  const spans: SourceSpan[] = [];
+  for (const span of findRecords(text, syntax)) if (spans.push(span) > MAX_LINES) throw tooLong('records');
+  return {
+    *[Symbol.iterator]() {
+      for (const span of spans) yield parse(text.slice(span.start, span.end), span);
+    },
+  };
+}
+
+const tooLong = (unit: string): BadRecordError =>
+  new BadRecordError(null, `The file has more than ${MAX_LINES} ${unit}. Split it by key.`);

@@ -1,0 +1,65 @@
+/** The sentences about a checked history that the command line and the page share. */
+import type { HistoryConflict, RegisterValue } from '../../linearizability/types.ts';
+import { pluralize } from '../../sim/util/english.ts';
+import type { HistoryFile, SourceSpan } from './types.ts';
+
+const MAX_QUOTED = 240;
+
+/** A record on one line. Values that grow by appends differ at their ends, so a long record loses its middle. */
+export function quoteSource(text: string, { start, end }: SourceSpan): string {
+  const source =
+    end - start <= MAX_QUOTED
+      ? text.slice(start, end)
+      : `${text.slice(start, start + MAX_QUOTED / 2)}…${text.slice(end - MAX_QUOTED / 2, end)}`;
+  return source.trim().replace(/\s*[\t\n]\s*/g, ' ');
+}
+
+/** An operation's line number, such as "3". It is "3:17", with the column, if operations share lines. */
+export function positionOf({ spans, sharesLines }: HistoryFile, index: number): string {
+  const { line, column } = spans[index]!;
+  return sharesLines ? `${line}:${column}` : String(line);
+}
+
+/** "4 operations on 1 key" */
+export function describeSize({ operations }: HistoryFile): string {
+  const keys = new Set(operations.map(({ key }) => key));
+  return `${pluralize(operations.length, 'operation', 'operations')} on ${pluralize(keys.size, 'key', 'keys')}`;
+}
+
+/** Sentences that say what went wrong. There may be none. */
+export function explainConflict(file: HistoryFile, conflict: HistoryConflict): string[] {
+  const sentences = conflict.kind === 'other' ? [] : [describeAnomaly(file, conflict)];
+  if (!conflict.minimal)
+    sentences.push('Fewer operations may be enough: the search ran out of steps while checking that.');
+  const readsNil = conflict.operations.some((index) => {
+    const operation = file.operations[index]!;
+    return operation.op === 'get' && operation.result === null;
+  });
+  if (file.format === 'jepsen' && readsNil) {
+    sentences.push('A read of nil means that the key had no value. Knossos differs: it lets nil match any value.');
+  }
+  return sentences;
+}
+
+function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, { kind: 'other' }>): string {
+  const line = (index: number): string => `line ${positionOf(file, index)}`;
+  const read = `the ${file.operations[conflict.read]!.op === 'get' ? 'read' : 'operation'} on ${line(conflict.read)}`;
+  switch (conflict.kind) {
+    case 'staleRead':
+      return `A stale read: the write on ${line(conflict.write)} completed before ${read} started, but the read returned an older value.`;
+    case 'backInTime':
+      return `Reads go back in time: the read on ${line(conflict.earlier)} completed before ${read} started, but the later read returned an older value.`;
+    case 'executedTwice':
+      return `The result of ${read} would be correct if the write on ${line(conflict.write)} had been executed twice.`;
+    case 'neverWritten':
+      return `No combination of the writes that had started by then produces the result of ${read}.`;
+  }
+}
+
+/** The usual default value, "" or "0", that a read returned although nothing wrote it; null if there is none. */
+export function suggestInitial({ operations }: HistoryFile, conflict: HistoryConflict): RegisterValue {
+  if (conflict.kind !== 'neverWritten') return null;
+  const read = operations[conflict.read]!;
+  if (read.op === 'cas') return read.from === '' || read.from === '0' ? read.from : null;
+  return read.op === 'get' && (read.result === '' || read.result === '0') ? read.result : null;
+}

@@ -1,0 +1,51 @@
+/** A history file after it was read, and the errors that stop the reading. */
+import type { HistoryOperation } from '../../linearizability/types.ts';
+
+/** The place of a record in the file. `line` and `column` count from 1; `start` and `end` are offsets into the text. */
+export interface SourceSpan {
+  readonly line: number;
+  readonly column: number;
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface HistoryFile {
+  /** `operations`: one record per operation. `jepsen`: one record per invocation and one per completion. */
+  readonly format: 'operations' | 'jepsen';
+  readonly text: string;
+  readonly operations: readonly HistoryOperation[];
+  /** The record of each operation. For Jepsen, this is the `:ok` record if there is one, otherwise the `:invoke`. */
+  readonly spans: readonly SourceSpan[];
+  /** Whether several operations are on one line, so that only the column tells them apart. */
+  readonly sharesLines: boolean;
+  /** Each warning, with the first line that it applies to. */
+  readonly warnings: ReadonlyMap<string, number>;
+}
+
+export interface HistoryProblem {
+  /** 0 if the problem concerns the whole file. */
+  readonly line: number;
+  readonly problem: string;
+  /** The text at that place, shortened; '' if there is none. */
+  readonly source: string;
+}
+
+export type ReadHistoryResult = ({ readonly ok: true } & HistoryFile) | ({ readonly ok: false } & HistoryProblem);
+
+/** An operation with the record that it came from. */
+export interface SourcedOperation {
+  readonly operation: HistoryOperation;
+  readonly span: SourceSpan;
+}
+
+export type WarningHandler = (warning: string, line: number) => void;
+
+/** Stops the reading. `span` is null if the problem concerns the whole file. */
+export class BadRecordError extends Error {
+  readonly span: SourceSpan | null;
+
+  constructor(span: SourceSpan | null, problem: string) {
+    super(problem);
+    this.span = span;
+  }
+}

@@ -1,0 +1,148 @@
+import { describe, expect, test } from 'vitest';
+import { fromBase64url } from './base64url.ts';
+import { readLink, writeRunLink } from '../index.ts';
+import { MAX_INFLATED_BYTES } from './deflate.ts';
+import { wrapPayload, wrapBytes } from './envelope.ts';
+import { randomSession, toSharedRun } from '../testing/random-sessions.ts';
+
+const SHARED = toSharedRun(randomSession(3, 30), { view: 'logs' }, 'A title');
+const LINK = await writeRunLink(SHARED);
+
+async function problemOf(hash: string): Promise<string> {
+  const address = await readLink(hash);
+  if (address.kind !== 'unreadable') throw new Error(`This was read: ${hash}`);
+  expect(address.text).toBe(hash);
+  return address.problem;
+}
+
+describe('what programs between sender and reader do to a link does no harm', () => {
+  const half = LINK.length >> 1;
+  test.each([
+    ['a full stop', `${LINK}.`],
+    ['a quote, a bracket and three dots', `${LINK}")...`],
+    ['a word right behind it', `${LINK}thanks`],
+    ['padding', `${LINK}==`],
+    ['line breaks', `${LINK.slice(0, half)}\r\n  ${LINK.slice(half)}`],
+    ['older digits', LINK.replaceAll('-', '+').replaceAll('_', '/')],
+    ['an escaped #', `%2523${LINK.slice(1)}`],
+    ['a parameter of a tracker behind it', `${LINK}?utm_source=chat&amp;x=1`],
+    ['the whole address before it', `http://127.0.0.1:5173/${LINK}`],
+    ['nothing before it', LINK.slice(1)],
+  ])('%s', async (_, hash) => {
+    expect(await readLink(hash)).toEqual({ kind: 'run', shared: SHARED });
+  });
+});
+
+test('a link ends on a letter or a digit, since `_` and `-` often stay outside of what can be clicked', () => {
+  for (const last of [0xfe, 0xff]) {
+    const bytes = Uint8Array.of(1, 2, last);
+    const link = wrapBytes(bytes);
+    expect(link).toMatch(/[A-Za-z0-9]$/);
+    expect(fromBase64url(link.slice(10))).toEqual(bytes);
+  }
+});
+
+describe('a link that ends on `_` and holds `--`, as older ones may', () => {
+  const older =
+    '#1AADqu6d2PY3BbsJADER_ZZTzKgIqPoAv4FBuKAcrGfBWyVpaW4n4-yrbgnyx541n7sd0PJ--0jkdPnP_P4Z0SN21EKsFux000l2wyI_VHC_YA4-8Es66sjqyI7SSPW6bvW2ZDlephARmigesvH8SpEwIlT9RxVvdBCvzC1ZGIheE7smsS49vQ7G2N3NstmdOrJ6waR6VKysWusuTjr12No9Ws6k1OlZxpffdMAy_';
+  test.each([
+    ['without its last letter', older.slice(0, -1)],
+    ['with a dash for two hyphens', older.replace('--', '–')],
+    ['with a longer dash for them', older.replace('--', '—')],
+    ['with a dash for each', older.replaceAll('-', '–')],
+    ['with hyphens that do not break', older.replaceAll('-', '\u2011')],
+    ['with a dash, and without its last letter', older.replace('--', '–').slice(0, -1)],
+  ])('%s', async (_, hash) => {
+    expect(await readLink(hash)).toMatchObject({ kind: 'run', shared: { title: 'One vote' } });
+  });
+
+  test('and lacks more is cut short', async () => {
+    expect(await problemOf(older.slice(0, -2))).toContain(`${older.length - 2} of ${older.length} characters arrived`);
+  });
+});
+
+test('wherever it is cut short, it is said how much arrived', async () => {
+  for (let length = 11; length < LINK.length; length++) {
+    expect(await problemOf(LINK.slice(0, length))).toContain(`${length} of ${LINK.length} characters arrived`);
+  }
+  expect(await problemOf(LINK.slice(0, 5))).toContain('only its first 5 characters');
+  // As a program shows a long link.
+  expect(await problemOf(`${LINK.slice(0, 60)}…`)).toContain(`60 of ${LINK.length}`);
+});
+
+test('whichever character is changed, it is noticed', async () => {
+  for (let at = 2; at < LINK.length; at++) {
+    const changed = LINK[at] === 'A' ? 'B' : 'A';
+    expect(await problemOf(LINK.slice(0, at) + changed + LINK.slice(at + 1))).toMatch(/changed on its way|cut short/);
+  }
+});
+
+test('of a link in small letters it is said that it was changed, not how much of it is missing', async () => {
+  const problem = await problemOf(LINK.toLowerCase());
+  expect(problem).toMatch(/changed on its way.*Capitals/);
+  expect(problem).not.toContain('arrived');
+});
+
+test('what unfolds to gigabytes is not unfolded', async () => {
+  const bomb = await wrapPayload(' '.repeat(20 * MAX_INFLATED_BYTES));
+  expect(bomb.length).toBeLessThan(200_000);
+  expect(await problemOf(bomb)).toContain('unfolds to more');
+});
+
+describe('what is well sealed and no run', () => {
+  const cases: readonly (readonly [text: string, part: string])[] = [
+    ['', 'does not hold a run'],
+    ['{}', 'does not hold a run'],
+    ['[', 'does not hold a run'],
+    ['['.repeat(1_000_000), 'does not hold a run'],
+    ['[]', 'simulator version'],
+    ['[1]', 'servers'],
+    ['["1",1,5]', 'a number'],
+    ['[1,-1,5]', 'seed'],
+    ['[1,1,52]', '1 to 51'],
+    ['[1,1,5,0,[5]]', 'noop'],
+    ['[1,1,5,0,[99,1]]', 'newer version'],
+    ['[1,1,5,0,["shiny",1]]', 'newer version'],
+    ['[1,1,5,0,0,["warp",1]]', 'newer version'],
+    ['[1,1,5,0,[17,["everything"]]]', 'everything'],
+    ['[1,1,5,0,0,[8,-5]]', 'Latency'],
+    ['[1,1,5,0,0,0,[[6,1,0]]]', 'S1 to S5'],
+    ['[1,1,5,0,0,0,[[1,1,0,2]]]', 'term'],
+    ['[1,1,5,0,0,0,0,{}]', 'commands'],
+    ['[1,1,5,0,0,0,0,"a"]', 'commands'],
+    ['[1,1,5,0,0,0,0,"a0"]', 'number of a server'],
+    ['[1,1,5,0,0,0,0,"Z"]', 'newer version'],
+    ['[1,1,5,0,0,0,0,"h~99,x"]', 'commands'],
+    ['[1,1,5,0,0,0,0,"h~-9,x"]', 'commands'],
+    ['[1,1,5,0,0,0,0,"m"]', 'commands'],
+    ['[1,1,5,0,0,0,0,"m12/23,"]', 'two places'],
+    ['[1,1,5,0,0,0,0,"99999999999999999999n"]', 'commands'],
+    [`[1,1,5,0,0,0,0,"${'n'.repeat(200_000)}"]`, '100000'],
+    ['[1,1,5,0,0,0,0,0,[0,-1]]', 'moment'],
+    ['[1,1,5,0,0,0,0,0,[5,5,-1,0]]', 'moment'],
+    ['[1,1,5,0,0,0,0,0,[1e400]]', 'a number'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,[1]]', 'branch'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,[1,2,[1,0,1,0,0,0,0,0,0,""]]]', 'itself'],
+    [`[1,1,5,0,0,0,0,0,0,0,0,[1,2${',0'.repeat(40)}]]`, 'at most 32'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,0,"more"]', 'newer version'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,1]', 'does not hold a run'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,1]]]', 'where words belong'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[-5,0,"a"]]]', 'outside of every run'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,"a","b",0,"c"]]]', 'without answers'],
+  ];
+  test.each(cases.map(([text, part]) => [text.slice(0, 60), text, part]))('%s', async (_, text, part) => {
+    const problem = await problemOf(await wrapPayload(text));
+    expect(problem).toContain(part);
+    expect(problem.length).toBeLessThan(600);
+  });
+});
+
+test('a look that makes no sense is left out, and a title is one short line', async () => {
+  const look = ['<script>', 5, '"><img onerror=x>', 99, 'constructor'];
+  const text = JSON.stringify([1, 1, 5, 0, 0, 0, 0, 0, [0, 0], look, `<b>\u0000\n\u202e${'x'.repeat(200)}`]);
+  const address = await readLink(await wrapPayload(text));
+  expect(address).toMatchObject({ kind: 'run', shared: { look: {} } });
+  const { title } = (address as Extract<typeof address, { kind: 'run' }>).shared;
+  // Markup in it is text like any other: whoever shows it must not make markup of it.
+  expect(title).toBe(`<b> ${'x'.repeat(76)}`);
+});

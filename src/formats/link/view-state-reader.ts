@@ -1,0 +1,56 @@
+/** What a link may say of what its sender looked at. */
+import { RULES, type RuleId } from '../../raft/catalog/index.ts';
+import { MAX_SERVER_ID } from '../../sim/commands/define.ts';
+import { VIEW_STATE_FIELDS } from './view-state.ts';
+import type { LinkViewState } from './types.ts';
+
+interface Part {
+  /** What it may be, for a sentence. */
+  readonly allowed: string;
+  /** What says the same as leaving it out. */
+  readonly usual?: string;
+  /** Undefined for what it may not be. */
+  read(text: string): LinkViewState[keyof LinkViewState] | undefined;
+}
+
+const matching = (pattern: RegExp) => (text: string) => (pattern.test(text) ? text : undefined);
+const inSmallLetters = (pattern: RegExp) => (text: string) => matching(pattern)(text.toLowerCase());
+
+export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, Part>> = {
+  view: {
+    allowed: 'stage, space-time or logs',
+    usual: 'stage',
+    read: inSmallLetters(/^(space-time|logs)$/),
+  },
+  tab: {
+    allowed: 'the name of a panel, such as rules',
+    read: inSmallLetters(/^[a-z][a-z-]{1,19}$/),
+  },
+  selection: {
+    allowed: 'a server, a message, a link, an entry, an event or a client: S3, m7, S1-S2, S1:4, e120, C1',
+    read: matching(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
+  },
+  as: {
+    allowed: `the number of a server from 1 to ${MAX_SERVER_ID}, such as 2`,
+    read(text) {
+      const number = text.replace(/^S/i, '');
+      return /^([1-9]|[1-4]\d|5[01])$/.test(number) ? Number(number) : undefined;
+    },
+  },
+  rule: {
+    allowed: 'the id of a rule, such as RV-3',
+    read(text) {
+      const id = text.toUpperCase();
+      return Object.hasOwn(RULES, id) ? (id as RuleId) : undefined;
+    },
+  },
+};
+
+/** What cannot be read is left out: nobody has typed it, and the run is worth seeing without it. */
+export function decodeViewState(raw: unknown): LinkViewState {
+  const values: readonly unknown[] = Array.isArray(raw) ? raw : [];
+  const read = VIEW_STATE_FIELDS.map(
+    ({ key }, i) => [key, values[i] ? VIEW_STATE_READERS[key].read(String(values[i])) : undefined] as const,
+  );
+  return Object.fromEntries(read.filter(([, value]) => value !== undefined));
+}

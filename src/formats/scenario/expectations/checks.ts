@@ -1,0 +1,47 @@
+/** Safety properties by whether they have held so far. */
+import * as v from 'valibot';
+import {
+  checkOf,
+  CHECKS,
+  isEarlyCheck,
+  toArray,
+  violationSentence,
+  type History,
+  type Violation,
+} from '../../../history/index.ts';
+import { isCoveredBy } from '../check-names.ts';
+import { listSchema, keywordSchema } from '../values/schemas.ts';
+import { defineExpectation } from './define.ts';
+
+const NAMES = CHECKS.map(({ id }) => id);
+const names = (id: string, description: string) =>
+  v.pipe(listSchema(`“${id}”`, keywordSchema('A property', NAMES), NAMES.length), v.description(description));
+
+export const holds = defineExpectation({
+  id: 'holds',
+  schema: names('holds', 'Safety properties and early checks that have held all along.'),
+  check: (history, wanted) =>
+    wanted
+      .map((check) => firstOf(history, check))
+      .flatMap((broken) => (broken ? [violationSentence(broken)] : []))
+      .join(' '),
+});
+
+export const breaks = defineExpectation({
+  id: 'breaks',
+  schema: names(
+    'breaks',
+    'Safety properties and early checks that are broken by now. In a list that names neither commitRule nor applyOrder, stateMachineSafety also covers those two.',
+  ),
+  check: ({ world }, wanted) => {
+    const isExact = wanted.some(isEarlyCheck);
+    const failed = toArray(world.violations).map(({ check }) => check);
+    return wanted
+      .filter((named) => !failed.some((check) => (isExact ? check === named : isCoveredBy(check, named))))
+      .map((named) => `${checkOf(named).label} should be broken by now, and holds.`)
+      .join(' ');
+  },
+});
+
+const firstOf = ({ world }: History, check: string): Violation | undefined =>
+  toArray(world.violations).find((violation) => violation.check === check);

@@ -1,0 +1,48 @@
+import * as v from 'valibot';
+import { toArray, type World } from '../../../history/index.ts';
+import { applyEntry, clientCommandText, EMPTY_STATE_MACHINE } from '../../../sim/state/state-machine.ts';
+import { MAX_NUMBER, lenientSchema, recordSchema, integerSchema } from '../values/schemas.ts';
+import { defineExpectation } from './define.ts';
+
+/** A write as a log shows it. Blanks around its sign do not count. */
+const write = lenientSchema(
+  v.pipe(
+    v.string(),
+    v.regex(/^(\S+=.*|\S+\+1|del \S+)$/, ({ input }) => `A write is "x=1", "x+1" or "del x", not “${input}”.`),
+  ),
+  (value) => tidy(String(value)),
+);
+const tidy = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
+
+export const executed = defineExpectation({
+  id: 'executed',
+  schema: v.pipe(
+    recordSchema('“executed”', write, integerSchema('How often', 0, MAX_NUMBER), '{ "x+1": 1 }'),
+    v.description('How often the committed entries execute each of these writes, whichever client has sent it.'),
+  ),
+  check({ world }, wanted) {
+    const all = executedCommands(world);
+    return Object.entries(wanted)
+      .flatMap(([text, expected]) => {
+        const actual = all.filter((one) => one === text).length;
+        return actual === expected
+          ? []
+          : `${text} should be executed ${times(expected)}, and is executed ${times(actual)}.`;
+      })
+      .join(' ');
+  },
+});
+
+/** A repeat (CL-3) and a command without its session (CL-4) stand in the log, but are not executed. */
+function executedCommands({ ghost }: World): string[] {
+  const texts: string[] = [];
+  let machine = EMPTY_STATE_MACHINE;
+  for (const { entry } of ghost === null ? [] : toArray(ghost.ledger)) {
+    machine = applyEntry(machine, entry);
+    if (entry.payload.kind === 'command' && machine.remark === '')
+      texts.push(tidy(clientCommandText(entry.payload.command)));
+  }
+  return texts;
+}
+
+const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);

@@ -1,0 +1,54 @@
+/** All kinds of expectation, in the order in which the README explains them. */
+import { breaks, holds } from './checks.ts';
+import { answer, clients, waiting } from './clients.ts';
+import { committed } from './committed.ts';
+import type { AnyExpectation } from './define.ts';
+import { executed } from './executed.ts';
+import { serverConfiguration } from './server-configuration.ts';
+import { leader } from './leader.ts';
+import { matchIndex, nextIndex } from './leader-state.ts';
+import { leaders } from './leaders.ts';
+import { linearizable } from './linearizable.ts';
+import { log } from './log.ts';
+import { learners, members } from './members.ts';
+import { mismatches } from './mismatches.ts';
+import { commitIndex, currentTerm, lastApplied, lastIncludedIndex } from './counters.ts';
+import { role } from './role.ts';
+import { fires, refuses } from './rules.ts';
+import { store } from './store.ts';
+import { votedFor } from './voted-for.ts';
+
+export const EXPECTATIONS = [
+  log,
+  leader,
+  leaders,
+  role,
+  currentTerm,
+  votedFor,
+  commitIndex,
+  lastApplied,
+  lastIncludedIndex,
+  nextIndex,
+  matchIndex,
+  members,
+  learners,
+  serverConfiguration,
+  committed,
+  store,
+  clients,
+  answer,
+  waiting,
+  executed,
+  linearizable,
+  fires,
+  refuses,
+  mismatches,
+  holds,
+  breaks,
+] as const satisfies readonly AnyExpectation[];
+
+export type ExpectationName = (typeof EXPECTATIONS)[number]['id'];
+
+export function findExpectation(name: string): AnyExpectation | undefined {
+  return (EXPECTATIONS as readonly AnyExpectation[]).find(({ id }) => id === name);
+}

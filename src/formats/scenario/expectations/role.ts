@@ -1,0 +1,14 @@
+import { keywordSchema } from '../values/schemas.ts';
+import { defineExpectation } from './define.ts';
+import { perServerSchema, describeMismatch, checkEachServer } from './helpers.ts';
+
+const ROLES = ['follower', 'preCandidate', 'candidate', 'leader', 'down'] as const;
+
+export const role = defineExpectation({
+  id: 'role',
+  schema: perServerSchema('role', 'What each server is now.', keywordSchema('A role', ROLES)),
+  check: (history, wanted) =>
+    checkEachServer(history, wanted, ({ status, server }, expected, name) =>
+      describeMismatch(`The role of ${name}`, expected, status === 'down' ? 'down' : server.volatile.role.name),
+    ),
+});

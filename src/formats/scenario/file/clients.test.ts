@@ -1,0 +1,104 @@
+/** What files say of clients: read, played, and written again. */
+import { expect, test } from 'vitest';
+import { stateHash } from '../../../history/index.ts';
+import { recordScenario, runScenarioWithHistory, writeScenario } from '../index.ts';
+import { MANUAL_CLUSTER, play, problemsOf, scenarioOf, scenarioWith } from '../testing/scenarios.ts';
+
+const X_IS_1 = [{ do: 'elect', server: 'S1', via: ['S2'] }, { do: 'client', key: 'x', value: 1 }, { do: 'deliverAll' }];
+
+test.each(['C2', 'c2', ' C 2 ', '2', 2])('%j is the client C2', (client) => {
+  expect(writeScenario(scenarioWith({}, [{ do: 'read', client }]))).toContain('"client": "C2"');
+});
+
+test.each(['C0', 'C21', 'S2', '', 1.5, null])('%j is no client', (client) => {
+  expect(() => scenarioWith({}, [{ do: 'read', client }])).toThrow('must be a client from "C1" to "C20"');
+});
+
+test('a dial of one client is turned in the unit of that dial', () => {
+  const turned = (dial: string, value: number): unknown =>
+    scenarioWith({}, [{ do: 'setClientDial', dial, value }]).steps[0]!.act!.args['value'];
+  expect([turned('clientTimeout', 250), turned('retries', 3)]).toEqual([250_000, 3]);
+  expect(() => turned('clientTimeout', 5)).toThrow('between 10 ms and 10000 ms');
+});
+
+test('reading by lease switches on what it needs, unless the file says otherwise', () => {
+  const scenario = scenarioWith({ reads: 'Lease', stickiness: false }, []);
+  expect(scenario.start.options).toMatchObject({ reads: 'lease', leases: true, checkQuorum: true });
+  expect(scenario.start.options.stickiness).not.toBe(true);
+  expect(scenarioOf(writeScenario(scenario))).toEqual(scenario);
+});
+
+test('a follower read goes message by message under the manual clock', () => {
+  const steps = [
+    ...X_IS_1,
+    { do: 'clientRead', client: 'C2', target: 'S3', way: 'follower' },
+    { do: 'deliver', message: { type: 'ReadIndex', from: 'S3', to: 'S1' } },
+    { do: 'replicate', from: 'S1', to: 'S3' },
+    { do: 'deliver', message: { type: 'ReadIndexResponse', from: 'S1', to: 'S3' }, expect: { waiting: 'C2' } },
+    { do: 'deliver', message: { type: 'ClientAnswer', from: 'S3', to: 'client' } },
+  ];
+  expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { c2: 1 }, waiting: [], linearizable: true }))).toEqual([]);
+});
+
+test('a message is told apart by its client', () => {
+  const deliver = { do: 'deliver', message: { type: 'ClientAnswer', from: 1, to: 'c2' } };
+  const steps = [
+    ...X_IS_1,
+    ...[1, 2, 3].map((client) => ({ do: 'clientRead', way: 'leader', client })),
+    deliver,
+    deliver,
+  ];
+  expect(problemsOf(play(MANUAL_CLUSTER, steps, { waiting: 'C3, c 1' }))).toEqual([
+    'Step 8: No ClientAnswer from S1 to C2 is on its way.',
+  ]);
+  expect(writeScenario(scenarioWith(MANUAL_CLUSTER, steps))).toContain('"from": "S1", "to": "C2"');
+});
+
+test('a request over a cut link is told as such', () => {
+  const steps = [...X_IS_1, { do: 'cutClient', servers: 'S1' }, { do: 'clientRead' }];
+  expect(problemsOf(play(MANUAL_CLUSTER, steps))).toEqual(['Step 5: The request does not reach S1.']);
+});
+
+test('a wrong answer is named with its client', () => {
+  const steps = [...X_IS_1, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
+  expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true }))).toEqual([
+    'At the end: The answer to C2 should be “”, and is no value.',
+    'At the end: The answer to C3 should be no value, and is missing: it has asked nothing.',
+    expect.stringMatching(/should be linearizable, and no order explains the answer to C2’s “get x” at \d+ ms\.$/),
+  ]);
+});
+
+test('a run with every command for clients and clocks plays back from its recording to the bit', () => {
+  const dials = {
+    clients: 3,
+    readRate: 20,
+    writeRate: 5,
+    clientTimeout: 120,
+    retries: 2,
+    mostSessions: 2,
+    driftBound: 0,
+  };
+  const acts = [
+    { do: 'setClientDial', client: 'C2', dial: 'clientTimeout', value: 50 },
+    { do: 'setClientDial', client: 'C1', dial: 'retries', value: 0 },
+    { do: 'write', client: 'C5', op: 'increment' },
+    { do: 'read', client: 'C4', way: 'log', target: 'S2' },
+    { do: 'cutClient', client: 'C2', servers: 'S1-S3' },
+    { do: 'setReads', way: 'lease' },
+    { do: 'drift', server: 'S1', rate: 50 },
+    { do: 'stall', server: 'S2' },
+    { do: 'flakyLink', from: 'S1', to: 'S3', loss: 30 },
+    { do: 'slowLink', from: 'S3', to: 'S1', by: 12.5 },
+    { do: 'cutClient', client: 'C2' },
+  ];
+  const first = play(
+    { reads: 'follower', sessions: true, monotonicReads: true, dials },
+    acts.map((act) => ({ after: 100, ...act })),
+  );
+  const { world } = first.history;
+  const recording = recordScenario({ run: world.run, end: { at: world.now, after: world.takenNow }, title: 'Again' });
+  const again = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
+  expect(problemsOf(first)).toEqual([]);
+  expect(again.performance.run).toEqual(world.run);
+  expect(stateHash(again.history.world)).toBe(stateHash(world));
+});

@@ -1,0 +1,176 @@
+import { describe, expect, test } from 'vitest';
+import { readScenario } from './reader.ts';
+import { writeScenario } from './writer.ts';
+
+// What people type, and what word processors, chats and spreadsheets make of it, means what its author meant. It is
+// written back in one form.
+
+/** As the page writes it, or what is wrong with it. */
+function written(text: string): string | readonly string[] {
+  const read = readScenario(text);
+  if (read.ok) return writeScenario(read.scenario);
+  return read.problems.map(({ line, column, problem }) => `${line}:${column}: ${problem}`);
+}
+const fileWith = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...parts });
+
+const PLAIN = `{
+  "raftarium": 1,
+  "title": "Who leads?",
+  "steps": [{ "after": 150, "do": "crash", "server": "S1" }]
+}`;
+
+describe('the text', () => {
+  test.each([
+    ['comments', PLAIN.replace('"title"', '// it\'s "the {usual} one"\n  /* and\n so on */ "title"')],
+    ['commas behind the last', PLAIN.replace('}]', ',},]')],
+    ['line ends of Windows', PLAIN.replaceAll('\n', '\r\n')],
+    ['a byte order mark', `\uFEFF${PLAIN}`],
+    ['blanks that do not break', PLAIN.replaceAll('  ', '\u00A0\u3000')],
+    ['characters that nobody sees', PLAIN.replace('150', '150\u200B').replace('"title"', '\u2060"title"')],
+    ['typographic quotes', PLAIN.replaceAll(/"([^"]*)"/g, '“$1”')],
+    ['French quotes', PLAIN.replaceAll(/"([^"]*)"/g, '«$1»')],
+    ['German quotes', PLAIN.replaceAll(/"([^"]*)"/g, '„$1“')],
+    ['the fences of Markdown', `\`\`\`json\n${PLAIN}\n\`\`\`\n`],
+  ])('with %s', (_, text) => expect(written(text)).toBe(written(PLAIN)));
+
+  test.each([
+    ['150,5', '4:28: “150,5” has a comma.'],
+    ['1,500', '4:26: “1,500” has a comma.'],
+    ['“150', '4:24: This quote, “, is typographic.'],
+    ['“He said “hi” there”', '4:24: This quote, “, is typographic.'],
+    ['150,, "n": 1', '4:28: A name in double quotes is expected here.'],
+  ])('with %s for a number is told the cause', (number, start) => {
+    const [first] = written(PLAIN.replace('150', number));
+    expect(first?.slice(0, start.length)).toBe(start);
+  });
+
+  test('of another kind is told how scenarios begin', () => {
+    expect(written('Hello,\nhere it is:\n{}')).toContain(
+      '1:1: A scenario begins with “{”, and this begins with “Hello,”.',
+    );
+  });
+
+  test('keeps what stands in quotes', () => {
+    const title = '“S1” // «S2»\u00A0```';
+    const read = readScenario(fileWith({ title }));
+    expect(read.ok && read.scenario.title).toBe(title);
+  });
+});
+
+const history = (log: unknown) => ({
+  cluster: { initial: { S1: { currentTerm: 2, log } } },
+  expect: { log: { S1: log }, committed: log },
+});
+const startingLog = (currentTerm: number, log: unknown) => ({ cluster: { initial: { S1: { currentTerm, log } } } });
+const crash = (server: unknown) => ({
+  steps: [{ do: 'crash', server, expect: { leader: server, votedFor: { [String(server)]: server } } }],
+});
+const drop = (message: unknown) => ({ steps: [{ do: 'drop', message }] });
+const sent = (from: unknown) => drop({ type: 'RequestVote', from, to: 'S2' });
+
+describe('a value', () => {
+  test.each([
+    [crash('s1'), crash('S1')],
+    [crash('S 1'), crash('S1')],
+    [{ cluster: { preVote: 'on', noop: 'off', preset: 'Paper' } }, { cluster: { preVote: true, noop: false } }],
+    [
+      { steps: [{ do: 'setOption', option: 'PreVote', state: true }] },
+      { steps: [{ do: 'setOption', option: 'preVote', state: 'on' }] },
+    ],
+    [crash('1'), crash('S1')],
+    [crash(1), crash('S1')],
+    [crash('S1\u00A0'), crash('S1')],
+    [sent('s1'), sent('S1')],
+    [drop('M7'), drop('m7')],
+    [drop(7), drop('m7')],
+    [history([1, 1, 2]), history('1 1 2')],
+    [history('1,1,2'), history('1 1 2')],
+    [history(' 1\u00A0 1, 2 '), history('1 1 2')],
+    [history(1), history('1')],
+    [history('[1, 1, 2]'), history('1 1 2')],
+    [history('| 1 | 1 | 2 |'), history('1 1 2')],
+    [history('\t1\t\t1\n2'), history('1 1 2')],
+    [startingLog(2, '112'), startingLog(2, '1 1 2')],
+    [startingLog(2, '12'), startingLog(2, '1 2')],
+    [startingLog(12, '12'), startingLog(12, [12])],
+    [{ expect: { committed: '12' } }, { expect: { committed: [12] } }],
+    [history([]), history('')],
+    [{ raftarium: '1', minutes: '5' }, { minutes: 5 }],
+    [
+      { cluster: { seed: '7', noop: 'false', dials: { latency: '7.5', loss: '25' } } },
+      { cluster: { seed: 7, noop: false, dials: { latency: 7.5, loss: 25 } } },
+    ],
+    [
+      { steps: [{ after: '1.5', do: 'write', key: 'x', value: 1 }] },
+      { steps: [{ after: 1.5, do: 'write', key: 'x', value: '1' }] },
+    ],
+    [
+      { sections: '§5.3', tasks: 'Read.', expect: { clients: 'done' } },
+      { sections: ['§5.3'], tasks: ['Read.'], expect: { clients: ['done'] } },
+    ],
+    [
+      { cluster: { unsafe: 'commitsByCount' }, steps: { do: 'partition', sides: ['S1', ['S2', 'S3']] } },
+      { cluster: { unsafe: ['commitsByCount'] }, steps: [{ do: 'partition', sides: [['S1'], ['S2', 'S3']] }] },
+    ],
+    [{ cluster: { preset: 'paper' } }, { cluster: {} }],
+    [{ steps: [{ do: 'add S6' }] }, { steps: [{ do: 'addServer' }] }],
+    [{ steps: [{ do: 'add', server: 6, as: 'Learner' }] }, { steps: [{ do: 'addServer', as: 'learner' }] }],
+    [{ steps: [{ do: 'add s6 learner' }] }, { steps: [{ do: 'addServer', server: 'S6', as: 'learner' }] }],
+    [{ steps: [{ do: 'remove S1', leader: 2 }] }, { steps: [{ do: 'removeServer', server: 'S1', leader: 'S2' }] }],
+    [{ steps: [{ do: 'add learner' }] }, { steps: [{ do: 'addServer', as: 'learner' }] }],
+    [{ steps: [{ do: 'promote s2' }] }, { steps: [{ do: 'promote', server: 'S2' }] }],
+    [{ steps: [{ do: 'crash 3' }] }, { steps: [{ do: 'crash', server: 'S3' }] }],
+    [{ steps: [{ do: 'replace', server: 's1' }] }, { steps: [{ do: 'replaceServer', server: 'S1' }] }],
+    [{ steps: [{ do: 'joint {S1,S2}->{S2,S3}' }] }, { steps: [{ do: 'changeMembers', voters: ['S2', 'S3'] }] }],
+    [{ expect: { members: '{S1,S2}→{S3,S2}' } }, { expect: { members: 'S1 S2 -> S2 S3' } }],
+    [
+      { cluster: { preset: 'etcd', stickiness: 'false' } },
+      { cluster: { preVote: true, checkQuorum: true, noop: true, fastBacktrack: true, membersAtApply: true } },
+    ],
+    [{ teacher: 'Ask.\r\nShow.\tThen ask.' }, { teacher: 'Ask.\nShow. Then ask.' }],
+  ])('%j', (typed, meant) => {
+    expect(written(fileWith(typed))).toBe(written(fileWith(meant)));
+    expect(readScenario(fileWith(meant)).ok).toBe(true);
+  });
+
+  test.each([
+    'S3 S4 S5',
+    's3,s4, S5',
+    '3-5',
+    'S3 – S5',
+    'S3..S5',
+    '{S3,S4,S5}',
+    'S3, S4 and S5',
+    [3, '4', 's5'],
+    ['S3-S5'],
+  ])('several servers: %j', (voters) => {
+    const typed = { steps: [{ do: 'changeMembers', voters }], expect: { members: voters } };
+    const meant = {
+      steps: [{ do: 'changeMembers', voters: ['S3', 'S4', 'S5'], learners: [] }],
+      expect: { members: 'S3 S4 S5' },
+    };
+    expect(written(fileWith(typed))).toBe(written(fileWith(meant)));
+  });
+
+  test.each(['👩‍🏫 Who leads?', 'می‌خواهم', 'क्‍ष', 'מי מוביל?\u200F'])('the text %s stays as it is', (title) => {
+    const read = readScenario(fileWith({ title }));
+    expect(read.ok && read.scenario.title).toBe(title);
+  });
+
+  test.each([
+    [startingLog(2, [12]), 'entry 1 must be of a term from 1 to 2'],
+    [startingLog(2, '1,1; 1,2'), 'looks like several logs'],
+    [startingLog(2, '1,,2'), 'Entry 2 of the log is missing'],
+    [{ expect: { log: { S1: '1', s1: '2' } } }, 'has a name twice'],
+    [{ expect: { committed: 112 } }, 'such as "1 1 4", not “112”'],
+    [{ expect: { committed: [1, null, 2] } }, 'such as "1 1 4", not “a list”'],
+    [{ expect: { committed: '1,,2' } }, 'such as "1 1 4", not “1,,2”'],
+    [{ expect: { committed: '1 '.repeat(4001) + '1' } }, 'at most 8000 characters'],
+    [{ cluster: { servers: '5,5' } }, 'must be a whole number'],
+    [{ title: 'A\u0007' }, 'control characters, and this has U+0007'],
+    [{ '\u200Bgoal': 'See.' }, 'a character that nobody sees, U+200B; did you mean “goal”'],
+    [{ steps: [{ do: 'heal All' }] }, 'did you mean “healAll”'],
+  ])('%j is still refused', (parts, cause) => {
+    expect(written(fileWith(parts))).toEqual([expect.stringContaining(cause)]);
+  });
+});

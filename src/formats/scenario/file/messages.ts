@@ -1,0 +1,68 @@
+/** A message in a file: by its number, or by its type and its ends. */
+import * as v from 'valibot';
+import { showValue } from '../../../sim/commands/parse.ts';
+import { CLIENT, type MessageId } from '../../../history/index.ts';
+import type { MessageRef } from '../types.ts';
+import { clientSchema, clientId, clientName } from '../values/clients.ts';
+import {
+  plainIntegerSchema,
+  isScalar,
+  lenientSchema,
+  serverSchema,
+  serverId,
+  serverName,
+  objectSchema,
+  keywordSchema,
+} from '../values/schemas.ts';
+
+const MESSAGE_TYPES = [
+  'RequestVote',
+  'RequestVoteResponse',
+  'AppendEntries',
+  'AppendEntriesResponse',
+  'InstallSnapshot',
+  'InstallSnapshotResponse',
+  'PreVote',
+  'PreVoteResponse',
+  'TimeoutNow',
+  'ReadIndex',
+  'ReadIndexResponse',
+  'ClientRequest',
+  'ClientAnswer',
+] as const satisfies readonly MessageRef['type'][];
+
+export const MESSAGE_FORM = `"m7", or { "type": "RequestVote", "from": "S1", "to": "S3" }`;
+const messageProblem = ({ input }: { readonly input: unknown }): string =>
+  `A message is ${MESSAGE_FORM} with a type of ${MESSAGE_TYPES.join(', ')}, not “${showValue(input)}”.`;
+
+/** A bare number is a server. */
+const end = v.union([serverSchema('An end'), clientSchema('An end'), v.literal('client')], messageProblem);
+const messageRef = objectSchema('A message', {
+  type: keywordSchema('The type of a message', MESSAGE_TYPES),
+  from: end,
+  to: end,
+});
+const messageNumber = v.pipe(v.string(messageProblem), v.regex(/^m[1-9]\d{0,8}$/, messageProblem));
+const SHORT_MESSAGE = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
+export const messageSchema = lenientSchema(
+  v.union([messageNumber, messageRef], messageProblem),
+  (value) => (isScalar(value) ? String(value).replace(SHORT_MESSAGE, 'm$1') : value),
+  v.union([v.pipe(v.string(), v.regex(SHORT_MESSAGE)), plainIntegerSchema(1, 999_999_999)]),
+);
+
+export type FileMessage = v.InferOutput<typeof messageSchema>;
+
+export function readMessage(message: FileMessage): MessageId | MessageRef {
+  if (typeof message === 'string') return Number(message.slice(1));
+  const { type, from, to } = message;
+  const readEnd = (name: string): number => (name.startsWith('S') ? serverId(name) : CLIENT);
+  const named = [from, to].find((name) => name.startsWith('C'));
+  return { type, from: readEnd(from), to: readEnd(to), ...(named !== undefined && { client: clientId(named) }) };
+}
+
+export function writeMessage(message: MessageId | MessageRef): FileMessage {
+  if (typeof message === 'number') return `m${message}`;
+  const outside = message.client === undefined ? 'client' : clientName(message.client);
+  const writeEnd = (id: number): string => (id === CLIENT ? outside : serverName(id));
+  return { type: message.type, from: writeEnd(message.from), to: writeEnd(message.to) };
+}

@@ -1,0 +1,175 @@
+/** The steps of a file as those of a scenario. The final word has what carries them out: `sim` parses every argument. */
+import { MAX_SERVER_ID } from '../../../sim/commands/define.ts';
+import { findCommand, paramProblem, parseCommand } from '../../../history/index.ts';
+import { CONDITIONS } from '../../../sim/conditions/index.ts';
+import { parseCondition } from '../../../sim/conditions/parse.ts';
+import type {
+  StepAction,
+  StepActionArgs,
+  StepActionValue,
+  ScenarioExpectation,
+  ScenarioQuestion,
+  ScenarioStep,
+  StepWait,
+} from '../types.ts';
+import type { VerbParam } from '../verbs/define.ts';
+import { type Parameterized, readArgs } from './args.ts';
+import type { FileExpect, FileQuestion, FileStep } from './types.ts';
+import { checkNewServers, namesNewServers, serverCountAfter } from './new-servers.ts';
+import type { ProblemReporter } from './problem-reporter.ts';
+import { DEFAULT_WITHIN, RENAMED_CONDITIONS, STEP_KINDS } from './schema.ts';
+import type { JsonPath } from './json-parser.ts';
+import { toMicros } from '../values/schemas.ts';
+
+export const STEP_KIND_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(STEP_KINDS.map((kind) => [kind.id, kind]));
+export const CONDITION_BY_NAME: ReadonlyMap<string, Parameterized> = new Map(
+  CONDITIONS.map((condition) => [condition.id, condition]),
+);
+
+export function readSteps(steps: readonly FileStep[], servers: number, report: ProblemReporter): ScenarioStep[] {
+  let last = { at: 0, n: 0, step: -1 };
+  const labelled = new Map<string, string>(EVERY_PLACE);
+  let started = servers;
+  return steps.map((step, i) => {
+    const path = ['steps', i];
+    const { at, n = 0 } = step;
+    if (at !== undefined) {
+      if (at < last.at || (at === last.at && n < last.n)) {
+        report(
+          [...path, 'at'],
+          `This is before step ${last.step + 1}, at ${last.at}, n ${last.n}. Steps stand in the order of time.`,
+        );
+      }
+      last = { at, n, step: i };
+    }
+    if (step.label !== undefined) {
+      const taken = labelled.get(step.label);
+      if (taken !== undefined) report([...path, 'label'], `${taken} is called “${step.label}” already.`);
+      labelled.set(step.label, `Step ${i + 1}`);
+    }
+    const until = step.ask?.until ?? 'end';
+    if (until !== 'end' && !steps.some(({ label }, later) => later > i && label === until)) {
+      report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);
+    }
+    const read = readStep(step, started, path, report);
+    started = serverCountAfter(read.act, started);
+    return read;
+  });
+}
+
+/** The places that every scenario has. */
+const EVERY_PLACE = [
+  ['start', 'The start'],
+  ['end', 'The end'],
+] as const;
+
+function readStep(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): ScenarioStep {
+  if (Object.keys(step).length === 0) {
+    report(
+      path,
+      'This step is empty. It may wait (at, after, when), act (do), say (note), ask, have a label and expect.',
+    );
+  }
+  return {
+    wait: readWait(step, servers, path, report),
+    act: readAct(step, servers, path, report),
+    note: step.note ?? '',
+    question: step.ask === undefined ? null : readQuestion(step.ask, [...path, 'ask'], report),
+    label: step.label ?? '',
+    expect: readExpect(step.expect),
+  };
+}
+
+function readWait(
+  { at, n, after, when }: FileStep,
+  servers: number,
+  path: JsonPath,
+  report: ProblemReporter,
+): StepWait | null {
+  const kinds = Object.entries({ at, after, when }).filter(([, value]) => value !== undefined);
+  if (kinds.length > 1) {
+    report([...path, kinds[1]![0]], 'A step waits for one thing: either at, or after, or when.', 'key');
+  }
+  if (n !== undefined && at === undefined) {
+    report([...path, 'n'], '“n” counts events at the time “at”, which is missing here.', 'key');
+  }
+  if (at !== undefined) return { kind: 'at', at: toMicros(at), after: n ?? 0 };
+  if (after !== undefined) return { kind: 'later', by: toMicros(after) };
+  if (when === undefined) return null;
+  const { within = DEFAULT_WITHIN } = when;
+  const condition = RENAMED_CONDITIONS.get(when.condition) ?? when.condition;
+  const here = [...path, 'when'];
+  const args = checkedArgs(CONDITION_BY_NAME.get(condition)!, when, servers, here, report);
+  if (args === null) return null;
+  const parsed = parseCondition({ name: condition, args });
+  if (!parsed.ok) report(here, parsed.problem);
+  return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, within: toMicros(within) } : null;
+}
+
+function readAct(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): StepAction | null {
+  const verb = step.do;
+  if (verb === undefined) return null;
+  const adds = namesNewServers(verb);
+  const checked = checkedArgs(STEP_KIND_BY_NAME.get(verb)!, step, adds ? MAX_SERVER_ID : servers, path, report);
+  if (checked === null || findCommand(verb) === undefined) return { verb, args: checked ?? {} };
+  const args = adds ? checkNewServers({ verb, args: checked }, servers, path, report) : checked;
+  // A message that is named by what it is gets its number when the step is taken: any number stands for it here.
+  const numbered = Object.entries(args).map(([name, value]) => [name, isMessageRef(value) ? 1 : value] as const);
+  const parsed = parseCommand({ name: verb, args: Object.fromEntries(numbered) });
+  if (!parsed.ok) report(path, parsed.problem);
+  return { verb, args };
+}
+
+/** Null where one of them is wrong, which has been reported. */
+function checkedArgs(
+  declared: Parameterized,
+  file: FileStep | NonNullable<FileStep['when']>,
+  servers: number,
+  path: JsonPath,
+  report: ProblemReporter,
+): StepActionArgs | null {
+  const args = readArgs(declared, file);
+  const problems = declared.params.flatMap((param) => {
+    const value = args[param.name];
+    const problem = value === undefined ? null : argProblem(param, value, servers);
+    return problem === null ? [] : [{ param, problem }];
+  });
+  for (const { param, problem } of problems) report([...path, param.name], problem);
+  return problems.length === 0 ? args : null;
+}
+
+function argProblem(param: VerbParam, value: StepActionValue, servers: number): string | null {
+  const stranger = serversIn(param, value).find((id) => id > servers);
+  if (stranger !== undefined)
+    return `There is no S${stranger}: the cluster has ${servers === 1 ? 'S1 alone' : `S1 to S${servers}`}.`;
+  return param.type === 'index' || isMessageRef(value) ? null : paramProblem(param, value);
+}
+
+function serversIn({ type }: VerbParam, value: StepActionValue): readonly number[] {
+  if (isMessageRef(value)) return [value.from, value.to];
+  if (type === 'server' || type === 'target') return [value as number];
+  return type === 'sides' || type === 'servers' ? (value as readonly number[]).flat() : [];
+}
+
+const isMessageRef = (value: StepActionValue): value is Extract<StepActionValue, { readonly type: string }> =>
+  typeof value === 'object' && 'type' in value;
+
+function readQuestion(
+  { question, answers, until = '' }: FileQuestion,
+  path: JsonPath,
+  report: ProblemReporter,
+): ScenarioQuestion {
+  if (answers.length < 2) report([...path, 'answers'], 'A question has two answers or more.');
+  if (!answers.some(({ right }) => right === true)) {
+    report([...path, 'answers'], 'One answer at least must be right: give it "right": true.');
+  }
+  return {
+    text: question,
+    answers: answers.map(({ text, right = false, because = '' }) => ({ text, right, because })),
+    until,
+  };
+}
+
+export function readExpect(expect: FileExpect = {}): ScenarioExpectation[] {
+  return Object.entries(expect).map(([name, value]) => ({ name, value }) as ScenarioExpectation);
+}

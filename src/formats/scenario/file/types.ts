@@ -1,0 +1,55 @@
+/** A file whose shape is right: what `schema.ts` has let pass, before the registries had their final word. */
+import type { ReadModeId } from '../../../sim/settings/read-modes.ts';
+import type { OptionId, PresetId } from '../../../history/index.ts';
+import type { FileMetadata } from '../metadata.ts';
+import type { FileArgs } from './args.ts';
+
+export interface ScenarioFile extends FileMetadata {
+  readonly cluster?: FileCluster;
+  readonly steps: readonly FileStep[];
+  readonly expect?: FileExpect;
+}
+
+export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>> {
+  readonly simulatorVersion?: number;
+  readonly servers?: number;
+  readonly seed?: number;
+  readonly clock?: 'auto' | 'manual';
+  readonly preset?: PresetId;
+  readonly reads?: ReadModeId;
+  readonly maxEntries?: number;
+  /** Microseconds. */
+  readonly writeJitter?: number;
+  readonly askWithin?: number;
+  readonly unsafe?: readonly string[];
+  /** Milliseconds, parts per thousand, or a count. */
+  readonly dials?: Readonly<Record<string, number>>;
+  readonly initial?: Readonly<Record<string, FileServer>>;
+}
+
+export interface FileServer {
+  readonly currentTerm: number;
+  readonly votedFor?: string | null;
+  readonly log?: string;
+}
+
+/** Beside these the arguments of what it does. */
+export interface FileStep extends FileArgs {
+  readonly at?: number;
+  readonly n?: number;
+  readonly after?: number;
+  readonly when?: FileArgs & { readonly condition: string; readonly within?: number };
+  readonly do?: string;
+  readonly note?: string;
+  readonly ask?: FileQuestion;
+  readonly label?: string;
+  readonly expect?: FileExpect;
+}
+
+export interface FileQuestion {
+  readonly question: string;
+  readonly answers: readonly { readonly text: string; readonly right?: boolean; readonly because?: string }[];
+  readonly until?: string;
+}
+
+export type FileExpect = Readonly<Record<string, unknown>>;

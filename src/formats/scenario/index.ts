@@ -1,0 +1,8 @@
+/** The door of the room: scenarios as files, played, and the library. The library itself is a door of its own. */
+export type * from './types.ts';
+export type { TextProblem } from './file/problem.ts';
+export { readScenario, type ReadScenarioResult } from './file/reader.ts';
+export { runScenario, runScenarioWithHistory, type ScenarioWithHistory } from './runner/runner.ts';
+export type { ScenarioRunOptions } from './runner/run-state.ts';
+export { writeScenario } from './file/writer.ts';
+export { recordScenario, type ScenarioRecording, type RunPosition } from './file/recorder.ts';

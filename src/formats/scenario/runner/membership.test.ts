@@ -1,0 +1,218 @@
+/** Membership changes combined with other features, as scripted runs. */
+import { describe, expect, test } from 'vitest';
+import { findElectionDeadlock } from '../../../sim/analysis/election-deadlock.ts';
+import { explain } from '../../../history/explain/index.ts';
+import {
+  advance,
+  type CommandArgs,
+  issueCommand,
+  newestLeader,
+  commandRejectionText,
+  toArray,
+} from '../../../history/index.ts';
+import { play, problemsOf } from '../testing/scenarios.ts';
+
+const MANUAL = { clock: 'manual', servers: 3 };
+const ELECT_S1 = [
+  { do: 'timeout', server: 'S1' },
+  { do: 'deliverAll' },
+  { do: 'heartbeat', server: 'S1' },
+  { do: 'deliverAll' },
+];
+
+function played(cluster: object, steps: Parameters<typeof play>[1]) {
+  const rehearsal = play(cluster, steps);
+  expect(problemsOf(rehearsal)).toEqual([]);
+  return rehearsal.history;
+}
+
+describe('switching membersAtApply on', () => {
+  /** S3 missed two membership changes. S1 restarted, so its AppendEntries to S3 carries both, with a leaderCommit of 0. */
+  const SEND_BOTH_CHANGES = [
+    ...ELECT_S1,
+    { do: 'partition', sides: [['S3']] },
+    { do: 'addServer', server: 'S4' },
+    { do: 'deliverAll' },
+    { do: 'addServer', server: 'S5' },
+    { do: 'deliverAll' },
+    { do: 'heartbeat', server: 'S1' },
+    { do: 'deliverAll', expect: { members: 'S1-S5' } },
+    { do: 'crash', server: 'S1' },
+    { do: 'restart', server: 'S1' },
+    { do: 'healAll' },
+    { do: 'elect', server: 'S1', via: ['S2', 'S4'] },
+    { do: 'deliver', message: { type: 'AppendEntries', from: 'S1', to: 'S3' } },
+    { do: 'deliver', message: { type: 'AppendEntriesResponse', from: 'S3', to: 'S1' } },
+  ];
+  const COMMIT = [
+    { do: 'deliverAll' },
+    { do: 'heartbeat', server: 'S1' },
+    { do: 'deliverAll', expect: { commitIndex: { S1: 4, S2: 4, S4: 4, S5: 4 }, log: { S3: '1' } } },
+  ];
+  const TO_S3 = { type: 'AppendEntries', from: 'S1', to: 'S3' };
+  const WAITING_AT_S3 = [
+    ...SEND_BOTH_CHANGES,
+    { do: 'pause', server: 'S3' },
+    { do: 'deliver', message: TO_S3 },
+    { do: 'partition', sides: [['S3']] },
+    ...COMMIT,
+  ];
+  const SWITCHES: [string, CommandArgs][] = [
+    ['setOption', { option: 'membersAtApply', state: 'on' }],
+    ['setPreset', { preset: 'etcd' }],
+  ];
+
+  test.each(SWITCHES)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
+    const history = played(MANUAL, WAITING_AT_S3);
+    expect(commandRejectionText(issueCommand(history, name, args).refusal!)).toMatch(
+      /^Configuration entry 3 is still on its way to S3/,
+    );
+    // The message stays pending after the server resumes, until the server handles it.
+    issueCommand(history, 'resume', { server: 3 });
+    expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
+  });
+
+  test.each(SWITCHES)('%s is rejected while they are in the network, and accepted once they are lost', (name, args) => {
+    const exchanges = ['S2', 'S4', 'S5'].flatMap((server) => [
+      { do: 'deliver', message: { type: 'AppendEntries', from: 'S1', to: server } },
+      { do: 'deliver', message: { type: 'AppendEntriesResponse', from: server, to: 'S1' } },
+    ]);
+    const history = played(MANUAL, [
+      ...SEND_BOTH_CHANGES,
+      ...exchanges,
+      { do: 'heartbeat', server: 'S1' },
+      ...exchanges,
+    ]);
+    expect(issueCommand(history, name, args).refusal?.reason).toBe('configurationInFlight');
+    issueCommand(history, 'partition', { sides: [[3]] });
+    expect(issueCommand(history, name, args).refusal).toBeNull();
+  });
+
+  test('is accepted if the pending entries come with a leaderCommit that covers them', () => {
+    const steps = [
+      ...ELECT_S1,
+      { do: 'partition', sides: [['S3']] },
+      { do: 'addServer', server: 'S4' },
+      { do: 'deliverAll' },
+      { do: 'heartbeat', server: 'S1' },
+      { do: 'deliverAll' },
+      { do: 'healAll' },
+      { do: 'heartbeat', server: 'S1' },
+    ];
+    expect(issueCommand(played(MANUAL, steps), ...SWITCHES[0]!).refusal).toBeNull();
+  });
+});
+
+test('switching membersAtApply off is rejected until a deposed leader has stepped down', () => {
+  const exchange = (from: string, to: string) => [
+    { do: 'deliver', message: { type: 'AppendEntries', from, to } },
+    { do: 'deliver', message: { type: 'AppendEntriesResponse', from: to, to: from } },
+  ];
+  // S1 applies {S1, S2}. S3 still uses {S1, S2, S3}, wins term 2 with S2's vote, and commits an entry without S1.
+  const history = played({ ...MANUAL, membersAtApply: true }, [
+    ...ELECT_S1,
+    { do: 'removeServer', server: 'S3' },
+    ...exchange('S1', 'S2'),
+    ...exchange('S1', 'S3'),
+    { do: 'partition', sides: [['S1']] },
+    { do: 'timeout', server: 'S3' },
+    { do: 'deliverAll', expect: { role: { S1: 'leader' }, commitIndex: { S1: 2, S2: 3, S3: 3 } } },
+  ]);
+  const switchOff = () => issueCommand(history, 'setOption', { option: 'membersAtApply', state: 'off' }).refusal;
+  expect(switchOff()).toEqual({ reason: 'staleLeader', facts: { server: 1 } });
+  issueCommand(history, 'crash', { server: 1 });
+  expect(switchOff()).toBeNull();
+});
+
+test('a change is aborted when one of two new servers is dead, although clients keep the other one busy', () => {
+  const history = played({ servers: 3, dials: { writeRate: 10 } }, [
+    { at: 1000, do: 'changeMembers', voters: 'S1-S5' },
+    { do: 'crash', server: 'S5' },
+    { after: 1000, do: 'addServer', server: 'S6', as: 'learner' },
+    { after: 1000, expect: { members: 'S1-S3', learners: ['S6'] } },
+  ]);
+  expect(toArray(history.world.violations)).toEqual([]);
+});
+
+test.each<[string, CommandArgs]>([
+  ['addServer', { as: 'voter' }],
+  ['removeServer', { server: 3 }],
+  ['demote', { server: 3 }],
+  ['promote', { server: 4 }],
+  ['replaceServer', { server: 3 }],
+  ['changeMembers', { voters: [1, 2], learners: [] }],
+])('a paused leader rejects %s, whether or not the command names it', (name, args) => {
+  const history = played(MANUAL, [
+    ...ELECT_S1,
+    { do: 'addServer', server: 'S4', as: 'learner' },
+    { do: 'deliverAll' },
+    { do: 'pause', server: 'S1' },
+  ]);
+  for (const leader of [0, 1]) {
+    const { refusal, sent } = issueCommand(history, name, { ...args, leader });
+    expect([refusal, sent]).toEqual([{ reason: 'serverIsPaused', facts: { server: 1 } }, 0]);
+  }
+});
+
+describe('a leader that removes itself from two servers, with the etcd preset', () => {
+  const ETCD = { clock: 'manual', servers: 2, preset: 'etcd' };
+  const STEP_DOWN = [
+    ...ELECT_S1,
+    { do: 'removeServer', server: 'S1' },
+    { do: 'deliver', message: { type: 'AppendEntries', from: 'S1', to: 'S2' } },
+    { do: 'client', target: 'S1', key: 'x', value: '1' },
+    {
+      do: 'deliver',
+      message: { type: 'AppendEntriesResponse', from: 'S2', to: 'S1' },
+      expect: { role: { S1: 'follower' } },
+    },
+  ];
+  const LOSE_AND_RUN = [
+    { do: 'loseAll', from: 'S1' },
+    { do: 'setClock', clock: 'auto' },
+  ];
+
+  test('causes a deadlock if its last AppendEntries is lost', () => {
+    const history = played(ETCD, [...STEP_DOWN, ...LOSE_AND_RUN]);
+    const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
+    expect(findElectionDeadlock(history.world)).toEqual(deadlock);
+    expect(explain(history, { about: 'leader' }).absence).toMatchObject({ deadlock });
+    expect(issueCommand(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
+    advance(history, 60_000_000);
+    const latest = { about: 'event', event: history.world.events - 1 } as const;
+    expect(explain(history, latest).absence).toMatchObject({ deadlock });
+    expect([newestLeader(history.world), findElectionDeadlock(history.world)]).toEqual([null, deadlock]);
+  });
+
+  test.each([
+    ['that message is still in flight', [...STEP_DOWN, { do: 'setClock', clock: 'auto' }]],
+    ['its log is no longer than that of S2', [...STEP_DOWN.filter((step) => step.do !== 'client'), ...LOSE_AND_RUN]],
+  ])('causes no deadlock if %s', (_, steps) => {
+    const history = played(ETCD, steps);
+    expect(findElectionDeadlock(history.world)).toBeNull();
+    advance(history, 5_000_000);
+    expect(newestLeader(history.world)?.id).toBe(2);
+  });
+});
+
+describe('the differences that the presets list', () => {
+  test('with the hashicorp preset, a short log costs one rejection per missing entry', () => {
+    const long = { currentTerm: 1, log: Array(20).fill(1).join(' ') };
+    const initial = { S1: long, S2: long, S3: { currentTerm: 1, log: '1' } };
+    played({ ...MANUAL, preset: 'hashicorp', initial }, [
+      { do: 'timeout', server: 'S1' },
+      { do: 'deliverAll', expect: { leader: 'S1', mismatches: { S3: 19 } } },
+    ]);
+  });
+
+  test.each(['etcd', 'hashicorp'])('with the %s preset, a removed server is not told and times out', (preset) => {
+    const history = played({ ...MANUAL, preset }, [
+      ...ELECT_S1,
+      { do: 'removeServer', server: 'S3' },
+      { do: 'deliverAll' },
+      { do: 'setClock', clock: 'auto' },
+      { after: 1000, expect: { members: 'S1 S2', goesBy: { S3: 'S1-S3' } } },
+    ]);
+    expect(history.world.nodes[2]!.server.volatile.role.name).toBe('preCandidate');
+  });
+});

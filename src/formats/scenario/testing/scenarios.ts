@@ -1,0 +1,30 @@
+/** Scenarios for tests, from what a file would say. */
+import { readScenario } from '../file/reader.ts';
+import { type ScenarioWithHistory, runScenarioWithHistory } from '../runner/runner.ts';
+import type { ScenarioRunOptions } from '../runner/run-state.ts';
+import type { Scenario } from '../types.ts';
+
+type Steps = readonly Readonly<Record<string, unknown>>[];
+
+export function scenarioOf(text: string): Scenario {
+  const read = readScenario(text);
+  if (!read.ok) throw new Error(read.problems.map(({ line, problem }) => `line ${line}: ${problem}`).join('\n'));
+  return read.scenario;
+}
+
+export function scenarioWith(cluster: object, steps: Steps, expect: object = {}): Scenario {
+  return scenarioOf(JSON.stringify({ raftarium: 1, title: 'A test', cluster, steps, expect }));
+}
+
+/** Three servers, no clock, no empty entries: what scripts are mostly told in. */
+export const MANUAL_CLUSTER = { servers: 3, clock: 'manual', noop: false } as const;
+
+export const play = (
+  cluster: object,
+  steps: Steps,
+  expect: object = {},
+  options: ScenarioRunOptions = {},
+): ScenarioWithHistory => runScenarioWithHistory(scenarioWith(cluster, steps, expect), options);
+
+export const problemsOf = ({ performance }: ScenarioWithHistory): string[] =>
+  performance.failures.map(({ problem }) => problem);

@@ -1,0 +1,34 @@
+/** A client, in the ways in which people name it. */
+import * as v from 'valibot';
+import { showValue } from '../../../sim/commands/parse.ts';
+import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';
+import { plainIntegerSchema, isScalar, listSchema, lenientSchema } from './schemas.ts';
+
+/** Of what `client` has let pass. */
+export const clientId = (name: string): number => Number(name.slice(1));
+export const clientName = (id: number): string => `C${id}`;
+
+const NAMES = Array.from({ length: MAX_CLIENTS }, (_, i) => clientName(i + 1));
+const SHORT_CLIENT = /^\s*[Cc]?\s*([1-9]\d?)\s*$/;
+
+/** "C2"; also `c2`, `C 2` and 2. */
+export function clientSchema(label: string): v.GenericSchema<string> {
+  const problem = ({ input }: { input: unknown }): string =>
+    `${label} must be a client from "C1" to "${clientName(MAX_CLIENTS)}", not “${showValue(input)}”.`;
+  return lenientSchema(
+    v.picklist(NAMES, problem),
+    (value) => (isScalar(value) ? String(value).replace(SHORT_CLIENT, 'C$1') : value),
+    v.union([v.pipe(v.string(), v.regex(SHORT_CLIENT)), plainIntegerSchema(1, MAX_CLIENTS)]),
+  );
+}
+
+/** Several: a list, or "C1 C2", "C1, C2". */
+export function clientListSchema(label: string): v.GenericSchema<string[]> {
+  const read = (value: unknown): unknown =>
+    typeof value === 'string' ? (value.match(/(?:C\s+)?[^\s,;]+/gi) ?? []) : value;
+  return lenientSchema(
+    listSchema(label, clientSchema(label), MAX_CLIENTS),
+    read,
+    v.pipe(v.string(), v.regex(/^[Cc\d\s,;]*$/)),
+  );
+}

@@ -1,0 +1,200 @@
+/**
+ * What single values look like in a file, as schemas with the sentence that says what is allowed. Times are
+ * milliseconds with decimals down to the microsecond, servers are "S1".
+ */
+import * as v from 'valibot';
+import { serverLimitNote, showValue } from '../../../sim/commands/parse.ts';
+import { MAX_RUN_TIME } from '../../../history/record/moment.ts';
+import type { Micros } from '../../../history/index.ts';
+import { unknownNameMessage } from './suggestions.ts';
+import { codePointLabel } from './plain-text.ts';
+
+/** What a run may last, in milliseconds. */
+export const MAX_DURATION_MS = MAX_RUN_TIME / 1000;
+/** The largest index or number that anybody writes. */
+export const MAX_NUMBER = 1_000_000_000;
+const US = 1000;
+
+export const toMicros = (ms: number): Micros => Math.round(ms * US);
+export const toMilliseconds = (time: Micros): number => time / US;
+
+/**
+ * A schema for what people write in several ways: `read` makes the one form of it that `schema` takes, and leaves alone
+ * what it does not know. `also` says to editors what else may stand there.
+ */
+export function lenientSchema<Schema extends v.GenericSchema>(
+  schema: Schema,
+  read: (value: unknown) => unknown,
+  also?: v.GenericSchema,
+): Schema {
+  const run: Schema['~run'] = (dataset, config) => schema['~run']({ value: read(dataset.value) }, config);
+  return { ...(also === undefined ? schema : (v.union([schema, also]) as unknown as Schema)), '~run': run };
+}
+
+const NUMBER = /^\s*-?\d+(\.\d+)?\s*$/;
+/** In quotes, too. */
+export function numberSchema<Schema extends v.GenericSchema>(schema: Schema): Schema {
+  const read = (value: unknown) => (typeof value === 'string' && NUMBER.test(value) ? Number(value) : value);
+  return lenientSchema(schema, read, v.pipe(v.string(), v.regex(NUMBER)));
+}
+
+export function millisecondsSchema(label: string, min: number, max: number) {
+  const problem = ({ input }: { input: unknown }) =>
+    `${label} must be milliseconds from ${min} to ${max}, such as 20 or 1288.5, not “${showValue(input)}”.`;
+  return numberSchema(
+    v.pipe(
+      v.number(problem),
+      v.minValue(min, problem),
+      v.maxValue(max, problem),
+      v.check(
+        (ms) => Math.abs(ms * US - Math.round(ms * US)) < 1e-3,
+        `${label} must be milliseconds with at most three decimals.`,
+      ),
+    ),
+  );
+}
+
+export function integerSchema(label: string, min: number, max: number) {
+  const problem = ({ input }: { input: unknown }) =>
+    `${label} must be a whole number from ${min} to ${max}, not “${showValue(input)}”.`;
+  return numberSchema(
+    v.pipe(v.number(problem), v.integer(problem), v.minValue(min, problem), v.maxValue(max, problem)),
+  );
+}
+
+/** Capitals and small letters are the same, as in links. */
+export function keywordSchema<const Words extends readonly string[]>(label: string, words: Words) {
+  const schema = v.picklist(words, ({ input }) => unknownNameMessage(`${label} cannot be`, input, words));
+  const read = (value: unknown) => words.find((one) => one.toLowerCase() === String(value).toLowerCase()) ?? value;
+  return lenientSchema(schema, (value) => (typeof value === 'string' ? read(value) : value));
+}
+
+/** Control characters and halves of pairs. Signs without a shape of their own join emoji and letters. */
+const CONTROL = /(?!\n)[\p{Cc}\p{Cs}]/u;
+
+/** Lines of prose; in `line` no line may end. */
+export function proseSchema(label: string, most: number) {
+  const schema = v.pipe(
+    v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`),
+    v.maxLength(most, ({ input }) => `${label} may have at most ${most} characters, and this has ${input.length}.`),
+    v.check(
+      (text) => !CONTROL.test(text),
+      ({ input }) =>
+        `${label} must not contain control characters, and this has ${codePointLabel(CONTROL.exec(input)![0])}.`,
+    ),
+  );
+  const read = (value: unknown) =>
+    typeof value === 'string' ? value.replaceAll(/\r\n?/g, '\n').replaceAll('\t', ' ') : value;
+  return lenientSchema(schema, read);
+}
+
+export function lineSchema(label: string, most: number) {
+  return v.pipe(
+    proseSchema(label, most),
+    v.nonEmpty(`${label} must not be empty.`),
+    v.check((text) => !text.includes('\n'), `${label} must fit on one line.`),
+  );
+}
+
+export function booleanSchema(label: string) {
+  const schema = v.boolean(({ input }) => `${label} must be true or false, not “${showValue(input)}”.`);
+  const read = (value: unknown) => (isYes(value) ? true : isNo(value) ? false : value);
+  return lenientSchema(schema, read, v.picklist(['true', 'false', 'on', 'off']));
+}
+const isYes = (value: unknown): boolean => value === true || value === 'true' || value === 'on';
+const isNo = (value: unknown): boolean => value === false || value === 'false' || value === 'off';
+
+/** The same as a word: of a switch that a command turns. */
+export function onOffSchema(label: string) {
+  const read = (value: unknown) => (isYes(value) ? 'on' : isNo(value) ? 'off' : value);
+  return lenientSchema(
+    keywordSchema(label, ['on', 'off']),
+    read,
+    v.union([v.boolean(), v.picklist(['true', 'false'])]),
+  );
+}
+
+/** A whole number needs no quotes. */
+export function textSchema(label: string) {
+  const schema = v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`);
+  const read = (value: unknown) => (Number.isSafeInteger(value) ? String(value) : value);
+  return lenientSchema(schema, read, v.pipe(v.number(), v.integer()));
+}
+
+/** One thing is a list of one. */
+export function listSchema<Item extends v.GenericSchema>(label: string, item: Item, most: number) {
+  const schema = v.pipe(
+    v.array(item),
+    v.maxLength(most, ({ input }) => `${label} may have at most ${most} items, and this has ${input.length}.`),
+  );
+  return lenientSchema(schema, (value) => (Array.isArray(value) ? value : [value]), item);
+}
+
+/** What something is called by others. */
+export function labelSchema(what: string) {
+  const problem = ({ input }: { input: unknown }) =>
+    `${what} must be lower-case words or numbers with hyphens between them, such as "third-yes", not “${showValue(input)}”.`;
+  return v.pipe(v.string(problem), v.maxLength(60, problem), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, problem));
+}
+
+/** An object with these names and no others. `label` is what has them: "A step". */
+export function objectSchema<const Entries extends v.ObjectEntries>(label: string, entries: Entries) {
+  const names = Object.keys(entries);
+  const schema = v.strictObject(entries, ({ expected, received, input }) => {
+    if (expected === 'never') return unknownNameMessage(`${label} has no`, input, names);
+    if (received === 'undefined') return `${label} needs ${expected}.`;
+    return `${label} must be an object in { }, not “${showValue(input)}”.`;
+  });
+  return withoutLists(schema);
+}
+
+/** An object with names of one kind, each with a value of one kind. `like`: how it may look. */
+export function recordSchema<Key extends v.GenericSchema<string, string>, Value extends v.GenericSchema>(
+  label: string,
+  key: Key,
+  value: Value,
+  like = '',
+) {
+  const such = like === '' ? '' : `, such as ${like}`;
+  const schema = v.record(
+    key,
+    value,
+    ({ input }) => `${label} must be an object in { }${such}, not “${showValue(input)}”.`,
+  );
+  const hasEachOnce = (input: unknown) => {
+    const names = Object.keys(input ?? {}).map((name) => v.safeParse(key, name).output);
+    return new Set(names).size === names.length;
+  };
+  return v.pipe(
+    v.unknown(),
+    v.check(hasEachOnce, `${label} has a name twice, written in two ways.`),
+    withoutLists(schema),
+  );
+}
+
+/** The package would take a list for an object. */
+function withoutLists<Schema extends v.GenericSchema>(schema: Schema): Schema {
+  return lenientSchema(schema, (value) => (Array.isArray(value) ? 'a list' : value));
+}
+
+const SERVER = /^S([1-9]|[1-4]\d|5[01])$/;
+const SHORT_SERVER = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
+
+/** Also `s1`, `S 1` and 1. */
+export function serverSchema(label: string) {
+  const problem = ({ input }: { input: unknown }) =>
+    `${label} must be a server such as "S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
+  const schema = v.pipe(v.string(problem), v.regex(SERVER, problem));
+  const read = (value: unknown) => (isScalar(value) ? String(value).replace(SHORT_SERVER, 'S$1') : value);
+  return lenientSchema(schema, read, v.union([v.pipe(v.string(), v.regex(SHORT_SERVER)), plainIntegerSchema(1, 51)]));
+}
+
+export const isScalar = (value: unknown): value is string | number =>
+  typeof value === 'string' || typeof value === 'number';
+/** Without quotes. */
+export const plainIntegerSchema = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+
+/** Of what `server` has let pass. */
+export const serverId = (name: string): number => Number(name.slice(1));
+export const serverName = (id: number): string => `S${id}`;

@@ -1,0 +1,30 @@
+/** Words that are not known, in sentences that say which are. */
+import { showValue } from '../../../sim/commands/parse.ts';
+import { describeAllowed, editDistance } from '../../../sim/util/spelling.ts';
+import { codePointLabel } from './plain-text.ts';
+
+export { editDistance };
+
+/** "There is no step “partiton”; did you mean “partition”? It may be ..." `what` begins it: "There is no step". */
+export function unknownNameMessage(what: string, word: unknown, known: readonly string[]): string {
+  const near = typeof word === 'string' ? closestMatch(word, known) : undefined;
+  const hint = near === undefined ? '.' : `${unseenIn(String(word))}; did you mean “${near}”?`;
+  return `${what} “${showValue(word)}”${hint} It may be ${describeAllowed(word, known)}.`;
+}
+
+/** Web pages and chats leave such characters in what is copied from them. */
+function unseenIn(word: string): string {
+  const [unseen] = /(?! )[\p{C}\p{Z}]/u.exec(word) ?? [];
+  return unseen === undefined ? '' : `, which has a character that nobody sees, ${codePointLabel(unseen)}`;
+}
+
+/** The known word that the fewest changes of letters lead to, when they are few for its length. */
+export function closestMatch(word: string, known: readonly string[]): string | undefined {
+  if (word.length > 40) return undefined;
+  const ranked = known.map((candidate) => ({
+    candidate,
+    changes: editDistance(word.toLowerCase(), candidate.toLowerCase()),
+  }));
+  const best = ranked.sort((a, b) => a.changes - b.changes)[0];
+  return best !== undefined && best.changes <= Math.max(1, best.candidate.length / 3) ? best.candidate : undefined;
+}

@@ -1,0 +1,43 @@
+import type { ServerId } from '../../../raft/core/types.ts';
+import { read } from '../../../sim/commands/read.ts';
+import { write } from '../../../sim/commands/write.ts';
+import { CLIENT, type CommandParam, type World } from '../../../history/index.ts';
+import type { StepActionArgs } from '../types.ts';
+import type { VerbContext, ScenarioVerb } from './define.ts';
+import { deliverMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';
+
+export const client: ScenarioVerb = {
+  id: 'client',
+  params: toLeader(write.params),
+  help: 'A client writes, and its request reaches the server at once.',
+  perform: (stage, args) => request(stage, 'write', args),
+};
+
+export const clientRead: ScenarioVerb = {
+  id: 'clientRead',
+  params: toLeader(read.params),
+  help: 'A client reads, and its request reaches the server at once.',
+  perform: (stage, args) => request(stage, 'read', args),
+};
+
+/** A script means the leader that there is; what the client knows of it is the command's. */
+function toLeader(params: readonly CommandParam[]): CommandParam[] {
+  return params.map((param) => (param.type === 'target' ? { ...param, zero: 'whoever leads' } : param));
+}
+
+function request(stage: VerbContext, command: 'write' | 'read', args: StepActionArgs): string {
+  const target = (args['target'] as ServerId) || leaderOf(stage.world);
+  if (target === 0) return `Nobody leads, so there is nobody to ${command === 'write' ? 'write to' : 'read from'}.`;
+  const since = stage.world.nextMessage;
+  const problem = whyUnavailable(stage.world, target) || stage.command(command, { ...args, target });
+  if (problem !== '') return problem;
+  const sent = onTheWay(stage.world, 'ClientRequest', CLIENT, target, since).at(-1);
+  if (sent === undefined) return `The request does not reach S${target}.`;
+  return deliverMessage(stage, sent) || finishWrites(stage, target);
+}
+
+/** Of several the one in the highest term; 0 for nobody. */
+function leaderOf({ nodes }: World): ServerId {
+  const leaders = nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
+  return leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm)[0]?.id ?? 0;
+}

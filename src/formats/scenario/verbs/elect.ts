@@ -1,0 +1,40 @@
+import type { ServerId } from '../../../raft/core/types.ts';
+import type { World } from '../../../history/index.ts';
+import { requestVotes, CANDIDACY_PARAMS, runCandidacy, hearsFromLeader, roleOf, termOf } from './candidacy.ts';
+import type { VerbContext, ScenarioVerb } from './define.ts';
+import { listServerNames } from './messages.ts';
+
+/** From the answers to its first try a candidate knows the highest term of its voters, and its second goes beyond. */
+const MOST_TRIES = 3;
+
+export const elect: ScenarioVerb = {
+  id: 'elect',
+  params: CANDIDACY_PARAMS,
+  help: 'The server wins with these voters alone, in a second try if its term was used up. Everything else waits.',
+  perform: (stage, args) => runCandidacy(stage, args, campaign),
+};
+
+/**
+ * A failed try stays visible. Voters that have been in its term already may have voted in it for somebody else, but the
+ * next term can be won; whoever refuses the candidate's log refuses it in every term.
+ */
+function campaign(stage: VerbContext, server: ServerId, via: readonly ServerId[]): string {
+  for (let tries = 1; ; tries++) {
+    const reached = Math.max(0, ...via.map((voter) => termOf(stage.world, voter)));
+    const term = termOf(stage.world, server) + 1;
+    const problem = requestVotes(stage, server, via);
+    if (problem !== '' || roleOf(stage.world, server) === 'leader') return problem;
+    if (term > reached || tries === MOST_TRIES) {
+      const votes =
+        via.length === 0 ? 'its own vote alone: its voters stand under “via”' : `the votes of ${listServerNames(via)}`;
+      return `S${server} does not win term ${term} with ${votes}.${loyalty(stage.world, via)}`;
+    }
+  }
+}
+
+/** What keeps voters from another leader, and how that ends. */
+function loyalty(world: World, via: readonly ServerId[]): string {
+  const loyal = via.filter((voter) => hearsFromLeader(world, voter));
+  if (loyal.length === 0) return '';
+  return ` Who hears a leader votes for no other: let ${listServerNames(loyal)} miss it first, with “silence”.`;
+}

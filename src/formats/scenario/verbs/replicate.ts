@@ -1,0 +1,90 @@
+import { lastIndex } from '../../../raft/core/log.ts';
+import type { Index, Leader, ServerId, Term } from '../../../raft/core/types.ts';
+import { nodeOf, type World } from '../../../history/index.ts';
+import { termOf } from './candidacy.ts';
+import type { VerbContext, ScenarioVerb } from './define.ts';
+import { deliverMessage, type InFlightMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';
+
+/** Entries, or what the leader's snapshot has in place of them (SN-3). */
+type Request = InFlightMessage<'AppendEntriesRequest' | 'InstallSnapshotRequest'>;
+
+/** More refusals than a log may have entries: no script comes near. */
+const MOST_EXCHANGES = 2000;
+
+export const replicate: ScenarioVerb = {
+  id: 'replicate',
+  params: [
+    { name: 'from', type: 'server', label: 'Leader' },
+    { name: 'to', type: 'server', label: 'Follower' },
+    { name: 'upto', type: 'index', label: 'Last index' },
+  ],
+  help: 'The leader sends AppendEntries and hears the answer, again after each refusal, until the follower has its log.',
+  perform(stage, args) {
+    const [from, to, upto] = [args['from'], args['to'], args['upto']] as [ServerId, ServerId, Index];
+    return whyUnavailable(stage.world, from) || whyUnavailable(stage.world, to) || bringLevel(stage, from, to, upto);
+  },
+};
+
+/** What is on its way already goes first; it is not enough where it does not tell the commitIndex of now. */
+function bringLevel(stage: VerbContext, from: ServerId, to: ServerId, upto: Index): string {
+  const commitIndex = nodeOf(stage.world, from).server.volatile.commitIndex;
+  const term = termOf(stage.world, from);
+  let told = false;
+  for (let exchanges = 0; exchanges < MOST_EXCHANGES; exchanges++) {
+    const leader = leadership(stage.world, from);
+    const goesOn = termOf(stage.world, from) === term;
+    // MC-9: a leader that has been removed steps down as soon as that is committed.
+    if (leader === null && goesOn && exchanges > 0) return '';
+    if (leader === null || !goesOn) return `S${from} does not lead, so it sends no entries.`;
+    const last = lastIndex(nodeOf(stage.world, from).server.persistent.log);
+    const target = upto === 0 ? last : Math.min(upto, last);
+    const next = requests(stage.world, from, to, term).find((request) => lastOf(request) <= target);
+    if (next === undefined && told && leader.matchIndex[to]! >= target) return '';
+    const problem = next === undefined ? sendAgain(stage, from, to, target) : exchange(stage, next);
+    if (problem !== '') return problem;
+    told ||= next !== undefined && tells(next, commitIndex);
+  }
+  return `S${to} still refuses after ${MOST_EXCHANGES} messages.`;
+}
+
+/** The core sends to all at once, when its heartbeat timer runs out. */
+function sendAgain(stage: VerbContext, from: ServerId, to: ServerId, target: Index): string {
+  const problem = stage.command('heartbeat', { server: from }) || finishWrites(stage, from);
+  if (problem !== '') return problem;
+  const sent = requests(stage.world, from, to, termOf(stage.world, from)).at(-1);
+  if (sent === undefined) return `Nothing that S${from} sends reaches S${to}.`;
+  if (lastOf(sent) <= target) return '';
+  if (sent.body.type === 'InstallSnapshotRequest') {
+    return `S${from} has a snapshot in place of its entries up to ${lastOf(sent)}, so it cannot send fewer.`;
+  }
+  return `S${from} sends all up to index ${lastOf(sent)} at once; with a lower “maxEntries” it sends less.`;
+}
+
+/** There and back. */
+function exchange(stage: VerbContext, request: Request): string {
+  const { from, to } = request;
+  const since = stage.world.nextMessage;
+  const problem = deliverMessage(stage, request);
+  if (problem !== '') return problem;
+  const answer =
+    onTheWay(stage.world, 'AppendEntriesResponse', to, from, since)[0] ??
+    onTheWay(stage.world, 'InstallSnapshotResponse', to, from, since)[0];
+  return answer === undefined ? `No answer from S${to} reaches S${from}.` : deliverMessage(stage, answer);
+}
+
+/** In the order of sending. */
+const requests = (world: World, from: ServerId, to: ServerId, term: Term): Request[] =>
+  [...onTheWay(world, 'AppendEntriesRequest', from, to), ...onTheWay(world, 'InstallSnapshotRequest', from, to)]
+    .filter(({ body }) => body.term === term)
+    .sort((a, b) => a.id - b.id);
+
+const lastOf = ({ body }: Request): Index =>
+  body.type === 'InstallSnapshotRequest' ? body.lastIncludedIndex : body.prevLogIndex + body.entries.length;
+
+const tells = ({ body }: Request, commitIndex: Index): boolean =>
+  body.type === 'AppendEntriesRequest' && body.leaderCommit >= commitIndex;
+
+function leadership(world: World, server: ServerId): Leader | null {
+  const { role } = nodeOf(world, server).server.volatile;
+  return role.name === 'leader' ? role : null;
+}

@@ -1,0 +1,16 @@
+import type { Index, ServerId } from '../../../raft/core/types.ts';
+import type { ScenarioVerb } from './define.ts';
+import { finishWrites } from './messages.ts';
+
+export const snapshot: ScenarioVerb = {
+  id: 'snapshot',
+  params: [
+    { name: 'server', type: 'server', label: 'Server' },
+    { name: 'upto', type: 'index', label: 'Last index' },
+  ],
+  help: 'The server takes a snapshot of what it has applied, and its disk has it at once.',
+  perform(stage, args) {
+    const [server, upTo] = [args['server'], args['upto']] as [ServerId, Index];
+    return stage.command('compact', { server, upTo }) || finishWrites(stage, server);
+  },
+};

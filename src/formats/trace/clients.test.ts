@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { waitingReadsOf } from '../../raft/clients/read-index.ts';
+import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { advance, createHistory, type History, issueCommand, toArray } from '../../history/index.ts';
+import { randomClientHistory } from '../../history/testing/client-runs.ts';
+import { MS, runWith } from '../../sim/testing/fixtures.ts';
+import { traceLines } from './index.ts';
+import type { TraceLine } from './types.ts';
+
+const linesOf = (history: History) => [...traceLines(history, 1)].map((line) => JSON.parse(line) as TraceLine);
+
+test.each([3, 4, 5])('the lines give every operation, and how each server stands to its clients (seed %i)', (seed) => {
+  const history = randomClientHistory(seed);
+  const lines = linesOf(history);
+  const { clients, nodes } = history.end;
+  const ends = lines.filter(({ operation }) => operation !== undefined && operation.outcome !== 'pending');
+  expect(ends.length).toBeGreaterThan(5);
+  expect(ends).toMatchObject(
+    toArray(clients.closed).map(({ id, client, returnedAt, outcome, result }) => ({
+      t: returnedAt,
+      operation: { id, client, outcome, ...(outcome === 'done' && { result }) },
+    })),
+  );
+  for (const { id, server, clock, stalled } of nodes) {
+    const { round, leaseUntil } = roundsOf(server);
+    const serving = lines.findLast((line) => line.server === `S${id}` && line.serving)?.serving;
+    expect(serving ?? { reads: [], round: 0, leaseUntil: 0 }).toEqual({
+      reads: waitingReadsOf(server),
+      round,
+      leaseUntil,
+    });
+    const told = lines.findLast(({ changed }) => `S${id}` in changed)!.changed[`S${id}`]!;
+    expect([told.clockRate ?? 100, told.stalled ?? false]).toEqual([clock.rate, stalled]);
+  }
+});
+
+test('sessions stand in fields of their own, and a snapshot’s data stays the store', () => {
+  const run = runWith({}, 1);
+  const history = createHistory({ ...run, options: { ...run.options, noop: false, sessions: true } });
+  advance(history, 500 * MS);
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '4', target: 1 });
+  advance(history, 600 * MS);
+  issueCommand(history, 'compact', { server: 1, upTo: 0 });
+  const states = linesOf(history).flatMap(({ changed }) => changed['S1'] ?? []);
+  expect(states.at(-2)!.log).toEqual([
+    { index: 1, term: 1, command: 'register', mostSessions: 50 },
+    { index: 2, term: 1, command: 'x=4', session: { clientId: 1, sequenceNum: 1, firstUnanswered: 1 } },
+  ]);
+  expect(states.at(-1)!.snapshot).toMatchObject({
+    data: '[["x","4"]]',
+    sessions: [{ clientId: 1, responses: [{ sequenceNum: 1, response: '4' }] }],
+  });
+});

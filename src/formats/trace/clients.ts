@@ -1,0 +1,50 @@
+/** Clients as a trace tells them: their operations, and what a server holds for them. */
+import { waitingReadsOf } from '../../raft/clients/read-index.ts';
+import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import { serialOf } from '../../raft/clients/sessions.ts';
+import type { Command, Server } from '../../raft/core/types.ts';
+import { clientCommandText, type SimOperation, type SimEvent } from '../../history/index.ts';
+import { deepEqual } from '../../sim/util/append-only-list.ts';
+import type { TraceCommand, TraceLine, TraceOperation, TraceServing } from './types.ts';
+
+export function toTraceCommand(command: Command): TraceCommand {
+  const session = serialOf(command);
+  return {
+    command: clientCommandText(command),
+    ...(session !== null && { session }),
+    ...(command['op'] === 'register' && { mostSessions: Number(command['most']) }),
+  };
+}
+
+export function clientFields({ id, operation, before, after }: SimEvent): Pick<TraceLine, 'operation' | 'serving'> {
+  const isNews = operation?.askedBy === id || operation?.returnedBy === id;
+  const serving = after && servingOf(after);
+  return {
+    ...(isNews && { operation: operationOf(operation) }),
+    ...(before !== null && serving !== null && !deepEqual(servingOf(before), serving) && { serving }),
+  };
+}
+
+function operationOf({
+  id,
+  client,
+  command,
+  way,
+  attempts,
+  retries,
+  outcome,
+  result,
+  remark,
+  index,
+}: SimOperation): TraceOperation {
+  return {
+    ...{ id, client, command: clientCommandText(command), ...(way !== null && { way }), attempts, retries, outcome },
+    ...(outcome === 'done' && { result, index }),
+    ...(remark !== '' && { remark }),
+  };
+}
+
+function servingOf(server: Server): TraceServing {
+  const { round, leaseUntil } = roundsOf(server);
+  return { reads: waitingReadsOf(server), round, leaseUntil };
+}

@@ -1,0 +1,26 @@
+/** Messages as a trace tells them: who to whom, and the fields of Figure 2. */
+import { CLIENT, type Envelope, type LossReason } from '../../history/index.ts';
+import { toTraceCommand } from './clients.ts';
+import { toTraceEntries, toTraceConfiguration } from './servers.ts';
+
+export function toTraceMessage(
+  { id, from, to, sentAt, body }: Envelope,
+  lost: LossReason | null,
+): Record<string, unknown> {
+  return { id, from: end(from), to: end(to), sentAt, ...fieldsOf(body), ...(lost === null ? {} : { lost }) };
+}
+
+const end = (id: number): string => (id === CLIENT ? 'client' : `S${id}`);
+
+function fieldsOf(body: Envelope['body']): object {
+  switch (body.type) {
+    case 'AppendEntriesRequest':
+      return { ...body, entries: toTraceEntries(body.entries) };
+    case 'InstallSnapshotRequest':
+      return { ...body, ...toTraceConfiguration(body) };
+    case 'ClientRequest':
+      return { ...body, ...toTraceCommand(body.command) };
+    default:
+      return body;
+  }
+}

@@ -1,0 +1,186 @@
+import { describe, expect, test } from 'vitest';
+import { lastIndex } from '../../raft/index.ts';
+import {
+  advance,
+  createHistory,
+  defaultRun,
+  stateHash,
+  type History,
+  issueCommand,
+  currentMoment,
+  seekTime,
+} from '../../history/index.ts';
+import { busyHistory, MS } from '../../sim/testing/fixtures.ts';
+import { looksLikeTrace, playTrace, readTraceHeader, traceLines, traceSlice } from './index.ts';
+import type { TraceHeader, TraceLine, TraceServer } from './types.ts';
+
+const all = (history: History) => [...traceLines(history)];
+const parsed = (history: History) =>
+  all(history)
+    .slice(1)
+    .map((line) => JSON.parse(line) as TraceLine);
+
+function headOf(line: string): TraceHeader {
+  const read = readTraceHeader(line);
+  if (!read.ok) throw new Error(read.problem);
+  return read.head;
+}
+
+test('the first line alone gives all others', () => {
+  for (let seed = 1; seed <= 10; seed++) {
+    const lines = all(busyHistory(seed));
+    expect(all(playTrace(headOf(lines[0]!)))).toEqual(lines);
+  }
+});
+
+test('what has changed, put on top of one another, is the state at any time', () => {
+  for (let seed = 1; seed <= 5; seed++) {
+    const history = busyHistory(seed);
+    const state: Record<string, TraceServer> = {};
+    for (const { changed } of parsed(history)) Object.assign(state, changed);
+    for (const { id, status, server } of history.end.nodes) {
+      const { log, currentTerm, votedFor } = server.persistent;
+      const { role, commitIndex, lastApplied } = server.volatile;
+      const told = state[`S${id}`]!;
+      expect(told).toMatchObject({ currentTerm, votedFor, role: role.name, commitIndex, lastApplied });
+      expect([told.up, told.paused]).toEqual([status !== 'down', status === 'paused']);
+      expect(told.log.map(({ term }) => term)).toEqual(log.entries.slice(0, log.length).map(({ term }) => term));
+    }
+  }
+});
+
+test('one line an event, numbered from 1, behind the start with all servers', () => {
+  const history = busyHistory(1);
+  const [start, ...events] = parsed(history);
+  expect(start).toMatchObject({ n: 0, t: 0, kind: 'start', server: '', rules: [] });
+  const { servers } = history.end.run.options;
+  expect(Object.keys(start!.changed)).toEqual(Array.from({ length: servers }, (_, i) => `S${i + 1}`));
+  expect(events.map(({ n }) => n)).toEqual(events.map((_, i) => i + 1));
+  expect(events).toHaveLength(history.end.events);
+});
+
+describe('a write and a crash', () => {
+  const history = createHistory(defaultRun(1));
+  advance(history, 1000 * MS);
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
+  advance(history, 1100 * MS);
+  issueCommand(history, 'crash', { server: 2 });
+  issueCommand(history, 'crash', { server: 2 });
+  const lines = parsed(history);
+
+  test('the command, the request, and the entry in every log', () => {
+    const args = { op: 'set', key: 'x', value: '1', target: 0 };
+    expect(lines).toContainEqual(
+      expect.objectContaining({ kind: 'command', server: 'client', command: { name: 'write', args } }),
+    );
+    const request = lines.find(({ message }) => message?.['type'] === 'ClientRequest')!;
+    expect(request.message).toMatchObject({ from: 'client', command: 'x=1' });
+    const entry = { index: 2, term: 1, command: 'x=1' };
+    const append = lines.find(({ message }) => JSON.stringify(message?.['entries'] ?? '').includes('x=1'))!;
+    expect(append.message).toMatchObject({ type: 'AppendEntriesRequest', prevLogIndex: 1, entries: [entry] });
+    expect(append.rules.length).toBeGreaterThan(0);
+    expect(append.changed[append.server]!.log.at(-1)).toEqual(entry);
+  });
+
+  test('what went down, and the second command that came too late', () => {
+    expect(lines.find(({ command }) => command?.['name'] === 'crash')).toMatchObject({
+      server: 'S2',
+      changed: { S2: { up: false, paused: false } },
+    });
+    expect(lines.at(-1)).toMatchObject({ command: { name: 'crash', refused: 'serverIsDown' }, changed: {} });
+  });
+});
+
+test('a log that begins behind a snapshot can be made again from the snapshot and its entries', () => {
+  const run = defaultRun(1, 3);
+  const options = { ...run.options, dials: { ...run.options.dials, writeRate: 50, compactAfter: 8 } };
+  const history = createHistory({ ...run, options });
+  advance(history, 1000 * MS);
+  issueCommand(history, 'partition', { sides: [[1, 2], [3]] });
+  advance(history, 2000 * MS);
+  issueCommand(history, 'healAll', {});
+  advance(history, 3000 * MS);
+  const state: Record<string, TraceServer> = {};
+  for (const { changed } of parsed(history)) Object.assign(state, changed);
+  for (const { id, server, machine } of history.end.nodes) {
+    const { snapshot, log, lastApplied } = state[`S${id}`]!;
+    expect(log[0]!.index).toBe(snapshot!.lastIncludedIndex + 1);
+    expect(log.at(-1)!.index).toBe(lastIndex(server.persistent.log));
+    const made = new Map(JSON.parse(snapshot!.data) as [string, string][]);
+    for (const { index, command } of log) {
+      const [key = '', value = ''] = command.split('=');
+      if (index <= lastApplied && command !== '') made.set(key, value);
+    }
+    expect([...made].sort()).toEqual(machine.keys.map((key, i) => [key, machine.values[i]]));
+  }
+  expect(parsed(history)).toContainEqual(
+    expect.objectContaining({
+      message: expect.objectContaining({ type: 'InstallSnapshotRequest', to: 'S3', offset: 0, lastConfig: [1, 2, 3] }),
+    }),
+  );
+});
+
+test('a server that is added appears in the line that adds it, and entries and snapshots say who the members are', () => {
+  const run = defaultRun(1, 3);
+  const history = createHistory(run);
+  advance(history, 1000 * MS);
+  issueCommand(history, 'addServer', { as: 'learner', leader: 0 });
+  advance(history, 2000 * MS);
+  issueCommand(history, 'compact', { server: 1, upTo: 0 });
+  advance(history, 2100 * MS);
+  const lines = parsed(history);
+  const added = lines.find(({ command }) => command?.['name'] === 'addServer')!;
+  expect(added.changed['S4']).toMatchObject({ up: true, role: 'follower', currentTerm: 0, log: [] });
+  expect(lines.filter(({ n }) => n < added.n).some(({ changed }) => 'S4' in changed)).toBe(false);
+  const members = { voters: [1, 2, 3], outgoing: [], learners: [4] };
+  const brought = lines.find(({ changed }) => changed['S4']?.log.some((entry) => entry.members !== undefined))!;
+  expect(brought.changed['S4']!.log.at(-1)).toMatchObject({ command: '', members });
+  const state: Record<string, TraceServer> = {};
+  for (const { changed } of lines) Object.assign(state, changed);
+  expect(state['S1']!.snapshot).toMatchObject({ lastConfig: [1, 2, 3], members });
+  expect(all(playTrace(headOf(all(history)[0]!)))).toEqual(all(history));
+});
+
+test('slices of any size, put together, are the whole, and leave the present where it is', () => {
+  const history = busyHistory(2);
+  const whole = all(history)
+    .map((line) => `${line}\n`)
+    .join('');
+  seekTime(history, history.end.now / 2);
+  const [moment, state] = [currentMoment(history), stateHash(history.world)];
+  for (const limit of [1, 5000, 1e9]) {
+    let text = '';
+    for (let from: number | null = 0; from !== null;) {
+      const slice = traceSlice(history, from, limit);
+      text += slice.lines;
+      from = slice.next;
+    }
+    expect(text === whole).toBe(true);
+  }
+  expect(traceSlice(history, 1e6, 1000)).toEqual({ lines: '', next: null });
+  expect([currentMoment(history), stateHash(history.world)]).toEqual([moment, state]);
+});
+
+const headWith = (end: object) => JSON.stringify({ raftarium: 'trace', version: 1, run: defaultRun(1), end });
+
+test('a run before its first event is two lines', () => {
+  expect(all(createHistory(defaultRun(1, 1)))).toHaveLength(2);
+});
+
+test.each([
+  ['', 'not JSON'],
+  ['null', 'must begin'],
+  ['{"raftarium":1}', 'must begin'],
+  ['{"raftarium":"trace","version":2}', 'version 2'],
+  ['{"raftarium":"trace","version":1}', 'not a run'],
+  [headWith({ events: -1, now: 0 }), '“end”'],
+  // It would play for ever.
+  [headWith({ events: 1e15, now: 1e15 }), 'within a year'],
+])('%s is answered with a sentence', (line, part) => {
+  expect(readTraceHeader(line)).toMatchObject({ ok: false, problem: expect.stringContaining(part) as string });
+});
+
+test('a trace is told from other files by its beginning', () => {
+  expect(looksLikeTrace(all(busyHistory(1)).join('\n'))).toBe(true);
+  expect(looksLikeTrace('{ "raftarium": 1, "title": "trace" }')).toBe(false);
+});

@@ -1,0 +1,23 @@
+/** Many acts as one: a run that a search has found becomes a branch, and one undo takes all of it back. */
+import { catchUp } from '../record/catch-up.ts';
+import { forkHistory } from '../record/fork.ts';
+import type { Moment } from '../record/moment.ts';
+import { currentMoment, seek } from '../record/navigation.ts';
+import type { RunCommand } from '../../sim/state/types.ts';
+import { MAX_BRANCHES } from './issue-command.ts';
+import { type Branches, openBranch, shownBranch } from './branch.ts';
+
+/** Shows the new branch at the present, known up to `end`. False when there is no room for a branch. */
+export function openCounterexample(branches: Branches, commands: readonly RunCommand[], end: Moment): boolean {
+  if (branches.list.length >= MAX_BRANCHES) return false;
+  const shown = shownBranch(branches);
+  const fork = currentMoment(shown.history);
+  const history = forkHistory(shown.history);
+  const { world } = history;
+  world.run = { ...world.run, commands: [...world.run.commands, ...commands] };
+  catchUp(history, end, () => false);
+  seek(history, fork);
+  const replay = { turnedOn: null, from: shown.id, at: fork, commands: history.end.run.commands.length };
+  openBranch(branches, { fork, act: commands[0] ?? null, history, replay });
+  return true;
+}

@@ -1,0 +1,178 @@
+/** What differs between two worlds, most telling first: how two futures of one run are compared. */
+import { lastIndex, type Log } from '../../raft/core/log.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import type { BranchDifference } from './types.ts';
+import type { SimOperation } from '../../sim/state/operation.ts';
+import { entryHeldAt } from '../../sim/analysis/commitment.ts';
+import { clientCommandText } from '../../sim/state/state-machine.ts';
+import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
+import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
+import { messagesInFlight, partitionSides } from '../../sim/network/network.ts';
+import type { SimNode } from '../../sim/state/node.ts';
+import { toArray } from '../../sim/util/append-only-list.ts';
+import { CLIENT, FIRST_CLIENT } from '../../sim/state/types.ts';
+import { linkIndex, type World } from '../../sim/state/world.ts';
+
+type Value = string | number;
+
+/** What a server is asked for, in the order in which it is told. A server that is down has nothing volatile to tell. */
+const OF_SERVERS: readonly {
+  what: BranchDifference['what'];
+  volatile: boolean;
+  value(node: SimNode, world: World): Value;
+}[] = [
+  { what: 'role', volatile: true, value: ({ server }) => server.volatile.role.name },
+  { what: 'currentTerm', volatile: false, value: ({ server }) => server.persistent.currentTerm },
+  { what: 'votes', volatile: true, value: votesFor },
+  { what: 'votedFor', volatile: false, value: ({ server }) => server.persistent.votedFor },
+  { what: 'leaderId', volatile: true, value: ({ server }) => server.volatile.leaderId },
+  { what: 'status', volatile: false, value: ({ status, stalled }) => (stalled ? 'stalled' : status) },
+  { what: 'log', volatile: false, value: ({ server }, world) => termsOf(world, server.persistent.log) },
+  { what: 'commitIndex', volatile: true, value: ({ server }) => server.volatile.commitIndex },
+  { what: 'lastApplied', volatile: true, value: ({ server }) => server.volatile.lastApplied },
+  { what: 'snapshot', volatile: false, value: ({ server }) => server.persistent.log.base.index },
+];
+
+/** Equal differences of several servers are told once. */
+export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
+  const found = OF_SERVERS.flatMap(({ what, volatile, value }) =>
+    folded(
+      what,
+      a.nodes.flatMap((node, i) => {
+        const other = b.nodes[i];
+        if (other === undefined || (volatile && (node.status === 'down' || other.status === 'down'))) return [];
+        const values = { a: value(node, a), b: value(other, b) };
+        return values.a === values.b ? [] : [{ server: node.id, ...values }];
+      }),
+    ),
+  );
+  return [
+    ...ofAnswers(a, b),
+    ...ofMembers(a, b),
+    ...found,
+    ...ofLists('messages', messagesOf(a), messagesOf(b)),
+    ...ofCuts(a, b),
+    ...ofLists('violations', violationsOf(a), violationsOf(b)),
+  ];
+}
+
+/** The last operations of which one future has told its clients something else. A lone writer's show in the logs. */
+function ofAnswers(a: World, b: World): BranchDifference[] {
+  const [inA, inB] = [operationsOf(a), operationsOf(b)];
+  const isPlain = ({ client, way, retries }: SimOperation) => client === FIRST_CLIENT && way === null && retries === 0;
+  if (inA.every(isPlain) && inB.every(isPlain)) return [];
+  const [toldA, toldB] = [inA.map(answerText), inB.map(answerText)];
+  const [onlyA, onlyB] = [without(toldA, toldB), without(toldB, toldA)];
+  if (onlyA.length === 0 && onlyB.length === 0) return [];
+  return [{ what: 'answers', servers: [], a: shortened(onlyA.reverse()), b: shortened(onlyB.reverse()) }];
+}
+
+const operationsOf = ({ clients }: World): SimOperation[] => [...toArray(clients.closed), ...clients.open];
+
+/** "C2 get x: 1". */
+function answerText({ client, command, outcome, result, remark }: SimOperation): string {
+  const value = remark === 'noValue' ? 'no value' : result || 'empty';
+  const done = command['op'] === 'get' || command['op'] === 'increment' ? value : 'done';
+  return `C${client} ${clientCommandText(command)}: ${{ done, pending: 'waits', unknown: 'unknown', gaveUp: 'refused' }[outcome]}`;
+}
+
+/** Who belongs to the cluster, and who has been started in one of them alone. */
+function ofMembers(a: World, b: World): BranchDifference[] {
+  const [inA, inB] = [a, b].map((world) => configurationText(currentConfiguration(world)));
+  const changed = inA === inB ? [] : [{ what: 'members', servers: [], a: inA!, b: inB! } as const];
+  const more = a.nodes.length > b.nodes.length ? a : b;
+  const each = more.nodes
+    .slice(Math.min(a.nodes.length, b.nodes.length))
+    .map(({ id, status }) => ({ server: id, a: more === a ? status : NOT_THERE, b: more === b ? status : NOT_THERE }));
+  return [...changed, ...folded('status', each)];
+}
+const NOT_THERE = 'not there';
+
+function folded(
+  what: BranchDifference['what'],
+  each: readonly { readonly server: ServerId; readonly a: Value; readonly b: Value }[],
+): BranchDifference[] {
+  const found: BranchDifference[] = [];
+  for (const { server, a, b } of each) {
+    const position = found.findIndex((other) => other.a === a && other.b === b);
+    if (position < 0) found.push({ what, servers: [server], a, b });
+    else found[position] = { what, servers: [...found[position]!.servers, server], a, b };
+  }
+  return found;
+}
+
+/** Only a candidate counts votes. */
+function votesFor({ server }: SimNode): number {
+  const { role } = server.volatile;
+  return role.name === 'candidate' ? role.votes.filter((vote) => vote === 1).length : 0;
+}
+
+function termsOf(world: World, log: Log): string {
+  const terms: number[] = [];
+  for (let index = 1; index <= lastIndex(log); index++) terms.push(entryHeldAt(world, log, index)?.term ?? 0);
+  return terms.join(' ');
+}
+
+/** Lists are told by their lengths; as long as each other, by what only one of them has. */
+function ofLists(what: BranchDifference['what'], a: readonly string[], b: readonly string[]): BranchDifference[] {
+  const [onlyA, onlyB] = [without(a, b), without(b, a)];
+  if (onlyA.length === 0 && onlyB.length === 0) return [];
+  if (a.length !== b.length) return [{ what, servers: [], a: a.length, b: b.length }];
+  return [{ what, servers: [], a: shortened(onlyA), b: shortened(onlyB) }];
+}
+
+/** What is left of `list` when one of each of `taken` is taken out. */
+function without(list: readonly string[], taken: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const item of taken) counts.set(item, (counts.get(item) ?? 0) + 1);
+  return list.filter((item) => {
+    const left = counts.get(item) ?? 0;
+    if (left > 0) counts.set(item, left - 1);
+    return left === 0;
+  });
+}
+
+const MOST_NAMED = 3;
+const shortened = (list: readonly string[]): string =>
+  list.length > MOST_NAMED ? `${list.slice(0, MOST_NAMED).join(', ')}, ...` : list.join(', ');
+
+/** Two futures number their messages differently, so one is known by what it is: kind, ends, term. */
+function messagesOf(world: World): string[] {
+  return messagesInFlight(world).map((envelope) => {
+    const term = messageTerm(envelope);
+    return `${messageKind(envelope)} ${end(envelope.from)}-${end(envelope.to)}${term === 0 ? '' : ` t${term}`}`;
+  });
+}
+
+const end = (server: ServerId): string => (server === 0 ? 'client' : `S${server}`);
+
+/** The properties that are broken, each once however often. */
+const violationsOf = ({ violations }: World): string[] => [...new Set(toArray(violations).map(({ check }) => check))];
+
+/** The sides of a partition, `1 2 | 3 4 5`; the single links where that says nothing; 0 where nothing is cut. */
+function ofCuts(a: World, b: World): BranchDifference[] {
+  const ids = [CLIENT, ...(a.nodes.length < b.nodes.length ? a : b).nodes.map(({ id }) => id)];
+  const isAlike = (from: ServerId, to: ServerId) => a.cut[linkIndex(a, from, to)] === b.cut[linkIndex(b, from, to)];
+  if (ids.every((from) => ids.every((to) => isAlike(from, to)))) return [];
+  const [sidesA, sidesB] = [sidesText(a), sidesText(b)];
+  const [cutA, cutB] =
+    sidesA === sidesB ? [linksText(a), linksText(b)] : [sidesA || linksText(a), sidesB || linksText(b)];
+  return [{ what: 'cuts', servers: [], a: cutA, b: cutB }];
+}
+
+const sidesText = (world: World): string =>
+  partitionSides(world)
+    .map((side) => side.join(' '))
+    .join(' | ');
+
+function linksText(world: World): Value {
+  const ids = world.nodes.map(({ id }) => id);
+  const isCut = (from: ServerId, to: ServerId) => world.cut[linkIndex(world, from, to)] === 1;
+  const links = ids.flatMap((from) =>
+    ids.flatMap((to) => {
+      if (from === to || !isCut(from, to) || (from > to && isCut(to, from))) return [];
+      return [isCut(to, from) ? `S${from}-S${to}` : `S${from} to S${to}`];
+    }),
+  );
+  return links.length === 0 ? 0 : shortened(links);
+}

@@ -1,0 +1,8 @@
+/** The door of this folder. `compare` has a file of its own, because a page needs it only once somebody asks. */
+export { issueOnBranch, type IssueResult, MAX_BRANCHES } from './issue-command.ts';
+export { type Branches, branchById, createBranches, shownHistory } from './branch.ts';
+export { removeBranch, renameBranch, showBranch } from './management.ts';
+export { serializeBranches } from './serialization.ts';
+export { branchInfos } from './branch-info.ts';
+export { canRedo, canUndo, redo, undo, type Undoable } from './undo.ts';
+export * from './types.ts';

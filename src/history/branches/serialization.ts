@@ -1,0 +1,16 @@
+/** Branches as data: all that has to be kept of them, so that they can be made again. */
+import { endMoment } from '../record/navigation.ts';
+import { countWhile } from '../../sim/util/binary-search.ts';
+import type { Branch, Branches } from './branch.ts';
+import { type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
+
+/** What was undone or removed is not among it. */
+export function serializeBranches({ list, shown, nextId }: Branches): StoredBranches {
+  return { list: list.map(kept), shown, next: nextId };
+}
+
+function kept({ id, name, parent, fork, act, history }: Branch): StoredBranch {
+  const shared = parent === NO_BRANCH ? 0 : countWhile(history.commandEvents, (event) => event < fork.events);
+  const commands = history.end.run.commands.slice(shared);
+  return { id, name, parent, fork, acted: act !== null, end: endMoment(history), shared, commands };
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import {
+  issueOnBranch,
+  advance,
+  listChoices,
+  createBranches,
+  createHistory,
+  defaultRun,
+  currentMoment,
+  shownHistory,
+  seek,
+  undo,
+} from '../index.ts';
+import { MS } from '../../sim/testing/fixtures.ts';
+
+// Servers start at time 0 by themselves. A manual clock that is taken before has nothing to choose from but them.
+
+test.each([0, 3, 5])(
+  'who takes the clock into his hands after %i servers have started finds all timers to choose',
+  (n) => {
+    const branches = createBranches(createHistory(defaultRun(1)));
+    advance(shownHistory(branches), 1000 * MS);
+    seek(shownHistory(branches), { events: n, now: 0 });
+    expect(issueOnBranch(branches, 'setClock', { clock: 'manual' }).ok).toBe(true);
+    expect(currentMoment(shownHistory(branches))).toEqual({ events: 6, now: 0 });
+    expect(listChoices(shownHistory(branches).world)).toHaveLength(5);
+    expect(undo(branches)).toBe(true);
+    expect(shownHistory(branches).world.manual).toBe(false);
+  },
+);

@@ -1,0 +1,44 @@
+/** Taking a replay back: it was one act, however many it has done again. */
+import { dropCaches } from '../record/fork.ts';
+import { isBefore, type Moment } from '../record/moment.ts';
+import { endMoment, currentMoment, seek } from '../record/navigation.ts';
+import {
+  type Branch,
+  branchById,
+  type Branches,
+  sortById,
+  type BranchReplay,
+  shownBranch,
+  type RedoEntry,
+} from './branch.ts';
+
+/** The replay that an undo would take back: the shown line is one, and nothing was done in it since. */
+export function undoableReplay(branches: Branches): BranchReplay | null {
+  const { replay, history } = shownBranch(branches);
+  if (replay === undefined || history.world.nextCommand > replay.commands) return null;
+  return branchById(branches, replay.from) === undefined ? null : replay;
+}
+
+/** Back to where one was. Its branch goes, unless others have come from it. */
+export function undoReplay(branches: Branches, { turnedOn, from, at }: BranchReplay): void {
+  const had = shownBranch(branches);
+  const undone: RedoEntry = { kind: 'replay', turnedOn, had, at: currentMoment(had.history) };
+  if (branches.list.every(({ parent }) => parent !== had.id))
+    branches.list = branches.list.filter(({ id }) => id !== had.id);
+  dropCaches(had.history);
+  show(branches, branchById(branches, from)!, at);
+  branches.undone = [...branches.undone, undone];
+}
+
+export function redoReplay(branches: Branches, { had, at }: Extract<RedoEntry, { kind: 'replay' }>): void {
+  if (branchById(branches, had.id) === undefined) branches.list = sortById([...branches.list, had]);
+  dropCaches(shownBranch(branches).history);
+  show(branches, had, at);
+}
+
+/** The line may have become shorter since. */
+function show(branches: Branches, { id, history }: Branch, at: Moment): void {
+  const end = endMoment(history);
+  branches.shown = id;
+  seek(history, isBefore(end, at) ? end : at);
+}

@@ -1,0 +1,31 @@
+/** What sessions made of the entries that a server has applied (diss. §6.3). */
+import { entryAt, type Log } from '../../../raft/core/log.ts';
+import { serialOf } from '../../../raft/clients/sessions.ts';
+import type { Command, Index } from '../../../raft/core/types.ts';
+import type { Happening } from '../happening.ts';
+import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import type { SimEvent } from '../../../sim/state/types.ts';
+
+/** Each numbered command from `first` to `last` has one report, in the order of the log. */
+export function sessionHappenings({ fired }: SimEvent, log: Log, first: Index, last: Index): Happening[] {
+  const commands = numberedCommands(log, first, last);
+  return fired.flatMap(({ rule, verdict, facts: { clientId: session = 0 } }): Happening[] => {
+    if (rule === 'CL-2') return [{ what: 'opensSession', session }];
+    if (rule === 'CL-5') return [{ what: 'expiresSession', session }];
+    if (rule !== 'CL-3' && rule !== 'CL-4' && rule !== 'CL-7') return [];
+    const { value } = commands.next();
+    if (verdict === 'acted' || value === undefined) return [];
+    return [{ what: 'skipsCommand', index: value.index, command: clientCommandText(value.command), session, rule }];
+  });
+}
+
+export function* numberedCommands(
+  log: Log,
+  first: Index,
+  last: Index,
+): Generator<{ index: Index; command: Command }, undefined> {
+  for (let index = first; index <= last; index++) {
+    const payload = entryAt(log, index)?.payload;
+    if (payload?.kind === 'command' && serialOf(payload.command) !== null) yield { index, command: payload.command };
+  }
+}

@@ -1,0 +1,137 @@
+/** What an event meant: made on demand from the states before and after it, the message and the rules that fired. */
+import { clientOfMessage, messageKind, summarizeMessage } from '../../sim/network/message-kind.ts';
+import type { Happening } from './happening.ts';
+import { bySeverity } from '../../sim/checks/index.ts';
+import { type EventRow, EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
+import { responseHappenings } from './clients/responses.ts';
+import { consequences } from './consequences.ts';
+import { firedWithFacts } from './facts.ts';
+import { ofInput } from './input.ts';
+import { readHappenings } from './clients/reads.ts';
+import { partsSent } from './snapshots/snapshots.ts';
+
+/** One line of the Events list. `violations` are those of this event. */
+export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
+  const { id, at, kind, server, cause, previous, envelope, marks } = event;
+  const violated = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
+  const happenings = [...violated, ...happeningsOf(event)];
+  const fired = firedWithFacts(event, happenings);
+  return { id, at, kind, server, cause, previous, message: envelope?.id ?? 0, marks, happenings, fired };
+}
+
+/** What happened in an event, most telling first; at least one thing did. */
+function happeningsOf(event: SimEvent): readonly Happening[] {
+  const found = [
+    ...ofCommand(event),
+    ...ofLoss(event),
+    ...ofInput(event),
+    ...partsSent(event),
+    ...consequences(event),
+    ...ofServing(event),
+  ];
+  return found.sort((a, b) => RANK.indexOf(a.what) - RANK.indexOf(b.what));
+}
+
+/** From what everybody wants to know to what only explains the rest. */
+const RANK: readonly Happening['what'][] = [
+  'violates',
+  'commanded',
+  'becomesLeader',
+  'startsElection',
+  'resigns',
+  'changesMembers',
+  'leavesOffice',
+  'givesUpChange',
+  'handsOver',
+  'letsLead',
+  'leadsOn',
+  'endsRounds',
+  'beginsRound',
+  'waitsToChange',
+  'doesNotStand',
+  'installs',
+  'compacts',
+  'lost',
+  'removes',
+  'asksFirst',
+  'refusesVote',
+  'staysLoyal',
+  'refusesPreVote',
+  'wouldVote',
+  'countsPreVote',
+  'refusesEntries',
+  'mustNotCommit',
+  'answersRead',
+  'skipsCommand',
+  'expiresSession',
+  'commits',
+  'votes',
+  'takesCommand',
+  'clientEnds',
+  'clientSees',
+  'clientStopsReading',
+  'redirectsClient',
+  'refusesRead',
+  'answersFollower',
+  'holdsRead',
+  'followsLeader',
+  'needsNoSnapshot',
+  'takesPart',
+  'sendsPart',
+  'learnsMembers',
+  'stores',
+  'stepsBack',
+  'countsVote',
+  'learnsCommit',
+  'opensSession',
+  'renewsLease',
+  'countsRound',
+  'countsCopy',
+  'clientSends',
+  'clientReads',
+  'clientRegisters',
+  'clientQueues',
+  'clientRetries',
+  'clientHears',
+  'answersClient',
+  'waits',
+  'missesLeader',
+  'checksQuorum',
+  'adoptsTerm',
+  'honoursLease',
+  'hasAlready',
+  'hearsHeartbeat',
+  'sendsHeartbeats',
+  'ignores',
+  'applies',
+  'writesDisk',
+  'boots',
+];
+
+function ofCommand({ command, refusal, envelope }: SimEvent): Happening[] {
+  if (command === null) return [];
+  const { name, args } = command;
+  const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
+  return [{ what: 'commanded', name, args, refusal, ...message }];
+}
+
+function ofServing(event: SimEvent): Happening[] {
+  const { before, after, marks, command } = event;
+  if (before === null || after === null || (marks & EventMark.waits) !== 0) return [];
+  // Reads that waited at a crash are forgotten, not answered.
+  return [...responseHappenings(event), ...readHappenings(event, command?.name === 'restart' ? after : before, after)];
+}
+
+function ofLoss({ lost, envelope }: SimEvent): Happening[] {
+  if (lost === null || envelope === null) return [];
+  return [
+    {
+      what: 'lost',
+      from: envelope.from,
+      to: envelope.to,
+      message: messageKind(envelope),
+      why: lost,
+      ...clientOfMessage(envelope),
+    },
+  ];
+}

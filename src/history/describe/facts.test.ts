@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest';
+import {
+  executeCommand,
+  createWorld,
+  defaultRun,
+  advanceTo,
+  messageKind,
+  type MessageKind,
+  messagesInFlight,
+  nodeOf,
+  describeEvent,
+  takeEvent,
+  type World,
+} from '../index.ts';
+import { followerOf, leaderOf, MS, runWith, settledWorld } from '../../sim/testing/fixtures.ts';
+
+// The core reports next to nothing about what acts all the time; what is told of it is read off the event here.
+
+function byHand(): World {
+  const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
+  advanceTo(world, 0);
+  return world;
+}
+
+type Told = Readonly<Record<string, unknown>>;
+const told = (world: World, name: string, args: Record<string, number | string>): Told =>
+  Object.fromEntries(describeEvent(executeCommand(world, name, args)).fired.map(({ rule, facts }) => [rule, facts]));
+
+function deliver(world: World, kind: MessageKind, from: number, to: number): Told {
+  const found = messagesInFlight(world).find((m) => messageKind(m) === kind && m.from === from && m.to === to);
+  return told(world, 'deliver', { message: found!.id });
+}
+
+test('an election, a copy and a commit are told with the values that decided them', () => {
+  const world = byHand();
+  expect(told(world, 'timeout', { server: 1 })).toMatchObject({ 'EL-1': { currentTerm: 1 } });
+  expect(deliver(world, 'voteRequest', 1, 2)).toMatchObject({
+    'TM-1': { term: 1, currentTerm: 0, sender: 1 },
+    'RV-2': { candidateId: 1, term: 1 },
+    'RV-3': { candidateId: 1, lastLogTerm: 0, lastLogIndex: 0, ownLastLogTerm: 0, ownLastLogIndex: 0 },
+    'RV-5': { candidateId: 1 },
+  });
+  expect(deliver(world, 'voteGranted', 2, 1)).toMatchObject({
+    'EL-3': { votes: 2, needed: 2 },
+    'EL-5': { currentTerm: 1, nextIndex: 1 },
+    'EL-6': { index: 1, term: 1 },
+    'LR-3': { nextIndex: 1, to: 1 },
+  });
+  expect(deliver(world, 'append', 1, 2)).toMatchObject({
+    'AE-2': { prevLogIndex: 0, prevLogTerm: 0 },
+    'AE-4': { from: 1, to: 1 },
+  });
+  expect(deliver(world, 'stored', 2, 1)).toMatchObject({
+    'LR-4': { follower: 2, matchIndex: 1, nextIndex: 2 },
+    'CM-1': { from: 1, to: 1, copies: 2, needed: 2, term: 1, currentTerm: 1 },
+    'AP-1': { from: 1, to: 1 },
+  });
+});
+
+test('a refusal is told with whom it refused', () => {
+  const world = byHand();
+  for (const server of [1, 2]) told(world, 'timeout', { server });
+  expect(deliver(world, 'voteRequest', 1, 2)).toEqual({
+    'RV-2': { votedFor: 2, term: 1, candidateId: 1 },
+    'RV-5': { candidateId: 1 },
+  });
+});
+
+test('what happened stays as the core has reported it', () => {
+  const world = byHand();
+  const event = executeCommand(world, 'timeout', { server: 1 });
+  describeEvent(event);
+  expect(event.fired.find(({ rule }) => rule === 'EL-1')!.facts).toEqual({});
+});
+
+test('a leader that writes a snapshot counts no copy before its disk has it', () => {
+  const world = createWorld(runWith({ diskLatency: 10 * MS, writeRate: 50, compactAfter: 1 }, 3));
+  let counted = 0;
+  while (world.now < 2000 * MS) {
+    const row = describeEvent(takeEvent(world)!);
+    expect(row.fired.filter(({ off }) => off)).toEqual([]);
+    counted += row.fired.filter(({ rule, facts }) => rule === 'PS-3' && facts['matchIndex'] !== undefined).length;
+  }
+  expect(counted).toBeGreaterThan(20);
+});
+
+test('a transfer that another replaces is not told as one that took too long', () => {
+  const world = settledWorld(runWith({}, 3));
+  const server = leaderOf(world);
+  const [first, second] = [1, 2, 3].filter((id) => id !== server);
+  told(world, 'transfer', { server, to: first! });
+  expect(told(world, 'transfer', { server, to: second! })['LT-4']).toEqual({ transferee: first, successor: second });
+});
+
+test('who misses its leader is told with the time since it heard it, also where the reader cuts that short', () => {
+  const run = runWith({}, 3);
+  const world = settledWorld({ ...run, options: { ...run.options, stickiness: true } });
+  const { happenings } = describeEvent(executeCommand(world, 'silence', { server: followerOf(world) }));
+  const heard = world.now - nodeOf(world, followerOf(world)).silence.setAt;
+  expect(heard).toBeLessThan(world.dials.electionTimeoutMin);
+  expect(happenings).toContainEqual({ what: 'missesLeader', leader: leaderOf(world), waited: heard, rule: 'CQ-3' });
+});

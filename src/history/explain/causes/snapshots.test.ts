@@ -1,0 +1,113 @@
+/** Why an entry cannot be sent, and what is sent instead (§7). */
+import { describe, expect, test } from 'vitest';
+import { lastIndex } from '../../../raft/core/log.ts';
+import { advance, createHistory, type History, issueCommand, nodeOf } from '../../index.ts';
+import { leaderOf, MS, runWith } from '../../../sim/testing/fixtures.ts';
+import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
+import { explain } from '../index.ts';
+
+const write = (history: History, times: number) => {
+  const target = leaderOf(history.world);
+  for (let i = 0; i < times; i++) issueCommand(history, 'write', { op: 'set', key: 'x', value: String(i), target });
+  advance(history, history.world.now + 60 * MS);
+};
+
+/** One server of three is cut off while nine entries are written; its log ends with entry 1. */
+function leftBehind(compactAfter = 0) {
+  const history = createHistory(runWith({ compactAfter }, 3));
+  advance(history, 1000 * MS);
+  const leader = leaderOf(history.world);
+  const follower = leader === 3 ? 2 : 3;
+  issueCommand(history, 'partition', { sides: [[follower]] });
+  write(history, 9);
+  return { history, leader, follower };
+}
+
+describe('an entry that a snapshot covers', () => {
+  test('cannot be sent: the cut, the snapshot, the healing, the sending', () => {
+    const { history, leader, follower } = leftBehind();
+    issueCommand(history, 'compact', { server: leader, upTo: 8 });
+    const unsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
+    const packed = { kind: 'packed', server: leader, index: 3, last: 8, leads: true };
+    expect(unsent().absence).toEqual({ ...packed, missing: [{ server: follower, because: 'cut', at: Infinity }] });
+    expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
+    expect(unsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
+    issueCommand(history, 'healAll', {});
+    expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
+    const sending = stepUntil(history, 'sendsPart');
+    const story = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
+    expect(summarizeCauses(unsent())).toEqual([...story, `S${leader} sendsPart: self`]);
+    expect(unsent().event!.id).toBe(sending.id);
+    expect(unsent().absence).toEqual({
+      ...packed,
+      missing: [{ server: follower, because: 'snapshotFirst', at: Infinity }],
+    });
+
+    const { id } = stepUntil(history, 'installs');
+    const installed = [...story, `S${leader} sendsPart: message`, `S${follower} installs: self`];
+    expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installed);
+    // Long after it is over the answer is the same, and the follower's own entry 3 has come that way.
+    advance(history, history.world.now + 1000 * MS);
+    expect(unsent()).toMatchObject({ event: { id: sending.id }, absence: { ...packed, missing: [] } });
+    const here = explain(history, { about: 'entry', server: follower, index: 3, term: 1 });
+    expect(here).toMatchObject({ event: { id }, absence: { kind: 'packed', leads: false, missing: [] } });
+  });
+
+  test('can be sent as long as the leader has it', () => {
+    const { history, leader } = leftBehind();
+    issueCommand(history, 'compact', { server: leader, upTo: 8 });
+    expect(explain(history, { about: 'unsent', server: leader, index: 9 })).toMatchObject({
+      event: null,
+      absence: null,
+    });
+    expect(lastIndex(nodeOf(history.world, leader).server.persistent.log)).toBe(10);
+  });
+
+  test('where servers take snapshots by themselves, the dial is told', () => {
+    const { history, leader, follower } = leftBehind();
+    issueCommand(history, 'setDial', { dial: 'compactAfter', value: 4 });
+    write(history, 1);
+    issueCommand(history, 'healAll', {});
+    const { id } = stepUntil(history, 'installs');
+    expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual([
+      'partition: behind',
+      'setDial: act',
+      `S${leader} compacts: state`,
+      'healAll: act',
+      `S${leader} sendsPart: message`,
+      `S${follower} installs: self`,
+    ]);
+  });
+});
+
+test('where the log of a server ended that was left behind is told as it was, whatever a new leader thinks', () => {
+  const { history, leader, follower } = leftBehind();
+  issueCommand(history, 'transfer', { server: leader, to: 6 - leader - follower });
+  advance(history, history.world.now + 100 * MS);
+  const successor = leaderOf(history.world);
+  expect(successor).not.toBe(leader);
+  issueCommand(history, 'compact', { server: successor, upTo: 0 });
+  write(history, 1);
+  issueCommand(history, 'healAll', {});
+  stepUntil(history, 'installs');
+  const { causes } = explain(history, { about: 'unsent', server: successor, index: 3 });
+  expect(causes.find(({ by }) => by === 'behind')!.left).toEqual({ server: follower, last: 1 });
+});
+
+test('a copy of a newer entry waits for the snapshot', () => {
+  const { history, leader, follower } = leftBehind();
+  const other = 6 - leader - follower;
+  issueCommand(history, 'compact', { server: leader, upTo: 0 });
+  issueCommand(history, 'pause', { server: other });
+  issueCommand(history, 'healAll', {});
+  stepUntil(history, 'sendsPart');
+  issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
+  stepUntil(history, 'takesCommand');
+  const { absence } = explain(history, { about: 'entry', server: leader, index: 11, term: 1 });
+  const missing = [
+    { server: other, because: 'paused', at: Infinity },
+    { server: follower, because: 'snapshotFirst', at: Infinity },
+  ];
+  expect(absence).toMatchObject({ kind: 'notCommitted', copies: 1 });
+  expect(absence!.kind === 'notCommitted' && absence!.missing).toEqual(missing.sort((a, b) => a.server - b.server));
+});

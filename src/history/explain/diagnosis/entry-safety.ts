@@ -1,0 +1,44 @@
+/** Whether an entry from the starting logs is safe: no future leader can overwrite it. */
+import { entryAt, lastIndex, type Log } from '../../../raft/core/log.ts';
+import type { Index, Term } from '../../../raft/core/types.ts';
+import { type ServerLog, findLogProblems, startingLogs } from '../../../sim/starting-logs/validity.ts';
+import { possibleLeaders } from '../../../sim/starting-logs/future-leaders.ts';
+import type { SimNode } from '../../../sim/state/node.ts';
+import type { World } from '../../../sim/state/world.ts';
+import { entriesOfFormerLeaders, isOnEveryServer } from './full-replication.ts';
+import type { EntrySafety } from '../types.ts';
+
+export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafety {
+  if (world.astray) return 'undecided';
+  const holds = ({ log }: ServerLog): boolean => log[index - 1] === term;
+  // An entry that was safe at the start stays safe.
+  if (isOnEveryServer(world, index, term) || futureLeadersAmong(startingLogs(world.run))?.every(holds)) return 'safe';
+  const leaders = hasPlainLogs(world) ? futureLeadersAmong(world.nodes.map(holderOf)) : null;
+  if (leaders === null) return 'undecided';
+  if (!leaders.every(holds)) return 'unsafe';
+  // Votes that were granted and entries that were sent earlier are not in the logs on disk.
+  const isSettled = ({ id, status, server, writes }: SimNode): boolean =>
+    status === 'down' ||
+    (writes.length === 0 && (server.volatile.role.name === 'follower' || leaders.some((leader) => leader.id === id)));
+  return world.nodes.every(isSettled) && entriesOfFormerLeaders(world).length === 0 ? 'safe' : 'undecided';
+}
+
+/** Null for logs that no run of Raft produces. */
+const futureLeadersAmong = (holders: readonly ServerLog[]): readonly ServerLog[] | null =>
+  findLogProblems(holders).length === 0 ? possibleLeaders(holders) : null;
+
+const holderOf = ({ id, durable: { currentTerm, log } }: SimNode): ServerLog => ({
+  id,
+  currentTerm,
+  log: termsOf(log),
+});
+
+const termsOf = (log: Log): readonly Term[] =>
+  Array.from({ length: lastIndex(log) }, (_, i) => entryAt(log, i + 1)!.term);
+
+/** The analysis of logs covers neither snapshots nor membership changes. */
+const hasPlainLogs = ({ nodes, run }: World): boolean =>
+  nodes.length === run.options.servers &&
+  nodes.every(({ durable, server }) =>
+    [durable.log, server.persistent.log].every((log) => log.base.index === 0 && !log.change),
+  );

@@ -1,0 +1,138 @@
+/** Why a candidate does not have a vote, or the yes that it asks for before it starts a term (PV-1). */
+import { configurationOf, allVotersIn, isVoterIn } from '../../../raft/core/configuration.ts';
+import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
+import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
+import { rules as published } from '../../../raft/core/rules.ts';
+import type { Term } from '../../../raft/core/types.ts';
+import { hasQuorum } from '../../../raft/core/quorum.ts';
+import { messageTerm } from '../../../sim/network/message-kind.ts';
+import type { SimNode } from '../../../sim/state/node.ts';
+import type { Micros } from '../../../sim/state/types.ts';
+import { nodeOf, type World } from '../../../sim/state/world.ts';
+import { indefiniteWait, type WaitReason, nextArrivalTime, diskWriteWait } from './missing-acks.ts';
+import { quorumStatusAt } from '../../../sim/analysis/connectivity.ts';
+import { isCut, replicatesTo } from '../lookup/leaders.ts';
+import type { Candidacy, MissingVote, MissingVoteReason } from '../types.ts';
+
+/** How a server stands that wants to be elected; nothing of the others. */
+export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
+  const { role } = node.server.volatile;
+  if (node.status !== 'up' || role.name === 'follower' || role.name === 'leader') return [];
+  const asksFirst = role.name === 'preCandidate';
+  const term = node.server.persistent.currentTerm + (asksFirst ? 1 : 0);
+  const members = configurationOf(node.server, world.options);
+  const asked = allVotersIn(members);
+  const missing = asked.flatMap((id): MissingVote[] => {
+    const voter = nodeOf(world, id);
+    if (id === node.id || role.votes[id] === 1) return [];
+    const { persistent, volatile } = voter.server;
+    const votedFor = persistent.currentTerm === term ? persistent.votedFor : 0;
+    const why = asksFirst
+      ? whyNoYes(world, node, voter, term, role.votes[voter.id] === 2)
+      : whyNoVote(world, node, voter, term);
+    return [{ server: voter.id, ...why, votedFor, leader: volatile.leaderId }];
+  });
+  const voted = role.votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
+  const { agreed: votes, needed, group } = quorumStatusAt(world, node, voted);
+  const possible = missing.filter(({ because, at }) => !NEVER.has(because) || at < Infinity).map((one) => one.server);
+  const mayWin = hasQuorum(quorumStatusAt(world, node, [...voted, ...possible]));
+  const own = isVoterIn(members, node.id) ? {} : { isNoVoter: true as const };
+  return [{ server: node.id, asksFirst, term, votes, needed, ...(group && { group }), ...own, mayWin, missing }];
+}
+/** No vote comes from them unless something changes. */
+const NEVER: ReadonlySet<MissingVoteReason> = new Set<MissingVoteReason>([
+  ...(['down', 'paused', 'cut', 'unheard', 'newerTerm', 'votedFor', 'log', 'logRuleOff'] as const),
+  ...(['votedUnheard', 'voteLost', 'lost', 'loyal', 'unanswered', 'saidNo'] as const),
+]);
+
+function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term): WaitReason<MissingVoteReason> {
+  const answer = nextArrivalTime(world, node, candidate, ({ body }) => {
+    return body.type === 'RequestVoteResponse' && body.voteGranted && body.term === term;
+  });
+  if (answer !== null) return { because: 'answerOnItsWay', at: answer };
+  if (node.status !== 'up') return indefiniteWait(node.status);
+  const own = node.server.persistent;
+  if (own.currentTerm === term && own.votedFor === candidate.id)
+    return isCut(world, node.id, candidate.id)
+      ? indefiniteWait('votedUnheard')
+      : (diskWriteWait(world, node, 0) ?? indefiniteWait('voteLost'));
+  return whyNever(world, candidate, node, term) ?? whyNotYet(world, candidate, node, term, 'RequestVoteRequest');
+}
+
+function whyNoYes(
+  world: World,
+  asker: SimNode,
+  node: SimNode,
+  term: Term,
+  saidNo: boolean,
+): WaitReason<MissingVoteReason> {
+  const answer = nextArrivalTime(world, node, asker, ({ body }) => {
+    return body.type === 'PreVoteResponse' && body.voteGranted && body.term === term;
+  });
+  if (answer !== null) return { because: 'answerOnItsWay', at: answer };
+  if (node.status !== 'up') return indefiniteWait(node.status);
+  const never = whyNever(world, asker, node, term);
+  if (never !== null) return never;
+  return saidNo ? indefiniteWait('saidNo') : whyNotYet(world, asker, node, term, 'PreVoteRequest');
+}
+
+/** What keeps `node` from voting for the candidate in `term`, as things stand; null for nothing. */
+function whyNever(world: World, candidate: SimNode, node: SimNode, term: Term): WaitReason<MissingVoteReason> | null {
+  const { rules } = world.options;
+  const own = node.server.persistent;
+  const { log } = candidate.server.persistent;
+  if (isCut(world, candidate.id, node.id)) return indefiniteWait('cut');
+  if (own.currentTerm > term) return indefiniteWait('newerTerm');
+  const loyal = loyalUntil(world, candidate, node, term);
+  if (loyal !== null) return { because: 'loyal', at: loyal };
+  if (own.currentTerm === term && !rules.mayVote(own.votedFor, candidate.id)) return indefiniteWait('votedFor');
+  const ends = [lastTerm(log), lastIndex(log), lastTerm(own.log), lastIndex(own.log)] as const;
+  if (!rules.upToDate(...ends)) return indefiniteWait(published.upToDate(...ends) ? 'logRuleOff' : 'log');
+  return isCut(world, node.id, candidate.id) ? indefiniteWait('unheard') : null;
+}
+
+function whyNotYet(
+  world: World,
+  candidate: SimNode,
+  node: SimNode,
+  term: Term,
+  type: 'RequestVoteRequest' | 'PreVoteRequest',
+): WaitReason<MissingVoteReason> {
+  const request = nextArrivalTime(world, candidate, node, (envelope) => {
+    return envelope.body.type === type && messageTerm(envelope) === term;
+  });
+  if (request !== null) return { because: 'onItsWay', at: request };
+  const asks = diskWriteWait(world, candidate, 0);
+  if (asks !== null) return { because: 'notAsked', at: asks.at };
+  // Who hears a leader may have let the request pass (CQ-3).
+  return indefiniteWait(world.options.stickiness === true ? 'unanswered' : 'lost');
+}
+
+/** PV-2, CQ-3: until when the server wants no other leader; Infinity while it goes on hearing its own, null if it would. */
+function loyalUntil(world: World, candidate: SimNode, node: SimNode, term: Term): Micros | null {
+  const { preVote, stickiness } = world.options;
+  const asksFirst = candidate.server.volatile.role.name === 'preCandidate';
+  if (stickiness !== true && !(asksFirst && preVote === true)) return null;
+  const forced = nextArrivalTime(world, candidate, node, ({ body }) => {
+    return body.type === 'RequestVoteRequest' && body.transfer === true && body.term === term;
+  });
+  if (forced !== null) return null;
+  const { persistent, volatile } = node.server;
+  if (!hasRecentLeaderContact(node.server)) {
+    return asksFirst && persistent.currentTerm === term && volatile.leaderId !== 0 ? Infinity : null;
+  }
+  return world.manual || stillHearsLeader(world, node) ? Infinity : node.silence.deadline;
+}
+
+/** Whether the leader that the server hears goes on speaking to it. */
+export function stillHearsLeader(world: World, node: SimNode): boolean {
+  const { leaderId } = node.server.volatile;
+  if (leaderId === 0 || leaderId === node.id) return leaderId === node.id;
+  const leader = nodeOf(world, leaderId);
+  const leads = leader.status === 'up' && replicatesTo(world, leader, node.id);
+  return (
+    leads &&
+    leader.server.persistent.currentTerm === node.server.persistent.currentTerm &&
+    !isCut(world, leaderId, node.id)
+  );
+}

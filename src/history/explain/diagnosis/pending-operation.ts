@@ -1,0 +1,139 @@
+/** Why a client has no answer yet, in the true state of the world. */
+import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
+import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
+import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
+import type { WaitingRead } from '../../../raft/core/types.ts';
+import type { SimOperation } from '../../../sim/state/operation.ts';
+import { clientOf } from '../../../sim/state/clients.ts';
+import { noLeaseIn } from '../../describe/clients/reads.ts';
+import type { Envelope } from '../../../sim/state/envelope.ts';
+import type { History } from '../../record/history.ts';
+import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
+import type { SimNode } from '../../../sim/state/node.ts';
+import { DueKind } from '../../../sim/state/event-queue.ts';
+import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.ts';
+import { nodeOf, type World } from '../../../sim/state/world.ts';
+import { missingCopies } from './progress.ts';
+import { lastCrash } from '../lookup/faults.ts';
+import { whyNotAnswered, whyCommitUnknown } from './missing-acks.ts';
+import { isAboutRequest } from '../lookup/operations.ts';
+import { leadersOf, progressOfLeader, leaderStateOf } from '../lookup/leaders.ts';
+import { lastEventWhere } from '../lookup/events.ts';
+import type { OperationWait, PendingOperationDiagnosis } from '../types.ts';
+
+export function diagnosePendingOperation(history: History, operation: SimOperation): PendingOperationDiagnosis {
+  const { client, command, asked, registers } = operation;
+  const until = patienceEnds(history.world, operation);
+  const wait = waitOf(history, operation);
+  const arrival = operation.way === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
+  const noLease = arrival && noLeaseIn(arrival);
+  return {
+    kind: 'noAnswer',
+    client,
+    command: clientCommandText(command),
+    asked,
+    registers,
+    wait,
+    ...(noLease && { noLease }),
+    until,
+  };
+}
+
+/** The event in which the server handled the operation's current request. */
+const arrivalOf = (history: History, { asked, request }: SimOperation): SimEvent | null =>
+  lastEventWhere(history, history.world.events, EventMark.client, asked, ({ envelope }) =>
+    isAboutRequest(envelope, request),
+  );
+
+function patienceEnds({ queue: { heap, size, kind, data, time } }: World, { request }: SimOperation): Micros {
+  const slot = heap.slice(0, size).find((one) => kind[one] === DueKind.clientTimeout && data[one] === request);
+  return slot === undefined ? Infinity : time[slot]!;
+}
+
+function waitOf(history: History, { client, asked: server, request, search, askedBy }: SimOperation): OperationWait {
+  const { world } = history;
+  const node = nodeOf(world, server);
+  if (search === 'queued') return { server, for: 'session' };
+  if (search === 'looks') return { server, for: 'pause' };
+  if (clientOf(world.clients, client).cutFrom.includes(server)) return { server, for: 'cut' };
+  const message = travelling(world, request, 'ClientAnswer') ?? travelling(world, request, 'ClientRequest');
+  if (message !== null) return message;
+  if (!node.requests.some((open) => open.request === request))
+    return { server, for: (lastCrash(history, world.events, server)?.id ?? 0) > askedBy ? 'crashed' : 'lost' };
+  const read = waitingReadsOf(node.server).find((one) => one.request === request);
+  if (read !== undefined) return ofRead(world, node, read);
+  if (node.status === 'paused') return { server, for: 'resume' };
+  const { index } = leaderStateOf(node)!.pending.find((one) => one.request === request)!;
+  return { server, for: 'entry', number: index, leader: server, missing: missingCopies(world, node, index) };
+}
+
+const LEGS = {
+  ClientRequest: 'request',
+  ClientAnswer: 'answer',
+  ReadIndexRequest: 'question',
+  ReadIndexResponse: 'readIndex',
+} as const;
+
+/** Null where no such message is going to be handled. */
+function travelling(world: World, request: number, type: keyof typeof LEGS): OperationWait | null {
+  const isIt = (envelope: Envelope) => envelope.body.type === type && isAboutRequest(envelope, request);
+  const leg = ({ from, to }: Envelope, at: Micros): OperationWait => ({
+    server: type.endsWith('Request') ? to : from,
+    for: LEGS[type],
+    at,
+  });
+  const flying = messagesInFlight(world).find((envelope) => isIt(envelope) && envelope.fate !== 'lose');
+  if (flying !== undefined) return leg(flying, flying.deliverAt);
+  for (const node of world.nodes) {
+    const waiting = messagesWaiting(world, node).find(isIt);
+    if (waiting !== undefined)
+      return node.status === 'paused' ? { server: node.id, for: 'resume' } : leg(waiting, world.now);
+    if (node.held.some(({ message }) => message?.type === type && message.request === request))
+      return { server: node.id, for: 'disk' };
+  }
+  return null;
+}
+
+function ofRead(world: World, node: SimNode, { waitsFor, request, round, readIndex }: WaitingRead): OperationWait {
+  const server = node.id;
+  if (node.status === 'paused') return { server, for: 'resume' };
+  switch (waitsFor) {
+    case 'commit': {
+      const progress = progressOfLeader(world, node);
+      const number = 'next' in progress ? progress.next.index : 0;
+      return {
+        server,
+        for: 'commit',
+        number,
+        leader: server,
+        missing: number === 0 ? [] : missingCopies(world, node, number),
+      };
+    }
+    case 'round': {
+      const { answered } = roundsOf(node.server);
+      const missing = allVotersIn(configurationOf(node.server, world.options))
+        .filter((id) => id !== server && (answered[id] ?? 0) < round)
+        .map((id) => ({ server: id, ...whyNotAnswered(world, node, nodeOf(world, id), round) }));
+      return { server, for: 'round', number: round, leader: server, missing };
+    }
+    case 'apply': {
+      const leader = leadersOf(world).find((one) => one.server.volatile.commitIndex >= readIndex);
+      const missing = leader === undefined ? [] : [whyCommitUnknown(world, leader, node, readIndex)];
+      return { server, for: 'apply', number: readIndex, leader: leader?.id ?? 0, missing };
+    }
+    case 'leader':
+      return ofQuestion(world, node, request);
+  }
+}
+
+/** RI-5: the follower's question is on its way there or back, waits at a leader, or is lost. */
+function ofQuestion(world: World, node: SimNode, request: number): OperationWait {
+  const back = travelling(world, request, 'ReadIndexResponse');
+  if (back !== null) return back;
+  for (const leader of leadersOf(world)) {
+    const read = waitingReadsOf(leader.server).find((one) => one.request === request && one.follower === node.id);
+    if (read !== undefined) return ofRead(world, leader, read);
+  }
+  return travelling(world, request, 'ReadIndexRequest') ?? { server: node.id, for: 'questionLost' };
+}

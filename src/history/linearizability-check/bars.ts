@@ -1,0 +1,109 @@
+/** The operations up to the present as the page draws and lists them, with the order that explains them. */
+import type { SimOperation } from '../../sim/state/operation.ts';
+import { isStale } from '../../sim/clients/staleness.ts';
+import type { History } from '../record/history.ts';
+import { countWhile } from '../../sim/util/binary-search.ts';
+import type { EventId, Micros } from '../../sim/state/types.ts';
+import type { World } from '../../sim/state/world.ts';
+import { checkTimeRange, checkLinearizability } from './verdict.ts';
+import { toOperationBar, endedOperations, isWrite } from '../../sim/linearization/checker-calls.ts';
+import { updateLinearization } from '../../sim/linearization/incremental-check.ts';
+import { type LinearizedCall, countLinearizedBefore } from '../../sim/linearization/record.ts';
+import type { OperationBar, LinearizationTail, CheckedTimeRange } from '../client-verdict.ts';
+
+/** The eye cannot part more bars, and the answer stays about as small as a frame. */
+const MOST_BARS = 200;
+/** In a history this short the operations after a conflict get points too. That takes a check of the whole. */
+const SHORT = 150;
+const MOST_LISTED = 8;
+const MOST_WAITING = 3;
+
+/** The bars of `clients` that touch the stretch, in the order of their calls; null if there are too many. */
+export function operationBarsIn(
+  history: History,
+  { from, to }: CheckedTimeRange,
+  clients: readonly number[],
+): OperationBar[] | null {
+  const { world } = history;
+  const ended = endedOperations(world, ({ returnedAt }) => returnedAt < from);
+  const all = [...ended, ...world.clients.open].filter(({ invokedAt }) => invokedAt <= to);
+  const shown = all.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
+  if (shown.length > MOST_BARS) return null;
+  if (shown.length === 0) return [];
+  const lastEvent = Math.max(...shown.map((one) => (one.outcome === 'done' ? one.returnedBy : world.events - 1)));
+  const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
+  const timeOf = clockOf(history, all);
+  const wrongAt = history.answers.conflict?.event ?? Infinity;
+  return shown.map((operation): OperationBar => {
+    if (operation.returnedBy > wrongAt && isStale(world, operation))
+      return { ...toOperationBar(operation), stale: true };
+    const point = hasEffect(operation) ? points.get(operation.id) : undefined;
+    return { ...toOperationBar(operation), ...(point !== undefined && { point: timeOf(point) }) };
+  });
+}
+
+/** A read that still waits may have a place already, because of an answer that lies ahead. */
+const hasEffect = (operation: SimOperation): boolean => isWrite(operation) || operation.outcome === 'done';
+
+/** How much of an order the answers up to the present need. Writes behind the last of them owe their place to the future. */
+function neededIn(order: readonly LinearizedCall[], { events, clients }: World): number {
+  const isAnswered = ({ id, recorded }: LinearizedCall): boolean =>
+    recorded.return !== undefined && clients.open.every((waiting) => waiting.id !== id);
+  let end = countLinearizedBefore(order, events);
+  while (end > 0 && !isAnswered(order[end - 1]!)) end--;
+  return end;
+}
+
+/** By the id of the operation. */
+function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
+  const { world, answers } = history;
+  if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT) {
+    const { verdict, calls } = checkTimeRange(world, { from: 0, to: world.now });
+    return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
+  }
+  const placed = [...answers.keys.values()].flatMap(({ order }) =>
+    order.slice(
+      countLinearizedBefore(order, first),
+      Math.min(countLinearizedBefore(order, before), neededIn(order, world)),
+    ),
+  );
+  return new Map(placed.map(({ id, point }) => [id, point]));
+}
+
+/** Turns the checker's clock into time, evenly between calls and ends. So a point stays in its bar and in its order. */
+function clockOf({ world }: History, operations: readonly SimOperation[]): (point: number) => Micros {
+  const known = operations
+    .flatMap(({ invokedBy, invokedAt, returnedBy, returnedAt, outcome }) => [
+      { event: invokedBy, at: invokedAt },
+      ...(outcome === 'pending' ? [] : [{ event: returnedBy, at: returnedAt }]),
+    ])
+    .concat({ event: world.events, at: world.now })
+    .sort((a, b) => a.event - b.event);
+  return (point) => {
+    const next = countWhile(known, ({ event }) => event <= point);
+    const [a, b] = [known[next - 1]!, known[next]!];
+    return a.at + ((b.at - a.at) * (point - a.event)) / (b.event - a.event);
+  };
+}
+
+export function linearizationTail(history: History): LinearizationTail {
+  updateLinearization(history);
+  const { world, answers } = history;
+  const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
+  const orders = [...answers.keys.values()].map(({ order }) => ({ order, end: neededIn(order, world) }));
+  const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MOST_LISTED - waiting.size), end));
+  const listed = ends
+    .sort((a, b) => a.point - b.point)
+    .flatMap(({ id, operation }) => waiting.get(id) ?? operation ?? [])
+    .filter(hasEffect);
+  const earlier = orders.reduce((sum, { end }) => sum + end, -ends.length);
+  return {
+    last: listed.slice(-MOST_LISTED).map(toOperationBar),
+    length: earlier + listed.length,
+    waiting: world.clients.open
+      .filter((one) => !listed.includes(one))
+      .slice(0, MOST_WAITING)
+      .map(toOperationBar),
+    wrongAhead: answers.conflict !== null && answers.conflict.event >= world.events ? answers.conflict.event : null,
+  };
+}

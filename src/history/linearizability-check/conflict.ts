@@ -1,0 +1,51 @@
+/** The checker's conflict in the terms of the run. */
+import type { HistoryConflict } from '../../linearizability/types.ts';
+import type { SimOperation } from '../../sim/state/operation.ts';
+import type { History } from '../record/history.ts';
+import { itemAt } from '../../sim/util/append-only-list.ts';
+import { findDuplicateExecution, findStaleReadCause } from './cause.ts';
+import { toOperationBar } from '../../sim/linearization/checker-calls.ts';
+import type { CheckerCall } from '../../sim/linearization/record.ts';
+import type { LinearizabilityViolation } from '../client-verdict.ts';
+
+export interface Refutation extends Pick<HistoryConflict, 'kind' | 'minimal'> {
+  /** In the order of their answers. */
+  readonly operations: readonly SimOperation[];
+  readonly withInitial: boolean;
+}
+
+/** A frame stays small, and their numbers have one digit. */
+const MOST_TOLD = 9;
+
+export function toRefutation(
+  { kind, minimal, operations }: HistoryConflict,
+  calls: readonly CheckerCall[],
+): Refutation {
+  const ofClients = operations.flatMap((i) => calls[i]!.operation ?? []);
+  return { kind, minimal, operations: ofClients, withInitial: ofClients.length < operations.length };
+}
+
+export function explainRefutation(
+  history: History,
+  { kind, minimal, operations, withInitial }: Refutation,
+): LinearizabilityViolation {
+  const last = operations.at(-1)!;
+  // What looks stale to clients may be a write that was executed again, so the log says which it is.
+  // Once a safety property is broken, there is no single log to ask.
+  const hasOneLog = (itemAt(history.end.violations, 0)?.event ?? Infinity) > last.returnedBy;
+  const stale = hasOneLog ? findStaleReadCause(history, operations) : null;
+  const wrong = stale?.read ?? last;
+  const isOld = wrong === last && (kind === 'staleRead' || kind === 'backInTime');
+  const other = operations.at(-2);
+  return {
+    event: last.returnedBy,
+    operations: operations.slice(-MOST_TOLD).map(toOperationBar),
+    size: operations.length,
+    minimal,
+    withInitial,
+    wrong: toOperationBar(wrong),
+    missed: isOld && other !== undefined && other.returnedBy < last.invokedBy ? toOperationBar(other) : null,
+    newer: null,
+    cause: stale?.cause ?? (hasOneLog ? findDuplicateExecution(history, operations) : null),
+  };
+}

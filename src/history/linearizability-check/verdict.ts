@@ -1,0 +1,62 @@
+/** Whether one order explains what the clients were told: up to the present, or within a stretch of time. */
+import { checkHistory } from '../../linearizability/check.ts';
+import { requestOf } from '../../linearizability/model.ts';
+import type { LinearizabilityVerdict } from '../../linearizability/types.ts';
+import type { History } from '../record/history.ts';
+import { readKey } from '../../sim/state/state-machine.ts';
+import { toArray } from '../../sim/util/append-only-list.ts';
+import type { World } from '../../sim/state/world.ts';
+import { explainRefutation, toRefutation } from './conflict.ts';
+import { toCheckerCall, initialCheckerCalls, isWrite } from '../../sim/linearization/checker-calls.ts';
+import { updateLinearization } from '../../sim/linearization/incremental-check.ts';
+import type { CheckerCall } from '../../sim/linearization/record.ts';
+import type { LinearizabilityViolation, LinearizabilityResult, CheckedTimeRange } from '../client-verdict.ts';
+
+/** Costs as much as the answers that have come since it was last asked. */
+export function checkLinearizability(history: History): LinearizabilityResult {
+  updateLinearization(history);
+  const { world, answers } = history;
+  const { conflict, keys } = answers;
+  if (conflict !== null && conflict.event < world.events) {
+    return { kind: 'notLinearizable', conflict: { ...conflict, newer: newerValue(world, conflict) } };
+  }
+  for (const [key, { undecidedFrom }] of keys) if (undecidedFrom < world.events) return { kind: 'undecided', key };
+  return { kind: 'linearizable' };
+}
+
+function newerValue({ nodes, ghost }: World, { missed }: LinearizabilityViolation): string | null {
+  const newest = nodes.find(({ machine }) => machine.applied === ghost?.applied.length);
+  if (!missed?.value || missed.op === 'delete' || newest === undefined) return null;
+  return readKey(newest.machine, missed.key).result === missed.value ? missed.value : null;
+}
+
+/** About the answers within the stretch. Earlier writes count, since they made the values, but not what they were told. */
+export function checkLinearizabilityIn(history: History, stretch: CheckedTimeRange): LinearizabilityResult {
+  const { verdict, calls } = checkTimeRange(history.world, stretch);
+  if (verdict.kind === 'linearizable') return { kind: verdict.kind };
+  if (verdict.kind === 'undecided') return { kind: verdict.kind, key: verdict.key };
+  return { kind: verdict.kind, conflict: explainRefutation(history, toRefutation(verdict.conflict, calls)) };
+}
+
+export function checkTimeRange(
+  world: World,
+  { from, to }: CheckedTimeRange,
+): { verdict: LinearizabilityVerdict; calls: CheckerCall[] } {
+  const { clients } = world;
+  const ended = toArray(clients.closed);
+  const firstLate = ended.find(({ returnedAt }) => returnedAt > to)?.returnedBy;
+  const calls = [...ended, ...clients.open]
+    .filter((one) => one.outcome !== 'gaveUp' && one.invokedAt <= to && (isWrite(one) || one.returnedAt >= from))
+    .map((operation) => toCheckerCall(operation, firstLate))
+    .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
+    .concat(initialCheckerCalls(world, firstLate));
+  return { verdict: checkHistory(calls.map(({ recorded }) => recorded)), calls };
+}
+
+function withoutResult({ recorded, ...rest }: CheckerCall): CheckerCall {
+  const { client, key, call, return: answered } = recorded;
+  return {
+    ...rest,
+    recorded: { client, key, call, ...requestOf(recorded), ...(answered !== undefined && { return: answered }) },
+  };
+}

@@ -1,0 +1,55 @@
+/** How often each rule was tested, and where, up to the present. */
+import type { RuleId } from '../../raft/catalog/index.ts';
+import type { RuleCount } from '../explain/types.ts';
+import type { EventId, EventRow, SimEvent } from '../../sim/state/types.ts';
+import { listRowsNewestFirst } from './event-list.ts';
+import type { History } from '../record/history.ts';
+import { segmentEvents, segmentOf } from '../record/replay.ts';
+import { talliedFirings } from '../record/tally.ts';
+
+export interface RuleFiringsQuery {
+  readonly rule: RuleId;
+  readonly verdict: 'acted' | 'refused' | 'both';
+  /** Only events older than this one. */
+  readonly before: EventId;
+  readonly limit: number;
+}
+
+/** Every rule that has been tested, in no particular order. */
+export function countRuleFirings(history: History): RuleCount[] {
+  const { world, tallies, rules, interval } = history;
+  const number = segmentOf(history, world.events);
+  const tally = tallies[number]!;
+  const counts = new Map<RuleId, { rule: RuleId; acted: number; refused: number }>();
+  const countFor = (rule: RuleId) => {
+    const count = counts.get(rule) ?? { rule, acted: 0, refused: 0 };
+    counts.set(rule, count);
+    return count;
+  };
+  for (const [rule, at] of rules) {
+    const count = countFor(rule);
+    count.acted = talliedFirings(tally, at, 'acted');
+    count.refused = talliedFirings(tally, at, 'refused');
+  }
+  const rest = world.events % interval;
+  const events = rest === 0 ? [] : segmentEvents(history, number);
+  for (let i = 0; i < rest; i++) for (const { rule, verdict } of events[i]!.fired) countFor(rule)[verdict]++;
+  return [...counts.values()].filter(({ acted, refused }) => acted + refused > 0);
+}
+
+/** Events in which a rule gave this verdict, newest first. */
+export function listRuleFirings(history: History, { rule, verdict, before, limit }: RuleFiringsQuery): EventRow[] {
+  const { tallies, rules } = history;
+  const at = rules.get(rule);
+  const upTo = (boundary: number, of: 'acted' | 'refused') =>
+    at === undefined || (verdict !== 'both' && verdict !== of) ? 0 : talliedFirings(tallies[boundary]!, at, of);
+  const count = (boundary: number) => upTo(boundary, 'acted') + upTo(boundary, 'refused');
+  const matches = ({ fired }: SimEvent) =>
+    fired.some((one) => one.rule === rule && (verdict === 'both' || one.verdict === verdict));
+  return listRowsNewestFirst(
+    history,
+    { before, after: -1, limit },
+    (number) => count(number + 1) > count(number),
+    matches,
+  );
+}

@@ -1,0 +1,45 @@
+/** A line of its own that shares a past with another. */
+import { forkLinearizationRecord } from '../../sim/linearization/record.ts';
+import type { History } from './history.ts';
+import type { Moment } from './moment.ts';
+import { currentMoment } from './navigation.ts';
+import { segmentEvents, segmentOf, worldAt } from './replay.ts';
+import { countWhile } from '../../sim/util/binary-search.ts';
+import { createSegmentCache, cacheSegment } from './segment-cache.ts';
+import { forkTimeline } from './timeline-record.ts';
+
+/** What `history` is up to `moment`, and nothing beyond: no event that was taken, no command of the run. */
+export function forkHistory(history: History, moment: Moment = currentMoment(history)): History {
+  const world = worldAt(history, moment);
+  const { events, run, nextCommand } = world;
+  world.run = { ...run, commands: run.commands.slice(0, nextCommand) };
+  const number = segmentOf(history, events);
+  const newest =
+    events % history.interval === 0 ? [] : segmentEvents(history, number).slice(0, events % history.interval);
+  const stretches = createSegmentCache();
+  for (const [kept, list] of history.stretches) if (kept < number) cacheSegment(stretches, kept, list);
+  return {
+    world,
+    end: world,
+    closed: false,
+    interval: history.interval,
+    checkpoints: history.checkpoints.slice(
+      0,
+      countWhile(history.checkpoints, (checkpoint) => checkpoint.world.events <= events),
+    ),
+    tallies: history.tallies.slice(0, number + 1),
+    rules: history.rules,
+    newest,
+    stretches,
+    rows: new Map(),
+    timeline: forkTimeline(history.timeline, events, world.nodes.length),
+    answers: forkLinearizationRecord(history.answers, events),
+    commandEvents: history.commandEvents.slice(0, nextCommand),
+  };
+}
+
+/** Gives up what can be made again at once: for a line that is not looked at. */
+export function dropCaches(history: History): void {
+  history.stretches.clear();
+  history.rows.clear();
+}

@@ -1,0 +1,9 @@
+import { isInteger, isRecord } from '../../sim/commands/parse.ts';
+import { MAX_RUN_TIME, type Moment } from './moment.ts';
+
+/** A moment that was stored, from anywhere; null for what is none or lies beyond every run, which would play for ever. */
+export function parseMoment(raw: unknown): Moment | null {
+  if (!isRecord(raw)) return null;
+  const { events, now } = raw;
+  return isInteger(events, 0, Number.MAX_SAFE_INTEGER) && isInteger(now, 0, MAX_RUN_TIME) ? { events, now } : null;
+}

@@ -1,0 +1,224 @@
+/** What the timeline needs to draw a long run: the lives of the servers, the faults, the partitions; only changes. */
+import { sameConfiguration } from '../../raft/core/log.ts';
+import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
+import { findCommand } from '../../sim/commands/index.ts';
+import { currentConfiguration } from '../../sim/analysis/configuration.ts';
+import { summarizeMessage } from '../../sim/network/message-kind.ts';
+import { partitionSides } from '../../sim/network/network.ts';
+import type { SimNode, ServerStatus } from '../../sim/state/node.ts';
+import {
+  type CommandArgs,
+  type EventId,
+  EventMark,
+  type MessageSummary,
+  type Micros,
+  NO_EVENT,
+  type RunCommand,
+  type SimEvent,
+} from '../../sim/state/types.ts';
+import { nodeOf, type World } from '../../sim/state/world.ts';
+import { addCommit, type CommitRecord, createCommitRecord, forkCommits } from './commit-record.ts';
+import { createBoundedList, type BoundedList, pushBounded } from './bounded-list.ts';
+import { countWhile } from '../../sim/util/binary-search.ts';
+
+export interface TimelineRecord {
+  /** By server, position id - 1. */
+  readonly tracks: BoundedList<TrackPoint>[];
+  /** By kind, since some are many and others tell more. Clients' writes and reads are commands of the run and need no list. */
+  readonly marks: Readonly<Record<RecordedKind, BoundedList<TimelineMark>>>;
+  readonly cuts: BoundedList<PartitionPoint>;
+  /** The first holds from the beginning. */
+  readonly members: BoundedList<ConfigurationPoint>;
+  readonly commits: CommitRecord;
+}
+type RecordedKind = Exclude<TimelineMark['kind'], 'client'>;
+
+/** How a server stands from here to the next piece. */
+export interface TrackPiece {
+  readonly at: Micros;
+  readonly role: RoleName;
+  readonly term: Term;
+  readonly status: ServerStatus;
+}
+/** A piece with the event that began it: a fork takes what lies before an event. */
+interface TrackPoint extends TrackPiece {
+  readonly event: EventId;
+}
+
+/** A fault, timeout, election or violation in the header and on the row. */
+export interface TimelineMark {
+  readonly at: Micros;
+  readonly event: EventId;
+  readonly server: ServerId;
+  readonly kind: 'command' | 'timeout' | 'leader' | 'client' | 'violation' | 'snapshot';
+  /** The command's, '' for what is none. A server that takes a snapshot by itself does what `compact` does. */
+  readonly name: string;
+  /** The command's; `upTo` of `compact` is what the snapshot covers, 0 where none was taken. */
+  readonly args: CommandArgs;
+  /** What a command was done to, where that is a message. */
+  readonly message?: MessageSummary;
+}
+
+/** The sides into which the network is cut from here on; empty when all servers reach each other. */
+export interface PartitionPoint {
+  readonly at: Micros;
+  readonly event: EventId;
+  readonly sides: readonly (readonly ServerId[])[];
+}
+
+/** Who decides from here on (MC-2). */
+export interface ConfigurationPoint {
+  readonly at: Micros;
+  readonly event: EventId;
+  readonly configuration: Configuration;
+}
+
+/** Shared by the tracks. Days of a run in which something goes wrong every second, and some tens of megabytes. */
+const MOST_POINTS = 300_000;
+const MOST_MARKS = 50_000;
+const NO_ARGS: CommandArgs = {};
+
+export function createTimelineRecord(world: World): TimelineRecord {
+  const tracks = world.nodes.map((node) => createTrack(world, node, NO_EVENT));
+  const marks = () => createBoundedList<TimelineMark>(MOST_MARKS);
+  const members = createBoundedList<ConfigurationPoint>(MOST_MARKS);
+  pushBounded(members, { at: world.now, event: NO_EVENT, configuration: currentConfiguration(world) });
+  return {
+    tracks,
+    marks: { command: marks(), timeout: marks(), leader: marks(), violation: marks(), snapshot: marks() },
+    cuts: createBoundedList(MOST_MARKS),
+    members,
+    commits: createCommitRecord(),
+  };
+}
+
+function createTrack({ nodes, now }: World, { server, status }: SimNode, event: EventId): BoundedList<TrackPoint> {
+  const points = createBoundedList<TrackPoint>(Math.floor(MOST_POINTS / nodes.length));
+  const { persistent, volatile } = server;
+  pushBounded(points, { at: now, event, role: volatile.role.name, term: persistent.currentTerm, status });
+  return points;
+}
+
+/** Adds an event that has marks. */
+export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
+  const { marks, at, id, kind, command, refusal } = event;
+  const added = world.nodes.slice(timeline.tracks.length);
+  for (const node of added) timeline.tracks.push(createTrack(world, node, id));
+  // A new server stands on one of the sides.
+  if (added.length > 0) addCut(timeline, { at, event: id, sides: partitionSides(world) });
+  if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.act)) !== 0)
+    addToTrack(timeline, world, event);
+  if (mayChangeMembers(timeline, event)) addMembers(timeline, world, event);
+  const packed = compactedIndex(event);
+  if (packed > 0 && command?.name !== 'compact') {
+    const args = { server: event.server, upTo: packed };
+    pushBounded(timeline.marks.snapshot, {
+      at,
+      event: id,
+      server: event.server,
+      kind: 'snapshot',
+      name: 'compact',
+      args,
+    });
+  }
+  if (command !== null) {
+    const { name } = command;
+    const args = name === 'compact' ? { ...command.args, upTo: packed } : command.args;
+    const { server, envelope } = event;
+    const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
+    if (!isClientCommand(command))
+      pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
+    if (refusal === null && changesLinks(name)) addCut(timeline, { at, event: id, sides: partitionSides(world) });
+  } else if (kind === 'timeout' && (marks & EventMark.term) !== 0) mark(timeline, event, 'timeout');
+  if ((marks & EventMark.commit) !== 0 && event.after?.volatile.role.name === 'leader')
+    addCommit(timeline.commits, { at, event: id, server: event.server, index: event.after.volatile.commitIndex });
+  if ((marks & EventMark.role) !== 0 && event.after?.volatile.role.name === 'leader') mark(timeline, event, 'leader');
+  if ((marks & EventMark.violation) !== 0) mark(timeline, event, 'violation');
+}
+
+/** An entry that names the members came or went; once there is one, another leader or a commit may bring it into force. */
+function mayChangeMembers({ members }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
+  if (members.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
+  return before?.persistent.log.change !== after?.persistent.log.change;
+}
+
+function addMembers({ members }: TimelineRecord, world: World, { at, id }: SimEvent): void {
+  const configuration = currentConfiguration(world);
+  const last = members.items.at(-1)!;
+  if (!sameConfiguration(last.configuration, configuration)) pushBounded(members, { at, event: id, configuration });
+}
+
+/** SN-1: up to which entry the server's own log went into a snapshot; 0 when it took none. */
+function compactedIndex({ before, after, fired }: SimEvent): Index {
+  const base = after?.persistent.log.base;
+  if (base === undefined || base === before?.persistent.log.base) return 0;
+  return fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? base.index : 0;
+}
+
+/** The message that an act was done to, the first one at or after the event `from`; empty where it was none. */
+export function messageOfCommand(
+  { marks }: TimelineRecord,
+  { args }: RunCommand,
+  from: EventId,
+): Pick<TimelineMark, 'message'> {
+  if (!('message' in args)) return {};
+  const { items } = marks.command;
+  const message = items[countWhile(items, ({ event }) => event < from)]?.message;
+  return message === undefined ? {} : { message };
+}
+
+/** What was recorded before the event `id`, when there were so many servers. */
+export function forkTimeline(
+  { tracks, marks, cuts, members, commits }: TimelineRecord,
+  id: EventId,
+  servers: number,
+): TimelineRecord {
+  const before = <T extends { readonly event: EventId }>({ items, most }: BoundedList<T>): BoundedList<T> => ({
+    items: items.slice(
+      0,
+      countWhile(items, ({ event }) => event < id),
+    ),
+    most,
+  });
+  return {
+    tracks: tracks.slice(0, servers).map(before),
+    marks: {
+      command: before(marks.command),
+      timeout: before(marks.timeout),
+      leader: before(marks.leader),
+      violation: before(marks.violation),
+      snapshot: before(marks.snapshot),
+    },
+    cuts: before(cuts),
+    members: before(members),
+    commits: forkCommits(commits, id),
+  };
+}
+
+function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: RecordedKind): void {
+  pushBounded(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
+}
+
+export const isClientCommand = ({ name }: RunCommand): boolean => name === 'write' || name === 'read';
+
+/** Whatever is done to a link or to the network may change who reaches whom. */
+function changesLinks(name: string): boolean {
+  const { subject } = findCommand(name)!;
+  return subject === 'link' || subject === 'network';
+}
+
+function addCut({ cuts }: TimelineRecord, point: PartitionPoint): void {
+  const sides = cuts.items.at(-1)?.sides ?? [];
+  const same = sides.length === point.sides.length && sides.every((side, i) => side.join() === point.sides[i]!.join());
+  if (!same) pushBounded(cuts, point);
+}
+
+function addToTrack(timeline: TimelineRecord, world: World, { at, id, server, after }: SimEvent): void {
+  const track = timeline.tracks[server - 1]!;
+  const last = track.items[track.items.length - 1];
+  const { status } = nodeOf(world, server);
+  const role = after!.volatile.role.name;
+  const term = after!.persistent.currentTerm;
+  if (last !== undefined && last.role === role && last.term === term && last.status === status) return;
+  pushBounded(track, { at, event: id, role, term, status });
+}

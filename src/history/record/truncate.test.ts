@@ -1,0 +1,84 @@
+import { describe, expect, test } from 'vitest';
+import {
+  advance,
+  createHistory,
+  defaultRun,
+  stateHash,
+  endMoment,
+  eventById,
+  listEvents,
+  findLastEvent,
+  issueCommand,
+  KEY_EVENT_MARKS,
+  type Moment,
+  currentMoment,
+  seek,
+  queryTimeline,
+} from '../index.ts';
+import { busyHistory, MS } from '../../sim/testing/fixtures.ts';
+import { truncateHistory } from './truncate.ts';
+
+/** All that can be asked of a line, from its start to where it stands. */
+function told(history: ReturnType<typeof createHistory>) {
+  const { now } = endMoment(history);
+  return [
+    stateHash(history.world),
+    currentMoment(history),
+    endMoment(history),
+    listEvents(history, { filter: 'key', limit: 1e6 }),
+    queryTimeline(history, { from: 0, to: now, maxStrokes: 1000, maxDots: 0 }),
+    findLastEvent(history, Infinity, KEY_EVENT_MARKS)?.id,
+    history.checkpoints.length,
+    history.tallies.length,
+    history.commandEvents,
+  ];
+}
+
+describe('a line that is cut short', () => {
+  test.each([0, 300, 1000, 1700, 2999])('is as it was when it was known up to there (%i events)', (count) => {
+    const history = createHistory(defaultRun(1));
+    while (endMoment(history).events < count)
+      advance(history, Infinity, { maxEvents: count - endMoment(history).events });
+    const before = told(history);
+    const moment = currentMoment(history);
+    advance(history, history.world.now + 8000 * MS);
+    expect(eventById(history, count)).toBeDefined();
+    expect(truncateHistory(history, moment)).toBe(true);
+    expect(told(history)).toEqual(before);
+    expect(eventById(history, count)).toBeUndefined();
+  });
+
+  test('goes on as it would have, and can be acted in at its end', () => {
+    const history = busyHistory(3);
+    const cut: Moment = endMoment(history);
+    advance(history, cut.now + 3000 * MS);
+    const after = stateHash(history.world);
+    seek(history, { events: 10, now: 0 });
+    truncateHistory(history, cut);
+    expect(currentMoment(history)).toEqual(cut);
+    advance(history, cut.now + 3000 * MS);
+    expect(stateHash(history.world)).toBe(after);
+    truncateHistory(history, cut);
+    issueCommand(history, 'setDial', { dial: 'loss', value: 5 });
+    expect(history.end.run.commands.at(-1)!.at).toBe(cut.now);
+  });
+
+  test('loses no command: what was done beyond is still to come', () => {
+    const history = busyHistory(2);
+    const end = endMoment(history);
+    const after = stateHash(history.world);
+    const { run } = history.end;
+    truncateHistory(history, { events: end.events >> 1, now: 0 });
+    expect(history.end.run).toBe(run);
+    advance(history, end.now, { maxEvents: end.events - history.world.events });
+    expect([endMoment(history), stateHash(history.world)]).toEqual([end, after]);
+  });
+
+  test('stays as it is where no more is known', () => {
+    const history = busyHistory(1);
+    const before = told(history);
+    expect(truncateHistory(history, endMoment(history))).toBe(false);
+    expect(truncateHistory(history, { events: 1e9, now: 1e15 })).toBe(false);
+    expect(told(history)).toEqual(before);
+  });
+});

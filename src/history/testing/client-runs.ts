@@ -1,0 +1,39 @@
+/** Lives in which several clients read, write and retry among faults. */
+import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
+import { advance, findCommand, createHistory, type History, issueCommand, type SimEvent } from '../index.ts';
+import { eventById } from '../record/replay.ts';
+import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+
+const ACTS = [
+  ...['read', 'read', 'write', 'crash', 'restart', 'restart', 'stall', 'resume', 'resume', 'drift', 'duplicate'],
+  ...['partition', 'cutOneWay', 'cutClient', 'flakyLink', 'slowLink', 'healAll', 'healAll', 'healAll', 'transfer'],
+];
+
+/** Six seeds in a row go through the six ways to read. `watch` looks before every act. */
+export function randomClientHistory(seed: number, watch?: (history: History) => void): History {
+  const dice = createRandomSource(seed);
+  const reads = READ_MODE_IDS[seed % READ_MODE_IDS.length]!;
+  const leases = reads === 'lease';
+  const clients = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * dice(1) };
+  const dials = { ...clients, mostSessions: 2 + dice(1), loss: dice(80), diskLatency: dice(1) * 3 * MS };
+  const run = runWith(dials, seed % 7 === 0 ? 1 : 3 + 2 * dice(1), seed);
+  const drawn = { sessions: dice(2) > 0, monotonicReads: dice(1) === 0, preVote: dice(2) === 0 };
+  const options = { ...run.options, ...drawn, reads, leases, stickiness: leases };
+  const history = createHistory({ ...run, options });
+  for (let i = 0; i < 30; i++) {
+    advance(history, history.world.now + dice(200 * MS));
+    watch?.(history);
+    const definition = findCommand(ACTS[dice(ACTS.length - 1)]!)!;
+    const args = randomArgs(history.world, definition, dice);
+    issueCommand(
+      history,
+      definition.id,
+      definition.id === 'transfer' ? { ...args, server: leaderOf(history.world) || 1 } : args,
+    );
+  }
+  return history;
+}
+
+export const allEvents = (history: History): SimEvent[] =>
+  Array.from({ length: history.end.events }, (_, id) => eventById(history, id)!);

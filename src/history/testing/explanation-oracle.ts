@@ -1,0 +1,212 @@
+/**
+ * How things stand in a world, found by looking at all of it plainly: what the page and the explanations say is compared
+ * with this. Slow, and meant to be obviously right.
+ */
+import type { Envelope, SimEvent, World } from '../../sim/testing/inside.ts';
+
+type Node = World['nodes'][number];
+type Log = Node['durable']['log'];
+export type OracleEntry = Log['entries'][number];
+
+/**
+ * All that a log says, from entry 1 on. A snapshot stands for what is committed; that is not known where servers have applied
+ * different entries.
+ */
+export function allEntries(
+  { ghost, violations }: World,
+  { base, entries, length }: Log,
+): readonly (OracleEntry | undefined)[] {
+  const committed = violations.length === 0 ? ghost!.ledger.items.map(({ entry }) => entry) : [];
+  return [...Array.from({ length: base.index }, (_, i) => committed[i]), ...entries.slice(0, length)];
+}
+
+const termIn = (world: World, log: Log, index: number): number => allEntries(world, log)[index - 1]?.term ?? 0;
+const nodeOf = ({ nodes }: World, id: number): Node => nodes.find((node) => node.id === id)!;
+export const termOf = (node: Node): number => node.server.persistent.currentTerm;
+
+/** Who decides by this server's log: the last change in it, or where changes count once applied, the last applied one. */
+export function configurationAt(world: World, { server }: Node): Members {
+  const { log } = server.persistent;
+  const counts =
+    world.options.membersAtApply === true ? Math.max(server.volatile.lastApplied, log.applied ?? 0) : Infinity;
+  const changes = log.entries.slice(0, log.length).flatMap(({ index, payload }) => {
+    return payload.kind === 'configuration' && index <= counts ? [payload.configuration] : [];
+  });
+  const voters = Array.from({ length: world.run.options.servers }, (_, i) => i + 1);
+  return changes.at(-1) ?? log.base.lastConfig ?? { voters, outgoing: [] };
+}
+type Members = Pick<NonNullable<Log['base']['lastConfig']>, 'voters' | 'outgoing'>;
+
+/** How many of the members are among these, and how many it takes; of the group that is short, where there are two. */
+export function countIn({ voters, outgoing }: Members, ids: readonly number[]) {
+  const groups = [voters, outgoing].filter((group) => group.length > 0);
+  const counts = groups.map((group) => ({
+    agreed: group.filter((id) => ids.includes(id)).length,
+    needed: Math.floor(group.length / 2) + 1,
+  }));
+  return counts.find(({ agreed, needed }) => agreed < needed) ?? counts[0]!;
+}
+
+export function isMajority(members: Members, ids: readonly number[]): boolean {
+  const { agreed, needed } = countIn(members, ids);
+  return agreed >= needed;
+}
+
+/** By the leader of the newest term; without one, by the newest change in any log. */
+export function clusterConfiguration(world: World): Members {
+  const [leader] = runningLeaders(world).sort((a, b) => termOf(b) - termOf(a));
+  if (leader !== undefined) return configurationAt(world, leader);
+  const since = ({ server: { persistent } }: Node) =>
+    persistent.log.change ?? (persistent.log.base.lastConfig ? persistent.log.base : { index: 0, term: 0 });
+  const [newest] = world.nodes.toSorted((a, b) => {
+    return since(b).term - since(a).term || since(b).index - since(a).index;
+  });
+  return configurationAt({ ...world, options: { ...world.options, membersAtApply: false } }, newest!);
+}
+
+export const entryOf = (world: World, index: number, term: number): OracleEntry =>
+  world.nodes
+    .flatMap(({ durable, server }) => [server.persistent.log, durable.log])
+    .map((log) => allEntries(world, log)[index - 1])
+    .find((entry) => entry?.term === term)!;
+
+/** Who has stored the entry: on disk, and still in memory where there is one. */
+export const serversStoring = (world: World, entry: OracleEntry): number[] =>
+  world.nodes
+    .filter(({ durable, status, server }) => {
+      return isIn(world, durable.log, entry) && (status === 'down' || isIn(world, server.persistent.log, entry));
+    })
+    .map(({ id }) => id);
+
+const isIn = (world: World, log: Log, entry: OracleEntry): boolean =>
+  JSON.stringify(allEntries(world, log)[entry.index - 1]) === JSON.stringify(entry);
+
+export function isLinkOpen({ cut, nodes }: World, from: number, to: number): boolean {
+  return from === to || cut[from * (nodes.length + 1) + to] === 0;
+}
+
+/** The running servers that a running one can speak to and hear, itself included. */
+export const connectedServers = (world: World, id: number): Node[] =>
+  nodeOf(world, id).status === 'up'
+    ? world.nodes.filter(
+        (node) => node.status === 'up' && isLinkOpen(world, id, node.id) && isLinkOpen(world, node.id, id),
+      )
+    : [];
+
+export const runningLeaders = ({ nodes }: World): Node[] =>
+  nodes.filter(({ status, server }) => status !== 'down' && server.volatile.role.name === 'leader');
+
+/** Whether heartbeats reach the server, in its term or a newer one. */
+export const hearsLeader = (world: World, id: number): boolean =>
+  runningLeaders(world).some((leader) => {
+    return leader.status === 'up' && isLinkOpen(world, leader.id, id) && termOf(leader) >= termOf(nodeOf(world, id));
+  });
+
+/** Whether a majority can hear this leader, answer it, and is in no newer term. */
+export function canCommit(world: World, leader: Node): boolean {
+  const following = connectedServers(world, leader.id).filter((node) => termOf(node) <= termOf(leader));
+  return isMajority(
+    configurationAt(world, leader),
+    following.map(({ id }) => id),
+  );
+}
+
+/** How the log of a server stands to that of a leader. */
+export function compareWithLeader(world: World, leader: Node, { server, durable }: Node) {
+  const own = allEntries(world, server.persistent.log);
+  const all = allEntries(world, leader.server.persistent.log);
+  if (!own.every((entry, i) => entry?.term === all[i]?.term)) return 'differs';
+  if (own.length < all.length) return `${all.length - own.length} behind`;
+  return termIn(world, durable.log, all.length) === (all.at(-1)?.term ?? 0) ? 'stored' : 'writing';
+}
+
+/** The term of the entry that is truly committed at an index; 0 for none. */
+export function committedAt({ ghost }: World, index: number): number {
+  const row = ghost!.ledger.items.slice(0, ghost!.ledger.length)[index - 1];
+  return row === undefined || row.claimed ? 0 : row.entry.term;
+}
+
+/** The leaders that know that what they have at an index is committed, and can talk with the server in its term. */
+export function leadersKnowingCommit(world: World, id: number, index: number): number[] {
+  const listener = nodeOf(world, id);
+  return runningLeaders(world)
+    .filter((leader) => {
+      const talks = isLinkOpen(world, leader.id, id) && isLinkOpen(world, id, leader.id);
+      const isHeard = leader.status === 'up' && listener.status === 'up' && termOf(listener) <= termOf(leader);
+      return leader.server.volatile.commitIndex >= index && talks && isHeard;
+    })
+    .map((leader) => leader.id);
+}
+
+/** What a leader needs to commit more, and with which entry of its own term. */
+export function commitRequirement(world: World, leader: Node) {
+  const { server } = leader;
+  const { log } = server.persistent;
+  const { commitIndex } = server.volatile;
+  const open = allEntries(world, log).slice(commitIndex);
+  if (open.length === 0) return { needs: 'nothing', own: 0, copies: 0, needed: 0 };
+  const own = open.find((entry) => entry?.term === server.persistent.currentTerm);
+  if (own === undefined) return { needs: 'ownEntry', own: 0, copies: 0, needed: 0 };
+  const { agreed: copies, needed } = countIn(configurationAt(world, leader), serversStoring(world, own));
+  return { needs: copies < needed ? 'copies' : 'answers', own: own.index, copies, needed };
+}
+
+/** Every AppendEntries that has been sent: those that ended, by their events, and those under way. */
+export interface SentAppend {
+  readonly envelope: Envelope;
+  readonly lost: boolean;
+}
+export const endedAppends = (events: Iterable<SimEvent>): SentAppend[] =>
+  [...events].flatMap(({ envelope, lost }) => (envelope === null ? [] : [{ envelope, lost: lost !== null }]));
+
+/** The entries that servers knew to be committed after these events, as "server index term". */
+export const knownCommits = (events: Iterable<SimEvent>): string[] =>
+  [...events].flatMap(({ server, after }) => {
+    if (after === null) return [];
+    const { persistent, volatile } = after;
+    return persistent.log.entries
+      .slice(0, persistent.log.length)
+      .filter(({ index }) => index <= volatile.commitIndex)
+      .map(({ index, term }) => `${server} ${index} ${term}`);
+  });
+
+export function carries({ envelope: { body } }: SentAppend, index: number, term: number): boolean {
+  return (
+    body.type === 'AppendEntriesRequest' && body.entries.some((entry) => entry.index === index && entry.term === term)
+  );
+}
+
+/** Whether what is said of a missing copy, answer or vote is so; `asker`: who waits for it. */
+export function reasonHolds(world: World, because: string, id: number, asker: number): boolean {
+  const node = nodeOf(world, id);
+  const waiting = nodeOf(world, asker);
+  const [there, back] = [isLinkOpen(world, asker, id), isLinkOpen(world, id, asker)];
+  // Whoever asks first asks about the term after its own.
+  const term = termOf(waiting) + (waiting.server.volatile.role.name === 'preCandidate' ? 1 : 0);
+  const voted = node.server.persistent.votedFor === asker && termOf(node) === term;
+  switch (because) {
+    case 'down':
+    case 'paused':
+      return node.status === because;
+    case 'cut':
+      return !there;
+    case 'unheard':
+      return there && !back;
+    case 'newerTerm':
+      return termOf(node) > term;
+    case 'writing':
+      return node.writes.length > 0;
+    case 'votedFor':
+      return termOf(node) === term && !voted && node.server.persistent.votedFor !== 0;
+    case 'votedUnheard':
+      return voted && !back;
+    case 'voteLost':
+      return voted && back;
+    case 'loyal':
+      return node.server.volatile.role.name === 'leader' || node.server.volatile.leaderId !== 0;
+    case 'snapshotFirst':
+      return there && back && waiting.server.persistent.log.base.index > 0;
+    default:
+      return node.status === 'up' || because === 'answerOnItsWay';
+  }
+}

@@ -1,0 +1,78 @@
+/** Lines in which clients are told something wrong. S1 leads first in each of them. */
+import { advance, type CommandArgs, createHistory, defaultRun, type History, issueCommand } from '../index.ts';
+import { MS } from '../../sim/testing/fixtures.ts';
+
+/** A command, or so many milliseconds. */
+export type ScriptStep = readonly [name: string, args: CommandArgs] | number;
+
+export function playScript(history: History, steps: readonly ScriptStep[]): History {
+  for (const step of steps) {
+    if (typeof step === 'number') advance(history, history.world.now + step * MS);
+    else if (issueCommand(history, ...step).refusal !== null) throw new Error(`${step[0]} is refused.`);
+  }
+  return history;
+}
+
+export const scriptedHistory = (steps: readonly ScriptStep[], seed = 1): History =>
+  playScript(createHistory(defaultRun(seed)), [1, ['timeout', { server: 1 }], 60, ...steps]);
+
+export const set = (value: string, target: number, client = 1): ScriptStep => [
+  'write',
+  { op: 'set', key: 'x', value, target, ...(client > 1 && { client }) },
+];
+export const get = (way: string, target: number): ScriptStep => ['read', { key: 'x', way, target }];
+export const changeSetting = (id: string, value: number): ScriptStep => ['setDial', { dial: id, value }];
+export const ruleOff = (rule: string): ScriptStep => ['setRule', { rule, state: 'off' }];
+export const ISOLATE_LEADER: ScriptStep = [
+  'partition',
+  {
+    sides: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+  },
+];
+
+/** C2 writes at a new leader, then C1 reads at the old one. */
+export const readAtOldLeader = (way: string): ScriptStep[] => [
+  set('1', 1),
+  60,
+  ISOLATE_LEADER,
+  ['timeout', { server: 3 }],
+  30,
+  set('2', 3, 2),
+  45,
+  get(way, 1),
+  30,
+];
+
+/** The answer to an increment is lost, and C1 sends it again. */
+export const INCREMENT_AGAIN: readonly ScriptStep[] = [
+  changeSetting('retries', 1),
+  changeSetting('clientTimeout', 100 * MS),
+  set('1', 1),
+  100,
+  ['write', { op: 'increment', key: 'x', value: '', target: 1 }],
+  12,
+  ['cutClient', { servers: [1] }],
+  60,
+  ['cutClient', { servers: [] }],
+  150,
+];
+
+/** Four clients at work on a network that loses and parts. */
+export const busyClients = (way: string, retries: number): ScriptStep[] => [
+  ['setReads', { way }],
+  changeSetting('clients', 4),
+  changeSetting('writeRate', 12),
+  changeSetting('readRate', 12),
+  changeSetting('clientTimeout', 80 * MS),
+  ...(retries > 0 ? [changeSetting('retries', retries)] : []),
+  300,
+  changeSetting('loss', 150),
+  900,
+  ISOLATE_LEADER,
+  600,
+  ['healAll', {}],
+  500,
+];

@@ -1,0 +1,181 @@
+/** What no run of any cluster shows. One search holds all of these, from servers that have just been installed. */
+import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
+import type { CommitGhost } from '../engine/commit-ghost.ts';
+import type { ModelStep } from '../engine/types.ts';
+import { sharePrefix, countCopies, survivesStep, isUpToDate, isLeading, newestLeader } from '../engine/predicates.ts';
+
+export interface InvariantClaim {
+  readonly says: string;
+  /** What would refute it. */
+  readonly broken: (taken: ModelStep<CommitGhost>) => boolean;
+}
+
+/** Whether it is so of any server, before and after. */
+const ofAny = (
+  taken: ModelStep<CommitGhost>,
+  is: (before: ModelStep['before']['servers'][number], after: ModelStep['before']['servers'][number]) => boolean,
+): boolean =>
+  taken.after.servers.some((server, i) => server !== taken.before.servers[i] && is(taken.before.servers[i]!, server));
+
+export const INVARIANT_CLAIMS = {
+  'one-leader-per-term': {
+    says: 'No term ever has two leaders.',
+    broken: ({ after }) =>
+      after.servers.some(
+        (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
+      ),
+  },
+  'one-vote-per-term': {
+    says: 'A server votes for one candidate in a term, whatever crashes.',
+    broken: (taken) =>
+      ofAny(taken, ({ persistent: before }, { persistent: after }) => {
+        return (
+          before.currentTerm === after.currentTerm && before.votedFor !== NOBODY && before.votedFor !== after.votedFor
+        );
+      }),
+  },
+  'terms-only-grow': {
+    says: 'A server never goes back to an earlier term.',
+    broken: (taken) => ofAny(taken, (before, after) => after.persistent.currentTerm < before.persistent.currentTerm),
+  },
+  'votes-for-no-log-behind': {
+    says: 'A server never votes for a log that is behind its own.',
+    broken: (taken) =>
+      ofAny(taken, ({ persistent: before }, { id, persistent }) => {
+        const { currentTerm, votedFor } = persistent;
+        const voted = votedFor !== before.votedFor || currentTerm !== before.currentTerm;
+        if (!voted || votedFor === NOBODY || votedFor === id) return false;
+        return !isUpToDate(taken.after.servers[votedFor - 1]!.persistent.log, persistent.log);
+      }),
+  },
+  'leads-until-a-later-term': {
+    says: 'In Figure 2, a leader that runs stays one until it hears of a later term.',
+    broken: (taken) =>
+      ofAny(taken, (before, after) => {
+        const sameTerm = before.persistent.currentTerm === after.persistent.currentTerm;
+        return isLeading(before) && !isLeading(after) && sameTerm && survivesStep(taken, after.id);
+      }),
+  },
+  'commits-with-a-majority': {
+    says: 'A leader advances commitIndex only to an entry that a majority of all servers has stored.',
+    broken: (taken) =>
+      ofAny(taken, (before, after) => {
+        const { commitIndex } = after.volatile;
+        if (!isLeading(after) || commitIndex <= before.volatile.commitIndex) return false;
+        return (
+          countCopies(taken.after, after.persistent.log, commitIndex) <
+          majorityOf(taken.after.servers.map(({ id }) => id))
+        );
+      }),
+  },
+  'commits-by-its-own-term': {
+    says: 'A leader does not advance commitIndex until a majority has stored an entry of the leader’s own term.',
+    broken: (taken) =>
+      ofAny(taken, (before, { persistent, volatile }) => {
+        if (volatile.role.name !== 'leader' || volatile.commitIndex <= before.volatile.commitIndex) return false;
+        return termAt(persistent.log, volatile.commitIndex) !== persistent.currentTerm;
+      }),
+  },
+  'later-leaders-hold-it': {
+    says: 'Whoever leads the newest term holds all that was committed.',
+    broken: ({ after }) => {
+      const leader = newestLeader(after);
+      return (
+        leader !== undefined &&
+        !sharePrefix(leader.persistent.log, after.ghost.committed, lastIndex(after.ghost.committed))
+      );
+    },
+  },
+  'committed-stays': {
+    says: 'No two servers ever advance commitIndex over different entries at the same index.',
+    broken: ({ after }) =>
+      after.servers.some(
+        ({ persistent, volatile }) => !sharePrefix(persistent.log, after.ghost.committed, volatile.commitIndex),
+      ),
+  },
+  'commit-index-grows': {
+    says: 'While a server runs, its commitIndex never goes back.',
+    broken: (taken) =>
+      ofAny(taken, (before, after) => {
+        return after.volatile.commitIndex < before.volatile.commitIndex && survivesStep(taken, after.id);
+      }),
+  },
+  'applies-what-is-committed': {
+    says: 'A server never applies an entry beyond its commitIndex.',
+    broken: (taken) => ofAny(taken, (_, { volatile }) => volatile.lastApplied > volatile.commitIndex),
+  },
+  'followers-learn-of-commits': {
+    says: 'A follower’s commitIndex never exceeds the highest commitIndex that a leader has had.',
+    broken: (taken) =>
+      ofAny(
+        taken,
+        (_, after) => !isLeading(after) && after.volatile.commitIndex > lastIndex(taken.before.ghost.committed),
+      ),
+  },
+  'leaders-only-append': {
+    says: 'A leader never removes or changes an entry of its own log.',
+    broken: (taken) =>
+      ofAny(taken, ({ persistent, ...before }, after) => {
+        return (
+          isLeading({ persistent, ...before }) &&
+          isLeading(after) &&
+          !sharePrefix(after.persistent.log, persistent.log, lastIndex(persistent.log))
+        );
+      }),
+  },
+  'same-entry-same-log': {
+    says: 'Two logs that have an entry of the same index and term are equal up to it.',
+    broken: ({ after }) =>
+      after.servers.some(({ persistent: { log: a } }, i) =>
+        after.servers.slice(i + 1).some(({ persistent: { log: b } }) => {
+          for (let index = Math.min(lastIndex(a), lastIndex(b)); index > 0; index--) {
+            if (termAt(a, index) === termAt(b, index)) return !sharePrefix(a, b, index);
+          }
+          return false;
+        }),
+      ),
+  },
+  'terms-grow-along-a-log': {
+    says: 'Along a log terms never fall.',
+    broken: (taken) =>
+      ofAny(taken, (_, { persistent: { log } }) => {
+        for (let index = 2; index <= lastIndex(log); index++)
+          if (termAt(log, index) < termAt(log, index - 1)) return true;
+        return false;
+      }),
+  },
+  'only-leaders-change-logs': {
+    says: 'Only a message of a leader with entries changes the log of another server.',
+    broken: (taken) => {
+      const { choice } = taken;
+      return ofAny(taken, (was, { id, persistent: { log } }) => {
+        if (
+          sharePrefix(log, was.persistent.log, lastIndex(was.persistent.log)) &&
+          lastIndex(log) === lastIndex(was.persistent.log)
+        )
+          return false;
+        if (choice.do === 'write') return choice.server !== id;
+        const message = 'flight' in choice ? choice.flight.message : null;
+        return message?.type !== 'AppendEntriesRequest' || message.entries.length === 0;
+      });
+    },
+  },
+  'removes-only-by-replacing': {
+    says: 'A server removes entries only when another one takes the place of the first of them.',
+    broken: (taken) =>
+      ofAny(taken, ({ persistent: { log: was } }, { persistent: { log } }) => {
+        return lastIndex(log) < lastIndex(was) && sharePrefix(log, was, lastIndex(log));
+      }),
+  },
+  'old-leaders-are-refused': {
+    says: 'A server takes nothing from a leader or a candidate of an earlier term than its own, however late it comes.',
+    broken: ({ choice, before, after }) => {
+      if (!('answer' in choice)) return false;
+      const { to, message } = choice.flight;
+      return (
+        message.term < before.servers[to - 1]!.persistent.currentTerm &&
+        after.servers[to - 1] !== before.servers[to - 1]
+      );
+    },
+  },
+} as const satisfies Record<string, InvariantClaim>;

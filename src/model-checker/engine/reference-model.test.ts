@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { type Entry, type Message, NOBODY, type Server } from '../../raft/index.ts';
+import * as P from './testing/reference-model.ts';
+import { createPlainModel, type InitialCluster } from './initial-cluster.ts';
+import { extendedBounds } from './testing/extended-bounds.ts';
+import { inOneOnly, statesOf } from './testing/states.ts';
+import type { ModelCluster } from './types.ts';
+
+const { put, Kind } = P;
+const logOf = (entries: readonly Entry[]) => entries.reduce((log, { index, term }) => log | (term << (3 * index)), 0);
+
+function packedServer({
+  id,
+  persistent: { currentTerm, votedFor, log },
+  volatile: { role, commitIndex },
+}: Server): number {
+  const vote = votedFor === NOBODY ? 0 : (votedFor - id + 3) % 3 || 3;
+  const own = currentTerm | logOf(log.entries.slice(0, log.length)) | put(P.COMMIT, commitIndex) | put(P.VOTE, vote);
+  if (role.name !== 'leader') return own | put(P.ROLE, role.name === 'follower' ? P.Role.follower : P.Role.candidate);
+  const slots = (peer: number, other = ((id + peer - 1) % 3) + 1) =>
+    put(P.nextOf(peer), role.nextIndex[other]!) | put(P.matchOf(peer), role.matchIndex[other]!);
+  return own | put(P.ROLE, P.Role.leader) | slots(1) | slots(2);
+}
+
+function packedBody(m: Message): number {
+  switch (m.type) {
+    case 'RequestVoteRequest':
+      return put(P.KIND, Kind.ask) | put(P.INDEX, m.lastLogIndex) | put(P.ITS_TERM, m.lastLogTerm);
+    case 'RequestVoteResponse':
+      return put(P.KIND, m.voteGranted ? Kind.yes : Kind.no);
+    case 'AppendEntriesRequest':
+      return (
+        put(P.KIND, Kind.append) |
+        put(P.INDEX, m.prevLogIndex) |
+        put(P.ITS_TERM, m.prevLogTerm) |
+        logOf(m.entries) |
+        put(P.COMMIT, m.leaderCommit)
+      );
+    case 'AppendEntriesResponse':
+      return (
+        put(P.KIND, m.success ? Kind.stored : m.oldTerm ? Kind.oldTerm : Kind.mismatch) |
+        put(P.INDEX, m.prevLogIndex) |
+        put(P.MATCH, m.matchIndex)
+      );
+    default:
+      throw new Error(`Figure 2 has no ${m.type}.`);
+  }
+}
+
+function packed({ servers, flights }: ModelCluster): string {
+  const messages = flights.map(
+    ({ from, to, message }) => message.term | put(P.FROM, from - 1) | put(P.TO, to - 1) | packedBody(message),
+  );
+  return P.canonical([...servers.map(packedServer), ...messages]).join();
+}
+
+const START: InitialCluster = { servers: 3, fastBacktrack: false };
+
+test.each([
+  { term: 3, entries: 2, flights: 0 },
+  { term: 2, entries: 1, flights: 1 },
+  { term: 1, entries: 1, flights: 2 },
+])('within %o the real core and the packed model come to the same states', (everyday) => {
+  const bounds = { ...everyday, ...extendedBounds(everyday) };
+  const real = statesOf({ ...createPlainModel(START, bounds), seesMessages: true }, packed);
+  const oracle = P.referenceStates(bounds).map(String);
+  expect(inOneOnly(real, oracle)).toEqual([]);
+  // Hardly any is seen under two sets of names.
+  expect(real.length).toBeLessThan(oracle.length * 1.01);
+});
+
+test('with a rule off they do not', () => {
+  const bounds = { term: 2, entries: 1, flights: 0 };
+  const real = statesOf(createPlainModel({ ...START, unsafe: ['commitsByCount'] }, bounds), packed);
+  expect(inOneOnly(real, P.referenceStates(bounds).map(String))).not.toEqual([]);
+});
+
+test.each([
+  { term: 2, entries: 1, flights: 1 },
+  { term: 3, entries: 0, flights: 1 },
+  { term: 1, entries: 2, flights: 1 },
+])('within %o no state of the servers is missed where spent messages are lost at once', (bounds) => {
+  const real = statesOf(createPlainModel(START, bounds), (cluster) => packed({ ...cluster, flights: [] }));
+  const oracle = P.referenceStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());
+  expect(inOneOnly(real, oracle)).toEqual([]);
+  expect(real.length).toBeLessThan(oracle.length);
+});

@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { rules } from '../../raft/index.ts';
+import { exchange } from '../claims/claim.ts';
+import { BreadthFirstSearch } from './breadth-first-search.ts';
+import { isLeading } from './predicates.ts';
+import type { CommitGhost } from './commit-ghost.ts';
+import { runStandaloneSearch } from './standalone-search.ts';
+import { StateSpace } from './state-space.ts';
+import { createPlainModel, initialOptions } from './initial-cluster.ts';
+import { inOneOnly, statesOf } from './testing/states.ts';
+import { runText } from './testing/run-text.ts';
+import type { ModelCluster, RaftModel, ModelStep } from './types.ts';
+
+const start = { servers: 3 };
+
+test('the first run that it finds is a shortest one', () => {
+  const { run } = runStandaloneSearch({
+    start,
+    bounds: { term: 2, entries: 0 },
+    is: ({ after }) => after.servers.some(isLeading),
+  });
+  expect(runText(run!)).toBe('timeout S1, request S1 S2');
+});
+
+test('it sees most clusters under one set of names alone', () => {
+  const bounds = { term: 2, entries: 1 };
+  expect(runStandaloneSearch({ start, bounds }).states).toBeLessThan(
+    runStandaloneSearch({ start, bounds, named: true }).states / 5,
+  );
+});
+
+const plain = createPlainModel({ servers: 3, noop: true }, { term: 2, writes: 0, crashes: 0, steps: 7 });
+const within = (bounds: object) => ({ bounds: { ...plain.bounds, ...bounds } });
+const ask = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
+
+test.each<[string, Partial<RaftModel<unknown>>]>([
+  ['a server that the question names', { named: [2] }],
+  ['servers that take no part', within({ among: [2, 3] })],
+  ['a message from before the start', { earlier: [{ from: 3, to: 2, message: ask }] }],
+  [
+    'PreVote, CheckQuorum and loyal voters',
+    { options: { ...plain.options, preVote: true, checkQuorum: true, stickiness: true } },
+  ],
+  ['changes of the members', within({ changes: 1, steps: 6 })],
+  ['snapshots and transfers', within({ snapshots: 1, transfers: 1, steps: 6 })],
+  ['reads at a follower', { way: 'follower', ...within({ reads: 1, term: 1 }) }],
+])('symmetry loses no state with %s', (_, changed) => {
+  const model = { ...plain, ...changed };
+  const outline = ({ servers }: ModelCluster) =>
+    servers
+      .map(({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex, reads } }) =>
+        [
+          model.named?.includes(id),
+          currentTerm,
+          votedFor === id,
+          log.length,
+          log.base.index,
+          role.name,
+          commitIndex,
+          reads?.[0]?.waitsFor,
+        ].join(),
+      )
+      .sort()
+      .join(' ');
+  expect(inOneOnly(statesOf(model, outline), statesOf({ ...model, named: [1, 2, 3] }, outline))).toEqual([]);
+});
+
+test('in slices it comes to the same as in one go, and tells a bound on steps from the end of all states', () => {
+  const begin = (steps?: number) =>
+    new BreadthFirstSearch(new StateSpace(createPlainModel(start, { term: 2, entries: 1 })), {}, steps);
+  const [whole, sliced, short] = [begin(), begin(), begin(3)];
+  expect(whole.advance(Infinity)).toEqual({ kind: 'none', exhausted: true });
+  while (sliced.advance(7) === null) expect(sliced.share).toBeLessThan(1);
+  expect([sliced.states, sliced.depth]).toEqual([whole.states, whole.depth]);
+  expect([short.advance(Infinity), short.depth]).toEqual([{ kind: 'none', exhausted: false }, 3]);
+});
+
+test('a broken rule is the rule of every server in the search', () => {
+  expect(initialOptions(start).rules).toBe(rules);
+  const twoLeaders = ({ after }: ModelStep<CommitGhost>) =>
+    after.servers.some(
+      (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
+    );
+  const question = { bounds: { term: 1, entries: 0 }, is: twoLeaders };
+  expect(runStandaloneSearch({ ...question, start }).run).toBeNull();
+  expect(runStandaloneSearch({ ...question, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
+});
+
+test('what begins in a state that no server can ask from is a mistake, and is told', () => {
+  expect(() => runStandaloneSearch({ start, after: [exchange(1, 2)], bounds: { term: 1 } })).toThrow(
+    'Step 1 cannot happen',
+  );
+});

@@ -1,0 +1,17 @@
+import { BreadthFirstSearch } from '../breadth-first-search.ts';
+import { StateSpace } from '../state-space.ts';
+import type { ModelCluster, RaftModel } from '../types.ts';
+
+/** Every state that a search sees, as a text each. */
+export function statesOf(model: RaftModel<unknown>, textOf: (cluster: ModelCluster) => string): readonly string[] {
+  const texts: string[] = [];
+  const reached = (cluster: ModelCluster) => (texts.push(textOf(cluster)), false);
+  new BreadthFirstSearch(new StateSpace(model), { reached }, model.bounds.steps).advance(Infinity);
+  return texts;
+}
+
+/** A few of those that only one of the two has. */
+export function inOneOnly(a: readonly string[], b: readonly string[]): readonly string[] {
+  const [inA, inB] = [new Set(a), new Set(b)];
+  return [...a.filter((text) => !inB.has(text)), ...b.filter((text) => !inA.has(text))].slice(0, 3);
+}

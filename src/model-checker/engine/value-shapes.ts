@@ -1,0 +1,94 @@
+/** The shapes of Raft's values. This is the one place that knows which of their fields name servers. */
+import type { Configuration, Entry, LeaderExtras, Log, Role, Sending } from '../../raft/index.ts';
+import type { ModelMessage } from './choice.ts';
+import { emptyShape, addShapes, addServers, addValue, addPerServer, type HashShape, memoizeShape } from './shape.ts';
+import type { ModelNode } from './types.ts';
+
+export function addConfigurationShape(shape: HashShape, { voters, outgoing, learners }: Configuration): void {
+  for (const group of [voters, outgoing, learners]) addServers(shape, ...group);
+}
+
+export const entryShape = memoizeShape<Entry>((shape, { index, term, prevTerm, payload }) => {
+  addValue(shape, index, term, prevTerm, payload.kind);
+  if (payload.kind === 'configuration') addConfigurationShape(shape, payload.configuration);
+  if (payload.kind !== 'command') return;
+  const { by = 0, ...command } = payload.command;
+  addValue(shape, ...Object.values(command));
+  addServers(shape, Number(by));
+});
+
+export const logShape = memoizeShape<Log>((shape, { base, entries, length, change, applied = 0 }) => {
+  describeBase(shape, base);
+  addValue(shape, length, applied, change?.index ?? 0);
+  for (let i = 0; i < length; i++) addShapes(shape, entryShape(entries[i]!));
+});
+
+function describeBase(shape: HashShape, base: Log['base']): void {
+  addValue(shape, base.index, base.term, 'data' in base && base.data);
+  if (base.lastConfig !== undefined) addConfigurationShape(shape, base.lastConfig);
+}
+
+export const messageShape = memoizeShape<ModelMessage>((shape, { from, to, message }) => {
+  addServers(shape, from);
+  addServers(shape, to);
+  for (const [field, value] of Object.entries(message)) {
+    // These two name the sender once more.
+    if (field !== 'candidateId' && field !== 'leaderId' && typeof value !== 'object') addValue(shape, value);
+  }
+  if ('entries' in message) for (const entry of message.entries) addShapes(shape, entryShape(entry));
+  if ('lastConfig' in message) addConfigurationShape(shape, message.lastConfig);
+});
+
+export function nodeShape({ server: { id, persistent, volatile }, down, disk, outbox }: ModelNode): HashShape {
+  const shape = emptyShape();
+  addValue(shape, down, volatile.commitIndex, volatile.lastApplied);
+  for (const server of [id, volatile.leaderId]) addServers(shape, server);
+  for (const { currentTerm, votedFor, log } of [persistent, disk ?? persistent]) {
+    addValue(shape, currentTerm);
+    addServers(shape, votedFor);
+    addShapes(shape, logShape(log));
+  }
+  addShapes(shape, ...outbox.map(messageShape));
+  for (const { follower, waitsFor, readIndex, round } of volatile.reads ?? []) {
+    addServers(shape, follower);
+    addValue(shape, waitsFor, readIndex, round);
+  }
+  describeRole(shape, volatile.role);
+  return shape;
+}
+
+function describeRole(shape: HashShape, role: Role): void {
+  addValue(shape, role.name);
+  if (role.name === 'follower') addValue(shape, role.hearsLeader === true, ...Object.values(role.receiving ?? {}));
+  else if (role.name !== 'leader') addPerServer(shape, role.votes);
+  else {
+    for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) addPerServer(shape, slots);
+    addValue(shape, role.pending.length, ...role.pending.map(({ index }) => index));
+    describeExtras(shape, role.extras);
+  }
+}
+
+function describeExtras(
+  shape: HashShape,
+  { heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras,
+): void {
+  addValue(shape, rounds?.round ?? 0);
+  addPerServer(shape, rounds?.answered ?? []);
+  addServers(shape, ...heard);
+  addServers(shape, transferee);
+  addShapes(shape, ...sending.map(sendingShape));
+  addValue(shape, changes.length);
+  for (const change of changes) addConfigurationShape(shape, change);
+  if (catchUp === null) return;
+  const { servers, progress, lagging, ...round } = catchUp;
+  addServers(shape, ...servers);
+  addServers(shape, ...lagging);
+  addPerServer(shape, progress);
+  addValue(shape, ...Object.values(round));
+}
+
+const sendingShape = memoizeShape<Sending>((shape, { to, snapshot, offset, size }) => {
+  addServers(shape, to);
+  addValue(shape, offset, size);
+  describeBase(shape, snapshot);
+});

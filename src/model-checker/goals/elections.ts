@@ -1,0 +1,36 @@
+/** Questions about elections: who can win one, and who can vote for whom. */
+import { isLeading } from '../engine/predicates.ts';
+import { NO_GHOST } from '../engine/commit-ghost.ts';
+import type { ModelCluster, ModelEvent, ModelStep } from '../engine/types.ts';
+import type { World } from '../../history/index.ts';
+import type { ElectionQuery, VoteQuery } from '../types.ts';
+import type { SearchTarget } from '../search-target.ts';
+import { holdsEntry } from './entries.ts';
+import { existingEntry } from './entry-lookup.ts';
+
+const isElection = ({ before, after }: ModelEvent): boolean => isLeading(after.server) && !isLeading(before.server);
+
+export function winsTarget(
+  world: World,
+  { server, term, next, lacking, lackingTerm }: ElectionQuery,
+): SearchTarget<null> {
+  const entry = lacking === undefined ? null : existingEntry(world, lacking, lackingTerm);
+  function isAskedWin(event: ModelEvent): boolean {
+    const { id, persistent } = event.after.server;
+    if (id !== server || !isElection(event)) return false;
+    return (
+      (term === undefined || persistent.currentTerm === term) && (entry === null || !holdsEntry(persistent.log, entry))
+    );
+  }
+  const hasOtherWin = ({ events }: ModelStep): boolean =>
+    events.some((event) => isElection(event) && !isAskedWin(event));
+  return { observer: NO_GHOST, named: [server], goal: { happens: isAskedWin }, ...(next && { avoids: hasOtherWin }) };
+}
+
+export function votesTarget({ server, candidate, term }: VoteQuery): SearchTarget<null> {
+  const hasVoted = ({ servers }: ModelCluster): boolean => {
+    const voter = servers[server - 1]?.persistent;
+    return voter?.votedFor === candidate && (term === undefined || voter.currentTerm === term);
+  };
+  return { observer: NO_GHOST, named: [server, candidate], goal: { reached: hasVoted } };
+}

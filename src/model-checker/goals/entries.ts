@@ -1,0 +1,132 @@
+/** Questions about one entry: whether it can be lost, overwritten, committed or applied. */
+import { isLeading } from '../engine/predicates.ts';
+import { NO_GHOST } from '../engine/commit-ghost.ts';
+import type { ModelEvent, ModelStep } from '../engine/types.ts';
+import { type Entry, entryAt, type Log, type Server } from '../../raft/index.ts';
+import { sameEntry } from '../../raft/core/log.ts';
+import { entryHeldAt, isCommitted, toArray, type World } from '../../history/index.ts';
+import { itemAt } from '../../sim/util/append-only-list.ts';
+import type { EntryQuery } from '../types.ts';
+import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';
+import { entriesAt, existingEntry } from './entry-lookup.ts';
+import { type SafetyGhost, safetyObserver } from './safety-observer.ts';
+
+export function entryLost(world: World, { index, term }: EntryQuery): SearchTarget<null> {
+  const entry = existingEntry(world, index, term);
+  // A snapshot does not show what it covers.
+  const covering = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
+  const isReplaced = covering.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
+  return { observer: NO_GHOST, goal: { reached: ({ servers }) => isReplaced || isLost(entry, servers) } };
+}
+
+/** With a rule off, this includes an uncommitted entry that a commitIndex covered: a client may have seen it succeed. */
+export function committedLost(world: World): SearchTarget<SafetyGhost> {
+  return {
+    observer: safetyObserver(world, [], ['ledger']),
+    goal: {
+      reached({ servers, ghost: { ghost } }) {
+        const { items, length } = ghost.ledger;
+        for (let i = length - 1; i >= 0; i--) {
+          const { entry } = items[i]!;
+          if (isLost(entry, servers)) return true;
+          // Log Matching (§5.3): all then hold those before it, too.
+          if (!world.astray && servers.every(({ persistent }) => holdsEntry(persistent.log, entry))) break;
+        }
+        return false;
+      },
+    },
+  };
+}
+
+export function entryOverwritten(world: World, question: EntryQuery): SearchTarget<null> {
+  const entry = existingEntry(world, question.index, question.term);
+  return eventAt(question, (event) => overwrites(event, entry));
+}
+
+export function committedOverwritten(world: World): SearchTarget<SafetyGhost> {
+  const is = ({ before, events }: ModelStep<SafetyGhost>): boolean =>
+    events.some(
+      (event) =>
+        event.before.server.persistent.log !== event.after.server.persistent.log &&
+        toArray(before.ghost.ghost.ledger).some(({ entry }) => overwrites(event, entry)),
+    );
+  return { observer: safetyObserver(world, [], ['ledger']), goal: { is } };
+}
+
+const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean =>
+  input.type === 'message' &&
+  holdsEntry(before.server.persistent.log, entry) &&
+  !holdsEntry(after.server.persistent.log, entry);
+
+export function entryCommitted(world: World, question: EntryQuery): SearchTarget {
+  const { index, server } = question;
+  const isEntry = matcherFor(world, question);
+  if (server !== undefined) {
+    return eventAt(question, ({ before: { server: before }, after: { server: after } }) => {
+      // A leader that commits its own removal steps down in the same event.
+      const asLeader =
+        isLeading(after) || (isLeading(before) && before.persistent.currentTerm === after.persistent.currentTerm);
+      const covers = before.volatile.commitIndex < index && after.volatile.commitIndex >= index;
+      return asLeader && covers && isEntry(entryAt(after.persistent.log, index));
+    });
+  }
+  const committed: SearchTarget<SafetyGhost> = {
+    observer: safetyObserver(world, [], ['ledger']),
+    goal: {
+      reached({ ghost: { ghost } }) {
+        const entry = itemAt(ghost.ledger, index - 1)?.entry;
+        return isEntry(entry) && isCommitted({ ...world, ghost }, entry!);
+      },
+    },
+  };
+  return committed;
+}
+
+export function entryApplied(world: World, question: EntryQuery): SearchTarget<null> {
+  const { index, server: asked } = question;
+  const isEntry = matcherFor(world, question);
+  const hasApplied = ({ id, status, server: { persistent, volatile } }: World['nodes'][number]): boolean =>
+    (asked ?? id) === id &&
+    status === 'up' &&
+    volatile.lastApplied >= index &&
+    isEntry(entryHeldAt(world, persistent.log, index));
+  if (world.nodes.some(hasApplied)) return ALREADY_TRUE;
+  return eventAt(
+    question,
+    ({ before: { server: before }, after: { server: after } }) =>
+      before.volatile.lastApplied < index &&
+      after.volatile.lastApplied >= index &&
+      isEntry(entryAt(after.persistent.log, index)),
+  );
+}
+
+/** Looks for an event at the server that the question names, or at any server if it names none. */
+function eventAt({ server }: EntryQuery, happens: (event: ModelEvent) => boolean): SearchTarget<null> {
+  if (server === undefined) return { observer: NO_GHOST, goal: { happens } };
+  const goal = { happens: (event: ModelEvent) => event.after.server.id === server && happens(event) };
+  return { observer: NO_GHOST, named: [server], goal };
+}
+
+/** Recognizes the entry. If no server holds it yet, a leader of its term may still create it. */
+function matcherFor(world: World, { index, term }: EntryQuery): (entry: Entry | undefined) => boolean {
+  const existing = entriesAt(world, index).find((entry) => entry.term === term);
+  return (entry) => entry !== undefined && (existing === undefined ? entry.term === term : sameEntry(entry, existing));
+}
+
+/** What a snapshot covers was committed before, and judged then. */
+export function holdsEntry(log: Log, entry: Entry): boolean {
+  const own = entryAt(log, entry.index);
+  return own === undefined ? entry.index <= log.base.index : sameEntry(own, entry);
+}
+
+function isLost(entry: Entry, servers: readonly Server[]): boolean {
+  let isHeld = false;
+  for (const {
+    persistent: { log },
+    volatile,
+  } of servers) {
+    if (holdsEntry(log, entry)) isHeld = true;
+    else if (volatile.commitIndex >= entry.index && entryAt(log, entry.index) !== undefined) return true;
+  }
+  return !isHeld;
+}

@@ -1,0 +1,62 @@
+/** The expectations of scenario files, asked of the states of a search. */
+import * as v from 'valibot';
+import type { ModelCluster } from '../engine/types.ts';
+import { findExpectation } from '../../formats/scenario/expectations/index.ts';
+import type { CheckId, History, World } from '../../history/index.ts';
+import { stateMachineAt } from '../../sim/state/state-machine.ts';
+import { newServersWithin } from '../model.ts';
+import type { ModelCheckBounds } from '../types.ts';
+import { type SearchTarget, requireServer, UnsupportedQueryError } from '../search-target.ts';
+import { withServers, createProxyWorld } from './proxy-world.ts';
+import { type GhostField, type SafetyGhost, safetyObserver } from './safety-observer.ts';
+
+type Expected = Readonly<Record<string, unknown>>;
+
+export function expectationTarget(
+  prepared: World,
+  given: Expected,
+  not: boolean,
+  bounds: ModelCheckBounds,
+): SearchTarget<SafetyGhost> {
+  const { holds = [], breaks = [], ...others } = read(given) as Expected & { holds?: CheckId[]; breaks?: CheckId[] };
+  if ('store' in others && bounds.writes > 0) {
+    throw new UnsupportedQueryError(
+      'The search does not try every value that a client could write. Allow no writes to ask about a store.',
+    );
+  }
+  const text = JSON.stringify({ ...others, store: Object.keys(others['store'] ?? {}) });
+  const named = [...text.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
+  for (const id of named) requireServer(prepared, id, newServersWithin(bounds));
+  const memory: GhostField[] = [];
+  if ('leaders' in others) memory.push('leaders');
+  if ('committed' in others) memory.push('ledger');
+  const standIn = createProxyWorld(prepared);
+  const checks = Object.entries(others).map(([name, value]) => ({ ...findExpectation(name)!, value: value as never }));
+
+  function isSo({ nodes, ghost: { ghost, broken } }: ModelCluster<SafetyGhost>): boolean {
+    if (holds.some((id) => broken.includes(id)) || !breaks.every((id) => broken.includes(id))) return false;
+    standIn.ghost = ghost;
+    const world = withServers(standIn, nodes);
+    if ('store' in others) {
+      for (const node of world.nodes) node.machine = stateMachineAt(node.durable.log, node.server.volatile.lastApplied);
+    }
+    // Those that are judged look at the present alone.
+    return checks.every(({ check, value }) => check({ world } as History, value) === '');
+  }
+
+  return {
+    observer: safetyObserver(prepared, [...holds, ...breaks], memory),
+    goal: { reached: (cluster) => isSo(cluster) !== not },
+    named,
+    seesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in others),
+  };
+}
+
+function read(given: Expected): Expected {
+  const values = Object.entries(given).map(([name, value]) => {
+    const parsed = v.safeParse(findExpectation(name)!.schema, value);
+    if (!parsed.success) throw new UnsupportedQueryError(parsed.issues[0].message);
+    return [name, parsed.output] as const;
+  });
+  return Object.fromEntries(values);
+}

@@ -1,0 +1,148 @@
+/** Each answer must be about what was asked: the same entry, the same term, the same servers. */
+import { describe, expect, test } from 'vitest';
+import { replicate, campaign, clientWrite } from '../claims/claim.ts';
+import { termAt } from '../../raft/index.ts';
+import { executeCommand, newestLeader, toArray, type World } from '../../history/index.ts';
+import {
+  type ModelCheckBounds,
+  defaultBoundsFor,
+  startModelCheck,
+  type ModelCheckQuery,
+  type ModelCheck,
+  worldAfter,
+} from '../index.ts';
+import { parseQuery } from '../parser/query-parser.ts';
+import { runFrom } from '../problems.ts';
+import { checkQuery, findRun, replayFromStart } from '../testing/queries.ts';
+import { queryText } from '../text.ts';
+
+const withLogs = (...logs: string[]): World => worldAfter(runFrom({ servers: logs.length, logs }));
+const FIGURE_8 = withLogs('1 2', '1 2', '1 3');
+/** S1 can never be elected with its entry 3. */
+const DOOMED = withLogs('2 3 4', '2 6', '2 6');
+const S3_BEHIND = withLogs('1 1', '1 1', '1');
+const EMPTY = withLogs('', '', '');
+const withCommittedEntry = (): World =>
+  worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
+
+function parse(text: string): ModelCheckQuery {
+  const read = parseQuery(text);
+  if (!read.ok) throw new Error(read.problem);
+  return read.question;
+}
+
+function open(world: World, text: string): ModelCheck {
+  const opened = startModelCheck(world, parse(text), defaultBoundsFor(world, parse(text)));
+  if (!opened.ok) throw new Error(opened.problem);
+  return opened.search;
+}
+
+const endOf = (world: World, text: string): World => replayFromStart(findRun(world, parse(text)));
+const can = (world: World, text: string, bounds: Partial<ModelCheckBounds> = {}): boolean =>
+  checkQuery(world, parse(text), { steps: 7, ...bounds }).ending?.kind === 'found';
+const committedTerms = ({ ghost }: World): number[] => toArray(ghost!.ledger).map(({ entry }) => entry.term);
+
+describe('entries', () => {
+  test.each([
+    ['entry 3 be committed', 'index 3 be committed'],
+    ['entry 3 of term 4 be committed', 'entry 3 of term 7 be committed'],
+    ['S2 commit entry 3', 'S2 commit index 3'],
+    ['S1 apply entry 3', 'S1 apply index 3'],
+  ])('another entry at the index does not answer “%s”, only “%s”', (specific, other) => {
+    expect([can(DOOMED, specific), can(DOOMED, other)]).toEqual([false, true]);
+  });
+
+  test('commits the entry of the given term', () => {
+    expect(committedTerms(endOf(FIGURE_8, 'entry 2 of term 2 be committed'))[1]).toBe(2);
+    expect(committedTerms(endOf(FIGURE_8, 'entry 2 of term 3 be committed'))[1]).toBe(3);
+  });
+
+  test('only a leader commits an entry', () => {
+    expect(newestLeader(endOf(FIGURE_8, 'S2 commit entry 2'))?.id).toBe(2);
+    expect(can(FIGURE_8, 'S3 commit entry 2 of term 2', { term: 4 })).toBe(false);
+    expect(can(FIGURE_8, 'S3 apply entry 2 of term 2', { term: 4 })).toBe(true);
+  });
+
+  test('overwrites the entry on the given server', () => {
+    const { nodes } = endOf(FIGURE_8, 'entry 2 be overwritten on S2');
+    expect(nodes.map(({ durable }) => termAt(durable.log, 2))).toEqual([2, 3, 3]);
+    expect(can(FIGURE_8, 'entry 1 be overwritten')).toBe(false);
+  });
+
+  test('a committed entry is overwritten only with a rule off', () => {
+    const world = withCommittedEntry();
+    expect(can(world, 'a committed entry be overwritten', { term: 2 })).toBe(false);
+    executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
+    expect(can(world, 'a committed entry be overwritten', { term: 2 })).toBe(true);
+  });
+});
+
+describe('elections', () => {
+  test('the server wins the given term', () => {
+    expect(newestLeader(endOf(FIGURE_8, 'S3 win in term 7'))?.durable.currentTerm).toBe(7);
+    expect(can(FIGURE_8, 'S3 win in term 3')).toBe(false);
+  });
+
+  test('a server that is behind can win after catching up, but cannot win the next election', () => {
+    expect([can(S3_BEHIND, 'S3 win'), can(S3_BEHIND, 'S3 win the next election')]).toEqual([true, false]);
+  });
+
+  test('a vote goes to the given candidate in the given term', () => {
+    expect(endOf(FIGURE_8, 'S2 vote for S3 in term 5').nodes[1]!.durable).toMatchObject({
+      currentTerm: 5,
+      votedFor: 3,
+    });
+    expect(can(FIGURE_8, 'S3 vote for S1 in term 4')).toBe(false);
+  });
+
+  test('a server that is down stays down', () => {
+    expect(endOf(FIGURE_8, 'S3 win if S1 is down').nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up']);
+    expect(can(FIGURE_8, 'S3 win if S1 and S2 are down')).toBe(false);
+    expect(can(FIGURE_8, 'S1 win the next election')).toBe(true);
+    expect(can(FIGURE_8, 'S1 win the next election if S2 is down')).toBe(false);
+  });
+
+  test('a split vote has several candidates in one term and no winner', () => {
+    const { nodes } = endOf(EMPTY, 'a split vote');
+    const states = nodes.map(({ server, durable }) => [
+      server.volatile.role.name,
+      durable.currentTerm,
+      durable.votedFor,
+    ]);
+    expect(states).toEqual([1, 2, 3].map((id) => ['candidate', 1, id]));
+    expect(can(withLogs(''), 'a split vote')).toBe(false);
+  });
+});
+
+test('the logs agree because they were repaired, not because a server crashed', () => {
+  const { nodes } = endOf(FIGURE_8, 'all logs agree');
+  expect(new Set(nodes.map(({ durable }) => termAt(durable.log, 2))).size).toBe(1);
+});
+
+test.each([
+  'entry 1 be committed',
+  'S1 apply entry 1',
+  'index 1 be committed',
+  'a server reaches term 1',
+  'S2 vote for S1',
+])('needs no step when the start already answers “%s”', (text) =>
+  expect(findRun(withCommittedEntry(), parse(text)).steps).toEqual([]),
+);
+
+test.each([
+  ['entry 2 be lost', 'Can entry 2 of term 2 still be lost?', 'of term 2, not term 3', FIGURE_8],
+  ['S3 lose entry 2', 'Can entry 2 of term 3 still be overwritten on S3?', 'of term 3, not term 2', FIGURE_8],
+  ['S3 win without entry 2', 'Can S3 still win an election without entry 2 of term 2?', 'logs differ', FIGURE_8],
+  ['entry 1 be committed', 'Can it happen that commitIndex of a server reaches 1?', 'any entry at that index', EMPTY],
+  ['S3 win', 'Can S3 still win an election?', 'keeps S3 from getting a majority', S3_BEHIND],
+  ['S3 vote for S1', 'Can S3 vote for S1?', 'keeps S3 from voting for S1', FIGURE_8],
+  ['S1 be leader', 'Can S1 still win an election?', 'Only a new election counts', withCommittedEntry()],
+])('restates “%s” as “%s”', (text, restated, note, world) => {
+  const { question, notes } = open(world, text);
+  expect([queryText(question), notes]).toEqual([restated, [expect.stringContaining(note)]]);
+});
+
+test.each(['S3 win if S4 is down', 'S1 vote for S4', 'S4 vote for S1', 'S4 commit entry 2', 'S4 apply entry 9'])(
+  'rejects the unknown server in “%s”',
+  (text) => expect(() => open(FIGURE_8, text)).toThrow('There is no S4'),
+);

@@ -1,0 +1,65 @@
+/** Whether a read can miss a write that was answered before the read began (§8). */
+import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
+import { stepServer } from '../engine/server-step.ts';
+import { addValue } from '../engine/shape.ts';
+import type { ModelEvent } from '../engine/types.ts';
+import { type Entry, entryAt, type ReadWay, termAt } from '../../raft/index.ts';
+import { MAX_CLIENTS } from '../../sim/settings/settings.ts';
+import { toArray, type World } from '../../history/index.ts';
+import { itemAt } from '../../sim/util/append-only-list.ts';
+import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
+
+type Write = Pick<Entry, 'index' | 'term'>;
+
+interface Reading {
+  /** The last write that was answered before the read. */
+  readonly write: Write;
+  readonly read: 'toCome' | 'begun' | 'stale';
+}
+
+export function staleReadTarget(world: World, way: ReadWay): SearchTarget<Reading> {
+  if (world.options.monotonicReads === true && world.clients.all.length === MAX_CLIENTS) {
+    throw new UnsupportedQueryError(`The search reads as a new client, and this run has all ${MAX_CLIENTS} already.`);
+  }
+  const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, world.options).told;
+
+  function after({ write, read }: Reading, event: ModelEvent): Reading {
+    const { log } = event.after.server.persistent;
+    if (event.input.type === 'read') read = 'begun';
+    for (const { answer } of toldIn(event)) {
+      if (answer.status === 'applied' && read === 'toCome') {
+        const entry = entryAt(log, answer.index);
+        if (setsKey(entry) && entry.index >= write.index) write = entry;
+      } else if (answer.status === 'read') {
+        const isReplaced = write.index >= log.base.index && termAt(log, write.index) !== write.term;
+        if (answer.index < write.index || isReplaced) read = 'stale';
+      }
+    }
+    return { write, read };
+  }
+
+  return {
+    way,
+    seesClients: true,
+    observer: {
+      first: { write: lastAnswered(world), read: 'toCome' },
+      gistOf: (event) => (event.input.type === 'read' || toldIn(event).length > 0 ? event.id : null),
+      after,
+      describe: (shape, { write, read }) => addValue(shape, write.index, write.term, read),
+    },
+    goal: { reached: ({ ghost }) => ghost.read === 'stale' },
+  };
+}
+
+const setsKey = (entry: Entry | undefined): entry is Entry =>
+  entry?.payload.kind === 'command' &&
+  entry.payload.command['op'] === PLACEHOLDER_WRITE.op &&
+  entry.payload.command['key'] === PLACEHOLDER_WRITE.key;
+
+function lastAnswered({ clients, ghost }: World): Write {
+  const done = toArray(clients.closed).filter(
+    ({ outcome, way, remark }) => outcome === 'done' && way === null && remark === '',
+  );
+  const entries = done.map(({ index }) => itemAt(ghost!.ledger, index - 1)?.entry).filter(setsKey);
+  return entries.reduce<Write>((last, entry) => (entry.index > last.index ? entry : last), { index: 0, term: 0 });
+}

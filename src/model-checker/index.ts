@@ -1,0 +1,9 @@
+/** The door of the room. `bounds.ts`, `judged.ts` and `words.ts` are doors of their own, which do not load the search. */
+export type * from './types.ts';
+export { worldAfter } from './replay/manual-world.ts';
+export { problemForLogs } from './log-planner/problem.ts';
+export { BREAK_IT_LEVELS, getRuleNecessity } from './rule-necessity.ts';
+export { playSteps, listNextOutcomes } from './next-steps.ts';
+export { defaultBoundsFor } from './default-bounds.ts';
+export { startModelCheck, type ModelCheckOptions, walkSteps } from './search.ts';
+export { problemForClaim, SMALL_CLUSTER_PROBLEM, withAllRules } from './problems.ts';

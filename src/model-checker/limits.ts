@@ -1,0 +1,24 @@
+/** What is too large to be searched. */
+import { messagesInFlight, type World } from '../history/index.ts';
+
+/** By the search's own estimate. The rest of a gigabyte is for the program and its garbage. */
+export const MAX_SEARCH_BYTES = 800_000_000;
+
+export const MAX_SEARCH_SERVERS = 9;
+const MOST_ENTRIES = 2000;
+const MOST_MESSAGES = 500;
+
+/** Null where the world can be searched. */
+export function sizeProblem(world: World): string | null {
+  const { nodes } = world;
+  if (nodes.length > MAX_SEARCH_SERVERS)
+    return `The search takes up to ${MAX_SEARCH_SERVERS} servers, and this run has ${nodes.length}.`;
+  const long = nodes.find(({ server }) => server.persistent.log.length > MOST_ENTRIES);
+  if (long !== undefined) {
+    return `The search takes logs of up to ${MOST_ENTRIES} entries, and that of S${long.id} has more. Take snapshots, or ask at an earlier moment.`;
+  }
+  const { length } = messagesInFlight(world);
+  return length > MOST_MESSAGES
+    ? `The search starts with up to ${MOST_MESSAGES} messages in flight, and here are ${length}.`
+    : null;
+}

@@ -1,0 +1,53 @@
+/** A plan for given logs, carried out in steps of the search: so the real servers confirm it. */
+import { exchange } from '../claims/claim.ts';
+import { isLeading } from '../engine/predicates.ts';
+import { type ScriptedStep, followScript } from '../engine/scripted-steps.ts';
+import type { StateSpace, StateRow } from '../engine/state-space.ts';
+import type { ModelStep } from '../engine/types.ts';
+import type { Options, ServerId } from '../../raft/index.ts';
+import type { ModelCheckBounds } from '../types.ts';
+import { isSameLog, planLogs, type PlannedLog } from './plan.ts';
+
+/** Null where there is no plan, or the start, the options or the bounds do not let it come true. */
+export function executePlan(
+  space: StateSpace<unknown>,
+  first: StateRow,
+  wanted: readonly PlannedLog[],
+  bounds: ModelCheckBounds,
+  options: Options,
+): readonly ModelStep[] | null {
+  const run: ModelStep[] = [];
+  let state = first;
+  const serverNow = (id: ServerId) => space.cluster(state).servers[id - 1]!;
+  const termsAt = (id: ServerId): PlannedLog => {
+    const { entries, length } = serverNow(id).persistent.log;
+    return entries.slice(0, length).map(({ term }) => term);
+  };
+
+  /** Gives up where the step is not possible, or changes nothing any more. */
+  function repeat(cue: ScriptedStep, isDone: () => boolean): void {
+    while (!isDone()) {
+      const followed = followScript(space, [cue], state);
+      const [taken] = followed.run;
+      if (taken === undefined || taken.after === taken.before || run.length >= Math.min(bounds.steps, MOST_STEPS))
+        return;
+      run.push(taken);
+      state = followed.state;
+    }
+  }
+
+  for (const { term, leader, voters, logs } of planLogs(wanted, bounds.term, options.maxEntries === 1) ?? []) {
+    repeat({ do: 'restart', server: leader }, () => !isLeading(serverNow(leader)));
+    repeat({ do: 'timeout', server: leader }, () => serverNow(leader).persistent.currentTerm >= term);
+    for (const voter of voters) repeat(exchange(leader, voter), () => serverNow(voter).persistent.currentTerm >= term);
+    // A leader sends all that it has, so whoever is to get less is served before it writes more.
+    const changing = [...logs.entries()].filter(([i, log]) => !isSameLog(log, termsAt(i + 1)));
+    for (const [i, log] of changing.sort(([, a], [, b]) => a.length - b.length)) {
+      repeat({ do: 'write', server: leader }, () => termsAt(leader).length >= log.length);
+      repeat(exchange(leader, i + 1), () => isSameLog(termsAt(i + 1), log));
+    }
+  }
+  return wanted.every((log, i) => isSameLog(log, termsAt(i + 1))) ? run : null;
+}
+
+const MOST_STEPS = 500;

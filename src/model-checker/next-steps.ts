@@ -1,0 +1,70 @@
+/** What could come next: all runs of one or two steps, grouped by what is different afterwards. */
+import { followWholeScript, successors } from './engine/scripted-steps.ts';
+import { NO_GHOST } from './engine/commit-ghost.ts';
+import { StateSpace, type StateRow } from './engine/state-space.ts';
+import type { ModelNode, ModelStep } from './engine/types.ts';
+import { bootServer } from '../raft/index.ts';
+import type { ParseResult, World } from '../history/index.ts';
+import { ELECTIONS_ONLY } from './bounds.ts';
+import { prepareWorld } from './replay/manual-world.ts';
+import { type ServerDifference, serverDifferences } from './replay/server-changes.ts';
+import { sizeProblem } from './limits.ts';
+import { modelFromWorld } from './model.ts';
+import { replaySteps } from './replay/replay.ts';
+import { describeStep } from './replay/step-text.ts';
+import type { ModelChoice, WitnessRun, NextOutcome } from './types.ts';
+
+const ORDER: readonly NextOutcome['about'][] = ['leader', 'commit', 'log', 'vote', 'role', 'term'];
+
+const spaceOf = (prepared: World): StateSpace<unknown> =>
+  new StateSpace(
+    modelFromWorld(
+      prepared,
+      { ...ELECTIONS_ONLY, term: Infinity, writes: Infinity, crashes: Infinity },
+      { observer: NO_GHOST, goal: {} },
+    ),
+  );
+
+/** A server that is down has lost its role already (PS-4). */
+function differencesAt({ server, down }: ModelNode, after: ModelNode): readonly ServerDifference[] {
+  if (!down) return serverDifferences(server, after.server);
+  if (after.down) return [];
+  return [
+    { about: 'role', does: 'runs again' },
+    ...serverDifferences(bootServer(server.id, server.persistent), after.server),
+  ];
+}
+
+/** The most telling first. */
+export function listNextOutcomes(world: World): ParseResult<{ prospects: readonly NextOutcome[] }> {
+  const problem = sizeProblem(world);
+  if (problem !== null) return { ok: false, problem };
+  const space = spaceOf(prepareWorld(world).world);
+  const stepsFrom = (state: StateRow) => successors(space, state).filter(({ taken }) => taken.after !== taken.before);
+  const prospects = new Map<string, NextOutcome>();
+
+  function count(...run: readonly ModelStep[]): void {
+    for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
+      const { server } = node;
+      for (const { about, does } of differencesAt(run[0]!.before.nodes[i]!, node)) {
+        const differs = `S${server.id} ${does}`;
+        const { runs = 0, steps = run.map((taken) => describeStep(taken, world.options)) } =
+          prospects.get(differs) ?? {};
+        prospects.set(differs, { differs, about, server: server.id, runs: runs + 1, steps });
+      }
+    }
+  }
+
+  const firsts = stepsFrom(space.first);
+  for (const { taken } of firsts) count(taken);
+  for (const first of firsts) for (const { taken } of stepsFrom(first.state)) count(first.taken, taken);
+  const order = (a: NextOutcome, b: NextOutcome) =>
+    ORDER.indexOf(a.about) - ORDER.indexOf(b.about) || a.steps.length - b.steps.length || a.server - b.server;
+  return { ok: true, prospects: [...prospects.values()].sort(order) };
+}
+
+/** Plays the steps of a prospect of this world. */
+export function playSteps(world: World, choices: readonly ModelChoice[]): WitnessRun {
+  const prepared = prepareWorld(world);
+  return replaySteps(prepared, followWholeScript(spaceOf(prepared.world), choices).run);
+}

@@ -1,0 +1,84 @@
+/** Recognizes a condition by its sentence in "Run until", or by its name or label followed by its arguments. */
+import type { ConditionDefinition } from '../../sim/conditions/define.ts';
+import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
+import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
+import type { CommandArgs } from '../../history/index.ts';
+import { normalize } from './normalization.ts';
+
+export interface PhraseArguments {
+  /** 0 for any server. */
+  readonly server: number;
+  readonly number: number;
+}
+
+/** The first server and the first number in normalized text, with defaults where it has none. */
+export const argumentsIn = (normalized: string): PhraseArguments => ({
+  server: Number(/\bs(\d+)\b/.exec(normalized)?.[1] ?? 0),
+  number: Number(/\b\d+\b/.exec(normalized)?.[0] ?? 2),
+});
+
+/** Every condition, once for each choice that it offers. */
+export function conditionsWith({ server, number }: PhraseArguments): readonly NamedCondition[] {
+  return (CONDITIONS as readonly ConditionDefinition[]).flatMap(({ id, params }) => {
+    let all: readonly CommandArgs[] = [{}];
+    for (const param of params) {
+      const fixed = param.name === 'server' ? [server] : param.type === 'integer' ? [number] : [];
+      const values = param.type === 'choice' ? param.choices : fixed;
+      if (values.length > 0) all = all.flatMap((args) => values.map((value) => ({ ...args, [param.name]: value })));
+    }
+    return all.flatMap((args) => {
+      const parsed = parseCondition({ name: id, args });
+      return parsed.ok ? parsed.condition : [];
+    });
+  });
+}
+
+interface Phrase {
+  readonly condition: NamedCondition;
+  readonly stems: Stems;
+}
+
+/** By arguments. Looking for suggestions tries hundreds of variants of one text. */
+const phraseCache = new Map<string, readonly Phrase[]>();
+
+export function matchCondition(normalized: string): NamedCondition | null {
+  const args = argumentsIn(normalized);
+  const key = JSON.stringify(args);
+  const phrases =
+    phraseCache.get(key) ??
+    conditionsWith(args).flatMap((condition) =>
+      phrasesFor(condition).map((phrase) => ({ condition, stems: stemsOf(normalize(phrase)) })),
+    );
+  phraseCache.set(key, phrases);
+  const typed = stemsOf(normalized);
+  const matches = ({ stems }: Phrase): boolean =>
+    stems.withParticiples === typed.withParticiples || (stems.active !== null && stems.active === typed.active);
+  return phrases.find(matches)?.condition ?? null;
+}
+
+function phrasesFor({ name, args }: NamedCondition): readonly string[] {
+  const { words } = findCondition(name)!;
+  const values = Object.entries(args)
+    .map(([param, value]) => (param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : value))
+    .join(' ');
+  return [words.sentence(args), `${name} ${values}`, `${words.label} ${values}`];
+}
+
+/** A phrase without its verb endings. */
+interface Stems {
+  /** Keeps "-ed", because "S3 elects a leader" is not "S3 is elected leader". */
+  readonly withParticiples: string;
+  /** Drops "-ed" too, so that "S1 has crashed" matches "S1 crashes". Null in the passive voice. */
+  readonly active: string | null;
+}
+
+function stemsOf(phrase: string): Stems {
+  const words = phrase.split(' ').filter((word) => !/^(?:be|get|have|of|that|happen)$/.test(word));
+  // Joined without spaces, so that "leaderelected" matches too. Only numbers stay apart.
+  const without = (ending: RegExp): string =>
+    words.map((word) => word.replace(ending, '').replace(/\d$/, '$& ')).join('');
+  return {
+    withParticiples: without(/(?<=..)(?:y|ing|es|s|e)$/),
+    active: /\b(?:be|get)\b/.test(phrase) ? null : without(/(?<=..)(?:ied|y|ing|es|ed|s|e)$/),
+  };
+}

@@ -1,0 +1,105 @@
+/** Finds the supported questions that are closest to text that was not understood. */
+import { CHECKS } from '../../history/index.ts';
+import { editDistance } from '../../sim/util/spelling.ts';
+import { whyUnsupported } from '../supported-checks.ts';
+import type { ModelCheckQuery } from '../types.ts';
+import { queryText } from '../text.ts';
+import { matchQuery } from './clauses.ts';
+import { argumentsIn, conditionsWith } from './condition-phrases.ts';
+import { VOCABULARY } from './grammar.ts';
+import { normalize } from './normalization.ts';
+
+const MAX_SUGGESTIONS = 3;
+/** The work grows with the square of the length, so later words are not considered. */
+const MAX_WORDS = 16;
+
+/** Wordings that are close to a supported one but do not mean the same, so they are suggested and never assumed. */
+const NEAR_MISSES: readonly (readonly [RegExp, string])[] = [
+  [
+    /\b(?:if|when|after) (s\d+(?: and s\d+)*) (?:have )?(?:crash|crashed|fails?|dies?|goes down|be (?:partitioned|isolated))$/,
+    'if $1 be down',
+  ],
+  [/\bwithout (s\d+(?: and s\d+)*)$/, 'if $1 be down'],
+  [/(?<= (?:before|without) .*)\bentry (\d+)(?: of term \d+)?/, 'index $1'],
+  [/^be (entry \d+(?: of term \d+)?) /, '$1 be '],
+  [/\b(?:be safe|be durable|survives?)\b/, 'be lost'],
+  [/\blose(?= election|$)/, 'win'],
+  [/\bnext term\b/, 'next election'],
+  [/^(?:s\d+ and s\d+ (?:both )?(?:be leader|lead)|three leader|two leader in different terms)\b/, 'two leader'],
+  [/^(?:there be )?(?:tie|tied vote|election fails?)$/, 'split vote'],
+  [/^(?:leader|follower) (?=crash|restart)/, 'server '],
+  [/^(s\d+) times? out$/, '$1 become candidate'],
+  [/^(s\d+) (?:rejects?|refuses?) (s\d+)$/, '$1 vote for $2'],
+  [/^(?:data|write) be lost$/, 'committed entry be lost'],
+  [/ (?:from|at|on) (follower|leader)$/, ' by $1'],
+];
+
+/** Returns complete questions that can be typed as they are, the closest first. */
+export function suggestionsFor(normalized: string): readonly string[] {
+  const words = normalized.split(' ').slice(0, MAX_WORDS);
+  const reworded = NEAR_MISSES.reduce((text, [pattern, to]) => text.replace(pattern, to), words.join(' '));
+  const close = closeQuestions(reworded.split(' '));
+  const questions = close.length > 0 ? close : examplesLike(words);
+  return [...new Set(questions.map(queryText))].slice(0, MAX_SUGGESTIONS);
+}
+
+const isSupported = (question: ModelCheckQuery | null): question is ModelCheckQuery =>
+  question !== null && whyUnsupported(question) === null;
+
+/** The questions that remain when the spelling is corrected and as few adjacent words as possible are left out. */
+function closeQuestions(words: readonly string[]): readonly ModelCheckQuery[] {
+  const corrected = normalize(words.map(correctSpelling).join(' ')).split(' ');
+  const versions = corrected.join(' ') === words.join(' ') ? [words] : [words, corrected];
+  for (let omitted = 0; omitted < words.length - 1; omitted++) {
+    const questions = versions
+      .flatMap((version) =>
+        Array.from({ length: omitted === 0 ? 1 : version.length - omitted + 1 }, (_, i) =>
+          version.toSpliced(i, omitted),
+        ),
+      )
+      .map((rest) => matchQuery(rest.join(' ')))
+      .filter(isSupported);
+    if (questions.length > 0) return questions;
+  }
+  return [];
+}
+
+function correctSpelling(word: string): string {
+  if (!/^[a-z]{3,20}$/.test(word) || VOCABULARY.includes(word)) return word;
+  const within = (distance: number): string | undefined =>
+    VOCABULARY.find((known) => editDistance(word, known) <= distance);
+  return within(1) ?? (word.length > 6 ? within(2) : undefined) ?? word;
+}
+
+/** One question of each kind, ordered by how many words it shares with the text. The most common questions break ties. */
+function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
+  const { server, number } = argumentsIn(words.join(' '));
+  const index = number || 1;
+  const examples: readonly ModelCheckQuery[] = [
+    { kind: 'wins', server: server || 1 },
+    { kind: 'entryLost', index },
+    { kind: 'breaks', property: 'any' },
+    { kind: 'entryCommitted', index },
+    { kind: 'entryOverwritten', index },
+    { kind: 'committedLost' },
+    { kind: 'votes', server: server || 1, candidate: server === 2 ? 1 : 2 },
+    { kind: 'staleRead' },
+    ...CHECKS.map(({ id }): ModelCheckQuery => ({ kind: 'breaks', property: id })),
+    ...conditionsWith({ server, number }).map((condition): ModelCheckQuery => ({ kind: 'condition', condition })),
+  ];
+  const typed = new Set(words.filter((word) => word.length > 3 || /\d/.test(word)).map(stem));
+  const shared = (question: ModelCheckQuery): number =>
+    new Set(
+      normalize(queryText(question))
+        .split(' ')
+        .map(stem)
+        .filter((word) => typed.has(word)),
+    ).size;
+  return examples
+    .filter(isSupported)
+    .map((question) => ({ question, shared: shared(question) }))
+    .sort((a, b) => b.shared - a.shared)
+    .map(({ question }) => question);
+}
+
+const stem = (word: string): string => word.slice(0, 4);

@@ -1,0 +1,69 @@
+/** Questions that bring their own start, as a run that the page can open. */
+import { type ClaimId, getClaim } from './claims/index.ts';
+import type { Claim } from './claims/claim.ts';
+import { type ScriptedStep, followWholeScript } from './engine/scripted-steps.ts';
+import { NO_GHOST } from './engine/commit-ghost.ts';
+import { StateSpace } from './engine/state-space.ts';
+import { createInitialCluster, initialOptions, type InitialCluster } from './engine/initial-cluster.ts';
+import { defaultRun, type Run } from '../history/index.ts';
+import { ELECTIONS_ONLY } from './bounds.ts';
+import { prepareWorld, worldAfter } from './replay/manual-world.ts';
+import { modelFromWorld } from './model.ts';
+import { replaySteps } from './replay/replay.ts';
+import type { ModelCheckBounds, ModelCheckProblem } from './types.ts';
+
+const ANYTHING: ModelCheckBounds = {
+  ...ELECTIONS_ONLY,
+  term: Infinity,
+  writes: Infinity,
+  crashes: Infinity,
+  snapshots: Infinity,
+  flights: 2,
+};
+
+/** Under the manual clock. What the steps `after` have sent and may still arrive stays in flight. */
+export function runFrom(start: InitialCluster, after: readonly ScriptedStep[] = []): Run {
+  const { noop, fastBacktrack, maxEntries, snapshotParts } = initialOptions(start);
+  const { servers, unsafe, logs } = start;
+  const usual = defaultRun(1, servers);
+  const initial = createInitialCluster(start).servers.map(({ id, persistent: { currentTerm, votedFor, log } }) => {
+    return { id, currentTerm, votedFor, log: log.entries.map(({ term }) => term) };
+  });
+  const options = {
+    ...usual.options,
+    noop,
+    fastBacktrack,
+    maxEntries,
+    ...(unsafe && { unsafe }),
+    ...(snapshotParts && { snapshotParts }),
+  };
+  const begun: Run = { ...usual, clock: 'manual', options, ...(logs && { initial }) };
+  if (after.length === 0) return begun;
+  const prepared = prepareWorld(worldAfter(begun));
+  const space = new StateSpace(
+    modelFromWorld(prepared.world, ANYTHING, { observer: NO_GHOST, goal: {}, seesMessages: true }),
+  );
+  const { run, state } = followWholeScript(space, after);
+  const { nodes, flights } = space.cluster(state);
+  return replaySteps(prepared, run, { kept: [...flights, ...nodes.flatMap(({ outbox }) => outbox)], only: true }).run;
+}
+
+/** Three servers, three terms, two entries, two messages in flight, all rules on: every run, however long. */
+export const SMALL_CLUSTER_PROBLEM: ModelCheckProblem = {
+  run: runFrom({ servers: 3 }),
+  question: { kind: 'breaks', property: 'any' },
+  bounds: { ...ELECTIONS_ONLY, term: 3, writes: 2, flights: 2 },
+};
+
+export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 'says' | 'holds'> {
+  const { says, holds, start, after, bounds } = getClaim(id);
+  const { term, steps = Infinity, flights = 0, entries } = bounds;
+  const within = { ...ELECTIONS_ONLY, term, steps, flights, writes: entries === 0 ? 0 : Infinity, crashes: Infinity };
+  return { says, holds, run: runFrom(start, after), question: { kind: 'claim', claim: id }, bounds: within };
+}
+
+/** The same start and question in Raft as published. */
+export function withAllRules(inquiry: ModelCheckProblem): ModelCheckProblem {
+  const { unsafe: _unsafe, ...options } = inquiry.run.options;
+  return { ...inquiry, run: { ...inquiry.run, options } };
+}

@@ -1,0 +1,94 @@
+/** Fills in what a question leaves open, and notes the facts about the start that its answer could be misread without. */
+import { isUpToDate, isLeading } from './engine/predicates.ts';
+import { configurationOf, isMajority } from '../raft/core/configuration.ts';
+import type { Index, ServerId, Term } from '../raft/index.ts';
+import { formatList } from '../sim/util/english.ts';
+import { isCommitted, type World } from '../history/index.ts';
+import { defaultTermAt, entriesAt, termsAt } from './goals/entry-lookup.ts';
+import type { ElectionQuery, EntryQuery, ModelCheckQuery, ModelCheck, VoteQuery } from './types.ts';
+import { entryText } from './text.ts';
+
+export type ResolvedQuery = Pick<ModelCheck, 'question' | 'notes'>;
+
+/** Throws `Unaskable`. */
+export function resolveQuery(world: World, question: ModelCheckQuery): ResolvedQuery {
+  switch (question.kind) {
+    case 'entryLost':
+    case 'entryOverwritten':
+    case 'entryCommitted':
+    case 'entryApplied':
+      return resolveEntry(world, question);
+    case 'wins':
+      return resolveElection(world, question);
+    case 'votes':
+      return { question, notes: voteNotes(world, question) };
+    case 'staleRead':
+      return { question: { way: world.clients.reads, ...question }, notes: [] };
+    case 'committedLost':
+    case 'committedOverwritten': {
+      const note = 'With a rule off, an uncommitted entry also counts once a server’s commitIndex has covered it.';
+      return { question, notes: world.astray ? [note] : [] };
+    }
+    default:
+      return { question, notes: [] };
+  }
+}
+
+function resolveEntry(world: World, question: ModelCheckQuery & EntryQuery): ResolvedQuery {
+  const { kind, index, server, term: given, ...modifiers } = question;
+  const held = entriesAt(world, index);
+  if (given === undefined && held.length === 0 && (kind === 'entryCommitted' || kind === 'entryApplied')) {
+    const name = kind === 'entryCommitted' ? 'commits' : 'applies';
+    return {
+      question: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? 0, index } } },
+      notes: [`No server holds an entry ${index} yet, so any entry at that index counts.`],
+    };
+  }
+  const term = given ?? defaultTermAt(world, index, server);
+  const entry = held.find((one) => one.term === term);
+  const notes = given === undefined ? otherEntryNotes(world, index, term) : [];
+  if (entry === undefined) notes.push(`No server holds ${entryText(index, term)} at the start.`);
+  else if (kind === 'entryCommitted' && server !== undefined && isCommitted(world, entry))
+    notes.push(`At the start, ${entryText(index, term)} is already committed.`);
+  return { question: { ...question, term }, notes };
+}
+
+function otherEntryNotes(world: World, index: Index, term: Term): string[] {
+  const others = termsAt(world, index).flatMap((other) => (other === term ? [] : `term ${other}`));
+  if (others.length === 0) return [];
+  return [
+    `The logs differ at index ${index}. The answer is about the entry of term ${term}, not ${formatList(others, 'or')}.`,
+  ];
+}
+
+function resolveElection(world: World, question: ModelCheckQuery & ElectionQuery): ResolvedQuery {
+  const { server, lacking, down = [] } = question;
+  const node = world.nodes[server - 1];
+  const notes: string[] = [];
+  if (node?.status === 'up' && isLeading(node.server)) {
+    notes.push(
+      `S${server} is the leader of term ${node.durable.currentTerm} at the start. Only a new election counts.`,
+    );
+  } else if (node !== undefined) {
+    const configuration = configurationOf(node.server, world.options);
+    const isRunning = (voter: ServerId): boolean => !down.includes(voter);
+    const mayVote = (voter: ServerId): boolean => isRunning(voter) && !isBehind(world, server, voter);
+    if (isMajority(configuration, isRunning) && !isMajority(configuration, mayVote))
+      notes.push(restrictionNote(`keeps S${server} from getting a majority`));
+  }
+  if (lacking === undefined || question.lackingTerm !== undefined) return { question, notes };
+  const lackingTerm = defaultTermAt(world, lacking);
+  return { question: { ...question, lackingTerm }, notes: [...otherEntryNotes(world, lacking, lackingTerm), ...notes] };
+}
+
+const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly string[] =>
+  isBehind(world, candidate, server) ? [restrictionNote(`keeps S${server} from voting for S${candidate}`)] : [];
+
+/** Whether the voter would reject the candidate because of its log. With a rule off, this is not claimed. */
+function isBehind({ nodes, astray }: World, candidate: ServerId, voter: ServerId): boolean {
+  const [candidateLog, voterLog] = [candidate, voter].map((id) => nodes[id - 1]?.durable.log);
+  return !astray && candidateLog !== undefined && voterLog !== undefined && !isUpToDate(candidateLog, voterLog);
+}
+
+const restrictionNote = (effect: string): string =>
+  `With the starting logs, the election restriction (§5.4.1) ${effect}. Runs in which the logs change first also count.`;

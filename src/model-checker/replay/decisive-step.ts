@@ -1,0 +1,27 @@
+/** Which step of a found run to look at first. */
+import { becomesLeader } from '../../sim/conditions/parts.ts';
+import { describeEvent, type SimEvent } from '../../history/index.ts';
+import type { WitnessRun } from '../types.ts';
+
+/** `steps`: by step, the events at servers. */
+export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisive'] {
+  const events = steps.flatMap((taken, step) =>
+    taken.map((event) => ({ step, event, fired: describeEvent(event).fired })),
+  );
+  for (const { step, event, fired } of events) {
+    const off = fired.find((told) => told.off);
+    if (off !== undefined) return { step, event: event.id, rule: off.rule };
+  }
+  const election = events.findLast(({ event }) => becomesLeader(event));
+  if (election !== undefined) {
+    // The vote that won tells more than its count: why this log was good enough.
+    const vote = events.find(
+      ({ event }) => event.id === election.event.cause && event.server !== election.event.server,
+    );
+    const { step, event } = vote ?? election;
+    return { step, event: event.id, rule: vote === undefined ? 'EL-3' : 'RV-3' };
+  }
+  // Not the last rule that was asked: what a leader makes of an answer may have nothing to do with the question.
+  const last = events.at(-1);
+  return last === undefined ? null : { step: last.step, event: last.event.id, rule: null };
+}

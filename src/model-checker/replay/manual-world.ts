@@ -1,0 +1,83 @@
+/** A world of the simulator, taken in hand so that it does what a search chooses and nothing else. */
+import type { ServerId } from '../../raft/index.ts';
+import { serverNames } from '../../sim/util/english.ts';
+import {
+  executeCommand,
+  advanceTo,
+  MANUAL_STEP_TIME,
+  CLIENT,
+  type CommandArgs,
+  type CommandName,
+  createWorld,
+  forkWorld,
+  nodeOf,
+  commandRejection,
+  commandRejectionText,
+  type Run,
+  type SimEvent,
+  takeEvent,
+  type World,
+} from '../../history/index.ts';
+
+export interface PreparedWorld {
+  readonly world: World;
+  /** How many commands its run had before. */
+  readonly commandsBefore: number;
+  /** What that has taken for granted, a sentence each. */
+  readonly assumes: readonly string[];
+}
+
+/** The moment after the last command of a run, when all its servers have started. */
+export function worldAfter(run: Run): World {
+  const world = createWorld(run);
+  while (world.nextCommand < run.commands.length || world.nodes.some(({ booted }) => !booted)) takeEvent(world);
+  return world;
+}
+
+/** One command, a choice's time after the last, with what it makes due at once. */
+export function applyManualCommand(world: World, name: CommandName, args: CommandArgs = {}): SimEvent {
+  // To lose a message takes no time, so that the steps of a run stand evenly on the timeline.
+  if (world.manual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
+  const event = executeCommand(world, name, args);
+  if (event.refusal !== null)
+    throw new Error(`The simulator refuses a step of the search: ${commandRejectionText(event.refusal)}`);
+  advanceTo(world, world.now);
+  return event;
+}
+
+/** A copy without all that a search does not know: time, cuts, pauses, slow disks, sessions. Crashes the servers in `down`. */
+export function prepareWorld(present: World, down: readonly ServerId[] = []): PreparedWorld {
+  const world = forkWorld(present);
+  world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
+  const assumes: string[] = [];
+  if (world.manual) advanceTo(world, world.now);
+  else applyManualCommand(world, 'setClock', { clock: 'manual' });
+  // A cut needs no word: the search may lose any message.
+  if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll');
+  if (!world.options.noop) assumes.push('A new leader appends no no-op.');
+  if (world.dials.compactAfter > 0) {
+    applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
+    assumes.push('Servers take no snapshots but those that the bounds allow.');
+  }
+  if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {
+    if (world.dials.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
+    for (const node of world.nodes)
+      while (node.writes.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
+    assumes.push('Disks finish their writes first, and write at once from then on.');
+  }
+  const paused = world.nodes.filter(({ status }) => status === 'paused');
+  const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
+  for (const { id } of paused) applyManualCommand(world, 'resume', { server: id });
+  if (behind.length > 0) assumes.push(`What has waited at ${serverNames(behind)} during the pause is handled first.`);
+  for (const server of down)
+    if (nodeOf(world, server).status !== 'down') applyManualCommand(world, 'crash', { server });
+  if (world.options.sessions === true) {
+    applyManualCommand(world, 'setOption', { option: 'sessions', state: 'off' });
+    assumes.push('Clients write without sessions.');
+  }
+  const isReading = world.nodes.some(({ status, server }) => status === 'up' && server.volatile.reads !== undefined);
+  if (isReading || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
+    assumes.push('Reads and messages of clients that are under way now are lost.');
+  }
+  return { world, commandsBefore: present.nextCommand, assumes };
+}

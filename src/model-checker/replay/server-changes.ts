@@ -1,0 +1,49 @@
+/** What is different at a server after some steps, in words that follow its name. */
+import { entryAt, type Index, lastIndex, type Log, NOBODY, type Server } from '../../raft/index.ts';
+import { sameEntry } from '../../raft/core/log.ts';
+import type { NextOutcome } from '../types.ts';
+
+export interface ServerDifference {
+  readonly about: NextOutcome['about'];
+  readonly does: string;
+}
+
+export const entriesText = (first: Index, last: Index): string =>
+  first >= last ? `entry ${last}` : `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
+
+/** The most telling first. */
+export function serverDifferences(before: Server, after: Server): readonly ServerDifference[] {
+  const found: ServerDifference[] = [];
+  const add = (about: ServerDifference['about'], does: string) => found.push({ about, does });
+  const { currentTerm, votedFor, log } = after.persistent;
+  const { commitIndex } = after.volatile;
+  const [was, is] = [before.volatile.role.name, after.volatile.role.name];
+  const isNewTerm = currentTerm !== before.persistent.currentTerm;
+  if (is === 'leader' && (was !== is || isNewTerm)) add('leader', `leads term ${currentTerm}`);
+  const change = changeOf(before.persistent.log, log);
+  if (change !== null) add('log', change);
+  if (commitIndex > before.volatile.commitIndex) {
+    const advances = `advances commitIndex to ${commitIndex}`;
+    if (commitIndex > lastIndex(log)) add('commit', `${advances}, past the end of its log`);
+    else if (was === 'leader' && !isNewTerm) add('commit', advances);
+    else add('commit', `applies ${entriesText(before.volatile.commitIndex + 1, commitIndex)}`);
+  }
+  if (was === 'leader' && is !== was) add('leader', 'stops leading');
+  const votes = votedFor !== NOBODY && (isNewTerm || votedFor !== before.persistent.votedFor);
+  if (is === 'candidate' && isNewTerm) add('role', `stands for term ${currentTerm}`);
+  else if (votes && votedFor !== after.id) add('vote', `votes for S${votedFor}`);
+  else if (isNewTerm && !votes) add('term', `learns of term ${currentTerm}`);
+  if (is === 'preCandidate' && was !== is) add('role', 'asks who would vote for it');
+  if (is === 'follower' && was !== is && was !== 'leader') add('role', 'gives up its candidacy');
+  return found;
+}
+
+function changeOf(before: Log, after: Log): string | null {
+  if (before === after) return null;
+  if (after.base.index !== before.base.index) return `installs the state after entry ${after.base.index}`;
+  const [had, has] = [lastIndex(before), lastIndex(after)];
+  let first = after.base.index + 1;
+  while (first <= Math.min(had, has) && sameEntry(entryAt(before, first)!, entryAt(after, first)!)) first++;
+  if (first <= had) return `${first <= has ? 'replaces' : 'loses'} its ${entriesText(first, had)}`;
+  return first <= has ? `stores ${entriesText(first, has)}` : null;
+}

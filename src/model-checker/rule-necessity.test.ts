@@ -1,0 +1,50 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { checkHistory } from '../linearizability/index.ts';
+import { MUTANT_IDS } from '../raft/mutants/index.ts';
+import { findLibraryScenario } from '../content/scenarios/index.ts';
+import { clientHistory } from '../sim/clients/client-history.ts';
+import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../history/index.ts';
+import { BREAK_IT_LEVELS, getRuleNecessity, withAllRules, worldAfter } from './index.ts';
+import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
+
+const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
+
+test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed for', (rule) => {
+  const need = getRuleNecessity(rule);
+  const row = read('RULES.md')
+    .split('\n')
+    .find((line) => line.includes(`\`${rule}\``));
+  expect(row?.replace(/ +/g, ' ')).toContain(
+    need.kind === 'search' ? `| ${need.property} | ${need.steps} |` : need.why,
+  );
+  if (need.kind !== 'search') {
+    expect(need.scenario === null ? read(`../${need.file}`) : findLibraryScenario(need.scenario)!.text).toContain(rule);
+    return;
+  }
+  const { run, question, bounds } = need.inquiry;
+  const played = findRun(worldAfter(run), question, bounds);
+  expect(played.steps).toHaveLength(need.steps);
+  const world = replayFromStart(played);
+  if (question.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
+  else {
+    const first = toArray(world.violations).find(({ check }) => checkOf(check).label === need.property);
+    expect(first?.event).toBeGreaterThanOrEqual(played.steps.at(-2)!.end.events);
+  }
+});
+
+test.each([...BREAK_IT_LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirectly'] as const)(
+  '%s: with the rule on, the same search finds nothing',
+  (rule) => {
+    const need = getRuleNecessity(rule);
+    if (need.kind !== 'search') throw new Error('A level needs a search.');
+    const { run, question, bounds } = withAllRules(need.inquiry);
+    expect(checkQuery(worldAfter(run), question, bounds).ending?.kind).toBe('none');
+  },
+);
+
+test('fixedTimeouts: servers that start together tie term after term', () => {
+  const world = createWorld(defaultRun(1, 3), { unsafe: ['fixedTimeouts'] });
+  advanceTo(world, 3_000_000);
+  expect([newestLeader(world), world.nodes[0]!.durable.currentTerm]).toEqual([null, 20]);
+});

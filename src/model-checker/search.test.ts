@@ -1,0 +1,262 @@
+/** Each kind of question: a run that is found shows it in the simulator, and what cannot be judged is refused. */
+import { describe, expect, test } from 'vitest';
+import { replicate, campaign, clientWrite } from './claims/claim.ts';
+import { CLAIMS, type ClaimId } from './claims/index.ts';
+import { checkHistory } from '../linearizability/index.ts';
+import { termAt } from '../raft/index.ts';
+import { findExpectation } from '../formats/scenario/expectations/index.ts';
+import { clientHistory } from '../sim/clients/client-history.ts';
+import { findCondition, type ConditionName } from '../sim/conditions/index.ts';
+import { parseCondition } from '../sim/conditions/parse.ts';
+import {
+  executeCommand,
+  advanceTo,
+  type CheckId,
+  type CommandArgs,
+  createWorld,
+  defaultRun,
+  type History,
+  newestLeader,
+  type PresetId,
+  toArray,
+  type World,
+} from '../history/index.ts';
+import {
+  type ModelCheckBounds,
+  defaultBoundsFor,
+  type ModelChoice,
+  problemForClaim,
+  problemForLogs,
+  startModelCheck,
+  playSteps,
+  type ModelCheckQuery,
+  walkSteps,
+  listNextOutcomes,
+  worldAfter,
+} from './index.ts';
+import { SUPPORTED_CONDITIONS } from './supported-checks.ts';
+import { runFrom } from './problems.ts';
+import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
+
+/** A second into a run whose clock runs: a leader has committed its first entry. */
+function running(preset: PresetId = 'paper', servers = 3): World {
+  const world = createWorld(defaultRun(1, servers, preset));
+  advanceTo(world, 1_000_000);
+  return world;
+}
+const withLogs = (...logs: string[]) => worldAfter(runFrom({ servers: logs.length, logs }));
+const logsIn = ({ nodes }: World) =>
+  nodes.map(({ durable: { log } }) => log.entries.slice(0, log.length).map(({ term }) => term));
+const endingOf = (...asked: Parameters<typeof checkQuery>) => checkQuery(...asked).ending?.kind;
+
+function condition(name: ConditionName, args: CommandArgs = {}) {
+  const parsed = parseCondition({ name, args });
+  if (!parsed.ok) throw new Error(parsed.problem);
+  return parsed.condition;
+}
+
+describe('entries and elections', () => {
+  const figure8 = withLogs('1 2', '1 2', '1 3');
+
+  test('an old entry on a majority can be lost, and the one before it cannot', () => {
+    const { nodes } = replayFromStart(findRun(figure8, { kind: 'entryLost', index: 2 }));
+    const { persistent, volatile } = nodes[2]!.server;
+    expect([termAt(persistent.log, 2), volatile.commitIndex]).toEqual([3, 3]);
+    expect(endingOf(figure8, { kind: 'entryLost', index: 1 }, { steps: 8 })).toBe('none');
+  });
+
+  test('only the server that is named counts as the winner', () => {
+    expect(newestLeader(replayFromStart(findRun(withLogs('', '', ''), { kind: 'wins', server: 3 })))?.id).toBe(3);
+    expect(findRun(figure8, { kind: 'wins', server: 3, lacking: 2 }).decisive).toMatchObject({ step: 1, rule: 'RV-3' });
+    const behind = withLogs('1 1', '1 1', '1');
+    expect(endingOf(behind, { kind: 'wins', server: 3, lacking: 2 })).toBe('none');
+    expect(logsIn(replayFromStart(findRun(behind, { kind: 'wins', server: 3 })))[2]).toEqual([1, 1]);
+  });
+
+  test('a committed entry is lost only with a rule off', () => {
+    const world = worldAfter(runFrom({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
+    expect(endingOf(world, { kind: 'committedLost' }, { term: 2 })).toBe('none');
+    executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
+    expect(
+      logsIn(replayFromStart(findRun(world, { kind: 'committedLost' }, { term: 2 }))).filter(([term]) => term === 2),
+    ).toHaveLength(2);
+  });
+
+  test('a request for a vote that was lost before the start is not sent again', () => {
+    const world = withLogs('', '', '');
+    executeCommand(world, 'timeout', { server: 1 });
+    expect(findRun(world, { kind: 'wins', server: 1 }, { term: 1 }).steps).toHaveLength(1);
+    for (const { id } of world.held) executeCommand(world, 'drop', { message: id });
+    expect(endingOf(world, { kind: 'wins', server: 1 }, { term: 1 })).toBe('none');
+  });
+
+  test('a server that is down and cut off comes back without a crash to spare', () => {
+    const world = running();
+    executeCommand(world, 'crash', { server: 2 });
+    executeCommand(world, 'partition', { sides: [[2], [1, 3]] });
+    expect(newestLeader(replayFromStart(findRun(world, { kind: 'wins', server: 2 }, { crashes: 0 })))?.id).toBe(2);
+  });
+});
+
+describe('conditions', () => {
+  const ARGS: Partial<Record<ConditionName, CommandArgs>> = {
+    termReaches: { term: 4 },
+    commits: { index: 2 },
+    applies: { server: 2, index: 2 },
+    messageArrives: { kind: 'mismatch', server: 3 },
+    clientHears: { outcome: 'done' },
+  };
+  const WORLDS: Partial<Record<ConditionName, () => World>> = {
+    asksFirst: () => running('etcd'),
+    leaderResigns: () => running('etcd'),
+    logsAgree: () => withLogs('1', '1', ''),
+    waitsForOwnTerm: () => withLogs('1', '', ''),
+    violation: () => worldAfter(runFrom({ servers: 3, unsafe: ['votesTwice'] })),
+  };
+
+  test.each(Object.keys(SUPPORTED_CONDITIONS) as ConditionName[])('%s comes true in the last step', (name) => {
+    const asked = condition(name, ARGS[name]);
+    let holds = false;
+    replayFromStart(findRun((WORLDS[name] ?? running)(), { kind: 'condition', condition: asked }), (world, event) => {
+      holds ||= findCondition(name)!.holds(world, event, asked.args);
+    });
+    expect(holds).toBe(true);
+  });
+
+  test('runs in which another one comes true can be left out', () => {
+    const behind = withLogs('1', '1', '');
+    const played = findRun(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
+    expect(played.steps[1]!.says).toContain('so S2 leads');
+    const without = condition('messageArrives', { kind: 'append', server: 3 });
+    expect(endingOf(behind, { kind: 'wins', server: 3, without }, { steps: 8 })).toBe('none');
+  });
+});
+
+test.each([
+  [{ leader: 'S3', role: { S1: 'down' } }, false],
+  [{ leaders: { 2: 'S2', 3: 'S1' }, holds: ['electionSafety'] }, false],
+  [{ committed: '1 2', log: { S3: '1 2' } }, false],
+  [{ store: { S2: {} } }, false],
+  [{ members: 'S1 S3' }, false],
+  [{ leader: null }, false],
+  [{ log: { S2: '1' } }, true],
+])('the expectation %j, negated: %s', (expected, not) => {
+  const world = replayFromStart(findRun(running(), { kind: 'expect', expect: expected, not }));
+  const problems = Object.entries(expected).map(([name, value]) =>
+    findExpectation(name)!.check({ world } as History, value as never),
+  );
+  expect(problems.join('') !== '').toBe(not);
+});
+
+describe('reads', () => {
+  test.each(['any', 'leader'] as const)('a read from the store of %s can be stale', (way) => {
+    const world = replayFromStart(findRun(running(), { kind: 'staleRead', way }));
+    expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
+  });
+
+  test.each(['readIndex', 'follower'] as const)('a read by %s cannot, however long the run', (way) => {
+    const { ending } = checkQuery(running(), { kind: 'staleRead', way }, { steps: Infinity, term: 2, crashes: 0 });
+    expect(ending).toEqual({ kind: 'none', exhausted: true });
+  });
+});
+
+test.each([
+  ['1 2, 1, 1 1', true],
+  ['1 2 4, 1 2, 1 2, 1, 1 3', false],
+  ['1 3, 1 3, 1 3, 1 3, 1 3', false],
+  [
+    '1 1 1 4 4 5 5 6 6 6, 1 1 1 4 4 5 5 6 6, 1 1 1 4, 1 1 1 4 4 5 5 6 6 6 6, 1 1 1 4 4 5 5 6 6 6 7 7, 1 1 1 4 4 4 4, 1 1 1 2 2 2 3 3 3 3 3',
+    false,
+  ],
+])('the logs %s come about', (text, shortest) => {
+  const logs = text.split(', ').map((log) => log.split(' ').map(Number));
+  const { run, question, bounds } = problemForLogs(logs);
+  const opened = startModelCheck(worldAfter(run), question, bounds, shortest ? {} : { mostStates: 1 });
+  const ending = opened.ok ? opened.search.advance(Infinity).ending : null;
+  expect(ending?.kind === 'found' && [logsIn(replayFromStart(ending.found)), ending.shortest]).toEqual([
+    logs,
+    shortest,
+  ]);
+});
+
+test.each(Object.keys(CLAIMS) as ClaimId[])('the claim %s fares in the simulator as in its test', (id) => {
+  const { run, question, bounds, holds } = problemForClaim(id);
+  const within = holds === 'can' ? bounds : { ...bounds, steps: 4 };
+  expect(endingOf(worldAfter(run), question, within)).toBe(holds === 'can' ? 'found' : 'none');
+});
+
+test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
+  const world = worldAfter(runFrom({ servers: 3, logs: ['1', '2', ''], unsafe: ['commitsByCount'] }));
+  const shortest = (property: CheckId | 'any') => {
+    const question: ModelCheckQuery = { kind: 'breaks', property };
+    const played = findRun(world, question, { ...defaultBoundsFor(world, question), term: 4, writes: 0, steps: 14 });
+    return [...new Set(toArray(replayFromStart(played).violations).map(({ check }) => check))];
+  };
+  expect(shortest('any')).toEqual(['commitRule']);
+  expect(shortest('commitRule')).toEqual(['commitRule']);
+  expect(shortest('stateMachineSafety')).toEqual(['commitRule', 'leaderCompleteness', 'stateMachineSafety']);
+});
+
+test('whoever follows the hints is there after the shortest number of steps', () => {
+  const world = worldAfter(runFrom({ servers: 3, unsafe: ['countsLateVotes'] }));
+  const question: ModelCheckQuery = { kind: 'breaks', property: 'any' };
+  const bounds = { ...defaultBoundsFor(world, question), flights: 1 };
+  const after: ModelChoice[] = [{ do: 'timeout', server: 3 }];
+  for (;;) {
+    const [walked, opened] = [
+      walkSteps(world, question, bounds, after),
+      startModelCheck(world, question, bounds, { after }),
+    ];
+    if (!walked.ok || !opened.ok) throw new Error('A hint cannot be followed.');
+    if (walked.walk.shows) break;
+    const { next } = walked.walk;
+    expect(new Set(next.map(({ says }) => says)).size).toBe(next.length);
+    const { ending } = opened.search.advance(Infinity);
+    const hint = ending?.kind === 'found' ? ending.found.steps[after.length]! : null;
+    after.push(structuredClone(next.find(({ says }) => says === hint?.says)!.choice));
+  }
+  expect(after).toHaveLength(6);
+});
+
+test('what could come next is grouped by what differs, and can be played', () => {
+  const world = withLogs('1', '1', '');
+  const next = listNextOutcomes(world);
+  const leading = next.ok ? next.prospects.filter(({ about }) => about === 'leader') : [];
+  expect(leading.map(({ differs, runs }) => `${differs}: ${runs}`)).toEqual([
+    'S1 leads term 2: 2',
+    'S2 leads term 2: 2',
+  ]);
+  const choices = leading[1]!.steps.map(({ choice }) => choice);
+  expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
+});
+
+test('a leader that is down runs again, and has no leadership to lose', () => {
+  const world = worldAfter(runFrom({ servers: 3 }, campaign(1, 2)));
+  executeCommand(world, 'crash', { server: 1 });
+  const next = listNextOutcomes(world);
+  const ofS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ differs }) => differs) : [];
+  expect(ofS1).toEqual(['S1 runs again', 'S1 stands for term 2']);
+});
+
+test('what a search takes for granted about its start is said', () => {
+  const world = running();
+  executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
+  const opened = startModelCheck(world, { kind: 'committedLost' }, defaultBoundsFor(world, { kind: 'committedLost' }));
+  expect(opened.ok && opened.search.assumes).toEqual([expect.stringContaining('Disks finish their writes first')]);
+});
+
+test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
+  ['No server holds an entry 9', { kind: 'entryLost', index: 9 }],
+  ['that of term 1 or 2', { kind: 'entryLost', index: 1 }, {}, withLogs('1', '2', '')],
+  ['There is no S4', { kind: 'wins', server: 4 }],
+  ['There is no S7', { kind: 'expect', expect: { leader: 'S7' } }],
+  ['cannot judge “fires”', { kind: 'expect', expect: { fires: ['RV-3'] } }],
+  ['every value', { kind: 'expect', expect: { store: { S1: { x: '5' } } } }, { writes: 1 }],
+  ['no time', { kind: 'staleRead', way: 'lease' }],
+  ['takes a read', { kind: 'staleRead' }, { reads: 0 }],
+  ['cuts no links', { kind: 'condition', condition: condition('networkParts') }],
+  ['Steps must be a whole number', { kind: 'committedLost' }, { steps: 1.5 }],
+  ['up to 9 servers', { kind: 'committedLost' }, {}, running('paper', 10)],
+])('refused: %s', (problem, question, bounds = {}, world = running()) => {
+  expect(() => checkQuery(world, question, bounds)).toThrow(problem);
+});

@@ -1,0 +1,121 @@
+/** A question put to a world of the simulator: searched, or walked through by hand. */
+import { BreadthFirstSearch } from './engine/breadth-first-search.ts';
+import { followScript, type ScriptResult, reachesGoal, successors } from './engine/scripted-steps.ts';
+import { StateSpace } from './engine/state-space.ts';
+import type { SearchGoal, ModelStep } from './engine/types.ts';
+import type { ParseResult, World } from '../history/index.ts';
+import { boundsProblem } from './bounds.ts';
+import { prepareWorld, type PreparedWorld } from './replay/manual-world.ts';
+import { requireServer, UnsupportedQueryError } from './search-target.ts';
+import { targetForQuery } from './goals/index.ts';
+import { MAX_SEARCH_BYTES, sizeProblem } from './limits.ts';
+import { executePlan } from './log-planner/execution.ts';
+import { modelFromWorld } from './model.ts';
+import { replaySteps } from './replay/replay.ts';
+import { type ResolvedQuery, resolveQuery } from './query-resolution.ts';
+import { describeStep } from './replay/step-text.ts';
+import type {
+  ModelCheckBounds,
+  ModelChoice,
+  ModelCheckResult,
+  ModelCheckQuery,
+  ModelCheck,
+  ManualWalk,
+} from './types.ts';
+
+export interface ModelCheckOptions {
+  /** Steps that are taken already. A found run begins with them; `bounds.steps` counts from their end. */
+  readonly after?: readonly ModelChoice[];
+  /** It ends unfinished at so many states, and in any case before it takes a gigabyte. */
+  readonly mostStates?: number;
+}
+
+/** Where a run to given logs is known, a shortest one is looked for among so many states. */
+const STATES_FOR_SHORTER = 200_000;
+
+export function startModelCheck(
+  world: World,
+  question: ModelCheckQuery,
+  bounds: ModelCheckBounds,
+  { after = [], mostStates = Infinity }: ModelCheckOptions = {},
+): ParseResult<{ search: ModelCheck }> {
+  const opened = open(world, question, bounds, after);
+  if (!opened.ok) return opened;
+  const { prepared, space, goal, run, state } = opened;
+  const exploration = new BreadthFirstSearch(space, goal, bounds.steps, state);
+  const built = question.kind === 'logs' ? executePlan(space, state, question.logs, bounds, world.options) : null;
+  const found = (rest: readonly ModelStep[], shortest: boolean): ModelCheckResult => {
+    return { kind: 'found', found: replaySteps(prepared, [...run, ...rest]), shortest };
+  };
+
+  function endingAfter(states: number): ModelCheckResult | null {
+    for (let left = states; left > 0; left -= BETWEEN_LOOKS) {
+      const outcome = exploration.advance(Math.min(left, BETWEEN_LOOKS));
+      if (outcome !== null) return outcome.kind === 'found' ? found(outcome.run, true) : outcome;
+      if (built !== null && exploration.states >= Math.min(STATES_FOR_SHORTER, mostStates)) return found(built, false);
+      if (exploration.states >= mostStates || exploration.bytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
+    }
+    return null;
+  }
+
+  let ending: ModelCheckResult | null = null;
+  const advance: ModelCheck['advance'] = (more) => {
+    ending ??= endingAfter(more);
+    const { states, depth, share } = exploration;
+    return { states, depth, share, ending };
+  };
+  return { ok: true, search: { ...opened.resolved, assumes: prepared.assumes, advance } };
+}
+
+/** After so many states the limits are looked at. */
+const BETWEEN_LOOKS = 100;
+
+/** `bounds.steps` is left to the caller. */
+export function walkSteps(
+  world: World,
+  question: ModelCheckQuery,
+  bounds: ModelCheckBounds,
+  choices: readonly ModelChoice[],
+): ParseResult<{ walk: ManualWalk }> {
+  const opened = open(world, question, bounds, choices);
+  if (!opened.ok) return opened;
+  const { prepared, space, goal, run, state } = opened;
+  const next = successors(space, state)
+    .filter(({ taken }) => taken.after !== taken.before || reachesGoal(goal, taken))
+    .map(({ taken }) => describeStep(taken, world.options));
+  const played = replaySteps(prepared, run, { kept: space.cluster(state).flights });
+  return { ok: true, walk: { played, shows: run.length > 0 && reachesGoal(goal, run.at(-1)!), next } };
+}
+
+interface Opened extends ScriptResult<unknown> {
+  readonly resolved: ResolvedQuery;
+  readonly prepared: PreparedWorld;
+  readonly space: StateSpace<unknown>;
+  readonly goal: SearchGoal<unknown>;
+}
+
+function open(
+  world: World,
+  question: ModelCheckQuery,
+  bounds: ModelCheckBounds,
+  choices: readonly ModelChoice[],
+): ParseResult<Opened> {
+  const problem = boundsProblem(bounds) ?? sizeProblem(world);
+  if (problem !== null) return { ok: false, problem };
+  try {
+    const { down = [] } = question;
+    for (const server of down) requireServer(world, server);
+    const prepared = prepareWorld(world, down);
+    const resolved = resolveQuery(prepared.world, question);
+    const aim = targetForQuery(prepared.world, resolved.question, bounds);
+    const space = new StateSpace(modelFromWorld(prepared.world, bounds, aim));
+    const { run, state } = followScript(space, choices);
+    if (run.length < choices.length)
+      return { ok: false, problem: `Step ${run.length + 1} cannot happen within these bounds.` };
+    const assumes = [...prepared.assumes, ...(aim.assumes ?? [])];
+    return { ok: true, resolved, prepared: { ...prepared, assumes }, space, goal: aim.goal, run, state };
+  } catch (error) {
+    if (error instanceof UnsupportedQueryError) return { ok: false, problem: error.message };
+    throw error;
+  }
+}

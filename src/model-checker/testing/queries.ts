@@ -1,0 +1,41 @@
+import { createWorld, parseRun, type SimEvent, takeEvent, type World } from '../../history/index.ts';
+import {
+  type ModelCheckBounds,
+  defaultBoundsFor,
+  startModelCheck,
+  type WitnessRun,
+  type ModelCheckProgress,
+  type ModelCheckQuery,
+} from '../index.ts';
+
+/** Searches to the end, within the usual bounds unless said. Throws what is refused. */
+export function checkQuery(
+  world: World,
+  question: ModelCheckQuery,
+  bounds: Partial<ModelCheckBounds> = {},
+): ModelCheckProgress {
+  const opened = startModelCheck(world, question, { ...defaultBoundsFor(world, question), ...bounds });
+  if (!opened.ok) throw new Error(opened.problem);
+  return opened.search.advance(Infinity);
+}
+
+export function findRun(world: World, question: ModelCheckQuery, bounds: Partial<ModelCheckBounds> = {}): WitnessRun {
+  const { ending } = checkQuery(world, question, bounds);
+  if (ending?.kind !== 'found') throw new Error(`No run was found: ${JSON.stringify(ending)}`);
+  return ending.found;
+}
+
+/** Lives the run from its beginning, as whoever opens its link does. `watch` sees the events of the last step. */
+export function replayFromStart(
+  { run, start, steps }: WitnessRun,
+  watch?: (world: World, event: SimEvent) => void,
+): World {
+  const parsed = parseRun(JSON.parse(JSON.stringify(run)));
+  if (!parsed.ok) throw new Error(parsed.problem);
+  const world = createWorld(parsed.run);
+  while (world.events < (steps.at(-1)?.end ?? start).events) {
+    const event = takeEvent(world)!;
+    if (event.id >= (steps.at(-2)?.end ?? start).events) watch?.(world, event);
+  }
+  return world;
+}

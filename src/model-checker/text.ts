@@ -1,0 +1,104 @@
+/** Questions and the three endings as sentences. */
+import { getClaim } from './claims/index.ts';
+import type { Index, Term } from '../raft/index.ts';
+import { readModeOf } from '../sim/settings/read-modes.ts';
+import { checkName } from '../sim/checks/index.ts';
+import { type ConditionName, findCondition } from '../sim/conditions/index.ts';
+import type { NamedCondition } from '../sim/conditions/parse.ts';
+import { serverOrAny } from '../sim/conditions/parts.ts';
+import { pluralize, plural, serverNames } from '../sim/util/english.ts';
+import { boundsText } from './bounds.ts';
+import type { ModelCheckBounds, ModelCheckProgress, ModelCheckQuery, QueryGoal } from './types.ts';
+
+/** Put so that a run that is found answers it with "yes". */
+export function queryText(question: ModelCheckQuery): string {
+  const before = question.without ? ` before ${conditionText(question.without)}` : '';
+  const { down = [] } = question;
+  const during = down.length === 0 ? '' : ` while ${serverNames(down)} ${plural(down.length, 'is', 'are')} down`;
+  if (question.kind !== 'claim') return `Can ${soughtText(question)}${during}${before}?`;
+  const { says, holds } = getClaim(question.claim);
+  return `Does any run ${holds === 'can' ? 'show' : 'refute'} this${before}? “${says}”`;
+}
+
+const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.words.sentence(args);
+
+export const entryText = (index: Index, term?: Term): string =>
+  term === undefined ? `entry ${index}` : `entry ${index} of term ${term}`;
+
+const inTerm = (term: Term | undefined): string => (term === undefined ? '' : ` in term ${term}`);
+
+function soughtText(sought: Exclude<QueryGoal, { kind: 'claim' }>): string {
+  switch (sought.kind) {
+    case 'entryLost':
+      return `${entryText(sought.index, sought.term)} still be lost`;
+    case 'entryOverwritten':
+      return `${entryText(sought.index, sought.term)} still be overwritten${sought.server ? ` on S${sought.server}` : ''}`;
+    case 'entryCommitted':
+      return sought.server === undefined
+        ? `${entryText(sought.index, sought.term)} be committed`
+        : `S${sought.server}, as leader, advance commitIndex to cover ${entryText(sought.index, sought.term)}`;
+    case 'entryApplied':
+      return `${serverOrAny(sought.server ?? 0, 'a server')} apply ${entryText(sought.index, sought.term)}`;
+    case 'committedLost':
+      return 'a committed entry be lost';
+    case 'committedOverwritten':
+      return 'a committed entry be overwritten';
+    case 'wins': {
+      const { server, next, term, lacking, lackingTerm } = sought;
+      const wins = next ? 'be the next server to win an election' : 'still win an election';
+      return `S${server} ${wins}${inTerm(term)}${lacking === undefined ? '' : ` without ${entryText(lacking, lackingTerm)}`}`;
+    }
+    case 'votes':
+      return `S${sought.server} vote for S${sought.candidate}${inTerm(sought.term)}`;
+    case 'breaks':
+      return `${sought.property === 'any' ? 'a safety property' : checkName(sought.property)} be broken`;
+    case 'staleRead':
+      return `a client read an old value${sought.way === undefined ? '' : ` ${readModeOf(sought.way).how}`}`;
+    case 'condition':
+      return `it happen that ${conditionText(sought.condition)}`;
+    case 'expect':
+      return `${JSON.stringify(sought.expect)} ${sought.not ? 'fail' : 'come true'}`;
+    case 'logs':
+      return 'these logs come about';
+  }
+}
+
+/** By question kind or condition name. */
+const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, string>>> = {
+  entryLost:
+    'An entry is lost when no server holds it anymore, or a server’s commitIndex covers another entry at its index.',
+  entryOverwritten:
+    'An entry is overwritten when a follower deletes it because its log conflicts with the leader’s (§5.3).',
+  entryCommitted:
+    'An entry is committed when the leader that created it has replicated it on a majority, or a later entry in the same log is committed (§5.3).',
+  voteSplits:
+    'In a split vote, a term has two or more candidates and none of them can get a majority from the available servers (§5.2).',
+  twoLeaders:
+    'Two leaders in different terms are normal in Raft. Election Safety only rules out two leaders in the same term.',
+};
+
+/** Defines the term that the question uses, where readers could take it in more than one way; otherwise ''. */
+export const definitionFor = (question: ModelCheckQuery): string =>
+  DEFINITIONS[question.kind === 'condition' ? question.condition.name : question.kind] ?? '';
+
+/** "3,141 states" */
+export const statesText = (states: number): string =>
+  `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'}`;
+
+/** A search without an ending was stopped. */
+export function resultText({ ending, states, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
+  if (ending?.kind === 'found') {
+    const { length } = ending.found.steps;
+    if (length === 0) return 'Yes. It is so already.';
+    const steps = pluralize(length, 'step', 'steps');
+    return ending.shortest
+      ? `Yes. Here is the shortest run, of ${steps}.`
+      : `Yes. Here is a run of ${steps}. There may be a shorter one.`;
+  }
+  if (ending?.kind === 'none') {
+    const beyond = ending.exhausted ? 'more steps reach no other' : 'longer runs are not checked';
+    return `No, within these bounds: ${boundsText(bounds)}. That covers ${statesText(states)}, and ${beyond}.`;
+  }
+  const why = ending === null ? 'it was stopped after' : 'it has no room for more than';
+  return `Not finished: ${why} ${statesText(states)}. No run of up to ${pluralize(depth, 'step', 'steps')} shows it.`;
+}

@@ -1,0 +1,110 @@
+// What is said of clients in random lives is compared with the messages that were really sent.
+import { describe, expect, test } from 'vitest';
+import { explain } from '../../history/explain/index.ts';
+import { isChainStart } from '../../history/explain/causes/chain.ts';
+import {
+  forkWorld,
+  type History,
+  EventMark,
+  describeEvent,
+  type SimEvent,
+  takeEvent,
+  toArray,
+} from '../../history/index.ts';
+import { allEvents, randomClientHistory } from '../../history/testing/client-runs.ts';
+import { absenceText } from '../explanations/absence.ts';
+import { ruleSentence } from '../events/rule-sentence.ts';
+import { type RichText, plainText } from '../core/parts.ts';
+import { sentencesOf, spokenSentence } from '../events/event-sentence.ts';
+import { causalChainText } from '../explanations/causal-chain.ts';
+
+const SEEDS = [1, 2, 3, 4, 5, 6, 10, 11, 28];
+
+const isFaulty = (text: string): boolean =>
+  /undefined|NaN|[SC]0|: c\d|Infinity|null| -\d|Rule \S+ does not/.test(text) ||
+  text.split(/(?<=\.) /).some((sentence) => sentence.split(' ').length > 22);
+const faultsIn = (texts: readonly RichText[]): string[] => texts.map(plainText).filter(isFaulty);
+
+/** A message leaves in a later event where it has waited for a disk. */
+const isSentAtOnce = (sender: SimEvent): boolean => sender.kind !== 'written' && sender.command === null;
+
+describe.each(SEEDS)('the life of seed %i', (seed) => {
+  const life = randomClientHistory(seed);
+  const events = allEvents(life);
+  const rows = events.map((event) => describeEvent(event));
+
+  test('every event has plain words, and no rule is told as off', () => {
+    expect(rows.filter(({ happenings, fired }) => happenings.length === 0 || fired.some(({ off }) => off))).toEqual([]);
+    const said = rows.flatMap((row) => [
+      ...sentencesOf(row).map((sentence) => spokenSentence(sentence)),
+      ...row.fired.map((fired) => ruleSentence(fired, row)),
+    ]);
+    expect(faultsIn(said)).toEqual([]);
+  });
+
+  test('a server is said to answer whom it answers, and what', () => {
+    const done = toArray(life.end.clients.closed).filter(({ outcome }) => outcome === 'done');
+    expect(done.length).toBeGreaterThan(0);
+    for (const { client, way, result, remark, answeredBy } of done) {
+      if (!isSentAtOnce(events[answeredBy]!)) continue;
+      const told =
+        way === null
+          ? { what: 'answersClient', result }
+          : { what: 'answersRead', value: remark === 'noValue' ? null : result };
+      expect(rows[answeredBy]!.happenings).toContainEqual(expect.objectContaining({ client, ...told }));
+    }
+    for (const { envelope } of events) {
+      if (envelope?.body.type !== 'ReadIndexResponse' || !isSentAtOnce(events[envelope.sentBy]!)) continue;
+      const readIndex = envelope.body.success ? envelope.body.readIndex : null;
+      expect(rows[envelope.sentBy]!.happenings).toContainEqual({
+        what: 'answersFollower',
+        follower: envelope.to,
+        readIndex,
+      });
+    }
+  });
+
+  test('what concerns a client has a story, and only an unsafe read is called stale', () => {
+    for (const { id, marks, served } of events) {
+      if ((marks & (EventMark.client | EventMark.refusal)) === 0 && served.length === 0) continue;
+      const { causes, absence, now } = explain(life, { about: 'event', event: id });
+      const texts = [
+        ...causalChainText(causes).map(({ text }) => text),
+        ...(absence ? absenceText(absence, now).sentences : []),
+      ];
+      const isWhole = causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
+      expect({ id, isWhole, faults: faultsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
+      if (absence?.kind === 'stale') expect(['any', 'leader', 'lease', 'applying']).toContain(absence.answer.by);
+    }
+  });
+});
+
+/** When an answer to this request reaches its client, if nobody acts; Infinity if none does before `until`. */
+function answerComes({ world }: History, request: number, until: number): number {
+  const future = forkWorld(world);
+  for (let event = takeEvent(future); event !== null && event.at <= until; event = takeEvent(future)) {
+    const { body } = event.envelope ?? {};
+    if (event.lost === null && body?.type === 'ClientAnswer' && body.request === request) return event.at;
+  }
+  return Infinity;
+}
+
+test('an answer that is said to be on its way comes then, and one that is said to be lost never does', () => {
+  const met = new Set<string>();
+  const watch = (history: History) => {
+    for (const { id, request } of history.world.clients.open) {
+      const { absence, now } = explain(history, { about: 'operation', operation: id });
+      if (absence?.kind !== 'noAnswer') throw new Error(`Operation ${id} waits without a reason.`);
+      const { sentences, lines } = absenceText(absence, now);
+      expect(faultsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
+      const { wait, until } = absence;
+      met.add(wait.for);
+      if (wait.for === 'answer') expect(answerComes(history, request, wait.at)).toBe(wait.at);
+      if (['lost', 'cut', 'crashed'].includes(wait.for)) expect(answerComes(history, request, until)).toBe(Infinity);
+    }
+  };
+  for (const seed of SEEDS) randomClientHistory(seed, watch);
+  expect([...met]).toEqual(
+    expect.arrayContaining(['request', 'answer', 'lost', 'cut', 'entry', 'round', 'resume', 'pause']),
+  );
+});

@@ -1,0 +1,53 @@
+/** Sentences as data: text with its terms and servers marked, so that a view can draw them as bullets and tokens. */
+import type { ServerId, Term } from '../../raft/core/types.ts';
+
+export type TextPart = string | { readonly term: Term } | { readonly server: ServerId };
+export type RichText = readonly TextPart[];
+
+export const T = (term: Term): TextPart => ({ term });
+export const S = (server: ServerId): TextPart => ({ server });
+
+/** Template tag: text, numbers and parts become one sentence; neighbouring text is joined. */
+export function say(texts: TemplateStringsArray, ...values: readonly (TextPart | RichText | number)[]): RichText {
+  const parts: TextPart[] = [];
+  const add = (part: TextPart): void => {
+    if (part === '') return;
+    const last = parts.at(-1);
+    if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part;
+    else parts.push(part);
+  };
+  texts.forEach((text, i) => {
+    add(text);
+    const value = values[i];
+    if (value === undefined) return;
+    if (typeof value === 'number') add(String(value));
+    else if (Array.isArray(value)) (value as RichText).forEach(add);
+    else add(value as TextPart);
+  });
+  return parts;
+}
+
+/** The sentence as bare text. */
+export const plainText = (parts: RichText): string =>
+  parts
+    .map((part) => (typeof part === 'string' ? part : 'term' in part ? String(part.term) : `S${part.server}`))
+    .join('');
+
+/** "a", "a and b", "a, b and c". */
+export function listOf(items: readonly (TextPart | RichText)[], and: string): RichText {
+  return items.flatMap((item, i) => {
+    const joint = i === 0 ? '' : i === items.length - 1 ? ` ${and} ` : ', ';
+    return say`${joint}${item}`;
+  });
+}
+
+/** A first word that keeps its capitals: S3, C1, RV-3, AppendEntries, Raft, Figure 2. */
+const STARTS_WITH_NAME = /^(?:[A-Z][a-z]*[A-Z\d_]|Raft\b|Figure \d)/;
+
+/** Lowercases the first letter of a sentence that follows a colon, unless the sentence starts with a name. */
+export function lowercaseFirst(parts: RichText): RichText {
+  const [first, ...rest] = parts;
+  return typeof first === 'string' && !STARTS_WITH_NAME.test(first)
+    ? [first.charAt(0).toLowerCase() + first.slice(1), ...rest]
+    : parts;
+}

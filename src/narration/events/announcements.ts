@@ -1,0 +1,31 @@
+/** What is said aloud of its own accord: the newest events, politely. */
+import { type EventRow, EventMark } from '../../sim/state/types.ts';
+import { plainText } from '../core/parts.ts';
+import { sentenceOf, spokenSentence } from './event-sentence.ts';
+import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';
+
+/** How much an event deserves to be the one that is told, by its marks. */
+const INTEREST = [
+  EventMark.violation,
+  EventMark.role,
+  EventMark.act,
+  EventMark.commit,
+  EventMark.truncate,
+  EventMark.refusal,
+  EventMark.vote,
+  EventMark.client,
+];
+
+const interestOf = (row: EventRow): number => {
+  const rank = INTEREST.findIndex((mark) => (row.marks & mark) !== 0);
+  return rank === -1 ? INTEREST.length : rank;
+};
+
+/** The most interesting of the newest events, and how many others there were. */
+export function announcementOf(rows: readonly EventRow[], skipped: number, words: StateMessages = STATE_TEXT): string {
+  const [best] = [...rows].sort((a, b) => interestOf(a) - interestOf(b) || b.id - a.id);
+  const others = rows.length - 1 + skipped;
+  if (best === undefined) return skipped === 0 ? '' : words.others(skipped);
+  if (others === 0) return plainText(spokenSentence(sentenceOf(best)));
+  return `${plainText(sentenceOf(best).headline)}. ${words.others(others)}`;
+}

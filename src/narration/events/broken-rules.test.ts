@@ -1,0 +1,208 @@
+import { expect, test } from 'vitest';
+import { rules } from '../../raft/core/rules.ts';
+import { RULES } from '../../raft/catalog/index.ts';
+import { MUTANT_IDS, MUTANTS, rulesWith } from '../../raft/mutants/index.ts';
+import { step } from '../../raft/step.ts';
+import type { Log } from '../../raft/core/log.ts';
+import type { Options, Step } from '../../raft/core/types.ts';
+import { Cluster, type ClusterEvent } from '../../raft/testing/cluster.ts';
+import { type SafetyCounterexample, SAFETY_COUNTEREXAMPLES, write } from '../../raft/testing/safety-counterexamples.ts';
+import { termsOf } from '../../raft/testing/logs.ts';
+import { createEventDraft } from '../../sim/state/event-draft.ts';
+import type { Envelope } from '../../sim/state/envelope.ts';
+import {
+  executeCommand,
+  createWorld,
+  defaultRun,
+  type EventRow,
+  describeEvent,
+  takeEvent,
+} from '../../history/index.ts';
+import { randomCommand, createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import type { RunCommand } from '../../sim/state/types.ts';
+import { ruleSentence } from './rule-sentence.ts';
+import { plainText } from '../core/parts.ts';
+import { sentencesOf } from './event-sentence.ts';
+
+// Whatever rule is off, nobody is told that it was obeyed. What happened is compared with what the published rules make
+// of the same server and the same input.
+
+type Run = Pick<SafetyCounterexample, 'off' | 'setup' | 'run'>;
+const MORE: readonly Run[] = [
+  {
+    off: 'wantsLongerLog',
+    setup: { servers: 3, logs: ['1', '1', ''] },
+    run: (c) => {
+      c.timeout(1);
+      c.talk(1, 2);
+    },
+  },
+  {
+    off: 'timerHearsRefusals',
+    setup: { servers: 3 },
+    run: (c) => {
+      for (const id of [1, 2]) c.timeout(id);
+      c.deliver(1, 2);
+    },
+  },
+  {
+    off: 'commitsByCount',
+    setup: { servers: 3, logs: ['1', '1', '1'] },
+    run: (c) => {
+      c.elect(1, 2);
+      c.replicate(1, 2);
+    },
+  },
+  {
+    off: 'ignoresTermOfReplies',
+    setup: { servers: 3 },
+    run: (c) => {
+      c.elect(1, 2);
+      c.elect(2, 3);
+      c.client(1);
+      c.talk(1, 3);
+    },
+  },
+  {
+    off: 'lowersCommitIndex',
+    setup: { servers: 3 },
+    run: (c) => {
+      c.elect(1, 2);
+      write(c, 1, 3);
+      c.heartbeat(1);
+      const late = c.take((sent) => sent.to === 2);
+      for (let i = 0; i < 2; i++) write(c, 1, 2, 3);
+      c.heartbeat(1);
+      c.deliver(1, 2);
+      c.arrive(late);
+    },
+  },
+  {
+    off: 'refusesBelowSnapshot',
+    setup: { servers: 3 },
+    run: (c) => {
+      c.elect(1, 2);
+      write(c, 1, 2);
+      c.client(1);
+      const late = c.take((sent) => sent.to === 2);
+      c.replicate(1, 2);
+      c.heartbeat(1);
+      c.deliver(1, 2);
+      c.compact(2);
+      c.arrive(late);
+    },
+  },
+  {
+    off: 'preVoteNamesOwnTerm',
+    setup: { servers: 3, options: { preVote: true } },
+    run: (c) => {
+      c.timeout(1);
+      c.deliver(1, 2);
+    },
+  },
+  {
+    off: 'timerHearsPreVotes',
+    setup: { servers: 3, logs: ['1', '', ''], options: { preVote: true } },
+    run: (c) => {
+      for (const id of [1, 2]) c.timeout(id);
+      c.deliver(1, 3);
+      c.deliver(2, 1);
+    },
+  },
+  {
+    off: 'leadsUnheard',
+    setup: { servers: 3, options: { checkQuorum: true } },
+    run: (c) => {
+      c.elect(1, 2);
+      c.timeout(1);
+    },
+  },
+  {
+    off: 'ignoresSuccessor',
+    setup: { servers: 3, options: { stickiness: true } },
+    run: (c) => {
+      c.elect(1, 2);
+      for (const id of [2, 3]) c.replicate(1, id);
+      c.transfer(1, 2);
+      c.deliver(1, 2);
+      for (const id of [1, 3]) c.deliver(2, id);
+    },
+  },
+];
+const RUNS = [...SAFETY_COUNTEREXAMPLES, ...MORE];
+
+test('every rule has its run, but for the draw of timeouts, which no event tells of, members and clients', () => {
+  const others = MUTANT_IDS.filter((id) => id !== 'fixedTimeouts' && !ELSEWHERE.has(RULES[MUTANTS[id].rule].box));
+  expect(RUNS.map(({ off }) => off).sort()).toEqual(others.sort());
+});
+/** Their rules are looked at in whole lives: membersOff.test.ts, clients.test.ts. */
+const ELSEWHERE: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
+
+function rowOfHappened({ server, input, before, after, fired }: ClusterEvent, options: Options): EventRow {
+  const event = { ...createEventDraft(1, 0, 1, options), kind: 'deliver' as const, server, before, after, fired };
+  switch (input.type) {
+    case 'message': {
+      const { from, message: body } = input;
+      return describeEvent({ ...event, envelope: { id: 1, from, to: server, body } as Envelope });
+    }
+    case 'timeout':
+      return describeEvent({ ...event, timer: input.timer });
+    case 'written':
+      return describeEvent({ ...event, kind: 'written', written: input.lastIndex });
+    case 'restart':
+      return describeEvent({
+        ...event,
+        kind: 'command',
+        command: { at: 0, after: 0, name: 'restart', args: { server } } as RunCommand,
+      });
+    default:
+      return describeEvent(event);
+  }
+}
+
+/** What there is to compare: logs share their entries, and go on growing. */
+const outcome = ({ server, effects }: Pick<Step, 'server' | 'effects'>): string =>
+  JSON.stringify([server, effects], (_, value: unknown) =>
+    typeof value === 'object' && value !== null && 'base' in value ? termsOf(value as Log) : value,
+  );
+
+test.each(RUNS)('$off: what the published rule would not have done is told as such', ({ off, setup, run }) => {
+  const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
+  run(cluster);
+  let disobeyed = 0;
+  for (const happened of cluster.history) {
+    const { before, input } = happened;
+    const row = rowOfHappened(happened, cluster.options);
+    const told = sentencesOf(row).map(({ reason }) => plainText(reason));
+    const ofRules = row.fired.filter((fired) => fired.off).map((fired) => plainText(ruleSentence(fired, row)));
+    const did = outcome(step(before, input, cluster.options));
+    const published = outcome(step(before, input, { ...cluster.options, rules }));
+    expect(ofRules.length > 0, `${off} at S${happened.server}: ${told.join(' ')}`).toBe(did !== published);
+    if (did === published) continue;
+    disobeyed++;
+    for (const text of ofRules) {
+      expect(text).toMatch(/The rule .*is off\.$/);
+      expect(text).not.toMatch(/undefined|NaN|S0/);
+      for (const sentence of text.split(/(?<=\.) /)) expect(sentence.split(' ').length, text).toBeLessThanOrEqual(16);
+    }
+    // Why a vote is refused matters more than the timer; and a client's request has no reason of the disk's.
+    if (off === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
+    expect(told.some((reason) => ofRules.includes(reason))).toBe(true);
+  }
+  expect(disobeyed).toBeGreaterThan(0);
+});
+
+test('of Raft as published nothing is told as off, whatever happens', () => {
+  for (let seed = 1; seed <= 8; seed++) {
+    const dice = createRandomSource(seed);
+    const run = defaultRun(seed, [1, 3, 4, 5][seed % 4]!);
+    const dials = { ...run.options.dials, loss: dice(60), duplication: dice(60), diskLatency: dice(2) * 4000 };
+    const world = createWorld({ ...run, options: { ...run.options, dials, noop: dice(1) === 0 } });
+    for (let i = 0; i < 1500; i++) {
+      const definition = randomCommand(dice);
+      const acts = dice(5) === 0 && definition.id !== 'setRule';
+      const event = acts ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+      if (event !== null) expect(describeEvent(event).fired.filter(({ off }) => off)).toEqual([]);
+    }
+  }
+});

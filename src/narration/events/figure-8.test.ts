@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { MutantId } from '../../raft/mutants/index.ts';
+import {
+  executeCommand,
+  advanceTo,
+  createWorld,
+  defaultRun,
+  type EventRow,
+  messagesInFlight,
+  describeEvent,
+  toArray,
+  violationSentence,
+} from '../../history/index.ts';
+import { ruleSentence } from './rule-sentence.ts';
+import { plainText } from '../core/parts.ts';
+import { sentencesOf } from './event-sentence.ts';
+
+/** Figure 8 (c), with the entry of term 2 as entry 1: S1 leads term 4 and brings it to S2 and S3. */
+function partC(unsafe: readonly MutantId[]) {
+  const start = defaultRun(8, 5);
+  const state = (id: number, log: readonly number[]) => ({ id, currentTerm: 3, votedFor: 0, log });
+  const world = createWorld({
+    ...start,
+    clock: 'manual',
+    initial: [state(1, [2]), state(2, [2]), state(3, [2]), state(4, []), state(5, [3])],
+    options: { ...start.options, noop: false, unsafe },
+  });
+  const deliver = (from: number, to: number) => {
+    const message = messagesInFlight(world).find((other) => other.from === from && other.to === to)!;
+    return executeCommand(world, 'deliver', { message: message.id });
+  };
+  advanceTo(world, 1000);
+  executeCommand(world, 'timeout', { server: 1 });
+  for (const voter of [2, 3]) deliver(1, voter);
+  for (const voter of [2, 3]) deliver(voter, 1);
+  for (const follower of [2, 3]) deliver(1, follower);
+  deliver(2, 1);
+  return { world, row: describeEvent(deliver(3, 1)) };
+}
+
+const told = (row: EventRow, rule: string) =>
+  plainText(
+    ruleSentence(
+      row.fired.find((fired) => fired.rule === rule)!,
+      row,
+    ),
+  );
+
+test('the current-term rule refuses the entry of term 2', () => {
+  const { world, row } = partC([]);
+  expect(told(row, 'CM-1')).toBe(
+    "S1 counts 3 copies of entry 1, and needs 3. It is from term 2, so S1's commitIndex waits for an entry from term 4.",
+  );
+  expect(toArray(world.violations)).toEqual([]);
+});
+
+test('where it is off, the entry keeps its term, and it is said what the rule would have done', () => {
+  const { world, row } = partC(['commitsByCount']);
+  expect(told(row, 'CM-1')).toBe(
+    'S1 counts 3 copies of entry 1, but it is of term 2, not 4. The rule against this is off.',
+  );
+  expect(told(row, 'CM-2')).toBe(
+    'S1 advances commitIndex to entry 1 from term 2. The rule that requires an entry from term 4 is off.',
+  );
+  const commits = sentencesOf(row).find(({ rule }) => rule === 'CM-1')!;
+  expect(plainText(commits.reason)).toBe(
+    'S1 counts 3 copies of entry 1, but it is of term 2, not 4. The rule against this is off.',
+  );
+  expect(toArray(world.violations).map(violationSentence)).toEqual([
+    'S1 advances commitIndex to 1, but entry 1 is not committed: it is on 3 of 5 servers, but its term is 2, not the current term 4.',
+  ]);
+});

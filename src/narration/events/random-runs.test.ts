@@ -1,0 +1,167 @@
+import { expect, test } from 'vitest';
+import type { Log } from '../../raft/core/log.ts';
+import { entryHeldAt } from '../../sim/analysis/commitment.ts';
+import { explain } from '../../history/explain/index.ts';
+import {
+  advance,
+  findCommand,
+  createHistory,
+  type Explanation,
+  forkWorld,
+  type History,
+  issueCommand,
+  nodeOf,
+  type ExplanationQuery,
+  seekTime,
+  takeEvent,
+  type World,
+} from '../../history/index.ts';
+import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import { countIn, clusterConfiguration } from '../../history/testing/explanation-oracle.ts';
+import { busyHistory, runWith } from '../../sim/testing/fixtures.ts';
+import { absenceText } from '../explanations/absence.ts';
+import { plainText } from '../core/parts.ts';
+import { explanationTitle, inFlightText, causalChainText } from '../explanations/causal-chain.ts';
+
+// Whatever happens in lives with faults of all kinds can be explained in plain words; what is said to be missing is.
+
+function wordsOf(explanation: Explanation, now: number): string[] {
+  const { causes, onTheirWay, absence } = explanation;
+  const absent = absence === null ? null : absenceText(absence, now);
+  return [
+    explanationTitle(explanation),
+    ...causalChainText(causes).map(({ text }) => text),
+    ...onTheirWay.map((message) => inFlightText(message, now)),
+    ...(absent?.sentences ?? []),
+    ...(absent?.lines.map(({ text }) => text) ?? []),
+  ].map(plainText);
+}
+
+test('every event of a busy life has a story in short plain sentences', { timeout: 60_000 }, () => {
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const history = busyHistory(seed, 30);
+    for (let event = 0; event < history.world.events; event += 3)
+      for (const text of wordsOf(explain(history, { about: 'event', event }), history.world.now)) {
+        expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
+        for (const sentence of text.split(/(?<=\.) /))
+          expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(22);
+      }
+  }
+});
+
+/** Changes of the members among faults: what is asked about them is answered in plain words, and only claims what is so. */
+test('why the members are as they are has plain answers', { timeout: 60_000 }, () => {
+  const met = new Set<string>();
+  for (let seed = 1; seed <= 10; seed++) {
+    const dice = createRandomSource(seed);
+    const history = createHistory(runWith({ loss: dice(60), diskLatency: dice(1) * 3000 }, 3 + dice(2), seed));
+    for (let i = 0; i < 50; i++) {
+      advance(history, history.world.now + dice(60_000));
+      const { id, params } = findCommand(MEMBER_ACTS[dice(MEMBER_ACTS.length - 1)]!)!;
+      issueCommand(history, id, randomArgs(history.world, { id, params }, dice));
+      const { nodes, now } = history.world;
+      const questions: ExplanationQuery[] = [
+        { about: 'change' },
+        ...nodes.flatMap(({ id: server }) => [
+          { about: 'voter', server } as const,
+          { about: 'members', server } as const,
+        ]),
+      ];
+      for (const question of questions) {
+        const explanation = explain(history, question);
+        for (const text of wordsOf(explanation, now)) {
+          expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
+          for (const sentence of text.split(/(?<=\.) /))
+            expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(22);
+        }
+        const { absence } = explanation;
+        if (absence?.kind === 'noVoter') {
+          const { voters, outgoing } = clusterConfiguration(history.world);
+          expect([...voters, ...outgoing]).not.toContain(absence.server);
+          met.add(absence.as);
+        }
+        if (absence?.kind === 'notChanged') met.add(absence.wait.rule);
+        if (absence?.kind === 'otherMembers') met.add(absence.because);
+      }
+    }
+  }
+  for (const what of ['learner', 'newcomer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
+    expect(met).toContain(what);
+});
+const MEMBER_ACTS = [
+  ...['changeMembers', 'addServer', 'removeServer', 'promote', 'demote', 'replaceServer'],
+  ...['timeout', 'write', 'crash', 'restart', 'restart', 'partition', 'healAll', 'healAll'],
+];
+
+/** Five moments of every life: of six lives, and of more while `isEnough` says no. */
+function* moments(isEnough: () => boolean): Generator<History> {
+  for (let seed = 1; seed <= 6 || (seed <= 60 && !isEnough()); seed++) {
+    const history = busyHistory(seed, 30);
+    const { now } = history.end;
+    for (const part of [0.2, 0.4, 0.6, 0.8, 1]) {
+      seekTime(history, Math.floor(now * part));
+      yield history;
+    }
+  }
+}
+
+const told = (absence: NonNullable<Explanation['absence']>, { world }: History) => {
+  const { sentences, lines } = absenceText(absence, world.now);
+  return {
+    text: sentences.map(plainText).join(' '),
+    lines: lines.flatMap(({ servers, text }) => servers.map((server) => ({ server, text: plainText(text) }))),
+  };
+};
+
+test('the copies that an entry is said to have, and who is said to be down, are so', { timeout: 60_000 }, () => {
+  let counted = 0;
+  for (const history of moments(() => counted > 5)) {
+    const { world } = history;
+    for (const { id, server } of world.nodes) {
+      const { entries, length } = server.persistent.log;
+      for (const { index, term } of entries.slice(0, length)) {
+        const { absence } = explain(history, { about: 'entry', server: id, index, term });
+        if (absence === null) continue;
+        const { text, lines } = told(absence, history);
+        expect(text).not.toMatch(/undefined|NaN|S0|Infinity/);
+        for (const { server: other, text: why } of lines) {
+          if (why === 'down' || why === 'paused') expect(nodeOf(world, other).status, `S${other}`).toBe(why);
+        }
+        const copies = /is on (\d+)/.exec(text);
+        if (copies === null) continue;
+        counted++;
+        const has = (log: Log) => entryHeldAt(world, log, index)?.term === term;
+        const holders = world.nodes.filter(
+          (node) => has(node.durable.log) && (node.status === 'down' || has(node.server.persistent.log)),
+        );
+        const ids = holders.map((node) => node.id);
+        // Of an entry that has enough, two majorities are told without their numbers.
+        expect(countIn(clusterConfiguration(world), ids).agreed, text).toBe(Number(copies[1]));
+      }
+    }
+  }
+  expect(counted).toBeGreaterThan(5);
+});
+
+test('where nobody can win, nobody does while all stays as it is', { timeout: 60_000 }, () => {
+  let hopeless = 0;
+  for (const history of moments(() => hopeless > 0)) {
+    const { absence } = explain(history, { about: 'leader' });
+    if (absence === null || !told(absence, history).text.includes('Nobody can win')) continue;
+    hopeless++;
+    const future = forkWorld(history.world);
+    const led = new Set(leadersOf(future));
+    for (let i = 0; i < 400; i++) {
+      const event = takeEvent(future);
+      // What the user did afterwards is a change.
+      if (event === null || event.kind === 'command') break;
+      expect(leadersOf(future).filter((leader) => !led.has(leader))).toEqual([]);
+    }
+  }
+  expect(hopeless).toBeGreaterThan(0);
+});
+
+const leadersOf = ({ nodes }: World): string[] =>
+  nodes
+    .filter(({ server }) => server.volatile.role.name === 'leader')
+    .map(({ id, server }) => `${id} ${server.persistent.currentTerm}`);

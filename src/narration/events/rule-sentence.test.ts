@@ -1,0 +1,166 @@
+import { expect, test } from 'vitest';
+import type { Facts, Fired } from '../../raft/core/reports.ts';
+import { type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';
+import {
+  executeCommand,
+  advance,
+  advanceTo,
+  createHistory,
+  createWorld,
+  defaultRun,
+  type EventRow,
+  issueCommand,
+  messagesInFlight,
+  describeEvent,
+  takeEvent,
+} from '../../history/index.ts';
+import { OPTION_IDS } from '../../sim/settings/options.ts';
+import { randomCommand, createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import { allEvents, randomClientHistory } from '../../history/testing/client-runs.ts';
+import { followerOf, leaderOf, write } from '../../sim/testing/fixtures.ts';
+import { ruleSentence } from './rule-sentence.ts';
+import { formatClock } from '../core/numbers.ts';
+import { plainText } from '../core/parts.ts';
+import { row } from '../testing/rows.ts';
+
+// What rules say with their values is checked in lives with faults of all kinds: nothing that fires may be told
+// without what decided it (design §7, Rules).
+
+interface Firing {
+  readonly fired: Fired;
+  readonly row: EventRow;
+}
+
+function* firings(seed: number, servers: number): Generator<Firing> {
+  const dice = createRandomSource(seed);
+  const run = defaultRun(seed, servers);
+  const dials = {
+    ...run.options.dials,
+    ...{ loss: dice(60), duplication: dice(60), diskLatency: dice(1) * 4000, compactAfter: dice(4) },
+  };
+  const drawn = Object.fromEntries(OPTION_IDS.map((id) => [id, dice(1) === 0]));
+  const world = createWorld({ ...run, options: { ...run.options, ...drawn, dials } });
+  for (let i = 0; i < 1500; i++) {
+    const definition = randomCommand(dice);
+    const chosen =
+      dice(5) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+    if (chosen === null) continue;
+    const row = describeEvent(chosen);
+    for (const fired of row.fired) yield { fired, row };
+  }
+}
+
+/** What chance seldom brings: a snapshot that nobody needs, twice, and a successor that does not take over. */
+function* seldom(): Generator<Firing> {
+  const run = defaultRun(1, 3);
+  const world = createWorld({
+    ...run,
+    options: { ...run.options, dials: { ...run.options.dials, duplication: 1000 } },
+  });
+  const lives = function* (milliseconds: number): Generator<Firing> {
+    for (const end = world.now + milliseconds * 1000; world.now < end;) {
+      const row = describeEvent(takeEvent(world)!);
+      for (const fired of row.fired) yield { fired, row };
+    }
+  };
+  yield* lives(1000);
+  const server = leaderOf(world);
+  const to = followerOf(world);
+  executeCommand(world, 'cutOneWay', { from: to, to: server });
+  write(world, 'x', '1');
+  yield* lives(40);
+  executeCommand(world, 'compact', { server, upTo: 0 });
+  executeCommand(world, 'healAll', {});
+  yield* lives(200);
+  executeCommand(world, 'pause', { server: to });
+  executeCommand(world, 'transfer', { server, to });
+  yield* lives(400);
+}
+
+/** Of each way to read, and of a write that arrives after its client has gone on without it (CL-7). One of each sort. */
+function ofClients(): Iterable<Firing> {
+  const run = defaultRun(1, 1);
+  const late = createHistory({ ...run, options: { ...run.options, sessions: true } });
+  for (const second of [1, 2, 4]) {
+    advance(late, second * 1_000_000);
+    const { firstSent } = issueCommand(late, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+    if (second === 2) issueCommand(late, 'delay', { message: firstSent, by: 3_000_000 });
+  }
+  advance(late, 6_000_000);
+  const lives = [late, ...[1, 2, 3, 4, 5, 6, 10, 12, 16, 18].map((seed) => randomClientHistory(seed))];
+  const all = lives
+    .flatMap(allEvents)
+    .map((event) => describeEvent(event))
+    .flatMap((row) => row.fired.map((fired) => ({ fired, row })));
+  const sortOf = ({ rule, verdict, facts }: Fired) => [rule, verdict, Object.values(facts).map(Math.sign)].join();
+  return new Map(all.map((firing) => [sortOf(firing.fired), firing])).values();
+}
+
+/** Values that stand for a yes or a no, or one of two groups: they are told in words. */
+const IN_WORDS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
+  outgoing: [/new/, /old/],
+  givenUp: [/./, /gives the change up/],
+  leases: [/Leases are off/, /needs leader stickiness/],
+  sentTimeoutNow: [/./, /sent TimeoutNow/],
+  silent: [/./, /has made no progress/],
+  without: [/./, /itself not counted|members/],
+};
+
+const TIMES: ReadonlySet<string> = new Set(['now', 'leaseUntil']);
+
+/** Values that a sentence may leave out: nothing, nobody, no entry. */
+const SILENT = 0;
+const isNamed = (value: number, text: string): boolean =>
+  value === SILENT || new RegExp(`\\b(S)?${value}\\b`).test(text) || /itself/.test(text);
+
+test('every rule that fires is told with every value that it looked at', () => {
+  const told = new Set<string>();
+  const silent = () =>
+    (Object.entries(RULES) as [RuleId, RuleEntry][]).filter(
+      ([id, { byConstruction }]) =>
+        byConstruction === undefined && !told.has(`${id} acted`) && !told.has(`${id} refused`),
+    );
+  for (let seed = 0; seed <= 12 || (seed <= 100 && silent().length > 0); seed++) {
+    for (const { fired, row } of seed === 0 ? [...seldom(), ...ofClients()] : firings(seed, [1, 3, 5][seed % 3]!)) {
+      const text = plainText(ruleSentence(fired, row));
+      expect(text, `${fired.rule} ${fired.verdict} ${JSON.stringify(fired.facts)}`).not.toBe(RULES[fired.rule].line);
+      expect(text).not.toMatch(/undefined|NaN|S0|Infinity|!/);
+      for (const sentence of text.split(/(?<=\.) /))
+        expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16);
+      for (const [name, value] of Object.entries(fired.facts)) {
+        // Without a lease, the time on the clock decides nothing.
+        if (name === 'now' && fired.facts['leaseUntil'] === 0) continue;
+        const inWords = IN_WORDS[name]?.[value];
+        const said =
+          inWords?.test(text) ??
+          (TIMES.has(name) && value > 0 ? text.includes(formatClock(value)) : isNamed(value, text));
+        expect(said, `${fired.rule} says ${name} ${value}: ${text}`).toBe(true);
+      }
+      told.add(`${fired.rule} ${fired.verdict}`);
+    }
+  }
+  expect(silent().map(([id]) => id)).toEqual([]);
+});
+
+test('a refused vote restarts no election timer, unless that rule is off', () => {
+  const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
+  advanceTo(world, 0);
+  for (const server of [1, 2]) executeCommand(world, 'timeout', { server });
+  const toldOfTimer = (from: number, to: number) => {
+    const request = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
+    const row = describeEvent(executeCommand(world, 'deliver', { message: request.id }));
+    return row.fired.filter(({ rule }) => rule === 'RV-5').map((fired) => plainText(ruleSentence(fired, row)));
+  };
+  expect(toldOfTimer(1, 2)).toEqual(['S2 does not vote for S1. That restarts no election timer.']);
+  executeCommand(world, 'setRule', { rule: 'timerHearsRefusals', state: 'off' });
+  expect(toldOfTimer(2, 1)).toEqual(['S1 refuses, but its election timer starts anew. The rule against this is off.']);
+});
+
+test.each<[RuleId, Facts, string]>([
+  ['PS-4', { currentTerm: 2, lastLogIndex: 3 }, 'S3 starts with term 2, the log up to 3 and any vote it kept.'],
+  ['EL-5', { currentTerm: 2, nextIndex: 4 }, 'For all others it sets nextIndex to 4 and matchIndex to 0.'],
+  ['AE-8', { from: 2, to: 2 }, 'So its log stays as it is.'],
+  ['LR-3', { nextIndex: 2, to: 3 }, 'nextIndex says where to begin. So S3 sends entries 2 and 3.'],
+])('%s says what it did, and no more', (rule, facts, text) =>
+  expect(plainText(ruleSentence({ rule, verdict: 'acted', facts }, row([])))).toContain(text),
+);

@@ -1,0 +1,69 @@
+/** A rule for changing the members is off: where the published one would have decided otherwise, that is told, and nowhere else. */
+import { expect, test } from 'vitest';
+import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { RULES } from '../../raft/catalog/index.ts';
+import {
+  executeCommand,
+  findCommand,
+  createWorld,
+  describeEvent,
+  type SimEvent,
+  takeEvent,
+} from '../../history/index.ts';
+import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
+import { isDisobeyed } from '../../history/testing/rule-violation-oracle.ts';
+import { ruleSentence } from '../events/rule-sentence.ts';
+import { plainText } from '../core/parts.ts';
+import { sentencesOf } from '../events/event-sentence.ts';
+
+const ABOUT_MEMBERS = MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Changing the members');
+
+const ACTS = [
+  'changeMembers',
+  'addServer',
+  'removeServer',
+  'promote',
+  'demote',
+  'timeout',
+  'write',
+  'crash',
+  'restart',
+];
+
+/** Disks take time, so every event is a single step. */
+function* life(seed: number, off: MutantId): Generator<SimEvent> {
+  const dice = createRandomSource(seed);
+  const run = runWith({ loss: dice(60), diskLatency: 1000 }, 3 + dice(2), seed);
+  const switches = { checkQuorum: dice(1) === 0, preVote: dice(2) === 0, noop: dice(2) > 0 };
+  const world = createWorld({ ...run, options: { ...run.options, ...switches, unsafe: [off] } });
+  for (let i = 0; i < 1200; i++) {
+    const definition = findCommand(ACTS[dice(ACTS.length - 1)]!)!;
+    const event =
+      dice(40) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+    if (event !== null) yield event;
+  }
+}
+
+test.each(ABOUT_MEMBERS)('%s', (off) => {
+  let told = 0;
+  for (let seed = 1; seed <= 30 || (told === 0 && seed <= 200); seed++) {
+    for (const event of life(seed, off)) {
+      const row = describeEvent(event);
+      const against = row.fired.filter((fired) => fired.off);
+      const disobeyed = isDisobeyed(event);
+      // While a change waits for another reason, a server that does not let newcomers catch up does nothing wrong yet.
+      if (disobeyed !== null && (off !== 'addsBehind' || !disobeyed)) expect(against.length > 0).toBe(disobeyed);
+      for (const fired of against) {
+        told++;
+        expect(fired.rule).toBe(MUTANTS[off].rule);
+        const text = plainText(ruleSentence(fired, row));
+        expect(text).toMatch(/The rule against this is off\.$/);
+        expect(text).not.toMatch(/undefined|NaN|S0/);
+        for (const sentence of text.split(/(?<=\.) /)) expect(sentence.split(' ').length, text).toBeLessThanOrEqual(16);
+        expect(sentencesOf(row).map(({ reason }) => plainText(reason))).toContain(text);
+      }
+    }
+  }
+  expect(told).toBeGreaterThan(0);
+});

@@ -1,0 +1,27 @@
+/** The words for futures beside each other. Another language is another value. */
+import type { ServerId, Term } from '../../raft/core/types.ts';
+import { findCommand, shortMessageName } from '../../history/index.ts';
+import type { CommandArgs, MessageSummary, Micros } from '../../sim/state/types.ts';
+import { formatClock } from '../core/numbers.ts';
+
+/** At the beginning of the name: "S3’s vote". */
+function called(args: CommandArgs, message?: MessageSummary): string {
+  return message === undefined ? `m${String(args['message'])}` : shortMessageName(message).replace(/^the/, 'The');
+}
+
+/** "2", "2 and 3", "2, 3 and 4". */
+const listOf = (ids: readonly number[]) => ids.join(', ').replace(/, (\d+)$/, ' and $1');
+
+export const BRANCH_TEXT = {
+  asItWas: 'As it was',
+  act: (name: string, args: CommandArgs, message?: MessageSummary): string =>
+    findCommand(name)?.name(args, called(args, message)) ?? name,
+  leads: (server: ServerId, term: Term, at: Micros): string => `S${server} leads term ${term} at ${formatClock(at)} s`,
+  stays: (count: number): string =>
+    count === 1 ? 'This is the only branch, so it stays.' : 'The other branches grow from it, so it stays.',
+  removed: (ids: readonly number[]): string => `${ids.length === 1 ? 'Branch' : 'Branches'} ${listOf(ids)} removed.`,
+  forks: (at: Micros): string => `forks at ${formatClock(at)} s`,
+  ends: (at: Micros): string => `ends at ${formatClock(at)} s`,
+};
+
+export type BranchMessages = typeof BRANCH_TEXT;

@@ -1,0 +1,35 @@
+/** What a search for a condition is called. Loaded when needed, because the registry of conditions comes along. */
+import type { ConditionDefinition } from '../../sim/conditions/define.ts';
+import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
+import type { CommandArgs, Micros } from '../../sim/state/types.ts';
+
+export { parseCondition } from '../../sim/conditions/parse.ts';
+
+/** What a run can be run until, as a menu needs it. */
+export type OfferedCondition = Omit<ConditionDefinition, 'holds'>;
+export const OFFERED_CONDITIONS: readonly OfferedCondition[] = CONDITIONS;
+
+export const RUN_UNTIL_TEXT = {
+  runUntil: (condition: string): string => `Run until ${condition}`,
+  notWithin: (minutes: string, condition: string): string =>
+    `Not within ${minutes} min of simulated time: ${condition}.`,
+};
+export type RunUntilMessages = typeof RUN_UNTIL_TEXT;
+
+/** On the search that is under way: "Run until S3 applies index 4". */
+export function runUntilText(condition: string, args: CommandArgs, words: RunUntilMessages = RUN_UNTIL_TEXT): string {
+  return words.runUntil(sentenceOf(condition, args));
+}
+
+/** When it was given up: "Not within 60 min of simulated time: S3 applies index 4." */
+export function conditionNotReachedText(
+  condition: string,
+  args: CommandArgs,
+  within: Micros,
+  words: RunUntilMessages = RUN_UNTIL_TEXT,
+): string {
+  return words.notWithin(String(within / 60_000_000), sentenceOf(condition, args));
+}
+
+const sentenceOf = (condition: string, args: CommandArgs): string =>
+  findCondition(condition)?.words.sentence(args) ?? condition;

@@ -1,0 +1,32 @@
+/** What is announced when the reader moves in time: a live region says it once. */
+import type { EventRow, Micros } from '../../sim/state/types.ts';
+import { formatClock } from '../core/numbers.ts';
+import { type RichText, plainText, say } from '../core/parts.ts';
+import { sentenceOf } from '../events/event-sentence.ts';
+
+export const SEEK_TEXT = {
+  back: (at: string): string => `Back to ${at} s.`,
+  forward: (at: string): string => `At ${at} s.`,
+  last: (headline: RichText): RichText => say`${headline}.`,
+  newBranch: (at: string): string => `New branch from ${at} s. The old future stays.`,
+  bookmark: (at: string): string => `Mark at ${at} s`,
+};
+export type SeekMessages = typeof SEEK_TEXT;
+
+/** After a seek or a step back: "Back to 1.283 s. S3 votes for S4." `last` is the newest event of the state shown. */
+export function seekAnnouncement(
+  direction: 'back' | 'forward',
+  now: Micros,
+  last: EventRow | null,
+  words: SeekMessages = SEEK_TEXT,
+): string {
+  const where = words[direction](formatClock(now));
+  return last === null ? where : `${where} ${plainText(words.last(sentenceOf(last).headline))}`;
+}
+
+/** An act in the past has opened a branch. */
+export const newBranchText = (at: Micros, words: SeekMessages = SEEK_TEXT): string => words.newBranch(formatClock(at));
+
+/** A bookmark's name: its note, or its time. */
+export const bookmarkName = (note: string, at: Micros, words: SeekMessages = SEEK_TEXT): string =>
+  note || words.bookmark(formatClock(at));

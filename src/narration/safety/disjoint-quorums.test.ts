@@ -1,0 +1,59 @@
+/** Two decisions that exclude each other, in words (Figure 10). */
+import { expect, test } from 'vitest';
+import type { Configuration, ServerId } from '../../raft/core/types.ts';
+import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
+import type { QuorumConflict } from '../../history/explain/types.ts';
+import { disjointQuorumsText } from './disjoint-quorums.ts';
+
+const members = (voters: readonly ServerId[], outgoing: readonly ServerId[] = []): Configuration => ({
+  voters,
+  outgoing,
+  learners: [],
+});
+const election = (server: ServerId, configuration: Configuration, agreed: readonly ServerId[]): QuorumDecision => ({
+  kind: 'election',
+  event: 9,
+  server,
+  term: 2,
+  index: 0,
+  configuration,
+  agreed,
+});
+const clash = (decisions: readonly QuorumDecision[], both: QuorumConflict['both'] = []): QuorumConflict => ({
+  violation: { check: 'electionSafety', event: 9, against: 5, servers: [2, 4], index: 7, term: 2, facts: {} },
+  decisions,
+  both,
+});
+
+test('two majorities that do not meet', () => {
+  const text = disjointQuorumsText(
+    clash([election(2, members([1, 2, 3]), [2, 3]), election(4, members([1, 2, 3, 4, 5]), [1, 4, 5])]),
+  );
+  expect(text.title).toBe('Two majorities that do not meet');
+  expect(text.sentences).toEqual([
+    'A majority of S1–3 elected S2.',
+    'A majority of S1–5 elected S4.',
+    'No server is in both.',
+  ]);
+  expect(text.servers).toEqual([1, 2, 3, 4, 5]);
+  expect(text.decisions.map(({ name, rows }) => [name, rows.map(({ agreed, needed }) => [agreed, needed])])).toEqual([
+    ['for S2', [[[2, 3], 2]]],
+    ['for S4', [[[1, 4, 5], 3]]],
+  ]);
+});
+
+test('who is in both, and what it did', () => {
+  const same = members([1, 2, 3]);
+  const both = [{ server: 3, because: 'votedTwice' }] as const;
+  const text = disjointQuorumsText(clash([election(1, same, [1, 3]), election(2, same, [2, 3])], both));
+  expect(text.title).toBe('Two majorities that meet in vain');
+  expect(text.sentences.at(-1)).toBe('S3 is in both: it voted twice.');
+});
+
+test('a decision that lacks a majority: of the old members too', () => {
+  const commit = { ...election(1, members([3, 4, 5], [1, 2, 3]), [3, 4, 5]), kind: 'commit' as const, index: 8 };
+  const text = disjointQuorumsText(clash([commit]));
+  expect(text.title).toBe('Decided without a majority');
+  expect(text.sentences).toEqual(["Only 1 of S1–3 stored S1's entry 7, and 2 must."]);
+  expect(text.decisions[0]!.rows.map(({ group }) => group)).toEqual(['old', 'new']);
+});

@@ -1,0 +1,53 @@
+/** Accessible names: what a thing on the screen is, as one sentence (design 5.3). */
+import type { ServerId } from '../../raft/core/types.ts';
+import type { Micros } from '../../sim/state/types.ts';
+import { STATE_TEXT, type StateMessages } from './state-text.ts';
+import { type MessageView, type ServerView, votersFor } from './cluster-view.ts';
+
+/** `quorum`: the votes that a candidate needs. `timer`: what is left of the election timer, 0 to 1; null when none runs. */
+export function nameOfServer(
+  server: ServerView,
+  quorum: number,
+  timer: number | null,
+  { names }: StateMessages = STATE_TEXT,
+): string {
+  const { id, role, status, currentTerm, votedFor } = server;
+  const facts = [
+    `S${id}`,
+    names.status[server.stalled ? 'stalled' : status],
+    status === 'down' ? '' : names.role[role],
+    names.term(currentTerm),
+    role === 'candidate' && status !== 'down' ? names.votes(votersFor(server).length, quorum) : '',
+    role === 'preCandidate' ? names.preVotes(votersFor(server).length, quorum) : '',
+    server.heard ? names.heard(server.heard.length, quorum) : '',
+    server.transferee ? names.handsOver(server.transferee) : '',
+    ...(server.sending ?? []).map(({ to, part, of }) => names.sends(to, part, of)),
+    role === 'follower' && votedFor !== 0 ? names.votedFor(votedFor) : '',
+    timer === null ? '' : names.timer(Math.round(timer * 100)),
+    server.reads ? names.reads(server.reads) : '',
+    server.clockRate ? names.clockRate(server.clockRate) : '',
+    names.logTo(server.lastIndex),
+    // Kept to be drawn, but a crash has taken it (PS-4).
+    status === 'down' ? '' : names.committedTo(server.commitIndex),
+  ];
+  return `${facts.filter(Boolean).join(', ')}.`;
+}
+
+export function nameOfMessage(message: MessageView, now: Micros, { names }: StateMessages = STATE_TEXT): string {
+  const end = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
+  const facts = [
+    names.fromTo(
+      message.asks ? names.asks[message.asks] : names.message[message.kind],
+      end(message.from),
+      end(message.to),
+    ),
+    message.term > 0 ? names.term(message.term) : '',
+    message.count > 0 ? names.count(message.kind, message.count) : '',
+    message.fate === 'held'
+      ? names.held
+      : message.fate === 'lose'
+        ? names.willBeLost
+        : names.arrives(Math.max(0, message.deliverAt - now)),
+  ];
+  return `${facts.filter(Boolean).join(', ')}.`;
+}

@@ -1,0 +1,503 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { headlineOf } from './headline.ts';
+import { candidate, cluster, message, server, sides } from '../testing/clusters.ts';
+import type { ClusterView, ServerView } from './cluster-view.ts';
+import { cases } from '../../dev/testing/cases.ts';
+
+const follower = (id: number, currentTerm = 1, votedFor = 0) => server(id, { currentTerm, votedFor });
+const leader = (id: number, currentTerm = 1, commitIndex = 0) =>
+  server(id, { role: 'leader', currentTerm, votedFor: id, commitIndex });
+const say = (view: ClusterView) => {
+  const { text, support } = headlineOf(view);
+  return `${text}. ${support}`;
+};
+const five = (...servers: readonly ServerView[]) => [
+  ...servers,
+  ...[1, 2, 3, 4, 5].slice(servers.length).map((id) => follower(id)),
+];
+const down = (id: number) => server(id, { status: 'down', currentTerm: 1 });
+
+describe('the headline says', () => {
+  test('at the start, that timers run', () => {
+    const view = cluster([1, 2, 3, 4, 5].map((id) => server(id)));
+    expect(say(view)).toBe('Waiting. The first timer to run out starts an election.');
+    expect(headlineOf(view).term).toBe(0);
+  });
+
+  test('who asks for votes, and once answers come, how many are missing', () => {
+    const servers = five(candidate(1, 2, [1, 0, 0, 0, 0]));
+    expect(say(cluster(servers))).toBe('S1 asks for votes. It has 1 of the 3 votes it needs.');
+    const answering = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
+    expect(say(answering)).toBe('Election: S1 needs 2 more votes. It has 1 of the 3 votes it needs.');
+    const answered = cluster(five(candidate(1, 2, [1, 1, 0, 0, 0])));
+    expect(say(answered)).toBe('Election: S1 needs 1 more vote. It has 2 of the 3 votes it needs.');
+  });
+
+  test('what reads wait for, and what a replaced leader does with them', () => {
+    const reads = { count: 1, waitsFor: 'round', readIndex: 0 } as const;
+    expect(say(cluster(five({ ...leader(1), reads })))).toContain('At S1, a read waits for a majority to answer.');
+    const behind: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
+    expect(say(cluster(five(leader(1), behind)))).toContain(
+      'At S2, 2 reads wait, the oldest for entry 4 to be applied.',
+    );
+    const replaced = (changes: Partial<ServerView>) => say(cluster(five({ ...leader(1), ...changes }, leader(2, 2))));
+    expect(replaced({ reads })).toContain('S1 still leads term 1. There a read waits for a majority to answer.');
+    expect(replaced({ lease: { ends: 1_288_001 } })).toContain('by its own clock its lease still holds');
+    expect(replaced({ lease: { ends: 1_288_000 } })).not.toContain('lease');
+  });
+
+  test('that two ask, and how they stand', () => {
+    const view = cluster(five(candidate(1, 2, [1, 0, 0, 0, 0]), candidate(2, 2, [0, 1, 1, 0, 0])));
+    expect(say(view)).toBe('Election: S1 and S2 ask for votes. S1 has 1 vote and S2 has 2.');
+  });
+
+  test('why a candidate does not even have its own vote', () => {
+    const asks = cluster(five(candidate(1, 2, [0, 0, 0, 0, 0])));
+    const none = 'No vote counts before it is on disk.';
+    expect(say(asks)).toBe(`S1 wants votes. It has 0 of the 3 votes it needs. ${none}`);
+    const rivals = cluster(five(...[1, 2].map((id) => candidate(id, 2, [0, 0, 0, 0, 0]))));
+    expect(say(rivals)).toBe(`Election: S1 and S2 want votes. S1 and S2 have 0 votes each. ${none}`);
+    const both = cluster([1, 2].map((id) => candidate(id, 2, [0, 0])));
+    expect(say(both)).toBe(`Nobody won term 2. S1 and S2 have 0 votes each. ${none}`);
+  });
+
+  test('that a vote is split as soon as it is, wherever the answers have got to', () => {
+    const spent = [candidate(1, 5, [1, 0, 0, 0]), candidate(2, 5, [0, 1, 0, 0]), follower(3, 5, 1), follower(4, 5, 2)];
+    expect(say(cluster(spent))).toBe('Nobody won term 5. S1 and S2 have 1 vote each.');
+    const open = [...spent.slice(0, 3), follower(4, 4)];
+    expect(say(cluster(open))).toBe('Election: S1 and S2 ask for votes. S1 and S2 have 1 vote each.');
+  });
+
+  test('nothing of a split where somebody led the term, and a disk has lost a vote since', () => {
+    const led = { ...server(1, { status: 'down', currentTerm: 1, votedFor: 1 }), lastIndex: 1, lastTerm: 1 };
+    const others = [
+      follower(2, 1, 1),
+      follower(3, 1, 4),
+      candidate(4, 1, [0, 0, 1, 1, 0]),
+      candidate(5, 1, [0, 0, 0, 0, 1]),
+    ];
+    expect(say(cluster([led, ...others]))).not.toMatch(/Nobody won/);
+  });
+
+  test('that a refused candidate cannot win', () => {
+    const view = cluster(five(candidate(1, 2, [1, 2, 2, 2, 0])));
+    expect(say(view)).toBe('S1 cannot win term 2. 3 of 5 servers refuse to vote for it.');
+  });
+
+  test('who leads, and how far the log has spread', () => {
+    const logs = ['1 1', '1 1', '1 1', '1', '1'];
+    const servers = five(leader(1, 1, 1));
+    expect(say(cluster(servers, { logs }))).toBe(
+      'S1 leads term 1. Entry 2 is on 3 of 5 disks, but S1 has not heard so yet.',
+    );
+    const everywhere = cluster(five(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
+    expect(say(everywhere)).toBe('S1 leads term 1. Everyone has stored every entry.');
+    expect(say(cluster(five(leader(1, 1, 2)), { logs }))).toBe('S1 leads term 1. S4 and S5 are behind.');
+    expect(say(cluster(servers))).toBe('S1 leads term 1. The log is empty.');
+    const left = cluster(servers, { logs: ['', '', '', '', '1'] });
+    expect(say(left)).toBe("S1 leads term 1. The log of S5 differs from S1's.");
+  });
+
+  test('that a disk still writes, and that a shorter log may differ too', () => {
+    const stored = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '2 2'] });
+    const servers = stored.servers.map((one) => (one.id === 3 ? { ...one, durable: { sameTo: 1 } } : one));
+    expect(say({ ...stored, servers })).toBe('S1 leads term 2. S3 is still writing to disk.');
+    const other = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '1'] });
+    expect(say(other)).toBe("S1 leads term 2. The log of S3 differs from S1's.");
+  });
+
+  test('that logs differ where one is longer, and that an inherited entry must wait (Figure 8)', () => {
+    const longer = cluster(five(leader(1, 3, 1)), { logs: ['1', '1', '1', '1', '1 2'] });
+    expect(say(longer)).toBe("S1 leads term 3. The log of S5 differs from S1's.");
+    const figure8 = cluster(five(leader(1, 4, 1)), { logs: ['1 2 4', '1 2', '1 2', '1', '1 3'] });
+    expect(say(figure8)).toBe('S1 leads term 4. Entry 2 of term 2 is on 3 of 5 disks. It waits for entry 3 of term 4.');
+    // Figure 7: all ten are inherited, and the last is told.
+    const inherited = Array<string>(5).fill('1 1 1 4 4 5 5 6 6 6');
+    const stored = 'S1 leads term 8. Entry 10 of term 6 is on 5 of 5 disks.';
+    expect(say(cluster(five(leader(1, 8)), { logs: inherited }))).toBe(`${stored} S1 needs an entry of its own term.`);
+    const own = [`${inherited[0]} 8`, ...inherited.slice(1)];
+    expect(say(cluster(five(leader(1, 8)), { logs: own }))).toBe(`${stored} It waits for entry 11 of term 8.`);
+  });
+
+  test('nothing that only a rule guarantees that is off', () => {
+    const inherited = cluster(five(leader(1, 4)), { logs: ['1', '1', '1', '1', '1'], unsafe: ['commitsByCount'] });
+    expect(say(inherited)).toBe('S1 leads term 4. Entry 1 is on 5 of 5 disks, but S1 has not heard so yet.');
+
+    const network = sides([1, 2], [3, 4]);
+    const half = [follower(1), follower(2), candidate(3, 2, [0, 0, 1, 0]), follower(4, 2)];
+    expect(say(cluster(half, { network }))).toBe('No majority: too few servers can talk. Nobody can win.');
+    expect(say(cluster(half, { network, unsafe: ['halfIsEnough'] }))).toBe(
+      'S3 asks for votes. It has 1 of the 2 votes it needs.',
+    );
+    const led = [follower(1), follower(2), leader(3, 2), follower(4, 2)];
+    expect(say(cluster(led, { network }))).toMatch(/^No majority/);
+    expect(say(cluster(led, { network, unsafe: ['halfIsEnough'] }))).toBe('S3 leads term 2. The log is empty.');
+
+    const refused = [candidate(1, 2, [1, 2, 2]), follower(2, 2, 3), server(3, { currentTerm: 2, votedFor: 3 })];
+    expect(say(cluster(refused))).toMatch(/^Nobody won term 2|^S1 cannot win/);
+    for (const off of ['votesTwice', 'forgetsVote', 'countsLateVotes'] as const)
+      expect(say(cluster(refused, { unsafe: [off] }))).toMatch(/^Election: S1 needs 1 more vote/);
+  });
+
+  test('that the network is cut and who leads on the other side', () => {
+    const network = sides([1, 2], [3, 4, 5]);
+    const candidacy = cluster(
+      [leader(1, 3), follower(2, 3), follower(3, 4, 4), candidate(4, 4, [0, 0, 0, 1, 0]), follower(5, 3)],
+      {
+        network,
+        messages: [message({ from: 3, to: 4, kind: 'voteGranted', term: 4 })],
+      },
+    );
+    expect(say(candidacy)).toBe(
+      'Election: S4 needs 2 more votes. The network is cut. S1 still leads term 3 on the other side.',
+    );
+    const won = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)], { network });
+    expect(say(won)).toBe('S4 leads term 4. The network is cut. S1 still leads term 3 on the other side.');
+    const healed = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)]);
+    expect(say(healed)).toBe('S4 leads term 4. S1 still leads term 3: it has not heard of a newer one.');
+    expect(say({ ...healed, unsafe: ['ignoresTermOfReplies'] })).toBe('S4 leads term 4. S1 still leads term 3.');
+    const three = { ...won, network: sides([1], [2], [3, 4, 5]) };
+    expect(say(three)).toBe('S4 leads term 4. The network is cut. S1 still leads term 3 on another side.');
+  });
+
+  test('that a leader without a majority is alone, and that a lonely candidate asks in vain', () => {
+    const network = sides([1, 2], [3, 4, 5]);
+    expect(say(cluster(five(leader(1, 3)), { network }))).toBe(
+      'S1 leads term 3, but can commit nothing new. It reaches 2 of 5 servers, itself included, and needs 3.',
+    );
+    const left = cluster([leader(1, 3), follower(2, 4), follower(3, 4), follower(4, 4), follower(5, 3)]);
+    expect(say(left)).toBe('S1 leads term 3, but can commit nothing new. Too many servers are in a newer term.');
+    const lonely = cluster(
+      [candidate(1, 9, [1, 0, 0, 0, 0]), follower(2, 3), leader(3, 3), follower(4, 3), follower(5, 3)],
+      {
+        network,
+      },
+    );
+    expect(say(lonely)).toBe('S3 leads term 3. S1 is a candidate, but too few can answer it.');
+  });
+
+  test('that messages arrive and answers do not, where a link is cut one way', () => {
+    const deaf = (...from: readonly number[]) => ({ cuts: from.map((id) => [id, 3] as const), sides: [] });
+    const asks = [follower(1, 2, 3), follower(2, 2, 3), candidate(3, 2, [0, 0, 1])];
+    expect(say(cluster(asks, { network: deaf(1, 2) }))).toBe(
+      'S3 asks for votes. It reaches S1 and S2: both voted for it, but their answers cannot get back.',
+    );
+    const notYet = [follower(1, 1), ...asks.slice(1)];
+    expect(say(cluster(notYet, { network: deaf(1, 2) }))).toBe(
+      'S3 asks for votes. It reaches S1 and S2, but their answers cannot get back.',
+    );
+    const heard = [
+      follower(1, 2, 3),
+      follower(2, 2, 3),
+      candidate(3, 2, [0, 1, 1, 0, 0]),
+      follower(4, 2, 3),
+      follower(5, 2, 3),
+    ];
+    expect(say(cluster(heard, { network: deaf(1, 2, 4, 5) }))).toBe(
+      'S3 asks for votes. It reaches S1, S2, S4 and S5, but their answers cannot get back.',
+    );
+    const leads = [follower(1), follower(2), leader(3)];
+    expect(say(cluster(leads, { network: deaf(1, 2) }))).toBe(
+      'S3 leads term 1, but can commit nothing new. It reaches S1 and S2, but their answers cannot get back.',
+    );
+  });
+
+  test('that nobody can win without a majority', () => {
+    const view = cluster([follower(1), follower(2), down(3), down(4), down(5)]);
+    expect(say(view)).toBe('No majority: 2 of 5 servers are up. Nobody can win.');
+    const cut = cluster(
+      [1, 2, 3, 4].map((id) => follower(id)),
+      { network: sides([1, 2], [3, 4]) },
+    );
+    expect(say(cut)).toBe('No majority: too few servers can talk. Nobody can win.');
+  });
+
+  test('nothing of the kind while a vote on its way could still decide', () => {
+    const servers = [candidate(1, 2, [1, 1, 0, 0, 0]), follower(2, 2, 1), down(3), down(4), down(5)];
+    expect(say(cluster(servers))).toMatch(/^No majority/);
+    const coming = cluster(servers, { messages: [message({ from: 3, to: 1, kind: 'voteGranted', term: 2 })] });
+    expect(say(coming)).toMatch(/^Election: S1 needs 1 more vote/);
+    const known = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
+    expect(say(known)).toMatch(/^No majority/);
+  });
+
+  test('nor of whoever has voted for another in that term: that vote is gone', () => {
+    const rivals = [candidate(1, 2, [1, 1, 0, 0]), { ...follower(2, 2, 1), status: 'down' }, down(4)] as const;
+    const among = (third: ServerView) => say(cluster([rivals[0], rivals[1], third, rivals[2]]));
+    expect(among(candidate(3, 2, [0, 0, 1, 0]))).toBe('No majority: 2 of 4 servers are up. Nobody can win.');
+    expect(among(follower(3, 1, 3))).toMatch(/^Election: S1 needs 1 more vote/);
+  });
+
+  test('under the manual clock, that it is the reader who moves', () => {
+    const timers = cluster(five(follower(1)), { manual: true });
+    expect(say(timers)).toBe('Your move: choose what happens next. Time stands still. Waiting: nobody leads.');
+    const logs = ['1 1', '1', '1', '1', '1'];
+    const writing = cluster(five(leader(1, 1, 1)), { logs, manual: true, choices: 9 });
+    expect(say(writing)).toBe(
+      'Your move: 9 things can happen next. Time stands still. S1 leads term 1 and wants entry 2 on 3 of 5 disks.',
+    );
+    const inherited = cluster([leader(1, 2), follower(2, 2), follower(3, 2)], { logs: ['1', '1', '1'], manual: true });
+    expect(headlineOf(inherited).support).toBe(
+      'Time stands still. Entry 1 of term 1 is on 3 of 3 disks. S1 needs an entry of its own term.',
+    );
+    const stored = cluster([leader(1), follower(2), follower(3)], { logs: ['1', '1', ''], manual: true });
+    expect(headlineOf(stored).support).toBe(
+      'Time stands still. Entry 1 is on 2 of 3 disks, but S1 has not heard so yet.',
+    );
+    const dead = cluster([1, 2, 3].map(down), { manual: true, choices: 0 });
+    expect(say(dead)).toBe(
+      'Your move, but nothing can happen. Time stands still. No server is running. Resume or restart one.',
+    );
+    expect(headlineOf(cluster(five(leader(1)), { manual: true, choices: 1 })).text).toBe(
+      'Your move: 1 thing can happen next',
+    );
+  });
+
+  test('in which of several futures, and how far it is known, where there is room', () => {
+    const branch = { number: 2, of: 3, name: 'S5 crashes' };
+    const past = cluster(five(leader(1)), { branch, behind: 1_912_000 });
+    expect(headlineOf(past).support).toBe('Branch 2 of 3. The log is empty. The run is known up to 3.200 s.');
+    expect(headlineOf(cluster(five(leader(1)), { branch: { ...branch, number: 7 } })).support).toBe(
+      'Branch 7. The log is empty.',
+    );
+    const alone = [leader(1, 3), follower(2, 3), down(3), down(4), down(5)];
+    expect(headlineOf(cluster(alone, { branch, behind: 1 })).support).toBe(
+      'Branch 2 of 3. Nobody can win a newer term. S1 leads term 3, but can commit nothing new.',
+    );
+  });
+
+  test('that somebody asks before a term begins', () => {
+    const asks = (id: number, ...yes: number[]) =>
+      server(id, {
+        role: 'preCandidate',
+        currentTerm: 2,
+        votes: [0, 1, 2, 3, 4, 5].map((n) => (n === id || yes.includes(n) ? 1 : 0)),
+      });
+    const [one, two, , , five] = [1, 2, 3, 4, 5].map((id) => follower(id, 2));
+    expect(say(cluster([one!, two!, follower(3, 2), follower(4, 2), asks(5, 1)]))).toBe(
+      'S5 asks who would vote for it. It can count on 2 of the 3 votes it needs to start term 3.',
+    );
+    expect(say(cluster([one!, two!, asks(3), asks(4), five!]))).toBe(
+      'S3 and S4 ask who would vote for them. Whoever hears yes from a majority starts a term. That takes 3.',
+    );
+    // Who hears a leader wants no other, be it one that leads or one that only blocks.
+    const loyal = [2, 3, 4].map((id) => ({ ...follower(id, 2), hearsLeader: true }));
+    expect(say(cluster([leader(1, 2), ...loyal, asks(5)]))).toBe(
+      'S5 wants to lead, but S1 keeps leading. It asks before it starts a term, and too few would vote for it.',
+    );
+    expect(say(cluster([leader(1, 2), loyal[0]!, follower(3, 2), follower(4, 2), asks(5)]))).toBe(
+      'S1 leads term 2. The log is empty.',
+    );
+    expect(say(cluster([leader(1, 2), ...loyal, { ...asks(5), currentTerm: 3 }]))).toBe(
+      'S1 leads term 2. The log is empty.',
+    );
+    const cuts = [3, 4, 5].flatMap((id) => [[1, id] as const, [id, 1] as const]);
+    const stuck = cluster([leader(1, 2), loyal[0]!, asks(3), asks(4), down(5)], { network: { cuts, sides: [] } });
+    expect(say(stuck)).toBe(
+      'S1 leads term 2, but can commit nothing new. S2 still hears S1, so S3 and S4 cannot replace it.',
+    );
+    const lonely = cluster([leader(1, 2), ...loyal, asks(5)], { network: sides([1, 2, 3, 4], [5]) });
+    expect(say(lonely)).toBe('S1 leads term 2. S5 asks who would vote for it, but too few can answer.');
+  });
+
+  test('that a leader hands over, and who wanted an election', () => {
+    const handsOver = { ...leader(1, 2), transferee: 2 };
+    const others = [2, 3].map((id) => follower(id, 2));
+    expect(say(cluster([handsOver, ...others], { logs: ['1', '1', '1'] }))).toBe(
+      'S1 hands over to S2. S2 is to start an election. S1 takes no commands meanwhile.',
+    );
+    expect(say(cluster([handsOver, ...others], { logs: ['1', '', '1'] }))).toBe(
+      'S1 hands over to S2. S2 is to get all that it lacks, then to start an election. S1 takes no commands meanwhile.',
+    );
+    expect(say(cluster([handsOver, candidate(2, 3, [0, 1, 0]), follower(3, 2)]))).toBe(
+      'S2 asks for votes. S1 is handing over to it.',
+    );
+  });
+
+  test('that a leader sends a snapshot, to whom, and what follows it', () => {
+    const sends = (...to: number[]) => ({
+      ...leader(1, 2, 10),
+      sending: to.map((one) => ({ to: one, last: 8, part: 1, of: 4 })),
+    });
+    const [full, short] = [Array(10).fill(2).join(' '), '2 2'];
+    const told = (from: ServerView, ...logs: string[]) =>
+      say(cluster([from, ...[2, 3].map((id) => follower(id, 2))], { logs: [full, ...logs] }));
+    expect(told(sends(3), full, short)).toBe(
+      'S3 is too far behind, so S1 sends a snapshot. The snapshot covers entries 1 to 8. Entries 9 and 10 follow.',
+    );
+    expect(told(sends(2, 3), short, short)).toMatch(/^2 servers are far behind, so S1 sends snapshots\./);
+    // By now the leader has dropped entry 9 as well.
+    expect(told({ ...sends(3), snapshotIndex: 9 }, full, short)).toMatch(
+      /covers entries 1 to 8\. A newer one follows\.$/,
+    );
+    // It has arrived, and the leader has not heard so yet.
+    expect(told(sends(3), full, full)).toBe('S1 leads term 2. Everyone has stored every entry.');
+  });
+
+  test('that a leader which checks for answers will step down without them', () => {
+    const network = { ...sides([1, 2], [3, 4, 5]), options: { checkQuorum: true, stickiness: false } };
+    expect(say(cluster(five(leader(1, 3)), { network }))).toBe(
+      'S1 leads term 3, but can commit nothing new. It reaches 2 of 5 servers, itself included, and needs 3. It steps down if that lasts.',
+    );
+    const unsafe = ['leadsUnheard'] as const;
+    expect(say(cluster(five(leader(1, 3)), { network, unsafe }))).toMatch(/itself included, and needs 3\.$/);
+  });
+
+  test('that a paused leader is paused', () => {
+    const view = cluster([{ ...leader(1, 2), status: 'paused' }, ...[2, 3].map((id) => follower(id, 2))]);
+    expect(say(view)).toBe('S1 leads term 2, but is paused. The first timer to run out starts an election.');
+    const options = { preVote: true, checkQuorum: false, stickiness: false };
+    expect(say({ ...view, network: { ...view.network, options } })).toMatch(
+      /\. Whoever times out first asks who would vote for it\.$/,
+    );
+  });
+
+  test('that safety is broken, before all else', () => {
+    const violation = {
+      check: 'electionSafety',
+      event: 7,
+      against: 3,
+      servers: [2, 4],
+      index: 0,
+      term: 4,
+      facts: {},
+    } as const;
+    const headline = headlineOf(cluster(five(leader(1, 5)), { violations: [violation] }));
+    expect(headline).toEqual({
+      term: 4,
+      text: 'Safety broken: two leaders in term 4',
+      support: 'S2 and S4 have both been leader in term 4.',
+      broken: true,
+    });
+  });
+
+  test('that the commit rule is broken, until one of the five properties is', () => {
+    const place = { event: 7, against: -1, index: 2, term: 2 };
+    const early = { ...place, check: 'commitRule', servers: [1], facts: { unacknowledged: 1 } } as const;
+    const applied = { ...place, check: 'stateMachineSafety', servers: [5, 1], facts: {} } as const;
+    expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early] })).text).toBe(
+      'Commit rule broken: premature commit of entry 2',
+    );
+    expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early, applied] })).text).toBe(
+      'Safety broken: two commands at index 2',
+    );
+  });
+});
+
+/** Any state at all, possible or not: what is claimed must hold in it. */
+const anyServer = (id: number, size: number): fc.Arbitrary<ServerView> =>
+  fc
+    .record({
+      status: fc.constantFrom('up', 'up', 'up', 'down', 'paused'),
+      role: fc.constantFrom('follower', 'follower', 'candidate', 'preCandidate', 'leader'),
+      currentTerm: fc.integer({ min: 0, max: 3 }),
+      votedFor: fc.integer({ min: 0, max: size }),
+      commitIndex: fc.integer({ min: 0, max: 3 }),
+      lastIndex: fc.integer({ min: 0, max: 3 }),
+      lastTerm: fc.integer({ min: 0, max: 3 }),
+      votes: fc.array(fc.integer({ min: 0, max: 2 }), { minLength: size, maxLength: size }),
+      hearsLeader: fc.boolean(),
+      transferee: fc.constantFrom(0, 0, 0, 1 + (id % size)),
+      sending: fc.constantFrom([], [], [{ to: 1 + (id % size), last: 3, part: 1, of: 4 }]),
+    } as const)
+    .map((s) => {
+      const role = s.status === 'down' ? 'follower' : s.role;
+      // With a majority it would lead.
+      let granted = 1;
+      const votes = s.votes.map((vote, i) =>
+        i + 1 === id ? 1 : vote === 1 && ++granted > Math.floor(size / 2) ? 0 : vote,
+      );
+      return role === 'candidate'
+        ? { ...s, ...candidate(id, s.currentTerm, votes), status: s.status }
+        : server(id, {
+            ...s,
+            role,
+            votes: role === 'preCandidate' ? [0, ...votes] : [],
+            hearsLeader: role === 'follower' && s.hearsLeader,
+            transferee: role === 'leader' && s.transferee !== id ? s.transferee : 0,
+            sending: role === 'leader' ? s.sending.filter(({ to }) => to !== id) : [],
+          });
+    });
+const anyCluster = fc.integer({ min: 1, max: 9 }).chain((size) =>
+  fc
+    .record({
+      servers: fc.tuple(...Array.from({ length: size }, (_, i) => anyServer(i + 1, size))),
+      cuts: fc.array(fc.tuple(fc.integer({ min: 1, max: size }), fc.integer({ min: 1, max: size })), { maxLength: 20 }),
+    })
+    .map(({ servers, cuts }) => cluster(servers, { network: { cuts, sides: [] } })),
+);
+
+describe('in any state', () => {
+  test('the text fits on one line and the headline speaks plainly', () => {
+    fc.assert(
+      fc.property(anyCluster, (view) => {
+        const { text, support } = headlineOf(view);
+        expect(text.length).toBeLessThanOrEqual(48);
+        expect(`${text} ${support}`).not.toMatch(/!|undefined|NaN|S0\b|-\d/);
+        expect(text).not.toMatch(/\.$/);
+        expect(support).toMatch(/\.$/);
+      }),
+      { numRuns: cases(2000) },
+    );
+  });
+
+  test('what the text claims is so', () => {
+    fc.assert(
+      fc.property(anyCluster, (view) => {
+        const { text } = headlineOf(view);
+        const servers = view.servers.slice(1);
+        const quorum = Math.floor(view.size / 2) + 1;
+        const named = servers.find(({ id }) => text.includes(`S${id} `));
+        const reaches = (a: number) =>
+          servers.filter(
+            (b) =>
+              b.status === 'up' &&
+              (a === b.id || !view.network.cuts.some(([x, y]) => (x === a && y === b.id) || (y === a && x === b.id))),
+          ).length;
+        const byRole = (role: string) => servers.filter((s) => s.status === 'up' && s.role === role);
+        if (/would vote for/.test(text)) {
+          expect(byRole('leader')).toEqual([]);
+          expect(byRole('preCandidate').length > 1).toBe(text.endsWith('them'));
+        } else if (/keeps leading/.test(text)) {
+          const [, rival, leads] = /^S(\d) .* S(\d) keeps/.exec(text)!.map(Number);
+          expect(byRole('leader').map(({ id }) => id)).toContain(leads);
+          expect(byRole('preCandidate').map(({ id }) => id)).toContain(rival);
+          expect(servers.filter((s) => s.role !== 'leader' && !s.hearsLeader && s.status === 'up').length).toBeLessThan(
+            quorum + view.network.cuts.length,
+          );
+        } else if (/hands over to/.test(text)) {
+          expect(text).toBe(`S${named!.id} hands over to S${named!.transferee}`);
+          expect(named).toMatchObject({ role: 'leader', status: 'up' });
+        } else if (/snapshots?$/.test(text)) {
+          const sender = servers.find(({ id }) => text.includes(`so S${id} sends`))!;
+          const behind = sender.sending!.filter(({ to, last }) => servers[to - 1]!.lastIndex < last);
+          expect(behind.length).toBeGreaterThan(0);
+          if (/^S/.test(text)) expect(text).toMatch(new RegExp(`^S${behind[0]!.to} `));
+        } else if (/leads term/.test(text)) {
+          expect(named).toMatchObject({ role: 'leader', currentTerm: Number(/term (\d+)/.exec(text)![1]) });
+          expect(named!.status).toBe(text.endsWith('paused') ? 'paused' : 'up');
+          if (text.endsWith('can commit nothing new')) {
+            const newer = servers.filter((s) => s.status === 'up' && s.currentTerm > named!.currentTerm).length;
+            expect(reaches(named!.id) - newer).toBeLessThan(quorum);
+          }
+        } else if (/needs|asks/.test(text)) {
+          expect(named).toMatchObject({ role: 'candidate', status: 'up' });
+        } else if (/ask for votes/.test(text)) {
+          expect(servers.filter((s) => s.role === 'candidate' && s.status === 'up').length).toBeGreaterThan(1);
+        } else if (text.startsWith('No majority')) {
+          expect(servers.filter(({ id, status }) => status === 'up' && reaches(id) >= quorum)).toEqual([]);
+        } else if (text.startsWith('Nobody won')) {
+          const term = Number(/term (\d+)/.exec(text)![1]);
+          const mayHave = (id: number) =>
+            servers.filter((s) => s.currentTerm < term || s.votedFor === 0 || s.votedFor === id).length;
+          expect(servers.every(({ id }) => mayHave(id) < quorum)).toBe(true);
+        } else if (text.startsWith('Waiting')) {
+          expect(servers.some(({ status }) => status === 'up')).toBe(true);
+          expect(servers.filter(({ status, role }) => status === 'up' && role !== 'follower')).toEqual([]);
+        } else expect(text).toMatch(/cannot win/);
+      }),
+      { numRuns: cases(4000) },
+    );
+  });
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import type { LastHeard } from '../../history/index.ts';
+import { NO_EVENT } from '../../sim/state/types.ts';
+import { perspectiveHeadline } from './perspective-headline.ts';
+
+const heard = (changes: Partial<LastHeard>): LastHeard => ({
+  ...{ server: 1, event: 5, at: 1000, term: 1, role: 'leader', lastIndex: 0 },
+  ...changes,
+});
+const self = { id: 3, role: 'follower', status: 'up', currentTerm: 1, leaderId: 1 } as const;
+
+test('a follower knows the leader that it hears', () => {
+  const { term, text, support } = perspectiveHeadline(self, [heard({})], 1000);
+  expect([term, text]).toEqual([1, 'Seen by S3: S1 leads term 1']);
+  expect(support).toContain('S1');
+});
+
+test('its leader stays its leader when an older request for votes comes late', () =>
+  expect(perspectiveHeadline(self, [heard({ role: 'candidate' })], 1000).text).toBe('Seen by S3: S1 leads term 1'));
+
+test('a leader of an older term is none', () =>
+  expect(perspectiveHeadline({ ...self, currentTerm: 2, leaderId: 0 }, [heard({})], 1000).text).toBe(
+    'Seen by S3: it knows no leader in term 2',
+  ));
+
+test('who has heard nothing knows nothing but itself', () => {
+  const nothing = [heard({ event: NO_EVENT })];
+  expect(perspectiveHeadline({ ...self, leaderId: 0 }, nothing, 1000)).toMatchObject({
+    text: 'S3 has heard nothing',
+    support: '',
+  });
+  expect(perspectiveHeadline({ ...self, role: 'candidate' }, nothing, 1000).text).toContain(
+    'it is a candidate in term 1',
+  );
+});
+
+test('a server that is down hears nothing', () =>
+  expect(perspectiveHeadline({ ...self, status: 'down' }, [heard({})], 1000).text).toBe(
+    'S3 is down and hears nothing',
+  ));

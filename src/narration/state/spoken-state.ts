@@ -1,0 +1,91 @@
+/** The state of the cluster, read aloud on request; loaded with the first one. */
+import { plural } from '../../sim/util/english.ts';
+import type { ServerId, Term } from '../../raft/core/types.ts';
+import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
+import { checkOf } from '../../sim/checks/index.ts';
+import { NOT_LINEARIZABLE } from '../linearizability/conflict-headline.ts';
+import { formatClock } from '../core/numbers.ts';
+import { type RichText, plainText, say } from '../core/parts.ts';
+import { STATE_TEXT } from './state-text.ts';
+import { whyLeaderIsIsolated } from './cluster-status.ts';
+import { agreementAt, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
+
+/** JC-1: whose votes or answers are meant. */
+const ofGroup = (group: QuorumStatus['group']): string => (group === undefined ? '' : ` of the ${group} members`);
+
+export const SPOKEN_TEXT = {
+  servers: STATE_TEXT.servers,
+  time: (seconds: string, playing: boolean): string => `Time ${seconds} seconds, ${playing ? 'playing' : 'paused'}.`,
+  branch: (number: number, name: string): string => `Branch ${number}, ${name}.`,
+  knownUpTo: (seconds: string): string => `The run is known up to ${seconds} seconds.`,
+  byHand: 'Nothing happens unless you choose it.',
+  highestTerm: (term: Term): string => `Term ${term} is the highest.`,
+  candidate: (id: ServerId, { agreed, needed, group }: QuorumStatus): string =>
+    `S${id} is a candidate with ${agreed} of ${needed} votes${ofGroup(group)}.`,
+  asksFirst: (id: ServerId, { agreed, needed, group }: QuorumStatus): string =>
+    `S${id} asks first: ${agreed} of ${needed}${ofGroup(group)} would vote for it.`,
+  heard: (id: ServerId, { agreed, of, needed, group }: QuorumStatus): string =>
+    `S${id} has heard from ${agreed} of ${of}${ofGroup(group)} lately, and needs ${needed}.`,
+  handsOver: (id: ServerId, to: ServerId): string => `S${id} hands over to S${to}.`,
+  sends: (id: ServerId, to: ServerId, part: number, of: number): string =>
+    `S${id} sends S${to} part ${part} of ${of} of a snapshot.`,
+  leader: (id: ServerId, term: Term, stale: boolean, but: '' | 'is paused' | 'can commit nothing new'): string =>
+    `S${id} ${stale ? 'still leads' : 'leads'} term ${term}${but && `, but ${but}`}.`,
+  noLeader: 'Nobody leads.',
+  down: (ids: RichText, one: boolean): RichText => say`${ids} ${one ? 'is' : 'are'} down.`,
+  paused: (ids: RichText, one: boolean): RichText => say`${ids} ${one ? 'is' : 'are'} paused.`,
+  partition: (sides: readonly RichText[]): RichText =>
+    say`Partition: ${sides.flatMap((side, i) => (i === 0 ? side : [', from ', ...side]))}.`,
+  cuts: (count: number): string => `${count} ${plural(count, 'link direction is', 'link directions are')} cut.`,
+  inFlight: (count: number): string =>
+    count === 0 ? 'No messages in flight.' : `${count} ${plural(count, 'message', 'messages')} in flight.`,
+  safe: 'All safety properties hold.',
+  unsafe: (properties: string): string => `Broken: ${properties}.`,
+};
+export type SpokenMessages = typeof SPOKEN_TEXT;
+
+/** The state of the cluster in a few sentences (design 5.4). */
+export function speakState(view: ClusterView, words: SpokenMessages = SPOKEN_TEXT): string {
+  const all = serversOf(view);
+  const highest = Math.max(0, ...all.map(({ currentTerm }) => currentTerm));
+  const leaders = all.filter(({ status, role }) => status !== 'down' && role === 'leader');
+  const candidates = all.filter(({ status, role }) => status === 'up' && role === 'candidate');
+  const asking = all.filter(({ status, role }) => status === 'up' && role === 'preCandidate');
+  const idsOf = (status: ServerView['status']) => all.filter((server) => server.status === status).map(({ id }) => id);
+  const [down, paused] = [idsOf('down'), idsOf('paused')];
+  const { sides, cuts } = view.network;
+  const { branch, behind = 0 } = view;
+  const votesFor = (server: ServerView) => agreementAt(view, server.id, votersFor(server));
+  const inFlight = view.messages.length + view.messagesLeftOut;
+
+  return [
+    words.time(formatClock(view.clock), view.playing),
+    ...(branch === undefined ? [] : [words.branch(branch.number, branch.name)]),
+    ...(behind > 0 ? [words.knownUpTo(formatClock(view.clock + behind))] : []),
+    ...(view.manual === true ? [words.byHand] : []),
+    words.highestTerm(highest),
+    ...candidates.map((server) => words.candidate(server.id, votesFor(server))),
+    ...asking.map((server) => words.asksFirst(server.id, votesFor(server))),
+    ...leaders.flatMap((server) => {
+      const { id, status, currentTerm, heard, transferee = 0, sending = [] } = server;
+      const but =
+        status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can commit nothing new';
+      return [
+        words.leader(id, currentTerm, currentTerm < highest, but),
+        ...(heard ? [words.heard(id, agreementAt(view, id, heard))] : []),
+        ...(transferee === 0 ? [] : [words.handsOver(id, transferee)]),
+        ...sending.map(({ to, part, of }) => words.sends(id, to, part, of)),
+      ];
+    }),
+    ...(leaders.length === 0 && candidates.length === 0 ? [words.noLeader] : []),
+    ...(down.length > 0 ? [plainText(words.down(words.servers(down), down.length === 1))] : []),
+    ...(paused.length > 0 ? [plainText(words.paused(words.servers(paused), paused.length === 1))] : []),
+    ...(sides.length > 1 ? [plainText(words.partition(sides.map(words.servers)))] : []),
+    ...(sides.length < 2 && cuts.length > 0 ? [words.cuts(cuts.length)] : []),
+    words.inFlight(inFlight),
+    view.violations.length === 0
+      ? words.safe
+      : words.unsafe([...new Set(view.violations.map(({ check }) => checkOf(check).label.toLowerCase()))].join(', ')),
+    ...(view.verdict?.kind === 'notLinearizable' ? [NOT_LINEARIZABLE] : []),
+  ].join(' ');
+}

@@ -1,0 +1,112 @@
+/**
+ * ReadIndex (diss. §6.4). A read waits for three things in turn: that the leader knows what is committed, that a majority
+ * still follows it, and that the state machine has come so far.
+ */
+import { clientResponse } from '../core/client-responses.ts';
+import { redirectClient } from './requests.ts';
+import { sendAfterTermWrite } from '../core/durability.ts';
+import { actedOn, refused } from '../core/reports.ts';
+import { termAt } from '../core/log.ts';
+import { readIndexResponse } from '../core/messages.ts';
+import { replicate } from '../replication/leader.ts';
+import { beginRound, countRound, roundsOf } from '../replication/heartbeat-rounds.ts';
+import { changeReads, emit, report, type Turn } from '../core/turn.ts';
+import { NOBODY, type Options, type Server, type WaitingRead } from '../core/types.ts';
+
+/** A server that is cut off would collect reads without end. Beyond so many it turns the oldest away. */
+export const MAX_WAITING_READS = 100;
+
+export const waitingReadsOf = ({ volatile }: Server): readonly WaitingRead[] => volatile.reads ?? [];
+
+/** RI-1: a new leader holds every committed entry, but only a commit of its own shows it which those are. */
+export const knowsCommitIndex = ({ persistent, volatile }: Server, { rules }: Options): boolean =>
+  rules.mayReadIn(persistent.currentTerm, termAt(persistent.log, volatile.commitIndex));
+
+export function beginReadIndex(turn: Turn, read: WaitingRead, options: Options): void {
+  const { persistent, volatile } = turn.server;
+  if (!knowsCommitIndex(turn.server, options)) {
+    report(turn, refused('RI-1', { currentTerm: persistent.currentTerm, commitIndex: volatile.commitIndex }));
+  }
+  enqueueRead(turn, { ...read, waitsFor: 'commit' }, options);
+}
+
+/** The read joins those that wait. If it need not wait, it is answered at the end of this step. */
+export function enqueueRead(turn: Turn, read: WaitingRead, options: Options): void {
+  const reads = [...waitingReadsOf(turn.server), read];
+  if (reads.length > MAX_WAITING_READS) rejectRead(turn, reads.shift()!, options);
+  changeReads(turn, reads);
+}
+
+/** Called at the end of every step while reads wait. One round is under way at a time; the next serves all that came since. */
+export function continueReads(turn: Turn, options: Options): void {
+  advanceAll(turn, options);
+  const oldest = waitingReadsOf(turn.server).find(({ waitsFor }) => waitsFor === 'round');
+  if (oldest === undefined || oldest.round <= roundsOf(turn.server).round) return;
+  beginRound(turn, options);
+  replicate(turn, 0, options);
+  // The only voter is a majority by itself.
+  advanceAll(turn, options);
+}
+
+function advanceAll(turn: Turn, options: Options): void {
+  const before = waitingReadsOf(turn.server);
+  const after = before.flatMap((read) => advance(turn, read, options) ?? []);
+  if (before.some((read, i) => read !== after[i])) changeReads(turn, after);
+}
+
+/** Takes a read as far as it can go now; null when it is answered. */
+function advance(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
+  const { role, leaderId } = turn.server.volatile;
+  if (read.waitsFor === 'apply') return awaitApply(turn, read);
+  if (read.waitsFor === 'leader') return leaderId === NOBODY ? rejectRead(turn, read, options) : read;
+  if (role.name !== 'leader') return rejectRead(turn, read, options);
+  return read.waitsFor === 'commit' ? awaitCommit(turn, read, options) : awaitRound(turn, read, options);
+}
+
+/** RI-2: notes commitIndex, but not before RI-1 holds: until then it may be too low. */
+function awaitCommit(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
+  if (!knowsCommitIndex(turn.server, options)) return read;
+  const readIndex = Math.max(read.readIndex, turn.server.volatile.commitIndex);
+  const round = roundsOf(turn.server).round + 1;
+  report(turn, actedOn('RI-2', { readIndex, round }));
+  return awaitRound(turn, { ...read, waitsFor: 'round', readIndex, round }, options);
+}
+
+/** RI-3: only a round that began after the read counts. Answers to an earlier one may be older than a new leader. */
+function awaitRound(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
+  const { request, follower, readIndex, round } = read;
+  const { agreed, needed } = countRound(turn.server, round, options);
+  if (!options.rules.stillLeads(agreed, needed)) return read;
+  report(turn, actedOn('RI-3', { round, heard: agreed, needed }));
+  if (follower === NOBODY) return awaitApply(turn, { ...read, waitsFor: 'apply' });
+  sendAfterTermWrite(
+    turn,
+    follower,
+    readIndexResponse(turn.server.persistent.currentTerm, request, true, readIndex),
+    options,
+  );
+  return null;
+}
+
+/** RI-4, RI-6: the answer names the state that it comes from. */
+function awaitApply(turn: Turn, read: WaitingRead): WaitingRead | null {
+  const { request, readIndex } = read;
+  const { lastApplied } = turn.server.volatile;
+  if (lastApplied < readIndex) return read;
+  if (readIndex > 0) report(turn, actedOn('RI-4', { readIndex, lastApplied }));
+  emit(turn, clientResponse(request, { status: 'read', index: lastApplied }));
+  return null;
+}
+
+/** A read changes nothing, so its outcome is never unknown: the client can simply ask elsewhere. */
+export function rejectRead(turn: Turn, { request, follower }: WaitingRead, options: Options): null {
+  if (follower === NOBODY) redirectClient(turn, request, 'CL-1');
+  else
+    sendAfterTermWrite(
+      turn,
+      follower,
+      readIndexResponse(turn.server.persistent.currentTerm, request, false, 0),
+      options,
+    );
+  return null;
+}

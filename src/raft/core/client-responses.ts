@@ -1,0 +1,34 @@
+/** What clients are told about the commands that a leader took. */
+import { acted } from './reports.ts';
+import { leaderRoleOf } from './state.ts';
+import { changeRole, emit, report, type Turn } from './turn.ts';
+import type { Answer, Effect, Options, PendingRequest, RequestId } from './types.ts';
+
+const ANSWERED = acted('LR-2');
+const UNKNOWN: Answer = { status: 'unknown' };
+export const NO_PENDING_REQUESTS: readonly PendingRequest[] = [];
+
+export function clientResponse(request: RequestId, said: Answer): Effect {
+  return { type: 'answer', request, answer: said, after: 0 };
+}
+
+/** LR-2: answers those whose entries have been applied, in the order of their index. */
+export function respondToApplied(turn: Turn, options: Options): void {
+  const { role, lastApplied } = turn.server.volatile;
+  if (role.name !== 'leader') return;
+  const { pending } = role;
+  let answered = 0;
+  while (answered < pending.length && options.rules.mayAnswer(pending[answered]!.index, lastApplied)) {
+    const { index, request } = pending[answered++]!;
+    emit(turn, clientResponse(request, { status: 'applied', index }));
+  }
+  if (answered === 0) return;
+  report(turn, ANSWERED);
+  const waiting = answered === pending.length ? NO_PENDING_REQUESTS : pending.slice(answered);
+  changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, waiting, role.extras));
+}
+
+/** A leader that steps down cannot tell the end of what it took: an entry may still commit, or be replaced. */
+export function respondUnknown(turn: Turn, pending: readonly PendingRequest[]): void {
+  for (const { request } of pending) emit(turn, clientResponse(request, UNKNOWN));
+}

@@ -1,0 +1,171 @@
+/** Every rule is either reported by some run or holds by construction, and the catalogue says which. */
+import { readdirSync, readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Fired } from './reports.ts';
+import { type RuleEntry, type RuleId, RULES } from '../catalog/index.ts';
+import { executeOnce, registerClient } from '../clients/sessions.ts';
+import { anyOptions, randomMembershipSteps, randomRun, randomRunWithReads } from '../testing/random-run.ts';
+
+const ids = Object.keys(RULES) as RuleId[];
+const catalogue: Record<RuleId, RuleEntry> = RULES;
+const holdsByConstruction = (id: RuleId) => catalogue[id].byConstruction !== undefined;
+
+/** What schedules in which anything may happen report: 'RV-2' acted, 'RV-2!' refused. */
+const reported = runAll();
+
+function runAll(): ReadonlySet<string> {
+  const found = new Set<string>();
+  const collect = (steps: readonly { fired: readonly Fired[] }[]) => {
+    for (const { fired } of steps) {
+      for (const { rule, verdict } of fired) found.add(verdict === 'acted' ? rule : `${rule}!`);
+    }
+  };
+  fc.sample(fc.tuple(randomMembershipSteps, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {
+    collect(randomRun(steps, 3, options, 2).history);
+    collect(randomRunWithReads(steps, options).history);
+  });
+  // The rules of sessions are met in the state machine.
+  let last = registerClient(registerClient([], 1, 1).sessions, 2, 1);
+  for (const [clientId, sequenceNum] of fc.sample(fc.tuple(fc.nat(2), fc.nat(3)), { numRuns: 50, seed: 1 })) {
+    collect([last]);
+    last = executeOnce(last.sessions, { clientId, sequenceNum, firstUnanswered: sequenceNum }, () => '');
+  }
+  return found;
+}
+
+test('every rule is reported or holds by construction, never both', () => {
+  const named = (id: RuleId) => reported.has(id) || reported.has(`${id}!`);
+  expect(ids.filter((id) => !named(id))).toEqual(ids.filter(holdsByConstruction));
+});
+
+test('the verdicts that runs report', () => {
+  expect([...reported].sort()).toMatchInlineSnapshot(`
+    [
+      "AE-1!",
+      "AE-2",
+      "AE-2!",
+      "AE-3",
+      "AE-4",
+      "AE-5",
+      "AE-6",
+      "AE-8",
+      "AE-9",
+      "AP-1",
+      "CL-1!",
+      "CL-2",
+      "CL-3",
+      "CL-3!",
+      "CL-4!",
+      "CL-5",
+      "CL-7!",
+      "CM-1",
+      "CM-1!",
+      "CM-2",
+      "CM-3!",
+      "CQ-1",
+      "CQ-1!",
+      "CQ-3",
+      "CQ-3!",
+      "EL-1",
+      "EL-2",
+      "EL-3",
+      "EL-3!",
+      "EL-4",
+      "EL-5",
+      "EL-6",
+      "EL-8",
+      "JC-1",
+      "JC-2",
+      "LL-1",
+      "LL-1!",
+      "LL-2",
+      "LL-2!",
+      "LL-3",
+      "LL-3!",
+      "LN-1!",
+      "LR-1",
+      "LR-1!",
+      "LR-2",
+      "LR-3",
+      "LR-4",
+      "LR-5",
+      "LR-5!",
+      "LR-6",
+      "LT-1",
+      "LT-1!",
+      "LT-2",
+      "LT-3",
+      "LT-3!",
+      "LT-4",
+      "LT-5",
+      "MC-1",
+      "MC-4!",
+      "MC-5!",
+      "MC-6",
+      "MC-6!",
+      "MC-7",
+      "MC-7!",
+      "MC-8!",
+      "MC-9",
+      "PS-1",
+      "PS-2",
+      "PS-3",
+      "PS-4",
+      "PV-1",
+      "PV-2",
+      "PV-2!",
+      "PV-4",
+      "PV-4!",
+      "RI-1!",
+      "RI-2",
+      "RI-3",
+      "RI-4",
+      "RI-4!",
+      "RI-5",
+      "RI-5!",
+      "RI-6!",
+      "RO-1",
+      "RO-2",
+      "RV-1!",
+      "RV-2",
+      "RV-2!",
+      "RV-3",
+      "RV-3!",
+      "RV-4",
+      "RV-5",
+      "RV-5!",
+      "SN-1",
+      "SN-1!",
+      "SN-3",
+      "SN-4",
+      "SN-4!",
+      "SN-5",
+      "SN-5!",
+      "SN-6!",
+      "SN-7",
+      "SN-8",
+      "TM-1",
+      "TM-3!",
+    ]
+  `);
+});
+
+test('every rule has a test in `paper/` with its id in the title', () => {
+  const titles = readdirSync(`${import.meta.dirname}/paper`)
+    .filter((name) => name.endsWith('.test.ts'))
+    .flatMap(
+      (name) => readFileSync(`${import.meta.dirname}/paper/${name}`, 'utf8').match(/^ *(test\(|\[|\]\)\()'.*/gm) ?? [],
+    )
+    .join('\n');
+  // EL-7 is a demand on the environment, which no server can meet.
+  expect(ids.filter((id) => !new RegExp(`${id}(?!\\d)`).test(titles))).toEqual(['EL-7']);
+});
+
+test('every rule stands in the code at the place where it is obeyed', () => {
+  const sources = readdirSync(import.meta.dirname)
+    .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && name !== 'rule-ids.ts')
+    .map((name) => readFileSync(`${import.meta.dirname}/${name}`, 'utf8'))
+    .join('\n');
+  expect(ids.filter((id) => !new RegExp(`${id}(?!\\d)`).test(sources))).toEqual([]);
+});

@@ -1,0 +1,62 @@
+/** Leadership changes hands on purpose (diss. §3.10): without the silence that a crash would cost. */
+import { configurationOf, isVoterIn } from '../core/configuration.ts';
+import { canCampaign } from '../roles/election-timer.ts';
+import { campaign } from './candidate.ts';
+import { acted, actedOn, refused } from '../core/reports.ts';
+import { sendTimeoutNow } from '../replication/timeout-now.ts';
+import { lastIndex } from '../core/log.ts';
+import type { TimeoutNowRequest } from '../core/messages.ts';
+import { sendAppendEntries } from '../replication/leader.ts';
+import { extrasIn, withExtras } from '../core/state.ts';
+import { SET_ELECTION_TIMER } from '../core/timers.ts';
+import { changeRole, emit, report, type Turn } from '../core/turn.ts';
+import { type Leader, NOBODY, type Options, type ServerId } from '../core/types.ts';
+
+const TIMEOUT_NOW_RECEIVED = acted('LT-3');
+
+/**
+ * LT-1, LT-2: takes no more commands, and brings the log of its successor level. Naming another server takes back what was
+ * asked before, naming the leader itself does only that; the same successor again gets no more time.
+ */
+export function transferLeadership(turn: Turn, to: ServerId, options: Options): void {
+  const { id, persistent, volatile } = turn.server;
+  const { role, leaderId } = volatile;
+  const isVoter = isVoterIn(configurationOf(turn.server, options), to);
+  if (role.name !== 'leader' || !isVoter || to === extrasIn(role).transferee) {
+    report(turn, refused('LT-1', { transferee: to, leaderId }));
+    return;
+  }
+  const former = extrasIn(role).transferee === NOBODY ? role : abortTransfer(turn, role);
+  if (to === id) {
+    report(turn, refused('LT-1', { transferee: to, leaderId }));
+    return;
+  }
+  report(turn, actedOn('LT-1', { transferee: to }));
+  const leader = withTransferTarget(former, to);
+  changeRole(turn, leader);
+  emit(turn, SET_ELECTION_TIMER);
+  if (options.rules.isLevel(leader.matchIndex[to]!, lastIndex(persistent.log))) sendTimeoutNow(turn, to, options);
+  else sendAppendEntries(turn, leader, to, options);
+}
+
+/** LT-4: nobody has taken over within an election timeout, or it was taken back: the leader goes on as before. */
+export function abortTransfer(turn: Turn, leader: Leader): Leader {
+  report(turn, actedOn('LT-4', { transferee: extrasIn(leader).transferee }));
+  const leadsOn = withTransferTarget(leader, NOBODY);
+  changeRole(turn, leadsOn);
+  return leadsOn;
+}
+
+const withTransferTarget = (leader: Leader, transferee: ServerId): Leader => withExtras(leader, { transferee });
+
+/** LT-3: an election without a timeout and without PreVote (PV-6). Only a follower of that very term is meant. */
+export function handleTimeoutNowRequest(turn: Turn, request: TimeoutNowRequest, options: Options): void {
+  const { persistent, volatile } = turn.server;
+  const mayLead = options.rules.leadsOnRequest(volatile.role.name) && canCampaign(turn.server, options);
+  if (request.term !== persistent.currentTerm || !mayLead) {
+    report(turn, refused('LT-3', { term: request.term, currentTerm: persistent.currentTerm }));
+    return;
+  }
+  report(turn, TIMEOUT_NOW_RECEIVED);
+  campaign(turn, options, true);
+}

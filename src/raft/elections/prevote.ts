@@ -1,0 +1,107 @@
+/** PreVote (diss. §9.6): a server starts an election only after a majority has granted its pre-vote. */
+import { configurationOf, allVotersIn } from '../core/configuration.ts';
+import { sendAfterTermWrite } from '../core/durability.ts';
+import { restartElectionTimer } from '../roles/election-timer.ts';
+import { campaign, startElectionTimer, emptyBallots } from './candidate.ts';
+import { acted, actedOn, refused } from '../core/reports.ts';
+import { lastIndex, lastTerm } from '../core/log.ts';
+import { clearLeaderContact, hasRecentLeaderContact } from '../roles/leader-stickiness.ts';
+import { preVoteRequest, preVoteResponse, type PreVoteRequest, type PreVoteResponse } from '../core/messages.ts';
+import { countVotes, hasQuorum, withGroup } from '../core/quorum.ts';
+import { preCandidateOf, withSlot } from '../core/state.ts';
+import { dropStaleResponse } from '../roles/terms.ts';
+import { changeLeaderId, changeRole, report, type Turn } from '../core/turn.ts';
+import { NOBODY, type Options, type ServerId } from '../core/types.ts';
+
+const ASKED = acted('PV-1');
+const TIMER_RESTARTED = acted('PV-4');
+
+/**
+ * PV-1: asks all others about the next term. Neither currentTerm nor votedFor changes, here or there; but whoever looks for
+ * a new leader names the old one to clients no more (EL-8).
+ */
+export function preCampaign(turn: Turn, options: Options): void {
+  const { id, persistent } = turn.server;
+  const { currentTerm, log } = persistent;
+  report(turn, ASKED);
+  clearLeaderContact(turn);
+  changeRole(turn, preCandidateOf(emptyBallots(turn.server, options)));
+  changeLeaderId(turn, NOBODY);
+  startElectionTimer(turn);
+  const request = preVoteRequest(options.rules.campaignTerm(currentTerm), id, lastIndex(log), lastTerm(log));
+  const voters = allVotersIn(configurationOf(turn.server, options));
+  for (const voter of voters) if (voter !== id) sendAfterTermWrite(turn, voter, request, options);
+  countPreVote(turn, id, true, options);
+}
+
+/** PV-2: as if it were asked for its vote, except that whoever hears a leader wants no other. Nothing changes here. */
+export function handlePreVoteRequest(turn: Turn, from: ServerId, request: PreVoteRequest, options: Options): void {
+  const { rules } = options;
+  const granted = wouldVote(turn, request, options);
+  // PV-4: a yes is no vote, and promises none.
+  if (rules.restartsTimerOnPreVote(granted)) {
+    report(turn, TIMER_RESTARTED);
+    restartElectionTimer(turn, options);
+  }
+  const { currentTerm } = turn.server.persistent;
+  const term = granted ? rules.termOfPreVote(request.term, currentTerm) : currentTerm;
+  if (granted) report(turn, actedOn('PV-2', { term }));
+  sendAfterTermWrite(turn, from, preVoteResponse(term, granted), options);
+}
+
+function wouldVote(turn: Turn, request: PreVoteRequest, { rules }: Options): boolean {
+  const { term, candidateId, lastLogTerm, lastLogIndex } = request;
+  const { currentTerm, votedFor, log } = turn.server.persistent;
+  const { leaderId } = turn.server.volatile;
+  // An asker that lags behind asks about a term that has begun here, and may have its leader.
+  if (hasRecentLeaderContact(turn.server) || (term === currentTerm && leaderId !== NOBODY)) {
+    report(turn, refused('PV-2', { leaderId, term }));
+    return false;
+  }
+  if (term < currentTerm) {
+    report(turn, refused('PV-2', { term, currentTerm }));
+    return false;
+  }
+  if (term === currentTerm && !rules.mayVote(votedFor, candidateId)) {
+    report(turn, refused('PV-2', { term, votedFor }));
+    return false;
+  }
+  const ownLastLogTerm = lastTerm(log);
+  const ownLastLogIndex = lastIndex(log);
+  if (!rules.upToDate(lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex)) {
+    report(turn, refused('RV-3', { lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex }));
+    return false;
+  }
+  return true;
+}
+
+/** PV-3: a yes names the term that was asked about, and that is not begun by it. */
+export function handlePreVoteResponse(turn: Turn, from: ServerId, response: PreVoteResponse, options: Options): void {
+  const { persistent, volatile } = turn.server;
+  const asked = options.rules.campaignTerm(persistent.currentTerm);
+  const { term, voteGranted } = response;
+  if (volatile.role.name !== 'preCandidate' || term !== (voteGranted ? asked : persistent.currentTerm)) {
+    dropStaleResponse(turn, term);
+    return;
+  }
+  countPreVote(turn, from, voteGranted, options);
+}
+
+/** PV-4: a majority would vote for it, so the election begins (EL-1). */
+function countPreVote(turn: Turn, from: ServerId, granted: boolean, options: Options): void {
+  const { role } = turn.server.volatile;
+  if (role.name !== 'preCandidate') return;
+  const { rules } = options;
+  const ballots = withSlot(role.votes, from, rules.ballot(role.votes[from]!, granted));
+  if (ballots !== role.votes) changeRole(turn, preCandidateOf(ballots));
+  const { id } = turn.server;
+  const groups = rules.groups(configurationOf(turn.server, options));
+  const count = countVotes(ballots, groups, id, rules);
+  const facts = withGroup({ votes: count.agreed, needed: count.needed }, groups, count);
+  if (!hasQuorum(count)) {
+    report(turn, refused('PV-4', facts));
+    return;
+  }
+  report(turn, actedOn('PV-4', facts));
+  campaign(turn, options, false);
+}

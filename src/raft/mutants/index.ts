@@ -1,0 +1,46 @@
+/**
+ * The rules that can be switched off, each by the name of what servers do instead. To add one, add it to its list in
+ * `mutants/`: menus, commands, links, scenario files and tests take it from there.
+ */
+import { BEYOND_FIGURE_2 } from './beyond-figure-2.ts';
+import { CLIENT_MUTANTS } from './clients.ts';
+import type { Mutant } from './define.ts';
+import { FIGURE_2_MUTANTS } from './figure-2.ts';
+import { type Rules, rules } from '../core/rules.ts';
+
+/** In the order of the rules' boxes: a list of them is always sorted so. */
+export const MUTANTS = { ...FIGURE_2_MUTANTS, ...BEYOND_FIGURE_2, ...CLIENT_MUTANTS } as const satisfies Record<
+  string,
+  Mutant
+>;
+
+export type MutantId = keyof typeof MUTANTS;
+
+export const MUTANT_IDS = Object.keys(MUTANTS) as readonly MutantId[];
+
+export const MUTANT_RULES = Object.fromEntries(MUTANT_IDS.map((id) => [id, MUTANTS[id].rule])) as {
+  readonly [Id in MutantId]: (typeof MUTANTS)[Id]['rule'];
+};
+
+export const isMutantId = (id: unknown): id is MutantId => typeof id === 'string' && Object.hasOwn(MUTANTS, id);
+
+/** In the order of the registry, so that the same rules off are the same list. */
+export const sortMutants = (ids: readonly MutantId[]): readonly MutantId[] =>
+  MUTANT_IDS.filter((id) => ids.includes(id));
+
+/**
+ * The published rules with those of `ids` replaced; the very table of the published ones when there are none. A rule that
+ * is off never throws: it leads to states that the checks then find.
+ */
+export function rulesWith(ids: readonly MutantId[]): Rules {
+  return ids.reduce<Rules>((table, id) => ({ ...table, ...MUTANTS[id].change }), rules);
+}
+
+const decisionOf = (id: MutantId): string => Object.keys(MUTANTS[id].change)[0]!;
+
+/**
+ * The one of `ids` that replaces the same decision as `id` in another way: both cannot be off at once, because either
+ * would hide the other.
+ */
+export const conflictingMutant = (id: MutantId, ids: readonly MutantId[]): MutantId | undefined =>
+  ids.find((other) => other !== id && decisionOf(other) === decisionOf(id));

@@ -1,0 +1,16 @@
+/** The disk reports back: what a server said or did may now count for itself. */
+import { countOwnCopy } from '../replication/commitment.ts';
+import { countOwnVote } from '../elections/candidate.ts';
+import { volatileOf, writesOf } from '../core/state.ts';
+import { changeVolatile, type Turn } from '../core/turn.ts';
+import type { Index, Options, WriteId } from '../core/types.ts';
+
+/** `write` and all before it are durable; the log was `lastIndex` long when it was issued. */
+export function handleWriteCompleted(turn: Turn, write: WriteId, lastIndex: Index, options: Options): void {
+  const { commitIndex, lastApplied, leaderId, role, writes, reads } = turn.server.volatile;
+  if (write <= writes.written) return;
+  const reached = writesOf(writes.issued, write, writes.term, writes.log);
+  changeVolatile(turn, volatileOf(commitIndex, lastApplied, leaderId, role, reached, reads));
+  countOwnVote(turn, options);
+  countOwnCopy(turn, lastIndex, options);
+}

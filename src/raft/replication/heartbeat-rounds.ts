@@ -1,0 +1,88 @@
+/**
+ * Numbered rounds of heartbeats (diss. §6.4). A majority that answers a round proves that no newer leader had been elected
+ * when it began. ReadIndex asks for that proof after each read; a lease trusts the last one for a while.
+ */
+import { configurationOf } from '../core/configuration.ts';
+import { acted, actedOn } from '../core/reports.ts';
+import { type QuorumCount, countQuorum, hasQuorum } from '../core/quorum.ts';
+import { extrasIn, withExtras, withSlots } from '../core/state.ts';
+import { changeRole, report, type Turn, turnOf } from '../core/turn.ts';
+import type { Leader, Options, Rounds, Server, ServerId } from '../core/types.ts';
+
+const LEASE_GIVEN_UP = acted('LT-5');
+const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0 };
+
+export function roundsOf({ volatile: { role } }: Server): Rounds {
+  return (role.name === 'leader' ? extrasIn(role).rounds : undefined) ?? NO_ROUNDS;
+}
+
+/** LL-2: whether leaders hold leases. */
+export const usesLeases = ({ leases, stickiness, rules }: Options): boolean =>
+  leases === true && rules.mayLease(stickiness === true);
+
+/**
+ * Every AppendEntries from here on belongs to a new round. LL-1: its lease counts from now, not from the answers. A voter's
+ * loyalty begins when the heartbeat arrives, and its answer may take any time.
+ */
+export function beginRound(turn: Turn, options: Options): void {
+  const { clock, server } = turn;
+  const before = roundsOf(server);
+  const round = before.round + 1;
+  changeRounds(turn, { round });
+  if (clock !== undefined && usesLeases(options) && !hasSentTimeoutNow(server)) {
+    const useful = before.renewals.filter(({ until }) => until > clock.now);
+    changeRounds(turn, { renewals: [...useful, { round, until: clock.now + clock.leaseDuration }] });
+  }
+  recordRoundResponse(turn, server.id, round, options);
+}
+
+/** A refusal for the log counts as well: it accepts the leader's term. */
+export function recordRoundResponse(turn: Turn, from: ServerId, round: number, options: Options): void {
+  const { answered, renewals } = roundsOf(turn.server);
+  if (round <= (answered[from] ?? 0)) return;
+  changeRounds(turn, { answered: withSlots(answered, [from], round) });
+  const renewal = renewals.findLast((one) => hasQuorum(countRound(turn.server, one.round, options)));
+  if (renewal === undefined) return;
+  report(turn, actedOn('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
+  changeRounds(turn, { leaseUntil: renewal.until, renewals: renewals.filter((one) => one.round > renewal.round) });
+}
+
+/** How many have answered this round or a later one, and how many must. */
+export function countRound(server: Server, round: number, options: Options): QuorumCount {
+  const { rules } = options;
+  return countQuorum(
+    roundsOf(server).answered,
+    round,
+    rules.groups(configurationOf(server, options)),
+    server.id,
+    rules,
+  );
+}
+
+/**
+ * LT-5: loyal voters do vote for a successor. TimeoutNow may arrive long after the transfer was given up, so there is no
+ * lease for the rest of the term. That is noted without leases too, since they may be switched on later.
+ */
+export function giveUpLease(turn: Turn, leader: Leader, options: Options): void {
+  if (hasSentTimeoutNow(turn.server)) return;
+  changeRole(turn, withExtras(leader, { hasHandedOver: true }));
+  if (options.leases === true) report(turn, LEASE_GIVEN_UP);
+  if (extrasIn(leader).rounds !== undefined) changeRounds(turn, { renewals: [], leaseUntil: 0 });
+}
+
+/** The server without its lease, and without the renewals that are still pending. Unchanged if they have all expired. */
+export function withoutLease(server: Server, now: number): Server {
+  const { leaseUntil, renewals } = roundsOf(server);
+  if (leaseUntil <= now && renewals.every(({ until }) => until <= now)) return server;
+  const turn = turnOf(server, undefined);
+  changeRounds(turn, { renewals: [], leaseUntil: 0 });
+  return turn.server;
+}
+
+export const hasSentTimeoutNow = ({ volatile: { role } }: Server): boolean =>
+  role.name === 'leader' && extrasIn(role).hasHandedOver === true;
+
+function changeRounds(turn: Turn, changed: Partial<Rounds>): void {
+  const { role } = turn.server.volatile;
+  if (role.name === 'leader') changeRole(turn, withExtras(role, { rounds: { ...roundsOf(turn.server), ...changed } }));
+}

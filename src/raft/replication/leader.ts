@@ -1,0 +1,162 @@
+/** Log replication as the leader sees it (§5.3): what it sends to whom, and what the answers teach it. */
+import { recordResponse } from '../roles/check-quorum.ts';
+import { sendSnapshotChunk, withoutObsoleteSnapshot } from './snapshot-chunks.ts';
+import { advanceCommitIndex } from './commitment.ts';
+import { receiversOf } from '../core/configuration.ts';
+import { sendAfterTermWrite } from '../core/durability.ts';
+import { acted, refused } from '../core/reports.ts';
+import { sendTimeoutNow } from './timeout-now.ts';
+import { entriesFrom, lastIndex, termAt } from '../core/log.ts';
+import {
+  appendEntriesRequest,
+  type AppendEntriesRequest,
+  type AppendEntriesResponse,
+  inRound,
+} from '../core/messages.ts';
+import { beginRound, recordRoundResponse } from './heartbeat-rounds.ts';
+import { extrasIn, leaderRoleOf, withSlot } from '../core/state.ts';
+import { dropStaleResponse } from '../roles/terms.ts';
+import { SET_HEARTBEAT_TIMER } from '../core/timers.ts';
+import { changeRole, emit, report, type Turn } from '../core/turn.ts';
+import type { Index, Leader, Options, Server, ServerId, Term } from '../core/types.ts';
+
+const HEARTBEAT = acted('AE-6');
+const SENT = acted('LR-3');
+const MATCHED = acted('LR-4');
+const ONE_BACK = acted('LR-5');
+const TERM_BACK = acted('LR-6');
+
+/** AE-6, LR-3: to everybody, from nextIndex on; whatever is unacknowledged goes once more, for ever. */
+export function sendHeartbeats(turn: Turn, options: Options): void {
+  report(turn, HEARTBEAT);
+  emit(turn, SET_HEARTBEAT_TIMER);
+  if (options.leases === true || turn.server.volatile.reads !== undefined) beginRound(turn, options);
+  replicate(turn, 0, options);
+}
+
+/**
+ * LR-3: sends from nextIndex to every server to which the log was sent up to `sentBefore` at least. Those that are
+ * further behind are being served in batches, and get the next one when they answer.
+ */
+export function replicate(turn: Turn, sentBefore: Index, options: Options): void {
+  const { id, persistent, volatile } = turn.server;
+  const { role } = volatile;
+  if (role.name !== 'leader') return;
+  const { nextIndex, matchIndex, sentIndex, pending, extras } = role;
+  const { base } = persistent.log;
+  let behind: ServerId[] | null = null;
+  let sent: Index[] | null = null;
+  let request: AppendEntriesRequest | null = null;
+  for (const server of receiversOf(turn.server, role, options)) {
+    if (server === id || sentIndex[server]! < sentBefore) continue;
+    if (options.rules.needsSnapshot(nextIndex[server]!, base.index)) {
+      (behind ??= []).push(server);
+      continue;
+    }
+    // Servers with the same nextIndex are sent the same value.
+    if (request === null || request.prevLogIndex !== nextIndex[server]! - 1) {
+      request = requestFrom(turn.server, role, nextIndex[server]!, options);
+      if (request.entries.length > 0) report(turn, SENT);
+    }
+    sendAfterTermWrite(turn, server, request, options);
+    const last = request.prevLogIndex + request.entries.length;
+    if (last !== sentIndex[server]) (sent ??= sentIndex.slice())[server] = last;
+  }
+  if (sent !== null) changeRole(turn, leaderRoleOf(nextIndex, matchIndex, sent, pending, extras));
+  behind?.forEach((server) => sendSnapshotChunk(turn, turn.server.volatile.role as Leader, server, options));
+}
+
+/** One AppendEntries to one server, from its nextIndex on; a part of the snapshot where that entry is gone (SN-3). */
+export function sendAppendEntries(turn: Turn, leader: Leader, to: ServerId, options: Options): void {
+  const { nextIndex, matchIndex, sentIndex, pending, extras } = leader;
+  if (options.rules.needsSnapshot(nextIndex[to]!, turn.server.persistent.log.base.index)) {
+    sendSnapshotChunk(turn, leader, to, options);
+    return;
+  }
+  const request = requestFrom(turn.server, leader, nextIndex[to]!, options);
+  if (request.entries.length > 0) report(turn, SENT);
+  sendAfterTermWrite(turn, to, request, options);
+  const last = request.prevLogIndex + request.entries.length;
+  changeRole(turn, leaderRoleOf(nextIndex, matchIndex, withSlot(sentIndex, to, last), pending, extras));
+}
+
+function requestFrom(server: Server, leader: Leader, nextIndex: Index, options: Options): AppendEntriesRequest {
+  const { currentTerm, log } = server.persistent;
+  const { commitIndex } = server.volatile;
+  const prevLogIndex = nextIndex - 1;
+  const entries = entriesFrom(log, nextIndex, options.maxEntries);
+  const prevLogTerm = termAt(log, prevLogIndex);
+  const request = appendEntriesRequest(currentTerm, server.id, prevLogIndex, prevLogTerm, entries, commitIndex);
+  return inRound(request, extrasIn(leader).rounds?.round);
+}
+
+export function handleAppendEntriesResponse(
+  turn: Turn,
+  from: ServerId,
+  response: AppendEntriesResponse,
+  options: Options,
+): void {
+  const leader = acceptResponse(turn, from, response.term, options);
+  if (leader === null) return;
+  if (response.success) recordMatch(turn, leader, from, response.matchIndex, options);
+  else backtrack(turn, leader, from, response, options);
+  if (response.round !== undefined) recordRoundResponse(turn, from, response.round, options);
+}
+
+/** What this leader was when an answer to its term came; null where nobody waits for it any more (TM-3, MC-8). */
+export function acceptResponse(turn: Turn, from: ServerId, term: Term, options: Options): Leader | null {
+  const { persistent, volatile } = turn.server;
+  if (options.rules.staleReply(term, persistent.currentTerm) || volatile.role.name !== 'leader') {
+    dropStaleResponse(turn, term);
+    return null;
+  }
+  if (!receiversOf(turn.server, volatile.role, options).includes(from)) {
+    report(turn, refused('MC-8', { server: from }));
+    return null;
+  }
+  return options.checkQuorum === true ? recordResponse(turn, volatile.role, from) : volatile.role;
+}
+
+/** LR-4: this follower's log agrees with the leader's up to `verified`, which its answer names (AE-7). */
+export function recordMatch(turn: Turn, leader: Leader, from: ServerId, verified: Index, options: Options): void {
+  const last = lastIndex(turn.server.persistent.log);
+  const before = leader.matchIndex[from]!;
+  const match = options.rules.matchAfterSuccess(before, verified, last);
+  report(turn, MATCHED);
+  if (match !== before || leader.nextIndex[from] !== match + 1) {
+    const nextIndex = withSlot(leader.nextIndex, from, match + 1);
+    const matchIndex = withSlot(leader.matchIndex, from, match);
+    const sentIndex = leader.sentIndex[from]! < match ? withSlot(leader.sentIndex, from, match) : leader.sentIndex;
+    const extras = withoutObsoleteSnapshot(extrasIn(leader), from, match);
+    changeRole(turn, leaderRoleOf(nextIndex, matchIndex, sentIndex, leader.pending, extras));
+  }
+  if (match > before) advanceCommitIndex(turn, before, match, options);
+  if (options.rules.isLevel(match, last)) sendTimeoutNow(turn, from, options);
+  // What was sent already is on its way, or the next heartbeat repeats it; only a rest that no message carries goes
+  // now, and only when all before it has arrived. Without this every answer would set off the same entries once more,
+  // and every heartbeat to a server that is far behind one more train of them.
+  const { role } = turn.server.volatile;
+  if (role.name === 'leader' && role.sentIndex[from] === match && last > match)
+    sendAppendEntries(turn, role, from, options);
+}
+
+/**
+ * LR-5, LR-6: the logs differ at prevLogIndex: tries further back, at once. A refusal of an earlier request has been
+ * acted upon; one of what this follower had acknowledged would mean that its disk has lost something (PS-6).
+ */
+function backtrack(turn: Turn, leader: Leader, from: ServerId, refusal: AppendEntriesResponse, options: Options): void {
+  const { rules } = options;
+  const { prevLogIndex } = refusal;
+  const before = leader.nextIndex[from]!;
+  const match = leader.matchIndex[from]!;
+  const stale = rules.staleRefusal(prevLogIndex, before);
+  const next = stale ? before : rules.nextAfterRefusal(turn.server.persistent.log, before, match, refusal);
+  if (next === before) {
+    report(turn, refused('LR-5', { prevLogIndex, nextIndex: before }));
+    return;
+  }
+  report(turn, refusal.conflictIndex === 0 ? ONE_BACK : TERM_BACK);
+  const nextIndex = withSlot(leader.nextIndex, from, next);
+  const { matchIndex, sentIndex, pending, extras } = leader;
+  sendAppendEntries(turn, leaderRoleOf(nextIndex, matchIndex, sentIndex, pending, extras), from, options);
+}

@@ -1,0 +1,23 @@
+/** A server drops the entries that its state machine has taken in (§7, diss. §5.1), each on its own. */
+import { configurationAt } from '../core/configuration.ts';
+import { changeLog } from '../core/durability.ts';
+import { actedOn, refused } from '../core/reports.ts';
+import { compacted, termAt } from '../core/log.ts';
+import { report, type Turn } from '../core/turn.ts';
+import type { Index, Options } from '../core/types.ts';
+
+/**
+ * SN-1, SN-2: `data` is what the state machine was after entry `index`. One write puts the snapshot on disk and takes the
+ * entries off it, so a crash never finds the one without the other. A leader may do so while followers lag (SN-10).
+ */
+export function compact(turn: Turn, index: Index, data: string, options: Options): void {
+  const { persistent, volatile } = turn.server;
+  const { log } = persistent;
+  if (index <= log.base.index || !options.rules.mayCompact(index, volatile.lastApplied)) {
+    report(turn, refused('SN-1', { index, lastApplied: volatile.lastApplied, lastIncludedIndex: log.base.index }));
+    return;
+  }
+  report(turn, actedOn('SN-1', { index }));
+  const lastConfig = configurationAt(log, index, options);
+  changeLog(turn, compacted(log, { index, term: termAt(log, index), lastConfig, data }));
+}

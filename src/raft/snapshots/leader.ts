@@ -1,0 +1,32 @@
+/** What the answers to InstallSnapshot teach the leader (§7). */
+import { snapshotInFlightTo, sendSnapshotChunk, withSnapshotInFlight } from '../replication/snapshot-chunks.ts';
+import { refused } from '../core/reports.ts';
+import { recordMatch, acceptResponse } from '../replication/leader.ts';
+import { extrasIn, withExtras } from '../core/state.ts';
+import { report, type Turn } from '../core/turn.ts';
+import type { InstallSnapshotResponse } from '../core/messages.ts';
+import type { Options, ServerId } from '../core/types.ts';
+
+/**
+ * SN-5: the next part goes when the one before it has arrived; after the last, entries follow (LR-4). A follower that has
+ * lost the parts, as in a crash, says so by `received`, and is sent them again from there.
+ */
+export function handleInstallSnapshotResponse(
+  turn: Turn,
+  from: ServerId,
+  response: InstallSnapshotResponse,
+  options: Options,
+): void {
+  const leader = acceptResponse(turn, from, response.term, options);
+  if (leader === null) return;
+  const { lastIncludedIndex, offset, received, installed } = response;
+  const sending = snapshotInFlightTo(extrasIn(leader), from);
+  if (installed) {
+    recordMatch(turn, leader, from, lastIncludedIndex, options);
+  } else if (sending?.snapshot.index === lastIncludedIndex && sending.offset === offset) {
+    const next = withSnapshotInFlight(extrasIn(leader), { ...sending, offset: received });
+    sendSnapshotChunk(turn, withExtras(leader, { sending: next.sending }), from, options);
+  } else {
+    report(turn, refused('SN-5', { offset, lastIncludedIndex }));
+  }
+}

@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import {
+  executeCommand,
+  advanceTo,
+  commitmentAt,
+  createWorld,
+  defaultRun,
+  messagesInFlight,
+  takeEvent,
+  type World,
+} from '../../history/index.ts';
+import { cases } from '../../dev/testing/cases.ts';
+import { entryAt } from '../../raft/core/log.ts';
+import { willBeOverwritten } from './commitment.ts';
+import { simulateFaultRun } from '../random-runs/fault-runs.ts';
+import { followerOf, simulateLeaderChurn, leaderOf, MS, settledWorld, write } from '../testing/fixtures.ts';
+
+test('the four facts come one after the other', () => {
+  const world = settledWorld();
+  const leader = leaderOf(world);
+  const follower = followerOf(world);
+  write(world, 'x', '1', leader);
+  const index = world.nodes[leader - 1]!.server.persistent.log.length + 1;
+  const seen: string[] = [];
+  for (let i = 0; i < 200; i++) {
+    takeEvent(world);
+    const facts = [leader, follower].map((server) => {
+      const marks = commitmentAt(world, server, index);
+      return marks === null
+        ? '-'
+        : Object.entries(marks)
+            .filter(([, holds]) => holds)
+            .map(([name]) => name)
+            .join(' ');
+    });
+    if (facts.join(' | ') !== seen.at(-1)) seen.push(facts.join(' | '));
+  }
+  expect(seen[0]).toBe('- | -');
+  expect(seen).toContain(' | -');
+  // Its copies commit it when the third server acknowledges, before the leader hears of it.
+  expect(seen.findIndex((facts) => facts.startsWith('majority committed |'))).toBeGreaterThan(0);
+  expect(seen.at(-1)).toBe('majority committed known applied | majority committed known applied');
+});
+
+/** Figure 8 (c): an entry of an older term, brought to a majority by a later leader. */
+test('an entry that lies on a majority need not be committed', () => {
+  const log = [[1, 2], [1, 2], [1], [1], [1, 3]];
+  const initial = log.map((terms, i) => ({ id: i + 1, currentTerm: 3, votedFor: 0, log: terms }));
+  const run = defaultRun(1);
+  const world = createWorld({ ...run, options: { ...run.options, noop: false }, clock: 'manual', initial });
+  const deliver = (from: number, to: number) => {
+    const found = messagesInFlight(world).find((message) => message.from === from && message.to === to)!;
+    executeCommand(world, 'deliver', { message: found.id });
+  };
+  advanceTo(world, MS);
+  executeCommand(world, 'timeout', { server: 1 });
+  for (const voter of [2, 3]) deliver(1, voter);
+  for (const voter of [2, 3]) deliver(voter, 1);
+  expect(leaderOf(world)).toBe(1);
+  // Two refusals later S3 holds entry 2, and the leader knows.
+  for (let i = 0; i < 4; i++) exchange(world, deliver);
+  expect(commitmentAt(world, 3, 2)).toEqual({ majority: true, committed: false, known: false, applied: false });
+  expect(commitmentAt(world, 1, 3)).toBeNull();
+});
+
+function exchange(world: World, deliver: (from: number, to: number) => void): void {
+  for (const [from, to] of [
+    [1, 3],
+    [3, 1],
+  ] as const) {
+    if (messagesInFlight(world).some((message) => message.from === from && message.to === to)) deliver(from, to);
+  }
+}
+
+/** How many entries are said to go; none of them may be in the log of a leader that came after the other was committed. */
+function doomedIn(world: World): number {
+  const { items, length } = world.ghost!.ledger;
+  const doomed = world.nodes.flatMap(({ server: { persistent } }) => {
+    const { entries, length: end } = persistent.log;
+    return entries.slice(0, end).filter(({ index }) => willBeOverwritten(world, persistent.log, index));
+  });
+  for (const { status, server } of world.nodes) {
+    const { currentTerm, log } = server.persistent;
+    if (status === 'down' || server.volatile.role.name !== 'leader') continue;
+    const isLater = items.slice(0, length).every(({ committedIn }) => committedIn < currentTerm);
+    if (isLater) for (const entry of doomed) expect(entryAt(log, entry.index)).not.toEqual(entry);
+  }
+  return doomed.length;
+}
+
+test('what is said to go is never what stays, whatever a disk loses and whichever rule is off', () => {
+  let doomed = 0;
+  const watch = (world: World) => {
+    doomed += doomedIn(world);
+  };
+  for (let seed = 1; seed <= cases(30); seed++) {
+    for (const unsafe of [[], ['votesTwice']] as const) simulateFaultRun(seed, { servers: 3, unsafe, watch });
+    simulateLeaderChurn(seed, ({ world }) => watch(world), 40, 'all');
+  }
+  expect(doomed).toBeGreaterThan(10);
+});

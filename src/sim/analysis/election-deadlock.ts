@@ -1,0 +1,52 @@
+/**
+ * The election deadlock that `membersAtApply` allows. A server that has applied its own removal never starts an election,
+ * but the others may still need its vote, and it rejects them if its log is more up to date than theirs.
+ */
+import { configurationOf, allVotersIn, isMajority } from '../../raft/core/configuration.ts';
+import { canCampaign } from '../../raft/roles/election-timer.ts';
+import { lastIndex, lastTerm } from '../../raft/core/log.ts';
+import { rules } from '../../raft/core/rules.ts';
+import type { Configuration, ServerId } from '../../raft/core/types.ts';
+import type { Envelope } from '../state/envelope.ts';
+import { newestLeader } from './configuration.ts';
+import { pendingMessages } from '../network/network.ts';
+import type { SimNode } from '../state/node.ts';
+import { nodeOf, type World } from '../state/world.ts';
+
+export interface ElectionDeadlock {
+  /** Of the servers that start elections, one with the most up-to-date log. */
+  readonly candidate: ServerId;
+  /** The last configuration that the candidate has applied. */
+  readonly configuration: Configuration;
+  /** The voters of that configuration whose logs are more up to date. None of them starts elections. */
+  readonly blockers: readonly ServerId[];
+}
+
+/** Null unless no server can ever be elected, even with all servers running and all links working. */
+export function findElectionDeadlock(world: World): ElectionDeadlock | null {
+  const { options, nodes } = world;
+  if (options.membersAtApply !== true || world.astray || newestLeader(world) !== null || logsMayChange(world))
+    return null;
+  const candidates = nodes.filter(({ server }) => canCampaign(server, options));
+  const best = candidates.find((one) => candidates.every((other) => isUpToDate(one, other)));
+  if (best === undefined || candidates.some((candidate) => canWin(world, candidate))) return null;
+  const configuration = configurationOf(best.server, options);
+  const blockers = allVotersIn(configuration).filter((id) => !isUpToDate(best, nodeOf(world, id)));
+  return { candidate: best.id, configuration, blockers };
+}
+
+/** A late message from an earlier leader can still extend a log, and a crash can still shorten one. */
+function logsMayChange(world: World): boolean {
+  const isUnwritten = ({ server, durable }: SimNode): boolean => server.persistent.log !== durable.log;
+  const carriesLog = ({ body }: Pick<Envelope, 'body'>): boolean =>
+    body.type === 'AppendEntriesRequest' || body.type === 'InstallSnapshotRequest';
+  return world.nodes.some(isUnwritten) || pendingMessages(world).some(carriesLog);
+}
+
+const canWin = (world: World, candidate: SimNode): boolean =>
+  isMajority(configurationOf(candidate.server, world.options), (id) => isUpToDate(candidate, nodeOf(world, id)));
+
+function isUpToDate(candidate: SimNode, voter: SimNode): boolean {
+  const [log, voterLog] = [candidate.server.persistent.log, voter.server.persistent.log];
+  return rules.upToDate(lastTerm(log), lastIndex(log), lastTerm(voterLog), lastIndex(voterLog));
+}

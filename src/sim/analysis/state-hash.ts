@@ -1,0 +1,138 @@
+/**
+ * A 32-bit hash of the whole state: equal worlds have equal digests on every machine. Logs enter by their ends and
+ * through the trail of all events, so its cost does not grow with the run.
+ */
+import { lastIndex, lastTerm, snapshotOf } from '../../raft/core/log.ts';
+import { isIdle } from '../../raft/core/state.ts';
+import type { Persistent, Role, Server } from '../../raft/core/types.ts';
+import type { SimOperation } from '../state/operation.ts';
+import type { SimClient } from '../state/clients.ts';
+import { DEFAULT_READ_MODE } from '../settings/read-modes.ts';
+import { type SettingDefinition, SETTINGS } from '../settings/settings.ts';
+import type { Envelope } from '../state/envelope.ts';
+import { messageTerm } from '../network/message-kind.ts';
+import { messagesInFlight } from '../network/network.ts';
+import { OPTIONS } from '../settings/options.ts';
+import { type SimNode, ACCURATE_CLOCK, type ServerTimer } from '../state/node.ts';
+import { mixBits } from '../util/random.ts';
+import type { World } from '../state/world.ts';
+
+export function stateHash(world: World): number {
+  let hash = world.trail;
+  const add = (value: number | string): void => {
+    hash = fold(hash, value);
+  };
+  for (const value of [world.now, world.takenNow, world.events, world.nextMessage, world.seq, world.nextCommand])
+    add(value);
+  // Only where it changed hands, so that runs of which it never did keep their digest.
+  if (world.manual !== (world.run.clock === 'manual')) add('clock');
+  world.unsafe.forEach(add);
+  for (const { id, default: usual, later } of DIAL_LIST) {
+    if (later !== true) add(world.dials[id]);
+    else if (world.dials[id] !== usual) [id, world.dials[id]].forEach(add);
+  }
+  for (const { id } of OPTIONS) {
+    if (world.options[id] !== (world.run.options[id] ?? false)) add(id);
+  }
+  world.cut.forEach(add);
+  world.sentOn.forEach(add);
+  world.nodes.forEach((node) => addNode(add, node));
+  messagesInFlight(world).forEach((envelope) => addEnvelope(add, envelope));
+  world.poorLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
+  const { all, reads, open, closed, nextRequest } = world.clients;
+  if (reads !== DEFAULT_READ_MODE) add(reads);
+  for (const value of [closed.length, nextRequest]) add(value);
+  all.forEach((client) => addClient(add, client));
+  open.forEach((operation) => addOperation(add, operation));
+  return hash >>> 0;
+}
+
+const DIAL_LIST: readonly SettingDefinition[] = SETTINGS;
+
+type Add = (value: number | string) => void;
+
+function addNode(add: Add, node: SimNode): void {
+  add(node.status);
+  addServer(add, node.server);
+  addPersistent(add, node.durable);
+  addTimer(add, node.election);
+  addTimer(add, node.heartbeat);
+  if (node.silence.setAt > 0) {
+    addTimer(add, node.silence);
+    add(node.silenceDraws);
+  }
+  for (const value of [node.durableWrite, node.writes.length, node.held.length, node.inbox.length]) add(value);
+  node.writes.forEach(({ write, dueAt }) => [write, dueAt].forEach(add));
+  node.held.forEach(({ after, to }) => [after, to].forEach(add));
+  node.inbox.forEach(({ envelope, write }) => [envelope?.id ?? 0, write?.write ?? 0].forEach(add));
+  add(node.electionDraws);
+  add(node.heartbeatDraws);
+  add(node.machine.applied);
+  node.machine.keys.forEach(add);
+  node.machine.values.forEach(add);
+  node.machine.sessions.forEach(({ clientId, firstUnanswered }) => [clientId, firstUnanswered].forEach(add));
+  if (node.clock.rate !== ACCURATE_CLOCK.rate) add(node.clock.rate);
+  if (node.stalled) add('stalled');
+}
+
+function addServer(add: Add, { persistent, volatile }: Server): void {
+  addPersistent(add, persistent);
+  const { commitIndex, lastApplied, leaderId, role, writes } = volatile;
+  for (const value of [commitIndex, lastApplied, leaderId, writes.issued, writes.written, writes.term, writes.log])
+    add(value);
+  addRole(add, role);
+  volatile.reads?.forEach(({ request, waitsFor, readIndex }) => [request, waitsFor, readIndex].forEach(add));
+}
+
+function addPersistent(add: Add, { currentTerm, votedFor, log }: Persistent): void {
+  for (const value of [currentTerm, votedFor, log.base.index, lastIndex(log), lastTerm(log)]) add(value);
+  const snapshot = snapshotOf(log);
+  if (snapshot !== null) add(snapshot.data);
+  if (log.change) add(log.change.index);
+}
+
+function addRole(add: Add, role: Role): void {
+  add(role.name);
+  if (role.name === 'candidate' || role.name === 'preCandidate') role.votes.forEach(add);
+  if (role.name === 'follower' && role.hearsLeader === true) add('hears');
+  if (role.name === 'follower' && role.receiving) add(role.receiving.data);
+  if (role.name !== 'leader') return;
+  for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) slots.forEach(add);
+  role.pending.forEach(({ index, request }) => [index, request].forEach(add));
+  if (isIdle(role.extras)) return;
+  const { heard, transferee, sending, changes, catchUp, rounds } = role.extras;
+  add(transferee);
+  heard.forEach(add);
+  sending.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
+  changes.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
+  if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.progress.reduce((a, b) => a + b)].forEach(add);
+  if (rounds !== undefined) [rounds.round, rounds.leaseUntil, ...rounds.answered].forEach(add);
+}
+
+function addTimer(add: Add, { deadline, seq, setAt, remaining }: ServerTimer): void {
+  for (const value of [deadline, deadline === Infinity ? 0 : seq, setAt, remaining]) add(value);
+}
+
+function addEnvelope(add: Add, envelope: Envelope): void {
+  for (const value of [envelope.id, envelope.from, envelope.to, envelope.deliverAt, messageTerm(envelope)]) add(value);
+}
+
+function addClient(add: Add, { leader, draws, cutFrom, dials, clientId, sequenceNum }: SimClient): void {
+  [leader, draws, ...cutFrom, ...Object.entries(dials).flat()].forEach(add);
+  if (clientId !== 0) [clientId, sequenceNum].forEach(add);
+}
+
+function addOperation(add: Add, { id, asked, request, attempts }: SimOperation): void {
+  for (const value of [id, asked, request, attempts]) add(value);
+}
+
+/** Numbers beyond 32 bits, as times are after an hour, enter in two halves. */
+function fold(hash: number, value: number | string): number {
+  if (typeof value === 'string') {
+    let folded = fold(hash, value.length);
+    for (let i = 0; i < value.length; i++) folded = mixBits(folded ^ value.charCodeAt(i));
+    return folded;
+  }
+  if (!Number.isFinite(value)) return mixBits(hash ^ 0x7fffffff);
+  return mixBits(mixBits(hash ^ (value | 0)) ^ Math.floor(value / 0x1_0000_0000));
+}

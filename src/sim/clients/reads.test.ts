@@ -1,0 +1,137 @@
+import { describe, expect, test } from 'vitest';
+import { checkHistory } from '../../linearizability/index.ts';
+import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
+import {
+  executeCommand,
+  advanceTo,
+  type CommandArgs,
+  defaultRun,
+  messagesInFlight,
+  newestLeader,
+  takeEvent,
+  type World,
+} from '../../history/index.ts';
+import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { clientHistory } from './client-history.ts';
+import { READ_MODE_IDS, READ_MODES } from '../settings/read-modes.ts';
+
+const wait = (world: World, millis: number) => advanceTo(world, world.now + millis * MS);
+const last = (world: World) => clientHistory(world).operations.at(-1)!;
+const verdict = (world: World) => checkHistory(clientHistory(world).recorded);
+
+/** x was 1 when the leader was cut off. At this very instant C2 has heard that it is 2. */
+function withDeposedLeader(way: string, fault?: string, args: CommandArgs = {}) {
+  const world = settledWorld();
+  if (way === 'lease') executeCommand(world, 'setReads', { way });
+  write(world, 'x', '1');
+  wait(world, 200);
+  const old = leaderOf(world);
+  executeCommand(world, 'partition', { sides: [[old]] });
+  if (fault !== undefined) executeCommand(world, fault, { server: old, ...args });
+  while ((newestLeader(world)?.id ?? old) === old) takeEvent(world);
+  executeCommand(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
+  while (world.clients.open.length > 0) takeEvent(world);
+  executeCommand(world, 'resume', { server: old });
+  executeCommand(world, 'read', { key: 'x', way, target: old });
+  wait(world, 3000);
+  return world;
+}
+
+test.each(READ_MODE_IDS)('%s: a key without a value is not an empty one', (way) => {
+  const world = settledWorld();
+  write(world, 'x', '');
+  wait(world, 200);
+  for (const key of ['x', 'y']) executeCommand(world, 'read', { key, way });
+  wait(world, 200);
+  expect(clientHistory(world).recorded.slice(1)).toMatchObject([{ result: '' }, { result: null }]);
+});
+
+describe('at a deposed leader', () => {
+  test.each(READ_MODES.filter(({ isSafe }) => !isSafe))(
+    '$id: the old value, and two operations prove it stale',
+    ({ id }) => {
+      const world = withDeposedLeader(id);
+      expect(last(world).result).toBe('1');
+      expect(verdict(world)).toMatchObject({ conflict: { kind: 'staleRead', operations: [1, 2] } });
+    },
+  );
+
+  test.each(['log', 'readIndex', 'follower'])('%s: no answer until the network is healed', (way) => {
+    const world = withDeposedLeader(way);
+    expect(last(world).outcome).toBe('pending');
+    executeCommand(world, 'healAll', {});
+    wait(world, 500);
+    expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
+  });
+
+  test('a lease is over in time, also after a stall; not when the clock is slow or has stood still', () => {
+    const read = (fault?: string, args?: CommandArgs) => last(withDeposedLeader('lease', fault, args)).result;
+    expect([read(), read('stall'), read('pause'), read('drift', { rate: 10 })]).toEqual(['2', '2', '1', '1']);
+  });
+});
+
+test('RI-6: with monotonic reads a server that lags does not answer a client that has seen more', () => {
+  const run = (state: string) => {
+    const world = settledWorld();
+    const away = followerOf(world);
+    executeCommand(world, 'setOption', { option: 'monotonicReads', state });
+    executeCommand(world, 'partition', { sides: [[away]] });
+    write(world, 'x', '1', leaderOf(world));
+    wait(world, 100);
+    executeCommand(world, 'read', { way: 'any', target: away });
+    wait(world, 100);
+    return last(world).outcome;
+  };
+  expect([run('off'), run('on')]).toEqual(['done', 'pending']);
+});
+
+test('a value from the logs that a run began with is no fault', () => {
+  const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
+  const world = settledWorld({ ...defaultRun(1, 3), initial });
+  executeCommand(world, 'read', {});
+  wait(world, 200);
+  expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
+});
+
+test('each client works at its own rate, one operation at a time, until the dial is turned for all', () => {
+  const world = settledWorld(runWith({ clients: 3 }));
+  executeCommand(world, 'setClientDial', { client: 2, dial: 'readRate', value: 10 });
+  executeCommand(world, 'setClientDial', { client: 3, dial: 'writeRate', value: 100 });
+  wait(world, 5000);
+  executeCommand(world, 'setDial', { dial: 'readRate', value: 0 });
+  wait(world, 5000);
+  const of = (id: number) => clientHistory(world).operations.filter(({ client }) => client === id);
+  expect([of(1).length, Math.round(of(2).length / 10)]).toEqual([0, 5]);
+  expect(of(3).length).toBeGreaterThan(200);
+  expect(of(3).filter(({ invokedAt }, i, all) => i > 0 && invokedAt < all[i - 1]!.returnedAt)).toEqual([]);
+});
+
+test('choosing leases again switches on what they have lost meanwhile', () => {
+  const world = settledWorld();
+  executeCommand(world, 'setReads', { way: 'lease' });
+  expect(executeCommand(world, 'setReads', { way: 'lease' }).refusal?.reason).toBe('readsAreSo');
+  executeCommand(world, 'setOption', { option: 'stickiness', state: 'off' });
+  executeCommand(world, 'setReads', { way: 'lease' });
+  expect(world.options.stickiness).toBe(true);
+});
+
+test.each([
+  [false, 'lease'],
+  [true, 'no lease'],
+])('LT-5: leases that are switched on in a term with a transfer (%s) give %s', (hasTransfer) => {
+  const world = settledWorld();
+  const leader = leaderOf(world);
+  if (hasTransfer) {
+    executeCommand(world, 'transfer', { server: leader, to: followerOf(world) });
+    // Every TimeoutNow is lost until the leader gives up. It cannot tell that from one that is late.
+    for (const end = world.now + 400 * MS; world.now < end; takeEvent(world)) {
+      for (const { id, body } of messagesInFlight(world)) {
+        if (body.type === 'TimeoutNowRequest') executeCommand(world, 'drop', { message: id });
+      }
+    }
+  }
+  executeCommand(world, 'setReads', { way: 'lease' });
+  wait(world, 500);
+  expect(leaderOf(world)).toBe(leader);
+  expect(roundsOf(world.nodes[leader - 1]!.server).leaseUntil > world.now).toBe(!hasTransfer);
+});

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { executeCommand, advanceTo, messagesInFlight, takeEvent, type World } from '../../history/index.ts';
+import { leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
+import { clientHistory } from './client-history.ts';
+
+/** An increment is executed and its answer lost. Returns what the client is told in the end, and what x is everywhere. */
+function retried(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
+  const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
+  executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
+  executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });
+  while (world.nodes.every(({ machine }) => machine.keys.length === 0)) takeEvent(world);
+  executeCommand(world, 'drop', {
+    message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id,
+  });
+  advanceTo(world, world.now + 200 * MS);
+  meanwhile(world);
+  advanceTo(world, world.now + 3000 * MS);
+  const { outcome, result, remark } = clientHistory(world).operations[0]!;
+  return [outcome, result, remark, world.nodes.map(({ machine }) => machine.values[0]).join()];
+}
+
+test('without a session a retry increments twice', () => {
+  expect(retried('off')).toEqual(['done', '2', '', '2,2,2']);
+});
+
+test('CL-3: with one it gets the stored answer', () => {
+  expect(retried('on')).toEqual(['done', '1', 'repeated', '1,1,1']);
+});
+
+test('CL-6: also from servers that have nothing but a snapshot', () => {
+  const fromSnapshots = (world: World) => {
+    for (const { id } of world.nodes)
+      for (const name of ['compact', 'crash', 'restart']) executeCommand(world, name, { server: id });
+    expect(world.nodes.map(({ server }) => server.persistent.log.length)).toEqual([0, 0, 0]);
+  };
+  expect(retried('on', fromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);
+});
+
+test('CL-4: when its session has expired, the outcome stays unknown', () => {
+  expect(retried('on', (world) => void executeCommand(world, 'write', { key: 'y', client: 2 }))).toEqual([
+    'unknown',
+    '',
+    'expired',
+    '1,1,1',
+  ]);
+});
+
+test('a write that was sent only once goes on in a new session', () => {
+  const world = settledWorld(runWith({ mostSessions: 1 }));
+  executeCommand(world, 'setOption', { option: 'sessions' });
+  for (const client of [1, 2, 1]) {
+    executeCommand(world, 'write', { op: 'increment', client });
+    advanceTo(world, world.now + 300 * MS);
+  }
+  const { operations } = clientHistory(world);
+  expect(operations.map(({ result }) => result)).toEqual(['1', '2', '3']);
+  expect(new Set(operations.map(({ clientId }) => clientId)).size).toBe(3);
+});
+
+test('writes that begin together share one session', () => {
+  const world = settledWorld(runWith({ mostSessions: 1 }));
+  executeCommand(world, 'setOption', { option: 'sessions' });
+  for (let i = 0; i < 3; i++) executeCommand(world, 'write', { op: 'increment' });
+  advanceTo(world, world.now + 300 * MS);
+  const told = clientHistory(world).operations.map(
+    ({ outcome, clientId, sequenceNum }) => `${outcome} ${clientId} ${sequenceNum}`,
+  );
+  expect(told).toEqual(['done 2 1', 'done 2 2', 'done 2 3']);
+});

@@ -1,0 +1,63 @@
+/**
+ * When `membersAtApply` may be switched. The option decides which configuration a server uses while its log holds an
+ * unapplied configuration entry. Switching at the wrong time can leave two servers two configurations apart, and their
+ * majorities need not overlap.
+ */
+import { changeIndexOf } from '../../raft/core/configuration.ts';
+import type { Log } from '../../raft/core/log.ts';
+import type { Index, ServerId } from '../../raft/core/types.ts';
+import type { Envelope } from '../state/envelope.ts';
+import { pendingMessages } from '../network/network.ts';
+import type { SimNode } from '../state/node.ts';
+import type { CommandRejection } from '../state/types.ts';
+import { nodeOf, type World } from '../state/world.ts';
+import { rejectCommand } from './preconditions.ts';
+
+/** Why the option cannot be switched now, or null if it can. */
+export function atApplySwitchRejection(world: World): CommandRejection | null {
+  const unsettled = world.nodes.find((node) =>
+    [node.server.persistent, node.durable].some(({ log }) => hasUnappliedConfiguration(node, log)),
+  );
+  if (unsettled !== undefined) return rejectCommand('membersUnsettled', { server: unsettled.id });
+  return world.options.membersAtApply === true ? refusalToSwitchOff(world) : refusalToSwitchOn(world);
+}
+
+/** A pending disk write or message could still give a server a configuration entry that it would then not use. */
+function refusalToSwitchOn(world: World): CommandRejection | null {
+  const writing = world.nodes.find((node) =>
+    node.writes.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
+  );
+  if (writing !== undefined) return rejectCommand('membersUnsettled', { server: writing.id });
+  for (const { to, body } of pendingMessages(world)) {
+    const index = unappliedConfigurationIn(world, to, body);
+    if (index !== null) return rejectCommand('configurationInFlight', { server: to, index });
+  }
+  return null;
+}
+
+/**
+ * A newer leader may have been elected, and may have committed entries, under the configuration before the latest one. A
+ * deposed leader could then move to the configuration after the latest one without asking anyone.
+ */
+function refusalToSwitchOff({ nodes }: World): CommandRejection | null {
+  const newestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
+  const deposed = nodes.find(({ status, server: { persistent, volatile } }) => {
+    const leads = status !== 'down' && volatile.role.name === 'leader';
+    return leads && persistent.currentTerm < newestTerm && changeIndexOf(persistent.log) > 0;
+  });
+  return deposed === undefined ? null : rejectCommand('staleLeader', { server: deposed.id });
+}
+
+/** A restart resets commitIndex, so the server may have to learn again that the entry is committed. */
+const hasUnappliedConfiguration = ({ server }: SimNode, { change, applied = 0 }: Log): boolean =>
+  (change?.index ?? 0) > Math.min(applied, server.volatile.commitIndex);
+
+/** The index of a configuration entry that the receiver could append without applying it, or null if there is none. */
+function unappliedConfigurationIn(world: World, receiver: ServerId, message: Envelope['body']): Index | null {
+  if (message.type !== 'AppendEntriesRequest') return null;
+  const { currentTerm, log } = nodeOf(world, receiver).durable;
+  if (message.term < currentTerm) return null;
+  const applied = Math.max(message.leaderCommit, log.applied ?? 0, log.base.index);
+  const entry = message.entries.findLast(({ index, payload }) => payload.kind === 'configuration' && index > applied);
+  return entry?.index ?? null;
+}

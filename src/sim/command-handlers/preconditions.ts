@@ -1,0 +1,43 @@
+/** Why a command cannot be carried out, as data. */
+import type { ServerId } from '../../raft/core/types.ts';
+import { messageInFlight } from '../network/network.ts';
+import { findDegradedLink } from '../network/degraded-links.ts';
+import type { MessageId, CommandRejection } from '../state/types.ts';
+import { linkIndex, nodeOf, type World } from '../state/world.ts';
+import type { CommandRejectionReason } from '../commands/rejection-text.ts';
+
+export function rejectCommand(reason: CommandRejectionReason, facts: CommandRejection['facts'] = {}): CommandRejection {
+  return { reason, facts };
+}
+
+export const isCut = (world: World, from: ServerId, to: ServerId): boolean =>
+  world.cut[linkIndex(world, from, to)] === 1;
+
+/** Cut, flaky or slow. */
+export const isFaulty = (world: World, from: ServerId, to: ServerId): boolean =>
+  isCut(world, from, to) || findDegradedLink(world, from, to) !== undefined;
+
+export function unknownServer(world: World, server: ServerId): CommandRejection | null {
+  const servers = world.nodes.length;
+  return server >= 1 && server <= servers ? null : rejectCommand('unknownServer', { server, servers });
+}
+
+export function unknownLink(world: World, from: ServerId, to: ServerId): CommandRejection | null {
+  if (from === to) return rejectCommand('sameServer', { server: from });
+  return unknownServer(world, from) ?? unknownServer(world, to);
+}
+
+/** Refuses unless the server exists, has started, and is neither down nor paused. */
+export function notRunning(world: World, server: ServerId): CommandRejection | null {
+  const unknown = unknownServer(world, server);
+  if (unknown !== null) return unknown;
+  const { status, booted } = nodeOf(world, server);
+  if (!booted) return rejectCommand('notStarted', { server });
+  if (status === 'down') return rejectCommand('serverIsDown', { server });
+  return status === 'paused' ? rejectCommand('serverIsPaused', { server }) : null;
+}
+
+export function notInFlight(world: World, message: MessageId): CommandRejection | null {
+  if (message >= world.nextMessage) return rejectCommand('messageUnknown', { message });
+  return messageInFlight(world, message) === null ? rejectCommand('messageGone', { message }) : null;
+}

@@ -1,0 +1,45 @@
+import { describe, expect, test } from 'vitest';
+import { checkHistory } from '../../linearizability/index.ts';
+import { clientHistory } from '../clients/client-history.ts';
+import { advance, type History, issueCommand } from '../../history/index.ts';
+import { get, scriptedHistory, playScript, set, type ScriptStep } from '../../history/testing/scripted-runs.ts';
+
+const option = (id: string, state: string): ScriptStep => ['setOption', { option: id, state }];
+
+describe('switching leases back on', () => {
+  /** Stops when S2, which cannot reach the leader S1, has just sent RequestVote. */
+  function untilElection(): History {
+    const history = scriptedHistory([['setReads', { way: 'lease' }], set('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
+    while (history.world.nodes[1]!.server.volatile.role.name === 'follower') advance(history, history.world.now + 1000);
+    return history;
+  }
+
+  test('does not revive a lease from before leader stickiness was off', () => {
+    const history = playScript(untilElection(), [
+      option('stickiness', 'off'),
+      ['partition', { sides: [[1]] }],
+      20,
+      set('2', 2, 2),
+      40,
+      option('stickiness', 'on'),
+      get('lease', 1),
+      20,
+    ]);
+    const { operations, recorded } = clientHistory(history.world);
+    expect(checkHistory(recorded).kind).toBe('linearizable');
+    expect(operations.map(({ outcome }) => outcome)).toEqual(['done', 'done', 'pending']);
+  });
+
+  test('lets the leader earn a new lease with its next heartbeat', () => {
+    const history = scriptedHistory([
+      ['setReads', { way: 'lease' }],
+      200,
+      option('leases', 'off'),
+      option('leases', 'on'),
+      100,
+    ]);
+    issueCommand(history, 'partition', { sides: [[1]] });
+    playScript(history, [get('lease', 1), 20]);
+    expect(clientHistory(history.world).operations).toMatchObject([{ outcome: 'done' }]);
+  });
+});

@@ -1,0 +1,83 @@
+/**
+ * A disk completes its writes in order, each `diskLatency` after it was issued: it works on all of them at once, as
+ * with group commit, so a slow disk delays everything and piles up nothing. What a server wants to say because of a
+ * write waits until that write is durable (PS-1, PS-3, RV-4); a crash takes the writes under way and what waits.
+ */
+import type { Message } from '../../raft/core/messages.ts';
+import type { Effect, ServerId, WriteId } from '../../raft/core/types.ts';
+import { noteAcknowledgement } from '../checks/monitor.ts';
+import { transmit } from '../network/network.ts';
+import type { DiskWrite, SimNode } from '../state/node.ts';
+import { DueKind, enqueue } from '../state/event-queue.ts';
+import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
+import { CLIENT, type Micros } from '../state/types.ts';
+import type { World } from '../state/world.ts';
+
+type Persist = Extract<Effect, { type: 'persist' }>;
+
+/** Starts a write. Returns it when it is durable already, because the disk is idle and takes no time. */
+export function issueWrite(world: World, node: SimNode, { write, persistent, lastIndex }: Persist): DiskWrite | null {
+  const { diskLatency } = world.dials;
+  const idle = node.writes.length === 0;
+  const before = idle ? 0 : node.writes[node.writes.length - 1]!.dueAt;
+  const dueAt = Math.max(before, world.now + diskLatency + writeJitter(world, node, write));
+  const issued = { write, persistent, lastIndex, dueAt, issuedAt: world.now, issuedBy: world.events };
+  if (idle && diskLatency === 0) {
+    makeDurable(world, node, issued);
+    return issued;
+  }
+  node.writes.push(issued);
+  if (idle) scheduleOldest(world, node);
+  return null;
+}
+
+function writeJitter({ run, dials }: World, { id }: SimNode, write: WriteId): Micros {
+  if (dials.diskLatency === 0) return 0;
+  const { writeJitter = 0 } = run.options;
+  if (writeJitter === 0) return 0;
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.write, id, 0), write), writeJitter);
+}
+
+/** Takes the oldest write off the list and on to the disk. */
+export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
+  const write = node.writes.shift()!;
+  node.writeSeq = -1;
+  makeDurable(world, node, write);
+  if (node.writes.length > 0) scheduleOldest(world, node);
+  return write;
+}
+
+/** Sends what waited for a write that is durable now. */
+export function releaseHeldMessages(world: World, node: SimNode): void {
+  if (node.held.length === 0) return;
+  const ready = node.held.filter((send) => send.after <= node.durableWrite);
+  if (ready.length === 0) return;
+  node.held = node.held.filter((send) => send.after > node.durableWrite);
+  for (const { to, message, answer } of ready) {
+    if (message !== null) sendMessage(world, node, to, message);
+    else if (answer !== null) transmit(world, node.id, CLIENT, answer);
+  }
+}
+
+export function sendMessage(world: World, node: SimNode, to: ServerId, message: Message): void {
+  transmit(world, node.id, to, message);
+  if (world.ghost !== null && message.type === 'AppendEntriesResponse' && message.success) {
+    noteAcknowledgement(world.ghost, node, to, message);
+  }
+}
+
+/** The clock runs again: what should have been written by now is written at once. */
+export function resumeWrites(world: World, node: SimNode): void {
+  node.writes = node.writes.map((write) => ({ ...write, dueAt: Math.max(world.now, write.dueAt) }));
+  scheduleOldest(world, node);
+}
+
+function makeDurable(world: World, node: SimNode, write: DiskWrite): void {
+  node.durable = write.persistent;
+  node.durableWrite = write.write;
+}
+
+function scheduleOldest(world: World, node: SimNode): void {
+  node.writeSeq = world.seq++;
+  if (!world.manual) enqueue(world.queue, node.writes[0]!.dueAt, node.writeSeq, DueKind.write, node.id, null);
+}

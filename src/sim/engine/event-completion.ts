@@ -1,0 +1,88 @@
+/** Ends an event, and says what kind of interest it holds. */
+import type { Fired } from '../../raft/core/reports.ts';
+import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
+import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
+import { checkServer } from '../checks/monitor.ts';
+import { entryHeldAt } from '../analysis/commitment.ts';
+import type { EventDraft } from '../state/event-draft.ts';
+import { mixBits } from '../util/random.ts';
+import { CLIENT, type EventKind, EventMark } from '../state/types.ts';
+import { nodeOf, type World } from '../state/world.ts';
+
+/** Ends the event that `begin` started. */
+export function finishEvent(world: World, kind: EventKind): void {
+  const { draft } = world;
+  const { server } = draft;
+  draft.kind = kind;
+  draft.sent = world.nextMessage - draft.firstSent;
+  if (server !== CLIENT) {
+    const node = nodeOf(world, server);
+    draft.after = node.server;
+    draft.previous = node.previous;
+    node.previous = draft.id;
+    if (world.ghost !== null) {
+      checkServer(world, world.ghost, node);
+      world.ghost.watched = null;
+    }
+  }
+  draft.marks |= marksOf(world, draft);
+  const message = draft.envelope === null ? 0 : draft.envelope.id;
+  world.trail = mixBits(world.trail ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(message, 0x85ebca6b));
+  world.events++;
+  world.takenNow++;
+}
+
+function marksOf(world: World, { fired, before, uncompacted, after }: EventDraft): number {
+  const marks = fired.length > 0 && isRefusal(fired) ? EventMark.refusal : 0;
+  if (before === after || before === null || after === null) return marks;
+  // Giving way to a snapshot is no change that anybody would look for in a log.
+  return marks | changes(world, before, uncompacted ?? after);
+}
+
+function changes(world: World, before: Server, after: Server): number {
+  let marks = 0;
+  if (before.persistent !== after.persistent) marks |= durableChanges(world, before.persistent, after.persistent);
+  if (before.volatile !== after.volatile) marks |= volatileChanges(before.volatile, after.volatile);
+  return marks;
+}
+
+function durableChanges(world: World, before: Persistent, after: Persistent): number {
+  const newTerm = before.currentTerm !== after.currentTerm;
+  let marks = newTerm ? EventMark.term : 0;
+  if (after.votedFor !== NOBODY && (newTerm || before.votedFor !== after.votedFor)) marks |= EventMark.vote;
+  if (before.log === after.log) return marks;
+  // A log never loses an entry and gains another of the same term at its place, so one look tells.
+  const last = lastIndex(before.log);
+  const term = lastTerm(before.log);
+  if (lastIndex(after.log) > last || lastTerm(after.log) !== term) marks |= EventMark.append;
+  // What an installed snapshot covers is no loss where it is what this log held.
+  const covered = last < after.log.base.index;
+  const termNow = covered ? (entryHeldAt(world, after.log, last)?.term ?? term) : termAt(after.log, last);
+  if (lastIndex(after.log) < last || termNow !== term) marks |= EventMark.truncate;
+  return marks;
+}
+
+function volatileChanges(before: Volatile, after: Volatile): number {
+  let marks = 0;
+  if (before.role !== after.role) {
+    if (before.role.name !== after.role.name) marks |= EventMark.role;
+    else if (after.role.name === 'candidate') marks |= EventMark.vote;
+  }
+  if (after.commitIndex > before.commitIndex) marks |= EventMark.commit;
+  if (after.lastApplied > before.lastApplied) marks |= EventMark.apply;
+  return marks;
+}
+
+/** Refusals worth a look; the others are the small change of every election and every acknowledgement. */
+function isRefusal(fired: readonly Fired[]): boolean {
+  for (const { rule, verdict, facts } of fired) {
+    if (verdict !== 'refused') continue;
+    if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') continue;
+    // A follower is nearly always a little behind the readIndex.
+    if (rule === 'RI-4') continue;
+    // CM-1 refuses for want of copies after most acknowledgements; for the entry's older term only in Figure 8.
+    if (rule === 'CM-1' && facts['currentTerm'] === undefined) continue;
+    return true;
+  }
+  return false;
+}

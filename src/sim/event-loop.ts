@@ -1,0 +1,172 @@
+/** Takes the next event: the clock jumps to it, somebody handles it, and what happened is returned as data. */
+import { timeOutRequest, findOpenOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
+import { clientOf } from './state/clients.ts';
+import { takeCommand } from './command-handlers/execution.ts';
+import { beginEvent } from './state/event-draft.ts';
+import type { Envelope } from './state/envelope.ts';
+import { finishEvent } from './engine/event-completion.ts';
+import { deliverMessage, bootNode, finishWrite, fireTimer, loseMessage, reportWrite } from './engine/event-handlers.ts';
+import { DueKind, dequeue, firstSlot } from './state/event-queue.ts';
+import { isTimerDue, requeueTimer, markTimerDequeued } from './engine/timers.ts';
+import type { EventId, EventKind, Micros, SimEvent } from './state/types.ts';
+import { nodeOf, type World } from './state/world.ts';
+
+const TIMER_OF = {
+  [DueKind.election]: 'election',
+  [DueKind.heartbeat]: 'heartbeat',
+  [DueKind.silence]: 'silence',
+} as const;
+
+/** When the next event is due, a command of the run included; Infinity when nothing is. */
+export function nextEventTime(world: World): Micros {
+  dropStale(world);
+  return Math.min(nextDue(world), commandTime(world));
+}
+
+/** Takes the next event in (time, sequence) order, commands at their position; null when nothing is due. */
+export function takeEvent(world: World): SimEvent | null {
+  return takeEventDueBy(world, Infinity) ? world.draft : null;
+}
+
+/** Takes the next event if it is due up to `time`, and leaves it in the draft; false when there is none. */
+export function takeEventDueBy(world: World, time: Micros): boolean {
+  dropStale(world);
+  const { queue } = world;
+  const due = nextDue(world);
+  if (commandTime(world) <= due && commandIsNext(world, due)) {
+    if (commandTime(world) > time) return false;
+    passTimeTo(world, commandTime(world));
+    takeCommand(world);
+    return true;
+  }
+  if (due > time || queue.size === 0) return false;
+  const slot = firstSlot(queue);
+  const kind = queue.kind[slot]! as DueKind;
+  const data = queue.data[slot]!;
+  const envelope = queue.envelope[slot]!;
+  passTimeTo(world, due);
+  dequeue(queue);
+  beginEvent(world);
+  finishEvent(world, occur(world, kind, data, envelope));
+  return true;
+}
+
+/** Lets what was due happen, and names its kind. `envelope` is there when the kind has one. */
+function occur(world: World, kind: DueKind, data: number, envelope: Envelope): EventKind {
+  switch (kind) {
+    case DueKind.message:
+      if (envelope.fate === 'lose') loseMessage(world, envelope, 'loss');
+      else deliverMessage(world, envelope);
+      return world.draft.lost === null ? 'deliver' : 'lost';
+    case DueKind.cut:
+      loseMessage(world, envelope, 'cut');
+      world.draft.cause = data;
+      return 'lost';
+    case DueKind.election:
+    case DueKind.heartbeat:
+    case DueKind.silence: {
+      const timer = TIMER_OF[kind];
+      markTimerDequeued(nodeOf(world, data), timer);
+      fireTimer(world, nodeOf(world, data), timer);
+      return 'timeout';
+    }
+    case DueKind.write:
+      finishWrite(world, nodeOf(world, data));
+      return 'written';
+    case DueKind.report:
+      reportWrite(world, nodeOf(world, data));
+      return 'written';
+    case DueKind.boot:
+      bootNode(world, nodeOf(world, data));
+      return 'boot';
+    case DueKind.clientTimeout:
+      timeOutRequest(world, findOpenOperation(world, data)!);
+      return 'client';
+    case DueKind.clientRetry:
+      retryOperation(world, findOpenOperation(world, data)!);
+      return 'client';
+    case DueKind.work:
+      startWorkloadOperation(world, clientOf(world.clients, data));
+      return 'client';
+  }
+}
+
+/** Takes every event up to and including `time`, at most `budget` of them; the clock then stands at `time`. */
+export function advanceTo(world: World, time: Micros, budget = Infinity): number {
+  let taken = 0;
+  while (taken < budget && takeEventDueBy(world, time)) taken++;
+  if (taken < budget || nextEventTime(world) > time) passTimeTo(world, time);
+  return taken;
+}
+
+/** Whether what comes next is a message that the event `id` stopped by cutting its link. */
+export function nextIsConsequenceOf({ queue, now }: World, id: EventId): boolean {
+  if (queue.size === 0) return false;
+  const slot = firstSlot(queue);
+  return queue.kind[slot] === DueKind.cut && queue.data[slot] === id && queue.time[slot] === now;
+}
+
+/** Lets time pass; it never goes back. */
+export function passTimeTo(world: World, time: Micros): void {
+  if (time <= world.now) return;
+  world.now = time;
+  world.takenNow = 0;
+}
+
+function nextDue({ queue }: World): Micros {
+  return queue.size === 0 ? Infinity : queue.time[firstSlot(queue)]!;
+}
+
+/** When the next command of the run is to be carried out; Infinity when there is none. */
+function commandTime({ run, nextCommand, now }: World): Micros {
+  return nextCommand === run.commands.length ? Infinity : Math.max(now, run.commands[nextCommand]!.at);
+}
+
+/** Whether the next command, at `due` or earlier, comes before what is due then: after `after` events of its instant. */
+function commandIsNext({ run, nextCommand, now, takenNow }: World, due: Micros): boolean {
+  if (nextCommand === run.commands.length) return false;
+  const { at, after } = run.commands[nextCommand]!;
+  return at < due || after <= (now === at ? takenNow : 0);
+}
+
+/** Removes entries from the front of the queue that will never be events, so that the first one is. */
+function dropStale(world: World): void {
+  const { queue } = world;
+  while (queue.size > 0) {
+    const slot = firstSlot(queue);
+    const kind = queue.kind[slot]! as DueKind;
+    if (kind === DueKind.message) return;
+    const data = queue.data[slot]!;
+    const seq = queue.seq[slot]!;
+    switch (kind) {
+      case DueKind.election:
+      case DueKind.heartbeat:
+      case DueKind.silence: {
+        const timer = TIMER_OF[kind];
+        if (isTimerDue(nodeOf(world, data), timer, seq)) return;
+        dequeue(queue);
+        requeueTimer(world, nodeOf(world, data), timer, seq);
+        continue;
+      }
+      case DueKind.write:
+        if (nodeOf(world, data).writeSeq === seq) return;
+        break;
+      case DueKind.boot:
+        if (!nodeOf(world, data).booted) return;
+        break;
+      case DueKind.report:
+        if (nodeOf(world, data).reports[0]?.seq === seq) return;
+        break;
+      case DueKind.clientTimeout:
+      case DueKind.clientRetry:
+        if (findOpenOperation(world, data) !== undefined) return;
+        break;
+      case DueKind.work:
+        if (clientOf(world.clients, data).nextWork === seq) return;
+        break;
+      case DueKind.cut:
+        return;
+    }
+    dequeue(queue);
+  }
+}

@@ -1,0 +1,15 @@
+/** Links that are not cut, but flaky or slow in one direction. */
+import type { ServerId } from '../../raft/core/types.ts';
+import type { DegradedLink } from '../state/types.ts';
+import type { World } from '../state/world.ts';
+
+/** Undefined for a link that is as good as the dials say. */
+export const findDegradedLink = ({ poorLinks }: World, from: ServerId, to: ServerId): DegradedLink | undefined =>
+  poorLinks.length === 0 ? undefined : poorLinks.find((link) => link.from === from && link.to === to);
+
+export function degradeLink(world: World, from: ServerId, to: ServerId, change: Partial<DegradedLink>): void {
+  const before = findDegradedLink(world, from, to);
+  const link = { from, to, loss: 0, delay: 0, ...before, ...change };
+  const others = world.poorLinks.filter((other) => other !== before);
+  world.poorLinks = link.loss === 0 && link.delay === 0 ? others : [...others, link];
+}

@@ -1,0 +1,49 @@
+import type { Term } from '../../raft/core/types.ts';
+import type { Envelope } from '../state/envelope.ts';
+import type { MessageKind, MessageSummary } from '../state/types.ts';
+
+/** What a message is to the eye. Of a refused AppendEntries the rule that refused it decides: AE-1 or AE-2. */
+export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
+  switch (body.type) {
+    case 'RequestVoteRequest':
+      return 'voteRequest';
+    case 'RequestVoteResponse':
+      return body.voteGranted ? 'voteGranted' : 'voteRefused';
+    case 'AppendEntriesRequest':
+      return body.entries.length === 0 ? 'heartbeat' : 'append';
+    case 'AppendEntriesResponse':
+      if (body.success) return 'stored';
+      return body.oldTerm ? 'oldTerm' : 'mismatch';
+    case 'InstallSnapshotRequest':
+      return 'snapshot';
+    case 'InstallSnapshotResponse':
+      if (body.installed) return 'stored';
+      return body.oldTerm ? 'oldTerm' : 'snapshotPart';
+    case 'PreVoteRequest':
+      return 'preVoteRequest';
+    case 'PreVoteResponse':
+      return body.voteGranted ? 'preVoteGranted' : 'preVoteRefused';
+    case 'TimeoutNowRequest':
+      return 'timeoutNow';
+    case 'ReadIndexRequest':
+      return 'readIndexRequest';
+    case 'ReadIndexResponse':
+      return body.success ? 'readIndexGranted' : 'readIndexRefused';
+    case 'ClientRequest':
+      return 'clientRequest';
+    case 'ClientAnswer':
+      return 'clientAnswer';
+  }
+}
+
+export function summarizeMessage(envelope: Envelope): MessageSummary {
+  return { kind: messageKind(envelope), from: envelope.from, to: envelope.to, ...clientOfMessage(envelope) };
+}
+
+export const clientOfMessage = ({ body }: Envelope): Pick<MessageSummary, 'client'> =>
+  'client' in body ? { client: body.client } : {};
+
+/** The term that a message carries; 0 for the clients'. */
+export function messageTerm({ body }: Envelope): Term {
+  return 'term' in body ? body.term : 0;
+}

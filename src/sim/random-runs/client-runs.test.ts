@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
+import { cases } from '../../dev/testing/cases.ts';
+import { isStale } from '../clients/staleness.ts';
+import { advanceTo, createWorld, toArray } from '../../history/index.ts';
+import { simulateClientRun, type ClientRunOptions, SAFE_READ_MODES } from './client-runs.ts';
+
+const BATCH = 50;
+
+test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
+  'with safe ways of reading and retrying every history is linearizable, and reads are answered: seeds from %i',
+  (from) => {
+    const seen = new Set<string | null>();
+    for (let seed = from; seed < from + BATCH; seed++) {
+      const { violations, missing, verdict, operations } = simulateClientRun(seed);
+      // `npm run raftarium -- swarm --reads safe --seeds <seed>` gives a link that opens the run.
+      expect([seed, violations, missing, verdict.kind]).toEqual([seed, [], '', 'linearizable']);
+      for (const { way, remark, outcome } of operations) seen.add(way).add(remark).add(outcome);
+    }
+    expect([...seen]).toEqual(expect.arrayContaining([...SAFE_READ_MODES, 'repeated', 'expired', 'unknown']));
+  },
+);
+
+const UNSAFE: [string, ClientRunOptions][] = [
+  ['reads from any server', { reads: ['any'] }],
+  ['reads from whoever thinks it leads', { reads: ['leader'] }],
+  ['leases under bad clocks', { reads: ['lease'], badClocks: true }],
+  ['retries without sessions', { retrying: 'blind' }],
+];
+for (const off of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])
+  UNSAFE.push([off, { unsafe: [off], reads: ['lease'] }]);
+
+test.each(UNSAFE)('a client is misled somewhere, though all five properties hold: %s', (_, options) => {
+  let life = simulateClientRun(1, options);
+  for (let seed = 2; seed <= 300 && life.verdict.kind === 'linearizable'; seed++)
+    life = simulateClientRun(seed, options);
+  expect([life.verdict.kind, life.violations]).toEqual(['notLinearizable', []]);
+});
+
+test('no read of a safe way is marked as stale, whatever is repeated or expires', () => {
+  for (let seed = 1; seed <= 30; seed++) {
+    const { run, now } = simulateClientRun(seed, { retrying: 'sessions' });
+    const world = createWorld(run);
+    advanceTo(world, now);
+    expect([seed, toArray(world.clients.closed).filter((read) => isStale(world, read))]).toEqual([seed, []]);
+  }
+});

@@ -1,0 +1,56 @@
+import { describe, expect, test, vi } from 'vitest';
+import { rules } from '../../raft/core/rules.ts';
+import { cases } from '../../dev/testing/cases.ts';
+import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts';
+import { findCommand, createWorld, newestLeader, takeEvent } from '../../history/index.ts';
+import { findLogProblems } from '../starting-logs/validity.ts';
+
+const BATCH = 20;
+const seedsFrom = (first: number) => Array.from({ length: BATCH }, (_, i) => first + i);
+
+test.each(Array.from({ length: cases(1) }, (_, i) => 1 + i * BATCH))(
+  'combined runs are safe, linearizable and live: seeds from %i',
+  (first) => {
+    for (const seed of seedsFrom(first)) {
+      const { violations, missing, pausedActivity, verdict } = simulateCombinedRun(seed);
+      // `npm run raftarium -- swarm --only combined --seeds <seed>` prints a link to the run.
+      expect([seed, violations, missing, pausedActivity, verdict.kind]).toEqual([seed, [], '', null, 'linearizable']);
+    }
+  },
+);
+
+test('one run can combine starting logs, clients, switched options and several new servers', () => {
+  const combinesAll = ({ run, events, operations }: CombinedRunResult) => {
+    const world = createWorld(run, { checks: false });
+    const seen = new Set<string>();
+    while (world.events < events) {
+      const servers = world.nodes.length;
+      const { command, refusal } = takeEvent(world)!;
+      if (command?.name === 'setOption' && refusal === null) seen.add('switch');
+      if (world.nodes.length > servers + 1) seen.add('several servers');
+    }
+    const hasLogs = run.initial?.some(({ log }) => log.length > 0) === true;
+    if (hasLogs) expect(findLogProblems(run.initial!)).toEqual([]);
+    return hasLogs && seen.size === 2 && operations.some(({ outcome }) => outcome === 'done');
+  };
+  expect(seedsFrom(1).some((seed) => combinesAll(simulateCombinedRun(seed)))).toBe(true);
+});
+
+describe('combined runs find a bug that is put in', () => {
+  const finds = (isFailure: (result: CombinedRunResult) => boolean) =>
+    seedsFrom(1).some((seed) => isFailure(simulateCombinedRun(seed)));
+
+  test('a catch-up phase that continues as long as any new server makes progress', () => {
+    vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
+    expect(finds(({ missing }) => missing === 'members')).toBe(true);
+  });
+
+  test('a paused leader that accepts a membership change', () => {
+    const addServer = findCommand('addServer')!;
+    const { possible } = addServer;
+    vi.spyOn(addServer, 'possible').mockImplementation((world, args) =>
+      args['leader'] === 0 && newestLeader(world) !== null ? null : possible(world, args),
+    );
+    expect(finds(({ pausedActivity }) => pausedActivity !== null)).toBe(true);
+  });
+});

@@ -1,0 +1,175 @@
+/**
+ * Random runs that use all features together: starting logs, busy clients, faults, options that are switched mid-run, and
+ * membership changes that add several servers at once. Besides safety and linearizability, they check that every
+ * membership change finishes or is aborted once the faults stop, and that a paused server does nothing.
+ */
+import { entriesFrom } from '../../raft/core/log.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import {
+  type ClientRunResult,
+  type ClientRunOptions,
+  injectFault,
+  healClientFaults,
+  pickRandom,
+  readAtEveryLeader,
+  clientRunResult,
+  randomClientRun,
+  SAFE_READ_MODES,
+} from './client-runs.ts';
+import type { ReadModeId } from '../settings/read-modes.ts';
+import { plannedConfiguration } from '../command-handlers/membership.ts';
+import {
+  executeCommand,
+  advanceTo,
+  COMMANDS,
+  createWorld,
+  defaultRun,
+  newestLeader,
+  type Run,
+  toRunSettings,
+  type World,
+} from '../../history/index.ts';
+import { OPTION_IDS, PRESETS } from '../settings/options.ts';
+import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
+import {
+  executeWithRandomArgs,
+  awaitReplication,
+  changeMembershipRandomly,
+  createRandomSource,
+  type RandomSource,
+  healAllFaults,
+  type LivenessFailure,
+  checkLiveness,
+  MAX_RANDOM_SERVERS,
+  randomArgs,
+  SECOND,
+} from './fault-runs.ts';
+import type { InitialServer } from '../state/types.ts';
+
+export interface CombinedRunResult extends ClientRunResult {
+  /** The first event in which a paused server acted, or null if there is none. */
+  readonly pausedActivity: PausedActivity | null;
+}
+
+export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}): CombinedRunResult {
+  const { steps = 60, reads = SAFE_READ_MODES, badClocks = false, on, watch } = options;
+  const dice = createRandomSource(seed);
+  const ways = [pickRandom(reads, dice), pickRandom(reads, dice)];
+  const run = randomClientRun(seed, dice, ways, options);
+  const world = createWorld(dice(2) === 0 ? run : { ...run, initial: randomStart(run, dice) });
+  // Leases assume that no clock stops or jumps (LL-2).
+  const breaksClocks = badClocks || !ways.includes('lease');
+  for (let step = 0; step < steps; step++) {
+    advanceTo(world, world.now + dice(1 << (10 + dice(9))));
+    const action = dice(11);
+    if (action < 2 && on === undefined) switchOption(world, dice, ways);
+    else if (action === 2) changeSetting(world, dice);
+    else if (action === 3) addSeveralServers(world, dice);
+    else if (action === 4) changeMembershipRandomly(world, dice, breaksClocks);
+    else if (action === 5) commandPausedServer(world, dice, breaksClocks);
+    else injectFault(world, dice, ways, breaksClocks);
+    readAtEveryLeader(world, dice, ways);
+    watch?.(world);
+  }
+  const hangs = catchUpHangs(world, dice);
+  const result = clientRunResult(world, hangs ? 'members' : recover(world, dice));
+  return { ...result, pausedActivity: pausedActivityIn(result.run, result.events) };
+}
+
+/** Takes the disks of another short random run, so the starting state is always one that Raft can reach. */
+function randomStart({ seed, options: { servers } }: Run, dice: RandomSource): readonly InitialServer[] {
+  const run = defaultRun(seed, servers);
+  const world = createWorld(
+    { ...run, options: { ...run.options, dials: toRunSettings({ writeRate: 10 }) } },
+    { checks: false },
+  );
+  for (let step = dice(12); step >= 0; step--) {
+    advanceTo(world, world.now + dice(400_000));
+    executeWithRandomArgs(world, pickRandom(['partition', 'partition', 'timeout', 'healAll'], dice), dice);
+  }
+  return world.nodes.map(({ id, durable: { currentTerm, votedFor, log } }) => {
+    return { id, currentTerm, votedFor, log: entriesFrom(log, 1, Infinity).map(({ term }) => term) };
+  });
+}
+
+/** `sessions` stays as it is: without sessions, a retry that is already in flight may be executed twice. */
+const SWITCHABLE = OPTION_IDS.filter((id) => id !== 'sessions');
+
+function switchOption(world: World, dice: RandomSource, ways: readonly ReadModeId[]): void {
+  const action = dice(7);
+  if (action === 0) executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, dice).id });
+  else if (action === 1) executeCommand(world, 'setReads', { way: pickRandom(ways, dice) });
+  else {
+    const option = action === 2 ? 'membersAtApply' : pickRandom(SWITCHABLE, dice);
+    executeCommand(world, 'setOption', { option, state: world.options[option] === true ? 'off' : 'on' });
+  }
+}
+
+/** Settings that neither leases nor sessions make assumptions about, each with its largest value. */
+const SETTINGS = [
+  ['jitter', 30_000],
+  ['loss', 200],
+  ['duplication', 200],
+  ['diskLatency', 20_000],
+  ['compactAfter', 10],
+] as const;
+
+function changeSetting(world: World, dice: RandomSource): void {
+  const [dial, max] = pickRandom(SETTINGS, dice);
+  executeCommand(world, 'setDial', { dial, value: dice(1) * dice(max) });
+}
+
+/** Adds two or three voters in one change. Half of the time, one of them crashes before it hears from the leader. */
+function addSeveralServers(world: World, dice: RandomSource, maxServers = MAX_RANDOM_SERVERS): void {
+  const leader = newestLeader(world);
+  const added = Array.from({ length: 2 + dice(1) }, (_, i) => world.nodes.length + 1 + i);
+  if (leader === null || added.at(-1)! > maxServers) return;
+  const { voters, learners } = plannedConfiguration(world, leader.id);
+  const kept = voters.filter(() => dice(4) > 0);
+  const { refusal } = executeCommand(world, 'changeMembers', { voters: [...kept, ...added], learners });
+  if (refusal === null && dice(1) === 0) executeCommand(world, 'crash', { server: pickRandom(added, dice) });
+}
+
+/** Commands that could make a server act. The ones left out would wake the server, or break what clients rely on. */
+const SERVER_COMMANDS = COMMANDS.filter(
+  ({ id, subject }) =>
+    (subject === 'server' || subject === 'members') && !['crash', 'restart', 'resume', 'drift'].includes(id),
+);
+
+/** Pauses a server, usually the leader, and issues a random command that is directed at it. */
+function commandPausedServer(world: World, dice: RandomSource, breaksClocks: boolean): void {
+  const { id: server } = (dice(3) > 0 ? newestLeader(world) : null) ?? pickRandom(world.nodes, dice);
+  executeCommand(world, breaksClocks && dice(1) === 0 ? 'pause' : 'stall', { server });
+  const command = pickRandom(SERVER_COMMANDS, dice);
+  const args = randomArgs(world, command, dice);
+  // A membership change either names its leader or, with 0, goes to the current one.
+  executeCommand(world, command.id, 'leader' in args ? { ...args, leader: dice(1) * server } : { ...args, server });
+  advanceTo(world, world.now + dice(100_000));
+  if (dice(3) > 0) executeCommand(world, 'resume', { server });
+}
+
+/**
+ * Stops the faults, keeps the clients writing, and adds servers of which one may be dead. A leader that stays in office
+ * must finish or abort the catch-up phase.
+ */
+function catchUpHangs(world: World, dice: RandomSource): boolean {
+  const { writeRate } = world.dials;
+  healAllFaults(world, (name, args) => void executeCommand(world, name, args));
+  executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
+  advanceTo(world, world.now + SECOND);
+  addSeveralServers(world, dice, MAX_RANDOM_SERVERS + 3);
+  const before = catchUpOf(world);
+  return before !== null && !awaitReplication(world, () => catchUpOf(world) !== before);
+}
+
+/** Identifies the catch-up phase that the leader is in, or null. Its rounds share one list of servers. */
+function catchUpOf(world: World): readonly ServerId[] | null {
+  const role = newestLeader(world)?.server.volatile.role;
+  return role?.name === 'leader' && role.extras.catchUp?.isLevel === false ? role.extras.catchUp.servers : null;
+}
+
+function recover(world: World, dice: RandomSource): LivenessFailure {
+  healClientFaults(world);
+  executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
+  return checkLiveness(world, dice, true);
+}

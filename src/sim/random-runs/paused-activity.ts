@@ -1,0 +1,38 @@
+/** An invariant of the simulator, checked in random runs: a paused server sends nothing and its state does not change. */
+import type { ServerId } from '../../raft/core/types.ts';
+import { createWorld } from '../world-factory.ts';
+import { takeEvent } from '../event-loop.ts';
+import { CLIENT, type EventId, type Run } from '../state/types.ts';
+import { linkIndex, type World } from '../state/world.ts';
+
+export interface PausedActivity {
+  readonly event: EventId;
+  readonly server: ServerId;
+}
+
+/** The first two make the network resend a server's earlier messages. The others can cancel a leader's lease. */
+const EXEMPT: readonly string[] = ['duplicate', 'setClock', 'setOption', 'setPreset', 'setReads'];
+
+/** Replays the first `events` events of a run and returns the first one that breaks the invariant, or null. */
+export function pausedActivityIn(run: Run, events: number): PausedActivity | null {
+  const world = createWorld(run, { checks: false });
+  while (world.events < events) {
+    const paused = world.nodes
+      .filter(({ status }) => status === 'paused')
+      .map((node) => ({ node, state: node.server, sent: messagesSentBy(world, node.id) }));
+    const { id: event, command } = takeEvent(world)!;
+    if (command !== null && EXEMPT.includes(command.name)) continue;
+    const active = paused.find(
+      ({ node, state, sent }) =>
+        node.status === 'paused' && (node.server !== state || messagesSentBy(world, node.id) > sent),
+    );
+    if (active !== undefined) return { event, server: active.node.id };
+  }
+  return null;
+}
+
+const messagesSentBy = (world: World, from: ServerId): number =>
+  world.nodes.reduce(
+    (sum, { id }) => sum + world.sentOn[linkIndex(world, from, id)]!,
+    world.sentOn[linkIndex(world, from, CLIENT)]!,
+  );

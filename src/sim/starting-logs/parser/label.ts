@@ -1,0 +1,43 @@
+/** Recognizes the label at the start of a table row, such as "S1:", "Server 1", "(a)" or "leader". */
+import type { ServerId } from '../../../raft/core/types.ts';
+import { showValue } from '../../commands/parse.ts';
+
+export interface LabeledRow {
+  /** As typed, without its colon; '' if the row has no label. */
+  readonly label: string;
+  /** The number in a label such as "S2" or "node 2"; null if the label has none. */
+  readonly server: ServerId | null;
+  /** The rest of the row. */
+  readonly text: string;
+}
+
+/** "(leader)" or "for term 8" after a name. */
+const REMARK = String.raw`(?: ?\((?!empty|none)\p{L}[^()]*\)| (?:(?:for|of|in) )?term \d+)?`;
+
+/** Each pattern captures the server's number, if the label has one. */
+const LABELS = [
+  String.raw`(?:s|n|r|p|server|node|replica|peer)[ _#-]?s?(\d{1,3})${REMARK}`,
+  String.raw`follower(?: ?\d{1,2}| \(?[a-z]\)?)?${REMARK}`,
+  String.raw`(?:server|node|replica|peer) \(?[a-z]\)?${REMARK}`,
+  String.raw`(?:(?:new|old) )?(?:leader|candidate)${REMARK}`,
+  String.raw`(?:\(?[a-z]\)|[a-z]\.|[a-h](?! \p{L}))${REMARK}`,
+  String.raw`(\d{1,2})(?:[.)](?=\s)|(?=:(?:\s|$)))`,
+  String.raw`\((\d{1,2})\)(?=\s+\d)`,
+  String.raw`\p{L}[\p{L}\d_-]{0,19}${REMARK}(?= ?[:=])`,
+].map((label) => new RegExp(String.raw`^[\s|]*(${label})(?![\p{L}\d]) ?[:=]? ?(?:[\t,;] ?)?`, 'iu'));
+
+/** `row` is normalized. */
+export function splitLabel(row: string): LabeledRow {
+  for (const pattern of LABELS) {
+    const [match, label, number] = pattern.exec(row) ?? [];
+    if (match === undefined || label === undefined) continue;
+    return { label, server: number === undefined ? null : Number(number), text: row.slice(match.length) };
+  }
+  return { label: '', server: null, text: row };
+}
+
+/** For a label that says more than a server's number, such as "S1 (term 3)": the rest of it has no effect. Otherwise ''. */
+export function labelNote({ label, server }: LabeledRow): string {
+  const isPlain = label === '' || (server !== null && !/\(\p{L}|term/iu.test(label));
+  return isPlain ? '' : `“${showValue(label)}” is read only as a label.`;
+}

@@ -1,0 +1,46 @@
+/** Parses the logs of a whole cluster, one text for each server, as the page and `--logs` take them. */
+import type { Index, Term } from '../../../raft/core/types.ts';
+import { labelNote, splitLabel } from './label.ts';
+import { type ParsedLog, parseLog } from './log.ts';
+import { normalizeLogText } from './normalization.ts';
+
+export const MAX_TYPED_TERM = 99;
+
+export interface LogsContext {
+  /** For each text; the entries before `firstIndex` don't count. */
+  readonly maxEntries: number;
+  readonly firstIndex: Index;
+  /** By server; null where the user has not set one. */
+  readonly currentTerms?: readonly (Term | null)[];
+}
+
+/** S1 comes first. Each log starts at index 1: see `omittedEntriesText`. */
+export function parseLogs(
+  texts: readonly string[],
+  { maxEntries, firstIndex, currentTerms = [] }: LogsContext,
+): readonly ParsedLog[] {
+  const parse = (text: string, i: number, highestPlausibleTerm: Term): ParsedLog => {
+    const name = `S${i + 1}`;
+    const row = splitLabel(normalizeLogText(text));
+    if (row.server !== null && row.server !== i + 1) {
+      return { log: [], problem: `The log of ${name} is labeled as server ${row.server}. Fix the label.`, note: '' };
+    }
+    const context = { name, maxTerm: MAX_TYPED_TERM, maxEntries, firstIndex, highestPlausibleTerm };
+    const parsed = parseLog(row.text, context);
+    return { ...parsed, note: parsed.note || labelNote(row) };
+  };
+  // Next to "9 12", the text "13" is one term. Next to "1 2", it is two.
+  const hasLongTerms = texts.some((text, i) => parse(text, i, 0).log.some((term) => term > 9));
+  const omitted = Array.from({ length: firstIndex - 1 }, () => 1);
+  return texts.map((text, i) => {
+    const parsed = parse(text, i, currentTerms[i] ?? (hasLongTerms ? MAX_TYPED_TERM : 0));
+    return { ...parsed, log: [...omitted, ...parsed.log] };
+  });
+}
+
+/** What `parseLogs` assumes about the entries before the first index; '' if there are none. */
+export function omittedEntriesText(firstIndex: Index): string {
+  if (firstIndex === 1) return '';
+  const entries = firstIndex === 2 ? 'entry 1' : `entries 1 ${firstIndex === 3 ? 'and' : 'to'} ${firstIndex - 1}`;
+  return `The table starts at index ${firstIndex}. Every server is assumed to have ${entries}, with term 1.`;
+}

@@ -1,0 +1,182 @@
+/** Parses the layout of a table of logs: its rows, their labels and its index row. `parseLogs` reads the terms. */
+import type { Index, ServerId } from '../../../raft/core/types.ts';
+import { type ParseResult, serverLimitNote, showValue } from '../../commands/parse.ts';
+import { type LabeledRow, labelNote, splitLabel } from './label.ts';
+import { normalizeLogText } from './normalization.ts';
+import { contentLines, type TextLine, splitLine } from './rows.ts';
+
+/** The entries before the first index are filled in, so it limits the length of the logs. */
+export const MAX_FIRST_INDEX = 200;
+const MAX_CHARACTERS = 10_000;
+
+export interface ParsedLogTable {
+  /** The text of each log without its label, in the order of the servers. */
+  readonly rows: readonly string[];
+  readonly firstServer: ServerId;
+  /** From the index row; null if the table has none. */
+  readonly firstIndex: Index | null;
+  /** Sentences about how the layout was read. */
+  readonly notes: readonly string[];
+  /**
+   * `indexRow`: the first row was read as a log, but could be an index row.
+   * `singleLog`: the only line, such as "1, 1, 2", was read as several logs, but could be one.
+   */
+  readonly ambiguity: 'indexRow' | 'singleLog' | null;
+}
+
+export interface LogTableOptions {
+  /** The server that gets the first row, unless the labels are server numbers. */
+  readonly firstServer?: ServerId;
+  /** Resolves the ambiguity `indexRow`. */
+  readonly hasIndexRow?: boolean;
+}
+
+/** Thrown and caught only in this file. */
+class TableError extends Error {}
+
+export function parseLogTable(text: string, options: LogTableOptions = {}): ParseResult<{ table: ParsedLogTable }> {
+  try {
+    return { ok: true, table: readTable(text, options) };
+  } catch (error) {
+    if (error instanceof TableError) return { ok: false, problem: error.message };
+    throw error;
+  }
+}
+
+function readTable(text: string, { firstServer = 1, hasIndexRow = false }: LogTableOptions): ParsedLogTable {
+  if (text.length > MAX_CHARACTERS) {
+    throw new TableError(`The text has ${text.length} characters. The limit is ${MAX_CHARACTERS}.`);
+  }
+  const lines = contentLines(normalizeLogText(text));
+  const notes: string[] = [];
+  const body = withoutHeadings(lines, notes);
+  const header = body.length > 1 ? readIndexRow(body, hasIndexRow) : null;
+  const logLines = header?.isCertain ? body.slice(1) : body;
+  if (header?.isCertain) notes.push(`Line ${body[0]!.number} is read as the index row.`);
+  requireLabels(lines.slice(0, lines.length - logLines.length), logLines);
+  const rows = readRows(logLines, lines.length === 1, notes);
+  const placed = placeRows(rows, firstServer, notes);
+  const couldBeOneLog = lines.length === 1 && rows.length > 1 && splitLine(lines[0]!.text, false).length === 1;
+  return {
+    ...placed,
+    firstIndex: header?.isCertain ? header.firstIndex : null,
+    notes,
+    ambiguity: couldBeOneLog ? 'singleLog' : header?.isCertain === false ? 'indexRow' : null,
+  };
+}
+
+const unframed = (line: string): string => line.replace(/^[\s|,;]+/, '');
+const hasLabel = ({ text }: TextLine): boolean => splitLabel(unframed(text)).label !== '';
+
+/** Starts with a word and doesn't list numbers, as in "Figure 7" or "Logs:". */
+function isHeading(line: TextLine): boolean {
+  const text = unframed(line.text);
+  if (!/^(?:#+ )?\p{L}/u.test(text) || /\d[\s,;|]+\d|\b(?:empty|none)\b/i.test(text)) return false;
+  if (INDEX_LABEL.test(text) && /\d/.test(text) && !text.startsWith('#')) return false;
+  return !hasLabel(line) || /^logs?\b\D*$/i.test(text);
+}
+
+/** Skips titles and column headings such as "Server | Log". A third column could be mistaken for entries. */
+function withoutHeadings(lines: readonly TextLine[], notes: string[]): readonly TextLine[] {
+  const start = lines.findIndex((line, i) => !isHeading(line) && (i === 0 || unframed(line.text) !== ''));
+  if (start <= 0) return lines;
+  for (const { number, text } of lines.slice(0, start).filter(isHeading)) {
+    if (text.split(/[\t,;|]/).filter((cell) => cell.trim() !== '').length > 2) {
+      throw new TableError(`Line ${number} names more than two columns. Keep only the labels and the logs.`);
+    }
+    notes.push(`Line ${number}, “${showValue(text)}”, is read as a heading.`);
+  }
+  return lines.slice(start);
+}
+
+const INDEX_LABEL =
+  /^(?:(?:log ?)?(?:index(?:es)?|indices|idx|entry|entries|slot|position)|server|node|replica|i|#)(?![\p{L}\d])/iu;
+
+/** Null if the first line is a log. An unlabeled 1 2 3 is certain only above labeled rows, since it is also a valid log. */
+function readIndexRow([first, ...others]: readonly TextLine[], hasIndexRow: boolean) {
+  const text = unframed(first!.text);
+  const numbers = (text.match(/\d+/g) ?? []).map(Number);
+  const isConsecutive = numbers.length > 0 && numbers.every((index, i) => index === numbers[0]! + i);
+  const isNamed = isNamedIndexRow(text, others);
+  if (isNamed && !isConsecutive) {
+    throw new TableError(`Line ${first!.number} is an index row, so its numbers must count up by one, such as 7 8 9.`);
+  }
+  if (!isNamed && !(isConsecutive && /^[\d\s,;|]+$/.test(text))) return null;
+  const rows = others.filter((line) => unframed(line.text) !== '');
+  const isCertain = isNamed || hasIndexRow || (rows.length > 0 && rows.every(hasLabel));
+  const firstIndex = numbers[0]!;
+  const isInRange = firstIndex >= 1 && firstIndex <= MAX_FIRST_INDEX;
+  if (isCertain && !isInRange) {
+    throw new TableError(
+      `The index row starts at ${firstIndex}. The first index must be from 1 to ${MAX_FIRST_INDEX}.`,
+    );
+  }
+  const longer = rows.find((line) => (splitLabel(line.text).text.match(/\d+/g) ?? []).length > numbers.length);
+  // A single number, as in "index: 7", gives only the first index.
+  if (isCertain && numbers.length > 1 && longer !== undefined) {
+    throw new TableError(`Line ${longer.number} has more entries than the index row on line ${first!.number}.`);
+  }
+  return isCertain || (isInRange && numbers.length > 1 && longer === undefined) ? { firstIndex, isCertain } : null;
+}
+
+/** "Server A: 1 2 3" is a log. "Server 1 2 3" is an index row only above labels of another form, such as "S1". */
+function isNamedIndexRow(text: string, others: readonly TextLine[]): boolean {
+  const word = INDEX_LABEL.exec(text)?.[0].toLowerCase();
+  if (word === undefined) return false;
+  const { label, server } = splitLabel(text);
+  if (server === null) return label === '' || label.toLowerCase() === word;
+  const labels = others.map((line) => splitLabel(unframed(line.text)));
+  return labels[0]!.server === 1 && labels.every((row) => !row.label.toLowerCase().startsWith(word));
+}
+
+function readRows(lines: readonly TextLine[], isOnlyLine: boolean, notes: string[]): readonly LabeledRow[] {
+  const hasLabels = lines.some(hasLabel);
+  const rows = lines.flatMap(({ number, text }) => {
+    if (hasLabels && unframed(text) === '') return [];
+    if (text.trim() === '') notes.push(`Line ${number} is blank and is read as an empty log.`);
+    const pieces = splitLine(text, isOnlyLine);
+    if (pieces.length > 1 && !isOnlyLine) notes.push(`Line ${number} is read as ${pieces.length} logs.`);
+    return pieces.map(splitLabel);
+  });
+  return rows.length > 0 ? rows : [splitLabel('')];
+}
+
+/** Below a "Server" heading, a row that starts with a bare number has lost its label, or that number is the label. */
+function requireLabels(headings: readonly TextLine[], rows: readonly TextLine[]): void {
+  const heading = headings.find(({ text }) => /^(?:server|node|replica) ?[\t,;|]/i.test(unframed(text)));
+  const unlabeled = rows.find((line) => unframed(line.text) !== '' && !hasLabel(line));
+  if (heading === undefined || unlabeled === undefined) return;
+  throw new TableError(
+    `Line ${heading.number} has a column for servers, so line ${unlabeled.number} must start with a label such as “S1”.`,
+  );
+}
+
+/** Rows labeled S1, S2, ... go to those servers. Any other rows are assigned in order, and a note says how. */
+function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: string[]) {
+  const keys = rows.map(({ label, server }) => server ?? label.toLowerCase());
+  const repeated = rows.find(({ label }, i) => /\d/.test(label) && keys.indexOf(keys[i]!) < i);
+  if (repeated !== undefined) {
+    throw new TableError(
+      `Two rows have the label “${showValue(repeated.label)}”. Give each row its own label, such as “S1:”.`,
+    );
+  }
+  if (rows.every(({ server }) => server !== null && server > 0)) {
+    const sorted = rows.toSorted((a, b) => a.server! - b.server!);
+    const last = sorted.at(-1)!.server!;
+    const limit = serverLimitNote(last);
+    if (limit !== '') throw new TableError(`The table has a row for S${last}.${limit}`);
+    const first = sorted[0]!.server!;
+    const gap = sorted.findIndex(({ server }, i) => server !== first + i);
+    if (gap >= 0) throw new TableError(missingRowText(first + gap));
+    notes.push(...sorted.map(labelNote).filter((note) => note !== ''));
+    return { rows: sorted.map(({ text }) => text), firstServer: first };
+  }
+  const renamed = rows.flatMap(({ label, server }, i) =>
+    label === '' || server === firstServer + i ? [] : [`“${showValue(label)}” is S${firstServer + i}`],
+  );
+  if (renamed.length > 0) notes.push(`Rows are assigned to servers in order: ${renamed.join(', ')}.`);
+  return { rows: rows.map(({ text }) => text), firstServer };
+}
+
+export const missingRowText = (server: ServerId): string =>
+  `The table has no row for S${server}. If its log is empty, add the row “S${server}: -”.`;

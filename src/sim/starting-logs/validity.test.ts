@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { runStandaloneSearch } from '../../model-checker/engine/standalone-search.ts';
+import type { ModelCluster } from '../../model-checker/engine/types.ts';
+import { type ServerLog, findLogProblems, withCurrentTerms } from './validity.ts';
+import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
+
+const firstProblem = (holders: readonly ServerLog[]) => findLogProblems(holders)[0] ?? null;
+const problem = (...logs: readonly string[]) => firstProblem(serverLogsFrom(logs));
+
+test('each reason names its servers and its entry', () => {
+  expect(problem('1 1', '1 2 1', '')).toEqual({ kind: 'falls', server: 2, index: 3, term: 1 });
+  expect(firstProblem(serverLogsFrom(['1 1', '1 2', '1'], [2, 1, 2]))).toEqual({
+    ...{ kind: 'ahead', server: 2, index: 2, term: 2 },
+  });
+  expect(problem('1 2 2', '1 2 2', '1 1 2')).toEqual({
+    ...{ kind: 'mismatch', servers: [1, 3], term: 2, index: 3, differs: 2 },
+  });
+  expect(problem('1 2', '2', '')).toEqual({ kind: 'twoLeaders', term: 2, servers: [1, 2], begins: [2, 1] });
+  expect(problem('1 1', '1 1', '2')).toEqual({ kind: 'unwon', server: 3, index: 1, term: 2 });
+  expect(firstProblem(serverLogsFrom(['1 2', '1', '1'], [2, 1, 1]))).toEqual({
+    ...{ kind: 'unwon', server: 1, index: 2, term: 2 },
+  });
+});
+
+test('every log that conflicts with an earlier, valid log is reported', () => {
+  const logs = ['1 1 4 4 4 6', '1 1 2 2 4', '1 1 2 2 5 6', '1 1 7 7 7', '1 1 4 4 2', '1 1 1 1'];
+  expect(findLogProblems(serverLogsFrom(logs))).toMatchObject([
+    { kind: 'mismatch', servers: [1, 2] },
+    { kind: 'mismatch', servers: [1, 3] },
+    { kind: 'falls', server: 5 },
+  ]);
+  expect(findLogProblems(serverLogsFrom(['1 2', '2', '1 2']))).toMatchObject([{ kind: 'twoLeaders', servers: [1, 2] }]);
+});
+
+test('the default current term is one higher only if the logs need it', () => {
+  const termFor = (...logs: readonly string[]) =>
+    withCurrentTerms(serverLogsFrom(logs).map(({ log }) => log))[0]!.currentTerm;
+  expect(termFor('1 2', '1', '1 3')).toBe(3);
+  expect(termFor('1 2', '1 2', '1 3')).toBe(4);
+  expect(termFor('2 1', '1', '1')).toBe(2);
+});
+
+test('the logs of the figures of the paper are possible', () => {
+  expect(problem('1 2', '1 2', '1', '1', '1 3')).toBeNull();
+  expect(problem('1 2 4', '1 2', '1 2', '1', '1 3')).toBeNull();
+  expect(
+    problem(
+      ...['1 1 1 4 4 5 5 6 6 6', '1 1 1 4 4 5 5 6 6', '1 1 1 4', '1 1 1 4 4 5 5 6 6 6 6'],
+      ...['1 1 1 4 4 5 5 6 6 6 7 7', '1 1 1 4 4 4 4', '1 1 1 2 2 2 3 3 3 3 3'],
+    ),
+  ).toBeNull();
+});
+
+/** Whichever server is which. */
+const nameOf = (holders: readonly Pick<ServerLog, 'currentTerm' | 'log'>[]): string =>
+  holders
+    .map(({ currentTerm, log }) => `${currentTerm}:${log.join(' ')}`)
+    .sort()
+    .join('|');
+
+test.each([
+  { term: 3, entries: 1 },
+  { term: 2, entries: 2 },
+])('of three servers within $term terms and $entries entries exactly what some run comes to is possible', (bounds) => {
+  const reached = new Set<string>([nameOf(serverLogsFrom(['', '', '']))]);
+  const note = (cluster: ModelCluster) => {
+    const servers = cluster.servers.map(({ persistent: { currentTerm, log } }) => ({
+      currentTerm,
+      log: log.entries.slice(0, log.length).map(({ term }) => term),
+    }));
+    reached.add(nameOf(servers));
+    return false;
+  };
+  runStandaloneSearch({ start: { servers: 3, maxEntries: 1 }, bounds, reached: note });
+
+  const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.entries);
+  const ones = logs.flatMap((log) => Array.from({ length: bounds.term + 1 }, (_, term) => ({ log, term })));
+  const judged = new Set<string>();
+  for (const a of ones)
+    for (const b of ones)
+      for (const c of ones) {
+        const holders = serverLogsFrom([a.log, b.log, c.log], [a.term, b.term, c.term]);
+        if (firstProblem(holders) === null) judged.add(nameOf(holders));
+      }
+  expect([...judged].sort()).toEqual([...reached].sort());
+});

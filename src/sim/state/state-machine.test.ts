@@ -1,0 +1,62 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../raft/core/types.ts';
+import {
+  applyEntry,
+  applyCached,
+  clientCommandText,
+  createApplyCache,
+  EMPTY_STATE_MACHINE,
+  type StateMachine,
+} from './state-machine.ts';
+
+const entry = (index: number, command: Command) =>
+  ({ index, term: 1, prevTerm: 1, payload: { kind: 'command', command } }) as const;
+
+function after(...commands: Command[]): StateMachine {
+  return commands.reduce<StateMachine>(
+    (machine, command, i) => applyEntry(machine, entry(i + 1, command)),
+    EMPTY_STATE_MACHINE,
+  );
+}
+const set = (key: string, value: string): Command => ({ op: 'set', key, value });
+
+describe('the key-value store', () => {
+  test.each([
+    [[set('x', '1')], 'x=1', '1'],
+    [[set('y', '2'), set('x', '1')], 'x=1 y=2', '1'],
+    [[set('x', '1'), set('x', '2')], 'x=2', '2'],
+    [[set('x', '1'), { op: 'delete', key: 'x' }], '', '1'],
+    [[{ op: 'delete', key: 'x' }], '', ''],
+    [[{ op: 'increment', key: 'x' }], 'x=1', '1'],
+    [[set('x', '-1'), { op: 'increment', key: 'x' }], 'x=0', '0'],
+    [[set('x', 'one'), { op: 'increment', key: 'x' }], 'x=one', 'not a number'],
+    [[set('x', '9007199254740991'), { op: 'increment', key: 'x' }], 'x=9007199254740991', 'not a number'],
+    [[{ op: 'shout', key: 'x' }], '', 'unknown operation'],
+  ])('%j', (commands, content, result) => {
+    const machine = after(...commands);
+    expect(machine.keys.map((key, i) => `${key}=${machine.values[i]}`).join(' ')).toBe(content);
+    expect([machine.result, machine.applied]).toEqual([result, commands.length]);
+  });
+
+  test('a no-op changes nothing but what was applied last', () => {
+    const before = after(set('x', '1'));
+    const machine = applyEntry(before, { index: 2, term: 1, prevTerm: 1, payload: { kind: 'noop' } });
+    expect(machine).toEqual({ ...before, applied: 2, result: '' });
+  });
+
+  test('whoever applies the same entry to the same value shares the outcome, also after a detour', () => {
+    const memo = createApplyCache();
+    const [first, second] = [entry(1, set('x', '1')), entry(2, set('y', '2'))];
+    const ahead = applyCached(memo, applyCached(memo, EMPTY_STATE_MACHINE, first), second);
+    const alone = applyEntry(EMPTY_STATE_MACHINE, first);
+    expect(applyCached(memo, alone, second)).toBe(ahead);
+  });
+});
+
+test('commands as people write them', () => {
+  expect(
+    [set('x', '1'), { op: 'delete', key: 'x' }, { op: 'increment', key: 'x' }, {}].map((command) =>
+      clientCommandText(command as Command),
+    ),
+  ).toEqual(['x=1', 'del x', 'x+1', '']);
+});

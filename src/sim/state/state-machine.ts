@@ -1,0 +1,199 @@
+/**
+ * The state machine that the log feeds: a small key-value store. Its value depends on the applied entries alone
+ * (AP-2), so what one server computed serves all that apply the same entry to the same value.
+ */
+import { incremented } from '../../linearizability/model.ts';
+import type { Fired } from '../../raft/core/reports.ts';
+import { type Entry, entryAt, type Log, type Snapshot, snapshotOf } from '../../raft/core/log.ts';
+import { executeOnce, registerClient, serialOf, type Sessions, type SessionStep } from '../../raft/clients/sessions.ts';
+import type { Command, Index } from '../../raft/core/types.ts';
+import { mixBits, textHash } from '../util/random.ts';
+import { deepEqual } from '../util/append-only-list.ts';
+
+export interface StateMachine {
+  /** Index of the last entry applied. */
+  readonly applied: Index;
+  /** In ascending order; `values[i]` belongs to `keys[i]`. */
+  readonly keys: readonly string[];
+  readonly values: readonly string[];
+  /** A hash of keys and values that follows each change: stores with the same content have the same. */
+  readonly content: number;
+  /** What the last entry returned to its client. */
+  readonly result: string;
+  readonly remark: ResultRemark;
+  /** The rules of sessions that the last entry met. */
+  readonly fired: readonly Fired[];
+  readonly sessions: Sessions;
+}
+
+/** What a result does not say: the key had no value, it is a stored answer (CL-3), or nothing was executed (CL-4). */
+export type ResultRemark = '' | 'noValue' | 'repeated' | 'expired';
+export type ApplyResult = Pick<StateMachine, 'result' | 'remark'>;
+
+const NO_FIRED: readonly Fired[] = [];
+
+export const EMPTY_STATE_MACHINE: StateMachine = machineOf(0, [], [], 0, '', []);
+
+/** One shape for the engine. */
+function machineOf(
+  applied: Index,
+  keys: readonly string[],
+  values: readonly string[],
+  content: number,
+  result: string,
+  sessions: Sessions,
+): StateMachine {
+  return { applied, keys, values, content, result, remark: '', fired: NO_FIRED, sessions };
+}
+
+type Pairs = [key: string, value: string][];
+
+/** SN-1, CL-6: the store as text, with the sessions if there are any. */
+export function serializeStateMachine({ keys, values, sessions }: StateMachine): string {
+  const store = keys.map((key, i) => [key, values[i]]);
+  return JSON.stringify(sessions.length === 0 ? store : { store, sessions });
+}
+
+/** SN-8: the store that a snapshot describes. */
+export function restoreStateMachine({ index, data }: Snapshot): StateMachine {
+  const parsed = JSON.parse(data) as Pairs | { store: Pairs; sessions: Sessions };
+  const { store, sessions } = Array.isArray(parsed) ? { store: parsed, sessions: [] } : parsed;
+  const keys = store.map(([key]) => key);
+  const values = store.map(([, value]) => value);
+  const content = store.reduce((hash, [key, value]) => hash ^ pairHash(key, value), 0);
+  return machineOf(index, keys, values, content, '', sessions);
+}
+
+/** Of 30 bits, which the engine keeps without a box. */
+const pairHash = (key: string, value: string): number =>
+  mixBits(Math.imul(textHash(key), 31) ^ textHash(value)) & 0x3fffffff;
+
+/** What the store was after entry `index` of a log that still holds all that came after its snapshot. */
+export function stateMachineAt(log: Log, index: Index): StateMachine {
+  const snapshot = snapshotOf(log);
+  let machine = snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot);
+  for (let next = log.base.index + 1; next <= index; next++) {
+    const entry = entryAt(log, next);
+    // Only a broken rule leaves a gap.
+    if (entry !== undefined) machine = applyEntry(machine, entry);
+  }
+  return machine;
+}
+
+/** The last application made anywhere: whoever is next in line to do the same takes its outcome. */
+export interface ApplyCache {
+  before: StateMachine;
+  entry: Entry | null;
+  after: StateMachine;
+}
+export const createApplyCache = (): ApplyCache => ({
+  before: EMPTY_STATE_MACHINE,
+  entry: null,
+  after: EMPTY_STATE_MACHINE,
+});
+
+/** Applies `entry` through the memo. A server that has rebuilt its state alone comes back to the shared value here. */
+export function applyCached(memo: ApplyCache, machine: StateMachine, entry: Entry): StateMachine {
+  if (memo.entry === entry && memo.before === machine) return memo.after;
+  const computed = applyEntry(machine, entry);
+  const after = memo.entry === entry && sameContent(memo.after, computed) ? memo.after : computed;
+  memo.before = machine;
+  memo.entry = entry;
+  memo.after = after;
+  return after;
+}
+
+export function applyEntry(machine: StateMachine, { payload, index }: Entry): StateMachine {
+  if (payload.kind !== 'command') return unchanged(machine, index, '');
+  const { command } = payload;
+  const serial = serialOf(command);
+  if (serial === null) return execute(machine, index, command);
+  let after = unchanged(machine, index, '');
+  const step = executeOnce(machine.sessions, serial, () => {
+    after = execute(machine, index, command);
+    return after.result;
+  });
+  return withSessions(after, step);
+}
+
+/** What a read of this key returns. */
+export function readKey({ keys, values }: StateMachine, key: string): ApplyResult {
+  const value = values[keys.indexOf(key)];
+  return { result: value ?? '', remark: value === undefined ? 'noValue' : '' };
+}
+
+function execute(machine: StateMachine, applied: Index, command: Command): StateMachine {
+  const { keys, values, content, sessions } = machine;
+  const { op, key, value } = command;
+  const position = keys.indexOf(String(key));
+  const current = position < 0 ? '' : values[position]!;
+  switch (op) {
+    case 'set':
+      return withValue(machine, applied, position, String(key), String(value));
+    case 'increment': {
+      const next = incremented(position < 0 ? '0' : current);
+      if (next === null) return unchanged(machine, applied, 'not a number');
+      return withValue(machine, applied, position, String(key), next);
+    }
+    case 'delete': {
+      if (position < 0) return unchanged(machine, applied, '');
+      const rest = content ^ pairHash(String(key), current);
+      return machineOf(applied, without(keys, position), without(values, position), rest, current, sessions);
+    }
+    case 'get':
+      return { ...unchanged(machine, applied, ''), ...readKey(machine, String(key)) };
+    case 'register':
+      return withSessions(unchanged(machine, applied, ''), registerClient(sessions, applied, Number(command['most'])));
+    default:
+      return unchanged(machine, applied, 'unknown operation');
+  }
+}
+
+const unchanged = ({ keys, values, content, sessions }: StateMachine, applied: Index, result: string): StateMachine =>
+  machineOf(applied, keys, values, content, result, sessions);
+
+function withSessions(machine: StateMachine, { sessions, outcome, response, fired }: SessionStep): StateMachine {
+  return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, fired, sessions };
+}
+
+/** A command as people write it: `x=1`, `del x`, `x+1`, `get x`; '' for what is no command of this store. */
+export function clientCommandText(command: Command): string {
+  const { op, key, value } = command;
+  switch (op) {
+    case 'set':
+      return `${key}=${value}`;
+    case 'delete':
+      return `del ${key}`;
+    case 'increment':
+      return `${key}+1`;
+    case 'get':
+      return `get ${key}`;
+    case 'register':
+      return 'register';
+    default:
+      return '';
+  }
+}
+
+function withValue(machine: StateMachine, applied: Index, position: number, key: string, value: string): StateMachine {
+  if (position >= 0) {
+    const values = machine.values.slice();
+    const content = machine.content ^ pairHash(key, values[position]!) ^ pairHash(key, value);
+    values[position] = value;
+    return machineOf(applied, machine.keys, values, content, value, machine.sessions);
+  }
+  const next = machine.keys.findIndex((other) => other > key);
+  const place = next < 0 ? machine.keys.length : next;
+  const keys = [...machine.keys.slice(0, place), key, ...machine.keys.slice(place)];
+  const values = [...machine.values.slice(0, place), value, ...machine.values.slice(place)];
+  return machineOf(applied, keys, values, machine.content ^ pairHash(key, value), value, machine.sessions);
+}
+
+const without = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);
+
+function sameContent(a: StateMachine, b: StateMachine): boolean {
+  if (a.applied !== b.applied || a.result !== b.result || a.remark !== b.remark) return false;
+  return sameList(a.keys, b.keys) && sameList(a.values, b.values) && deepEqual(a.sessions, b.sessions);
+}
+const sameList = (a: readonly string[], b: readonly string[]): boolean =>
+  a === b || (a.length === b.length && a.every((item, i) => item === b[i]));

@@ -1,0 +1,121 @@
+/** How a world begins: from a run, everything else follows. */
+import { append, bootServer, defaultOptions, emptyLog, type Log, type Server } from '../raft/index.ts';
+import type { Rules } from '../raft/core/rules.ts';
+import { type Configuration, NOBODY, type ServerId } from '../raft/core/types.ts';
+import { sortMutants, type MutantId, rulesWith } from '../raft/mutants/index.ts';
+import { createGhost } from './state/ghost.ts';
+import { checkStartingLogs } from './checks/monitor.ts';
+import { createClients } from './state/clients.ts';
+import { ensureAllWorkloads } from './clients/workload.ts';
+import { DEFAULT_SETTINGS, toRunSettings } from './settings/settings.ts';
+import { createEventDraft } from './state/event-draft.ts';
+import { createApplyCache } from './state/state-machine.ts';
+import { createNode } from './state/node.ts';
+import { PRESET_OPTIONS, type PresetId, presetNamed, toRunOptions } from './settings/options.ts';
+import { createQueue, DueKind, enqueue } from './state/event-queue.ts';
+import { emptyList } from './util/append-only-list.ts';
+import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
+import type { World } from './state/world.ts';
+
+export interface WorldOptions {
+  /** Rules that are off besides those that are off in the run: for tests, which look for what breaks then. */
+  readonly unsafe?: readonly MutantId[];
+  /** False: the five safety properties are not watched. */
+  readonly checks?: boolean;
+}
+
+/** Raft as it comes: `servers` of them, every dial at its default, nothing done yet. */
+export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'): Run {
+  const { switches } = presetNamed(preset);
+  const on = PRESET_OPTIONS.map(({ id }) => id).filter((id) => switches[id]);
+  return {
+    simulatorVersion: SIMULATOR_VERSION,
+    seed: seed >>> 0,
+    options: { servers, ...toRunOptions(on), maxEntries: 64, dials: toRunSettings({}) },
+    clock: 'auto',
+    commands: [],
+  };
+}
+
+/** The world of a run before its first event. The run must be valid: `parseRun` sees to that. */
+export function createWorld(run: Run, { unsafe: more = [], checks = true }: WorldOptions = {}): World {
+  const { servers, dials } = run.options;
+  const ids = defaultOptions(servers).voters;
+  const queue = createQueue();
+  ids.forEach((id, position) => enqueue(queue, 0, position, DueKind.boot, id, null));
+  const unsafe = sortMutants([...(run.options.unsafe ?? []), ...more]);
+  const links = (servers + 1) * (servers + 1);
+  const members: Configuration = { voters: ids, outgoing: [], learners: [] };
+  const options = optionsOf(run.options, ids, rulesWith(unsafe));
+  const world: World = {
+    run,
+    nextCommand: 0,
+    options,
+    unsafe,
+    astray: unsafe.length > 0,
+    manual: run.clock === 'manual',
+    dials: { ...DEFAULT_SETTINGS, ...dials },
+    now: 0,
+    takenNow: 0,
+    events: 0,
+    deliveries: 0,
+    nextMessage: 1,
+    seq: servers,
+    queue,
+    nodes: ids.map((id) => createNode(initialServer(id, run.initial ?? [], members))),
+    cut: new Uint8Array(links),
+    poorLinks: [],
+    sentOn: new Int32Array(links),
+    held: [],
+    clients: createClients(run.options.reads),
+    memo: createApplyCache(),
+    ghost: checks ? createGhost(servers) : null,
+    violations: emptyList(),
+    trail: 0,
+    draft: createEventDraft(0, 0, 1, options),
+    firstResult: 0,
+    results: [],
+  };
+  ensureAllWorkloads(world, NO_EVENT);
+  if (world.ghost !== null) checkStartingLogs(world, world.ghost);
+  return world;
+}
+
+/** What servers ask for at every step, hence made without a detour: in one shape for the engine. */
+function optionsOf(given: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
+  const { noop, fastBacktrack, maxEntries, snapshotParts } = given;
+  const preVote = given.preVote === true;
+  const checkQuorum = given.checkQuorum === true;
+  const stickiness = given.stickiness === true;
+  const membersAtApply = given.membersAtApply === true;
+  const sessions = given.sessions === true;
+  const leases = given.leases === true;
+  const monotonicReads = given.monotonicReads === true;
+  const options = {
+    voters,
+    noop,
+    fastBacktrack,
+    maxEntries,
+    preVote,
+    checkQuorum,
+    stickiness,
+    membersAtApply,
+    sessions,
+    leases,
+    monotonicReads,
+    rules,
+  };
+  return snapshotParts === undefined ? options : { ...options, snapshotParts };
+}
+
+function initialServer(id: number, initial: readonly InitialServer[], members: Configuration): Server {
+  const given = initial.find((server) => server.id === id);
+  const { currentTerm, votedFor, log } = given ?? { currentTerm: 0, votedFor: NOBODY, log: [] };
+  return bootServer(id, { currentTerm, votedFor, log: logOfTerms(log, members) });
+}
+
+function logOfTerms(terms: readonly number[], members: Configuration): Log {
+  return terms.reduce<Log>((log, term, i) => {
+    return append(log, term, { kind: 'command', command: { op: 'set', key: 'x', value: String(i + 1) } });
+  }, emptyLog(members));
+}

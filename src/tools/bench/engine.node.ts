@@ -1,8 +1,0 @@
-/** The engine benchmark in Node: prints its result as one line of JSON. */
-import { compareEngines, measureEndurance } from './engine.ts';
-import { ENGINE_WORKLOADS } from './plan.ts';
-
-const comparisons = ENGINE_WORKLOADS.map(({ servers, simulatedSeconds, rounds }) =>
-  compareEngines(servers, simulatedSeconds, rounds),
-);
-console.log(JSON.stringify({ comparisons, endurance: measureEndurance(5) }));

@@ -1,8 +1,0 @@
-// Checking clients' histories in a module worker of a real Chromium.
-import { measureInWorkers } from './session.mjs';
-
-export const title = 'Linearizability, worker in Chromium';
-
-export async function measure() {
-  return measureInWorkers(title, (page) => page.evaluate('runLinearizabilityBenchmark()'));
-}

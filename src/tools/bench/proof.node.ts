@@ -1,9 +1,0 @@
-/** Whether everything is as it was first seen, wherever one goes: prints its result as one line of JSON. */
-import { CONSISTENCY_WORKLOAD } from './plan.ts';
-import { checkConsistency } from './proof.ts';
-
-console.log(
-  JSON.stringify(
-    checkConsistency(CONSISTENCY_WORKLOAD.servers, CONSISTENCY_WORKLOAD.events, CONSISTENCY_WORKLOAD.comparisons),
-  ),
-);

@@ -1,0 +1,55 @@
+import { lazy } from 'react';
+import { actions, useStore, type State } from '../store/index.ts';
+import { SearchWithActions } from './search/SearchWithActions.tsx';
+import { shortcutRows, projectorShortcutRows } from './keyboard/shortcut-rows.ts';
+import { ShortcutsDialog } from '../views/dialogs/ShortcutsDialog.tsx';
+import { NewRunDialog } from '../views/dialogs/NewRunDialog.tsx';
+import { OperationDialog } from '../views/dialogs/OperationDialog.tsx';
+import { GoToTimeDialog } from '../views/dialogs/GoToTimeDialog.tsx';
+import { RunUntilDialog } from '../views/dialogs/RunUntilDialog.tsx';
+import { KeyEventsDialog } from '../views/dialogs/KeyEventsDialog.tsx';
+import { MembershipChangeDialog } from '../views/dialogs/MembershipChangeDialog.tsx';
+import { ReadModesDialog } from '../views/dialogs/ReadModesDialog.tsx';
+import { IntervalCheckDialog } from '../views/dialogs/IntervalCheckDialog.tsx';
+import { BookmarksDialog } from '../views/dialogs/BookmarksDialog.tsx';
+import { BranchesDialog } from '../views/dialogs/BranchesDialog.tsx';
+import { QrCodeDialog } from '../views/share/QrCodeDialog.tsx';
+import { ShareDialog } from '../views/share/ShareDialog.tsx';
+
+/** Few visits need this dialog, so it is not loaded with the others. */
+const HistoryDialog = lazy(() =>
+  import('../views/history-file/HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
+);
+
+const dialogs = {
+  search: SearchWithActions,
+  newRun: NewRunDialog,
+  write: OperationDialog,
+  read: OperationDialog,
+  goTo: GoToTimeDialog,
+  runUntil: RunUntilDialog,
+  stops: KeyEventsDialog,
+  bookmarks: BookmarksDialog,
+  branches: BranchesDialog,
+  members: MembershipChangeDialog,
+  sixWays: ReadModesDialog,
+  stretch: IntervalCheckDialog,
+  history: HistoryDialog,
+  share: ShareDialog,
+  code: QrCodeDialog,
+};
+
+const mac = /Mac|iPhone|iPad/.test(navigator.userAgent);
+const rows = { page: shortcutRows(mac), presentation: projectorShortcutRows(mac) };
+
+/** The dialog that is open. */
+export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
+  const presenting = useStore((state) => state.presenting);
+  // The browser tells late that a dialog is closed: by then a quick hand may have opened the next one.
+  const close = () => {
+    if (useStore.getState().dialog === dialog) actions.openDialog('none');
+  };
+  if (dialog === 'keys') return <ShortcutsDialog rows={presenting ? rows.presentation : rows.page} onClose={close} />;
+  const Open = dialogs[dialog];
+  return <Open onClose={close} />;
+}

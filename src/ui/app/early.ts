@@ -1,0 +1,9 @@
+/** What the page does before all else of it is run. The lecturer's own window needs no simulation. */
+import './early.css';
+import { prestartSimulationWorker } from '../store/first-worker.ts';
+
+if (!('popover' in HTMLElement.prototype && 'canParse' in URL)) {
+  document.getElementById('too-old')!.removeAttribute('popover');
+  throw new Error('This browser is too old: nothing more of the page is run.');
+}
+if (!/[?&]speaker=/.test(window.location.search)) prestartSimulationWorker();

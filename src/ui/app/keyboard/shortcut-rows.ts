@@ -1,0 +1,55 @@
+import type { ShortcutRow } from '../../views/dialogs/ShortcutsDialog.tsx';
+import type { KeyChord } from './chord.ts';
+import { type ShortcutGroup, type Shortcut, shortcuts } from './shortcuts.ts';
+import { shortcutText as words } from './shortcut-text.ts';
+import { projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
+
+/** They act in `views/lesson/useLessonKeys.ts`, before the page's. */
+export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
+  { chords: ['1', '2', '3', '4', '5'], group: 'lesson', does: 'answer' },
+  { chords: ['Enter'], group: 'lesson', does: 'goOn' },
+  { chords: ['Backspace'], group: 'lesson', does: 'goBack' },
+];
+
+const groups = Object.keys(words.groups) as ShortcutGroup[];
+
+/** All keys in words, group by group. On a Mac, Mod is the command key. */
+export const shortcutRows = (mac: boolean) =>
+  rowsOf(groups, [...shortcuts, ...lessonShortcuts, ...projectorOnlyShortcuts], mac);
+
+/** In front of a class: only those that do something there, and what a lecturer needs first. */
+export const projectorShortcutRows = (mac: boolean) =>
+  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], projectorShortcuts, mac);
+
+function rowsOf(
+  order: readonly ShortcutGroup[],
+  table: readonly Omit<Shortcut, 'run'>[],
+  mac: boolean,
+): readonly ShortcutRow[] {
+  return order.flatMap((group) =>
+    table
+      .filter((key) => key.group === group)
+      .map(({ chords, does, needs }) => ({
+        group: words.groups[group],
+        keys: shorten(chords).map((chord) => formatChord(chord, mac)),
+        does: typeof does === 'string' ? words.does[does] : does.label,
+        when: needs ? words.when[needs] : '',
+      })),
+  );
+}
+
+const NAMES: Readonly<Record<string, string>> = { ArrowRight: '→', ArrowLeft: '←', ContextMenu: 'Menu' };
+
+/** Nine digits are one line. */
+function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {
+  return chords.length > 4 ? [`${chords[0]} – ${chords.at(-1)}`] : chords;
+}
+
+/** As it stands on a keyboard: `Shift + K`. */
+export function formatChord(chord: KeyChord, mac: boolean): string {
+  if (chord === '+') return chord;
+  return chord
+    .split('+')
+    .map((part) => (part === 'Mod' ? (mac ? '⌘' : 'Ctrl') : (NAMES[part] ?? part)))
+    .join(' + ');
+}

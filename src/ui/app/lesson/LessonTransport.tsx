@@ -1,0 +1,78 @@
+import { useEffect } from 'react';
+import { Button, icons, ToggleGroup } from '../../kit/controls/index.ts';
+import { actions, useStore, type State } from '../../store/index.ts';
+import { selectLessonPhase, preferredViewOf } from '../../components/question/lesson-selectors.ts';
+import { lessonPlayerText as lessonWords } from '../../views/lesson-player/text.ts';
+import { ClockDisplay, SpeedControl, StepButtons } from '../../views/transport/time-controls.tsx';
+import transport from '../../views/transport/Transport.module.css';
+import { transportText } from '../../views/transport/text.ts';
+import styles from './LessonLayout.module.css';
+
+const VIEWS = [
+  { value: 'stage', label: lessonWords.stage },
+  { value: 'logs', label: lessonWords.logs },
+] as const;
+/** As far as may be looked at. */
+const selectHeld = ({ hold, events }: State) => hold !== null && events >= hold.events;
+
+/** What of the transport a lesson leaves to the reader: to look again, and to wait. Acts are for tasks. */
+export function LessonTransport() {
+  const manual = useStore((state) => state.manual);
+  const dock = useStore((state) => state.dock);
+  return (
+    <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={transport.transport}>
+      <PlayButton />
+      <StepButtons />
+      <ClockDisplay />
+      {!manual && <SpeedControl />}
+      <span className={transport.acts}>
+        <Button
+          className={styles.spaceTime}
+          onClick={() => actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline')}
+        >
+          {dock === 'timeline' ? transportText.spaceTime : transportText.toStage}
+        </Button>
+      </span>
+    </section>
+  );
+}
+
+/** The same on a phone, and which picture stands above the panel: at first what the step shows best. */
+export function PhoneLessonTransport() {
+  const wanted = useStore(({ lesson }) => (lesson && preferredViewOf(lesson) === 'logs' ? 'logs' : 'stage'));
+  useEffect(() => {
+    actions.setPhoneView(wanted);
+  }, [wanted]);
+  return (
+    <section id="transport" aria-label={transportText.transport} tabIndex={-1} className={styles.phoneTransport}>
+      <PlayButton phone />
+      <StepButtons />
+      <ClockDisplay />
+      <ToggleGroup
+        label={lessonWords.view}
+        choices={VIEWS}
+        value={useStore((state) => (state.phoneView === 'logs' ? 'logs' : 'stage'))}
+        onChange={actions.setPhoneView}
+      />
+    </section>
+  );
+}
+
+function PlayButton({ phone = false }: { readonly phone?: boolean }) {
+  const playing = useStore((state) => state.playing);
+  const held = useStore(selectHeld) && !playing;
+  const asking = useStore(selectLessonPhase) === 'asking';
+  return (
+    <Button
+      id="play"
+      look="primary"
+      className={transport.play}
+      unavailable={held}
+      tip={held && asking ? lessonWords.predictFirst : ''}
+      onClick={actions.togglePlay}
+    >
+      {playing ? <icons.Pause /> : <icons.Play />}
+      <span className={phone ? 'visually-hidden' : ''}>{playing ? transportText.pause : transportText.play}</span>
+    </Button>
+  );
+}

@@ -1,0 +1,33 @@
+import './early.ts';
+import '../kit/tokens.css';
+import '../kit/base.css';
+import type { ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { start } from '../store/index.ts';
+import { afterFirstPaint } from '../components/loading/first-paint.ts';
+import { App, ErrorBoundary } from './App.tsx';
+
+const root = createRoot(document.getElementById('root')!);
+const show = (page: ReactNode) => root.render(<ErrorBoundary>{page}</ErrorBoundary>);
+
+const presentation = /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
+if (presentation === undefined) {
+  show(<App />);
+  start();
+} else
+  void import('../views/notes-window/NotesWindow.tsx').then(({ connectNotesWindow: speakerOf }) =>
+    show(speakerOf(presentation)),
+  );
+
+// The browser's own print command leaves no time to load anything.
+void afterFirstPaint()
+  .then(() => import('../views/print/print-job.tsx'))
+  .then(({ prepareBrowserPrint: readyToPrint }) => readyToPrint())
+  .catch(() => undefined);
+
+// While developing files change under the page; a page that is one file has all of them.
+if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
+  void afterFirstPaint()
+    .then(() => import('./offline.ts'))
+    .then(({ registerServiceWorker: stayOffline }) => stayOffline())
+    .catch(() => undefined);

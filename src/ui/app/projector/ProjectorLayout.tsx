@@ -1,0 +1,107 @@
+import { type CSSProperties, type MouseEvent, useEffect } from 'react';
+import { recoverFocus } from '../../kit/controls/index.ts';
+import { useStore, type State } from '../../store/index.ts';
+import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
+import { lessonPlayerText as lessonWords } from '../../views/lesson-player/text.ts';
+import { QuestionAside } from '../../views/projector/QuestionAside.tsx';
+import { selectShowsQuestion } from '../../views/projector/question-state.ts';
+import { ProjectorClock, ProjectorEnding, ProjectorWhy } from '../../views/projector/overlays.tsx';
+import {
+  selectProjectorShowsLogs,
+  showProjectorWhy,
+  useProjectorOverlay,
+} from '../../views/projector/overlay-state.ts';
+import { ProjectorCaption, ProjectorHeadline } from '../../views/projector/ProjectorHeadline.tsx';
+import { ProjectorWindow } from '../../views/projector/ProjectorWindow.tsx';
+import { Stage } from '../../views/stage/Stage.tsx';
+import { Timeline } from '../../views/timeline/Timeline.tsx';
+import { Frame, useRegionHeights } from '../frame/Frame.tsx';
+import lesson from '../lesson/LessonLayout.module.css';
+import { closeTopLayer, openNotesWindow, projectorShortcuts } from '../keyboard/projector-shortcuts.ts';
+import { useWakeLock, useFullScreen, useIdlePointer, useLeaveGuard } from '../../views/projector/screen.ts';
+import styles from './ProjectorLayout.module.css';
+import { ProjectorLogs } from '../../views/logs/ProjectorLogs.tsx';
+import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
+
+const selectSpotlight = ({ spotlight, selection: { kind } }: State) =>
+  spotlight && (kind === 'server' || kind === 'message');
+
+const timeline = (
+  <>
+    <Timeline />
+    <ProjectorClock />
+  </>
+);
+/** Its axis is as small as on a desk: enlarged once more. */
+const spaceTime = (
+  <div className={styles.larger}>
+    <SpaceTime bare />
+  </div>
+);
+
+/** The whole window is the picture, for a class: headline, stage and timeline, enlarged; and the keys of a clicker. */
+export function ProjectorLayout() {
+  const idle = useIdlePointer();
+  useFullScreen(closeTopLayer);
+  useWakeLock();
+  useLeaveGuard();
+  useEffect(() => {
+    document.documentElement.dataset['presenting'] = '';
+    return () => {
+      delete document.documentElement.dataset['presenting'];
+      showProjectorWhy(false);
+      // The page is there again by then.
+      setTimeout(recoverFocus);
+    };
+  }, []);
+  const asks = useStore(selectShowsQuestion);
+  const phase = useStore(selectLessonPhase);
+  const judges = useStore(selectShowsVerdicts);
+  const hasClients = useStore((state) => state.verdict.clients > 0);
+  const dock = useStore((state) => state.dock);
+  const logs = useStore(selectProjectorShowsLogs(useProjectorOverlay((overlay) => overlay.logs)));
+  const spotlight = useStore(selectSpotlight);
+  const heights = useRegionHeights('presentation');
+  return (
+    <ProjectorWindow
+      className={lesson.untold}
+      data-presentation={asks ? 'asks' : 'shows'}
+      data-lesson={phase ?? undefined}
+      data-undecided={!judges || undefined}
+      data-idle={idle || undefined}
+      data-spotlight={spotlight || undefined}
+      style={
+        {
+          ...heights,
+          '--predict-first': `'${lessonWords.predictFirst}'`,
+        } as CSSProperties
+      }
+      onClickCapture={keepLinks}
+    >
+      <Frame
+        kind="presentation"
+        className={styles.presentation}
+        headline={<ProjectorHeadline onNotes={openNotesWindow} />}
+        main={{
+          caption: <ProjectorCaption />,
+          ...(dock === 'spaceTime' ? { whole: spaceTime } : { stage: <Stage />, timeline }),
+          logs: logs && <ProjectorLogs />,
+          panel: <QuestionAside />,
+        }}
+        keys={projectorShortcuts}
+        passing
+        data-shows={logs ? 'logs' : dock}
+        data-asks={asks || undefined}
+        data-clients={hasClients || undefined}
+      >
+        <ProjectorEnding />
+        <ProjectorWhy />
+      </Frame>
+    </ProjectorWindow>
+  );
+}
+
+/** In front of a class nothing leads away. */
+function keepLinks(event: MouseEvent): void {
+  if (event.target instanceof Element && event.target.closest('a[href]')) event.preventDefault();
+}

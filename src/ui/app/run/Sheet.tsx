@@ -1,0 +1,72 @@
+import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import { ToggleGroup } from '../../kit/controls/index.ts';
+import { SidePanel } from '../../views/side-panel/SidePanel.tsx';
+import { Logs } from './deferred-views.ts';
+import styles from './Sheet.module.css';
+import { useBreakpoint } from '../../hooks/use-screen.ts';
+import { appText } from '../text.ts';
+
+const SIZES = ['peek', 'half', 'full'] as const;
+type Size = (typeof SIZES)[number];
+type Page = keyof typeof appText.sheet.pages;
+const PAGES = (Object.keys(appText.sheet.pages) as Page[]).map((value) => ({
+  value,
+  label: appText.sheet.pages[value],
+}));
+/** A drag of so many pixels is one size more or less. */
+const DRAG = 60;
+
+/**
+ * Details and logs take turns: on a tablet in a sheet at the foot that covers the timeline when it is full, never the transport;
+ * in a low window at the side.
+ */
+export function Sheet() {
+  const [size, setSize] = useState<Size>('half');
+  const [page, setPage] = useState<Page>('panel');
+  const isAside = useBreakpoint() === 'short';
+  return (
+    <div className={styles.sheet} data-size={size} data-aside={isAside || undefined}>
+      <nav className={styles.head} aria-label={appText.sheet.sheet}>
+        <ToggleGroup label={appText.sheet.page} choices={PAGES} value={page} onChange={setPage} />
+        {!isAside && <Handle size={size} onSize={setSize} />}
+      </nav>
+      <div className={styles.page}>{page === 'panel' ? <SidePanel /> : <Logs />}</div>
+    </div>
+  );
+}
+
+/** Drag it, tap it, or use the arrows. */
+function Handle({ size, onSize }: { readonly size: Size; readonly onSize: (size: Size) => void }) {
+  const from = useRef<number | null>(null);
+  const move = (by: number) => onSize(SIZES[Math.max(0, Math.min(2, SIZES.indexOf(size) + by))]!);
+  const next = () => onSize(SIZES[(SIZES.indexOf(size) + 1) % SIZES.length]!);
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const by = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    move(by);
+  };
+  const onPointerUp = (event: PointerEvent) => {
+    const dragged = (from.current ?? event.clientY) - event.clientY;
+    from.current = null;
+    if (Math.abs(dragged) >= 8) move(Math.round(dragged / DRAG) || Math.sign(dragged));
+    else next();
+  };
+  return (
+    <button
+      type="button"
+      className={styles.handle}
+      aria-label={appText.sheet.size[size]}
+      onKeyDown={onKeyDown}
+      onPointerDown={(event) => {
+        from.current = event.clientY;
+        event.currentTarget.setPointerCapture(event.pointerId);
+      }}
+      onPointerUp={onPointerUp}
+      onPointerCancel={() => (from.current = null)}
+      // A click without a pointer comes from the keyboard or from assistive technology.
+      onClick={(event) => event.detail === 0 && next()}
+    />
+  );
+}

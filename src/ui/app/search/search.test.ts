@@ -1,0 +1,183 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { LESSONS, SYLLABUS_PARTS, PLAYLISTS, QUIZ } from '../../../content/lessons/index.ts';
+import { GLOSSARY } from '../../../content/glossary/index.ts';
+import { loadLibrary } from '../../store/scenarios/library.ts';
+import { buildSearchEntries, type SearchEntry } from '../../views/search/entries.ts';
+import { type SearchFunction, createSearch } from '../../views/search/results.ts';
+import { searchText } from '../../views/search/text.ts';
+import { searchableActions } from './searchable-actions.ts';
+
+const TOPICS = GLOSSARY.flatMap(({ topics }) => topics);
+let entries: readonly SearchEntry[];
+let find: SearchFunction;
+
+beforeAll(async () => {
+  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  entries = buildSearchEntries({
+    syllabus,
+    library: await loadLibrary(),
+    acts: searchableActions(false),
+    lesson: null,
+  });
+  find = createSearch(entries, GLOSSARY);
+});
+
+/** The first of each kind, as ids. */
+const firstOf = (typed: string) => find(typed).groups.map(({ hits }) => hits[0]!.entry.id);
+
+test('where to read on is said in full', () => {
+  expect(searchText.readIn('§5.3, §5.4.2, diss. §3.6.2')).toBe(
+    'Read §5.3, §5.4.2 of the Raft paper, or §3.6.2 of Ongaro’s dissertation.',
+  );
+  expect(searchText.readIn('§7, diss. §5')).toBe('Read §7 of the Raft paper, or chapter 5 of Ongaro’s dissertation.');
+  expect(searchText.readIn('diss. §9.6')).toBe('Read §9.6 of Ongaro’s dissertation.');
+});
+
+describe('the words of the textbook lead', () => {
+  test.each([
+    ['quorum', 'Majority', 'lesson/a-majority'],
+    ['majority', 'Majority', 'lesson/a-majority'],
+    ['split vote', 'Split vote', 'lesson/split-vote'],
+    ['heartbeat', 'Heartbeat', 'lesson/losing-a-leader/heartbeats'],
+    ['conflict', 'Conflict', 'lesson/figure-7'],
+    ['up-to-date', 'Up-to-date', 'lesson/the-whole-log'],
+    ['partition', 'Partition', 'lesson/minority-partition'],
+    ['network split', 'Partition', 'lesson/minority-partition'],
+    ['odd number', 'Number of servers', 'lesson/sizes'],
+    ['higher term', 'Higher term', 'lesson/deposed-leader/s1-steps-down'],
+    ['stale read', 'Stale read', 'lesson/stale-read'],
+    ['linearizable', 'Linearizability', 'lesson/stale-read'],
+    ['read index', 'Read index', 'lesson/ask-a-majority'],
+    ['lease', 'Lease', 'lesson/leases'],
+    ['stale leader', 'Old leader', 'lesson/losing-a-leader'],
+    ['split brain', 'Old leader', 'lesson/losing-a-leader'],
+    ['leader election', 'Leader election', 'lesson/normal-election'],
+    ['consensus', 'Consensus', 'lesson/several-copies'],
+    ['what is a quorum', 'Majority', 'lesson/a-majority'],
+    ['timeout', 'Election timeout', 'lesson/random-timeouts'],
+    ['log', 'Log replication', 'lesson/log-replication'],
+    ['log replication', 'Log replication', 'lesson/log-replication'],
+    ['safety', 'Safety', 'lesson/the-whole-log'],
+    ['liveness', 'Liveness', 'lesson/random-timeouts'],
+    ['commit', 'Committed', 'lesson/log-replication'],
+    ['committed', 'Committed', 'lesson/log-replication'],
+    ['apply', 'Applied', 'lesson/log-replication/who-applied'],
+    ['state machine', 'State machine', 'lesson/an-ordered-log'],
+    ['exactly once', 'Exactly once', 'lesson/send-it-again'],
+    ['duplicate', 'Duplicate', 'question/q14'],
+    ['fail-stop', 'Crash', 'lesson/heals-itself'],
+    ['CAP', 'CAP', 'lesson/minority-partition'],
+    ['pre-vote', 'Pre-vote', 'lesson/back-with-term-17'],
+    ['check quorum', 'CheckQuorum', 'lesson/counting-leader'],
+    ['TimeoutNow', 'Leadership transfer', 'lesson/handing-over'],
+    ['snapshot', 'Snapshot', 'lesson/what-may-go'],
+    ['log compaction', 'Snapshot', 'lesson/what-may-go'],
+    ['membership change', 'Membership change', 'lesson/members-in-two-minutes'],
+    ['joint consensus', 'Joint consensus', 'lesson/both-must-agree'],
+  ])('%s: to %s and to %s', (typed, topic, first) => {
+    expect(find(typed).topic?.name).toBe(topic);
+    expect(firstOf(typed)).toContain(first);
+  });
+
+  test.each([
+    ['Byzantine', '§2, diss. §11.1'],
+    ['Paxos', '§3, diss. §11.1'],
+    ['Zab', '§10, diss. §11.1'],
+    ['Viewstamped Replication', '§10, diss. §11.1'],
+  ])('%s, which is not to be seen here: to %s', (typed, section) => {
+    const { topic } = find(typed);
+    expect(topic?.section).toBe(section);
+    expect(topic?.says).toMatch(/\b(here|Here)\b/);
+  });
+
+  test('each by one name alone', () => {
+    const names = TOPICS.flatMap(({ name, also }) => [name, ...also]).map((name) => name.toLowerCase());
+    expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
+    expect(TOPICS.filter((topic) => [topic.name, ...topic.also].some((name) => find(name).topic !== topic))).toEqual(
+      [],
+    );
+  });
+
+  test('to what there is', () => {
+    const ids = new Set(entries.map(({ id }) => id));
+    expect(TOPICS.flatMap(({ leads }) => leads).filter((lead) => !ids.has(lead))).toEqual([]);
+  });
+});
+
+test.each([
+  ['quorom', 'quorum'],
+  ['Quorums', 'quorum'],
+  ['up to date', 'up-to-date'],
+  ['SPLIT-VOTES', 'split vote'],
+  ['hartbeat', 'heartbeat'],
+  ['partitons', 'partition'],
+  ['bizantine', 'byzantine'],
+  ['snapshots', 'snapshot'],
+  ['prevote', 'pre-vote'],
+])('%s finds what %s finds', (typed, meant) => {
+  expect(find(typed).topic).toBe(find(meant).topic);
+  expect(find(typed).topic).not.toBeNull();
+  expect(firstOf(typed)).toEqual(firstOf(meant));
+});
+
+test('rules, scenarios, questions and actions are found by their own words', () => {
+  expect(firstOf('RV-3')[0]).toBe('rule/RV-3');
+  expect(firstOf('Figure 8')).toContain('scenario/figure-8');
+  expect(firstOf('bookmark')[0]).toBe('act/bookmark');
+  expect(firstOf('crash')).toContain('act/crash');
+  expect(firstOf('share')[0]).toBe('act/share');
+  expect(firstOf('add a server')[0]).toBe('act/addServer');
+  expect(firstOf('buy one more')).toEqual(['question/q22/2']);
+});
+
+test.each([
+  ['snapshot', 'act/compact'],
+  ['compaction', 'act/compact'],
+  ['PreVote', 'act/option/preVote'],
+  ['pre-vote', 'act/option/preVote'],
+  ['CheckQuorum', 'act/option/checkQuorum'],
+  ['sticky', 'act/option/stickiness'],
+  ['leadership transfer', 'act/transfer'],
+  ['transfer', 'act/transfer'],
+  ['etcd', 'act/setPreset'],
+  ['add a server', 'act/addServer'],
+  ['remove', 'act/removeServer'],
+  ['remove S2', 'act/removeServer'],
+  ['replace a server', 'act/replaceServer'],
+  ['joint consensus', 'act/changeMembers'],
+  ['learner', 'act/addServer'],
+  ['demote', 'act/demote'],
+  ['promote S4', 'act/promote'],
+])('%s finds what does it: %s', (typed, act) => {
+  const found = find(typed).groups.flatMap(({ hits }) => hits.map(({ entry }) => entry.id));
+  expect(found).toContain(act);
+});
+
+test('an act is found with the server that it is to be done to', () => {
+  expect(find('crash S3')).toMatchObject({ server: 3 });
+  expect(firstOf('crash S3')).toContain('act/crash');
+  expect(find('crash')).toMatchObject({ server: 0 });
+});
+
+test('what is nowhere is said, with the nearest words', () => {
+  expect(find('pizza')).toMatchObject({ groups: [], topic: null });
+  expect(find('quoroms vote').groups).not.toEqual([]);
+  expect(find('qorumm').near).toContain('quorum');
+});
+
+test('every entry and every action is there once', () => {
+  const ids = entries.map(({ id }) => id);
+  expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+  const titles = searchableActions(false).map(({ title }) => title);
+  expect(titles.filter((title, i) => titles.indexOf(title) !== i)).toEqual([]);
+});
+
+test('a lesson that is open tells nothing beyond the step of its reader', () => {
+  const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
+  const lesson = { lesson: LESSONS[1]!, standing: { step: 2 } } as unknown as Parameters<
+    typeof buildSearchEntries
+  >[0]['lesson'];
+  const told = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, acts: [], lesson });
+  const steps = told.filter(({ id }) => id.startsWith(`lesson/${LESSONS[1]!.id}/`));
+  expect(steps).toHaveLength(3);
+});

@@ -1,0 +1,123 @@
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { readPreference, savePreference } from '../components/preferences.ts';
+import { createGame } from '../store/model-checker/game.ts';
+import { browserPresentationEnvironment } from '../store/presentation/environment.ts';
+import { parseTalkTimer } from '../store/presentation/messages.ts';
+import { readStoredRun } from '../store/run/stored-run.ts';
+import { FakeStorage } from '../store/testing/environment.ts';
+import { type TestStore, startTestStore } from '../store/testing/test-store.ts';
+import { createFakeModelCheckerWorkers } from '../store/testing/model-checker-workers.ts';
+import second from './testing/releases/9dcba91c.json?raw';
+import first from './testing/releases/c5dc288.json?raw';
+
+/** Everything that one release stored after a session that used each feature. No release uses IndexedDB or cookies. */
+interface Release {
+  /** The run that the release was showing. */
+  readonly shown: { readonly digest: string; readonly clock: number; readonly events: number };
+  readonly localStorage: Readonly<Record<string, string>>;
+  readonly sessionStorage: Readonly<Record<string, string>>;
+}
+
+/** Opens the stored `text` of one key in the current version. */
+type Check = (scene: TestStore, text: string, release: Release) => void | Promise<void>;
+
+const CHECKS: Readonly<Record<string, Check>> = {
+  async run({ actions, state }, _, { shown: { digest, ...moment } }) {
+    actions.continueRun();
+    await vi.waitFor(() => expect(state()).toMatchObject(moment), 20_000);
+    expect(await actions.fetchDigest()).toBe(digest);
+    expect(state().branches.map(({ name }) => name)).toEqual(['', 'With a cut link']);
+    expect(state().bookmarks.map(({ note }) => note)).toEqual(['After the crash', 'After the cut']);
+    expect(state().scenario?.story).toMatchObject([
+      { note: 'A leader is elected.', question: { text: 'Is the log empty?' } },
+      { note: 'The write is committed.' },
+    ]);
+  },
+  // The first release called the timeline "tape".
+  preferences: ({ state }, text) => expect(state()).toMatchObject(JSON.parse(text.replace('"tape"', '"timeline"'))),
+  async progress({ actions, state }, text) {
+    const { lessons, playlists, quiz } = await actions.fetchSyllabus();
+    const { progress } = state();
+    expect(progress).toEqual(JSON.parse(text));
+    const steps = lessons.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`));
+    const questions = quiz.flatMap(({ id, forms }) => forms.map((_, i) => `${id}/${i + 1}`));
+    for (const [id, { step }] of Object.entries(progress.lessons)) expect(steps).toContain(`${id}/${step}`);
+    for (const { question } of progress.answers) expect([...steps, ...questions]).toContain(question);
+    expect(playlists.map(({ id }) => id)).toContain(progress.plan);
+  },
+  async done({ scenarios, state }, text) {
+    expect(state().done).toEqual(JSON.parse(text));
+    for (const name of state().done) expect(await scenarios.runOf(name)).not.toBeNull();
+  },
+  async scenarios({ actions }, text) {
+    const saved = await actions.fetchSaved();
+    expect(saved).toEqual(JSON.parse(text));
+    for (const scenario of saved) expect(await actions.rehearse(scenario.text)).toEqual([]);
+  },
+  draft: async ({ actions }, text) => expect(await actions.fetchDraft()).toBe(text),
+  address: ({ actions }) => expect(actions.addressForOthers()).toBe('https://example.org/class/'),
+  async hintSeen({ actions, environment, state }) {
+    actions.setSpeed(1);
+    actions.play();
+    await environment.pass(10_000);
+    expect(state().hint).toBe('none');
+  },
+  async scores(scene, text) {
+    const game = createGame(scene, createFakeModelCheckerWorkers().start);
+    await game.enter();
+    const { scores, levels } = game.useGame.getState();
+    game.leave();
+    expect(scores).toEqual(JSON.parse(text));
+    expect(levels.map(({ rule }) => rule)).toEqual(expect.arrayContaining(Object.keys(scores)));
+  },
+  railWidth(_, text) {
+    expect(readPreference('panelWidth')).toBe(text);
+    savePreference('panelWidth', '400');
+    expect(readPreference('panelWidth')).toBe('400');
+  },
+  panelWidth: (_, text) => expect(readPreference('panelWidth')).toBe(text),
+  choicesOpen: () => expect(readPreference('choicesOpen')).toBe('true'),
+  teachersNote: () => expect(readPreference('teachersNote')).toBe('folded'),
+  tourOffered: () => expect(readPreference('tourOffered')).toBe('answered'),
+  async wall(_, text) {
+    // The module remembers the first name that it reads, so each release needs a fresh copy of it.
+    const fresh = (await import(/* @vite-ignore */ `../store/presenting/environment.ts?${text}`)) as {
+      browser: typeof browserPresentationEnvironment;
+    };
+    expect(fresh.browser.presentationName()).toBe(text);
+  },
+  talk: (_, text) => expect(parseTalkTimer(browserPresentationEnvironment.keptTalk())).toEqual(JSON.parse(text)),
+  place() {
+    vi.spyOn(performance, 'getEntriesByType').mockReturnValue([]);
+    expect(readStoredRun(JSON.parse(browserPresentationEnvironment.takePlace()))?.run.commands).toMatchObject([
+      { name: 'crash' },
+    ]);
+  },
+};
+
+function storageOf(items: Release['localStorage']): FakeStorage {
+  const storage = new FakeStorage();
+  for (const [key, text] of Object.entries(items)) storage.setItem(key, text);
+  return storage;
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+describe.each([
+  ['c5dc288', first],
+  ['9dcba91c', second],
+])('data stored by release %s', (_, copy) => {
+  const release = JSON.parse(copy) as Release;
+
+  test.each(Object.entries({ ...release.localStorage, ...release.sessionStorage }))('%s opens', async (key, text) => {
+    const local = storageOf(release.localStorage);
+    vi.stubGlobal('localStorage', local);
+    const scene = await startTestStore((environment) => (environment.store = local));
+    // After the start, because resuming a presentation needs a real window.
+    vi.stubGlobal('sessionStorage', storageOf(release.sessionStorage));
+    await CHECKS[key.replace('raftarium.', '')]!(scene, text, release);
+    expect(scene.state().notices.filter(({ tone }) => tone === 'problem')).toEqual([]);
+  });
+});

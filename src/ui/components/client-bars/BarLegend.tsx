@@ -1,0 +1,38 @@
+import type { ReactNode } from 'react';
+import { useStore } from '../../store/index.ts';
+import { selectConflictingOperations } from './visible-clients.ts';
+import styles from './bars.module.css';
+
+const ITEMS = [
+  ['done', 'request to response'],
+  ['point', 'linearization point'],
+  ['unknown', 'outcome unknown'],
+  ['conflict', 'no order explains it'],
+] as const;
+
+/** What the bars of clients mean. Their names say the same to screen readers. */
+export function BarLegend() {
+  return <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} inRow={false} />;
+}
+
+interface LegendProps {
+  readonly hasPoints: boolean;
+  readonly hasConflict: boolean;
+  /** One row that wraps, instead of two columns. */
+  readonly inRow: boolean;
+}
+
+/** The same legend for bars that don't come from the run. */
+export function BarLegendItems({ hasPoints, hasConflict, inRow }: LegendProps): ReactNode {
+  const isShown = { done: true, point: hasPoints, unknown: true, conflict: hasConflict };
+  return (
+    <div className={styles.legend} data-in-row={inRow || undefined} aria-hidden="true">
+      {ITEMS.filter(([item]) => isShown[item]).map(([item, text]) => (
+        <span key={item}>
+          <i data-item={item} />
+          {text}
+        </span>
+      ))}
+    </div>
+  );
+}

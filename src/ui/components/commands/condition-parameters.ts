@@ -1,0 +1,67 @@
+/** The parameters of a condition, as forms offer them. */
+import type { OfferedCondition } from '../../../narration/navigation/run-until.ts';
+import type { NamedCondition } from '../../../sim/conditions/parse.ts';
+import type { CommandArgs, CommandParam } from '../../../history/index.ts';
+import { catalog, MAX_CLIENTS } from '../../store/index.ts';
+
+const CHOICES: Readonly<Record<string, string>> = {
+  voteRequest: 'a request for a vote',
+  voteGranted: 'a vote',
+  voteRefused: 'a refused vote',
+  heartbeat: 'a heartbeat',
+  append: 'an append',
+  stored: 'an acknowledgement',
+  mismatch: 'a refused append',
+  clientRequest: 'a client’s request',
+  any: 'any',
+  done: 'done',
+  unknown: 'unknown',
+  gaveUp: 'given up',
+  readIndexRequest: 'a request for a readIndex',
+  readIndexGranted: 'a readIndex',
+  readIndexRefused: 'the refusal of a readIndex',
+  commit: 'the first commit of the term',
+  round: 'a majority',
+  leader: 'the leader’s readIndex',
+  apply: 'entries to be applied',
+  opens: 'it is opened',
+  repeat: 'it recognises a repeat',
+  expires: 'it expires',
+  refuses: 'a command finds it expired',
+};
+
+/** Without `args`, as its form begins. */
+export function buildCondition({ id, params }: OfferedCondition, args?: CommandArgs): NamedCondition {
+  const initial = params.map((param) => [
+    param.name,
+    'default' in param ? param.default : Number(initialParameterValue(param)),
+  ]);
+  return { name: id as NamedCondition['name'], args: args ?? Object.fromEntries(initial) };
+}
+
+/** Values with their labels; null for what is typed. */
+export function parameterOptions(param: CommandParam, size: number): readonly (readonly [string, string])[] | null {
+  const servers = Array.from({ length: size }, (_, i) => [String(i + 1), `S${i + 1}`] as const);
+  switch (param.type) {
+    case 'server':
+      return servers;
+    case 'target':
+      return [['0', param.zero], ...servers];
+    case 'client':
+      return Array.from({ length: MAX_CLIENTS }, (_, i) => [String(i + 1), `C${i + 1}`] as const);
+    case 'choice':
+      return param.choices.map((choice) => [choice, nameOfChoice(choice)] as const);
+    default:
+      return null;
+  }
+}
+
+export function initialParameterValue(param: CommandParam): string {
+  if (param.type === 'server' || param.type === 'client') return '1';
+  if (param.type === 'integer') return String(Math.max(1, param.min));
+  if (param.type === 'choice' || param.type === 'text') return param.default;
+  return param.type === 'duration' ? String(param.default / 1000) : '0';
+}
+
+const nameOfChoice = (choice: string): string =>
+  catalog.checks.find(({ id }) => id === choice)?.label ?? CHOICES[choice] ?? choice;

@@ -1,0 +1,151 @@
+/**
+ * What a part of the page shows, as SVG: its boxes, its texts and its drawings, in the order in which the browser
+ * paints them. Only what our own views use is understood; `foreignObject` would bring the page's HTML along, but few
+ * viewers show it.
+ */
+import { drawBox } from './boxes.ts';
+import { copyInlineSvg } from './inline-svg.ts';
+import {
+  applyTextStyle,
+  fixTextWidth,
+  toHexColor,
+  createSvgElement,
+  measureText,
+  type SvgRect,
+  type SvgSheet,
+} from './svg.ts';
+
+/** What one presses, and what only screen readers see, is not part of a picture. */
+const LEFT_OUT = 'button:not([role=gridcell] button), input, select, [data-control], .visually-hidden, [hidden]';
+
+export function paintElement(element: HTMLElement, into: SVGElement, sheet: SvgSheet): void {
+  if (element.matches(LEFT_OUT)) return;
+  const style = getComputedStyle(element);
+  if (style.display === 'none' || style.opacity === '0') return;
+  const rect = element.getBoundingClientRect();
+  const group = createSvgElement('g');
+  if (style.opacity !== '1') group.setAttribute('opacity', style.opacity);
+  if (style.visibility !== 'hidden') drawBox(rect, style, group, sheet);
+  paintPseudo(element, '::before', rect, group, sheet);
+  const inside = clips(style) ? clipped(rect, sheet) : createSvgElement('g');
+  for (const node of inOrder(element)) {
+    if (node instanceof SVGSVGElement) {
+      if (getComputedStyle(node).display !== 'none') copyInlineSvg(node, inside, sheet);
+    } else if (node instanceof HTMLElement) paintElement(node, inside, sheet);
+    else if (node instanceof Text && style.visibility !== 'hidden') writeText(node, style, inside, sheet);
+  }
+  if (inside.hasChildNodes()) group.append(...(inside.hasAttribute('clip-path') ? [inside] : inside.childNodes));
+  paintPseudo(element, '::after', rect, group, sheet);
+  if (!group.hasChildNodes()) return;
+  if (group.hasAttributes()) into.append(group);
+  else into.append(...group.childNodes);
+}
+
+/** Later positioned boxes lie on earlier ones, and `z-index` on all (CSS 2.2, appendix E, as far as our views go). */
+function inOrder(element: HTMLElement): readonly Node[] {
+  const level = (node: Node): number => {
+    if (!(node instanceof Element)) return -0.5;
+    const { zIndex, position } = getComputedStyle(node);
+    return zIndex === 'auto' ? (position === 'static' ? -0.5 : 0) : Number(zIndex);
+  };
+  return [...element.childNodes]
+    .map((node) => ({ node, level: level(node) }))
+    .sort((a, b) => a.level - b.level)
+    .map(({ node }) => node);
+}
+
+const clips = ({ overflowX, overflowY }: CSSStyleDeclaration) => overflowX !== 'visible' || overflowY !== 'visible';
+
+/** A group of which only what lies in the box is seen. */
+function clipped({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement {
+  const id = `clip-${++sheet.count}`;
+  const clip = createSvgElement('clipPath', { id });
+  clip.append(createSvgElement('rect', { x: x - sheet.left, y: y - sheet.top, width, height }));
+  sheet.defs.append(clip);
+  return createSvgElement('g', { 'clip-path': `url(#${id})` });
+}
+
+/** A box that the style sheet adds; ours are all placed absolutely. */
+function paintPseudo(
+  element: Element,
+  which: '::before' | '::after',
+  around: SvgRect,
+  into: SVGElement,
+  sheet: SvgSheet,
+) {
+  const style = getComputedStyle(element, which);
+  if (style.content === 'none' || style.content === 'normal' || style.position !== 'absolute') return;
+  const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(Number.parseFloat);
+  drawBox({ x: around.x + left!, y: around.y + top!, width: width!, height: height! }, style, into, sheet);
+}
+
+interface Line {
+  text: string;
+  readonly left: number;
+  right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** Text of the page as `text` elements: a line of a paragraph is one, and stands where it stood. */
+function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, sheet: SvgSheet): void {
+  if (node.data.trim() === '') return;
+  const cut = style.textOverflow === 'ellipsis' ? cutAt(node) : Infinity;
+  for (const line of linesOf(node)) {
+    const text = shortened(line, cut, node);
+    if (text.trim() === '') continue;
+    const element = createSvgElement('text', { x: line.left - sheet.left, y: baseline(line, style) - sheet.top });
+    applyTextStyle(element, style);
+    element.removeAttribute('text-anchor');
+    element.setAttribute('fill', toHexColor(style.color));
+    element.textContent = text.trimEnd();
+    fixTextWidth(element, text === line.text ? line.right - line.left : (measureText(text, fontOf(style))?.width ?? 0));
+    into.append(element);
+  }
+}
+
+/** By the letters that are shown: blanks that the browser swallows have no box. */
+function linesOf(node: Text): Line[] {
+  const lines: Line[] = [];
+  const range = document.createRange();
+  for (let at = 0; at < node.length;) {
+    const letter = String.fromCodePoint(node.data.codePointAt(at)!);
+    range.setStart(node, at);
+    range.setEnd(node, at + letter.length);
+    at += letter.length;
+    const box = range.getClientRects()[0];
+    if (!box || box.width === 0) continue;
+    const line = lines.at(-1);
+    const shown = /\s/.test(letter) ? ' ' : letter;
+    if (line && Math.abs(line.top - box.top) < 1) {
+      line.text += shown;
+      if (shown !== ' ') line.right = box.right;
+    } else if (shown !== ' ') {
+      lines.push({ text: shown, left: box.left, right: box.right, top: box.top, bottom: box.bottom });
+    }
+  }
+  return lines;
+}
+
+/** A line's box is as high as its font reaches up and down (CSS 2.2, 10.6.1). */
+function baseline({ top, bottom }: Line, style: CSSStyleDeclaration): number {
+  const letter = measureText('x', fontOf(style));
+  if (!letter) return bottom;
+  const { fontBoundingBoxAscent: up, fontBoundingBoxDescent: down } = letter;
+  return top + ((bottom - top) * up) / (up + down);
+}
+
+const fontOf = ({ fontWeight, fontSize, fontFamily }: CSSStyleDeclaration) => `${fontWeight} ${fontSize} ${fontFamily}`;
+
+/** Where the browser cuts the text off and puts an ellipsis. */
+function cutAt(node: Text): number {
+  const box = node.parentElement!;
+  return box.scrollWidth > box.clientWidth ? box.getBoundingClientRect().right : Infinity;
+}
+
+/** As many letters as have room with the ellipsis, taken as one and a half letters wide. */
+function shortened({ text, left, right }: Line, cut: number, node: Text): string {
+  if (right <= cut + 0.5 || node.parentElement === null) return text;
+  const each = (right - left) / text.length;
+  return `${text.slice(0, Math.max(0, Math.floor((cut - left) / each - 1.5)))}…`;
+}

@@ -1,0 +1,20 @@
+/** What pages that lie over the run have to say in common. */
+import { pluralize } from '../../../narration/index.ts';
+import { manualCopyHint } from '../../hooks/use-copy.ts';
+
+export const pageText = {
+  back: 'Back to the run',
+  backShort: 'Back',
+  again: 'Try again',
+  search: 'Search',
+  searchAll: 'Search everything',
+  searchTip: (mac: boolean) => `Search everything: ${mac ? '⌘' : 'Ctrl'} + K`,
+  minutes: (n: number) => `${n} min`,
+  minutesName: (n: number) => pluralize(n, 'minute', 'minutes'),
+  manyThink: 'Many think',
+  done: (n: number, of: number) => `${n} of ${of} done`,
+  copyLink: 'Copy link',
+  copied: 'Copied',
+  copyByHand: manualCopyHint,
+  teacher: 'For the teacher',
+} as const;

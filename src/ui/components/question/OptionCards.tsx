@@ -1,0 +1,74 @@
+import { useId } from 'react';
+import { Prose } from '../text/Prose.tsx';
+import { questionText } from './text.ts';
+import styles from './OptionCards.module.css';
+
+interface Option {
+  readonly text: string;
+  readonly detail?: string;
+}
+
+interface Props {
+  readonly options: readonly Option[];
+  /** -1: none yet. */
+  readonly chosen: number;
+  /** By letters, as a class has them on the wall; the keys are numbers all the same. */
+  readonly lettered?: boolean;
+  readonly onChoose: (option: number) => void;
+}
+
+/** Numbered answers, one of which is picked; their numbers are keys too. */
+export function OptionCards({ options, chosen, lettered = false, onChoose }: Props) {
+  const name = useId();
+  return (
+    <fieldset className={styles.options}>
+      <legend className="visually-hidden">{questionText.options}</legend>
+      {options.map((option, i) => (
+        <label key={i} className={styles.option} data-chosen={i === chosen || undefined}>
+          <input type="radio" name={name} checked={i === chosen} onChange={() => onChoose(i)} />
+          <Numbered number={lettered ? questionText.letter(i) : i + 1} {...option} />
+          {i === chosen && (
+            <span className={styles.pick} aria-hidden="true">
+              {questionText.yourPick}
+            </span>
+          )}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** Of what was seen: a press answers at once. */
+export function OptionButtons({ options, onChoose }: Omit<Props, 'chosen' | 'lettered'>) {
+  return (
+    <ul className={styles.options} aria-label={questionText.options}>
+      {options.map(({ text }, i) => (
+        <li key={i}>
+          <button type="button" className={styles.option} onClick={() => onChoose(i)}>
+            <Numbered number={i + 1} text={text} />
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Numbered({ number, text, detail }: Option & { readonly number: number | string }) {
+  return (
+    <>
+      <span className={styles.number} aria-hidden="true">
+        {number}
+      </span>
+      <span className={styles.text}>
+        <b>
+          <Prose text={text} plain />
+        </b>
+        {detail && (
+          <small>
+            <Prose text={detail} plain />
+          </small>
+        )}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,119 @@
+import { type ReactNode, useMemo } from 'react';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import styles from './QuorumGrid.module.css';
+
+/** A group of servers, and who of them has agreed to what the grid is about. */
+export interface QuorumGridRow {
+  readonly name: ReactNode;
+  readonly note: string;
+  readonly members: readonly number[];
+  readonly agreed: readonly number[];
+  /** At the end of the row: the count, and what it means. */
+  readonly count: string;
+  readonly verdict: string;
+  readonly tone?: 'safe' | 'danger';
+  /** The same for whoever does not see the row. */
+  readonly sentence: string;
+  /** Agreement is drawn in the colours of the term in which it counts. */
+  readonly term: number;
+  /** What the row tells of can be looked at: its name is a button then. */
+  readonly onOpen?: () => void;
+  readonly isOpen?: boolean;
+}
+
+interface Props {
+  readonly label: string;
+  readonly rows: readonly QuorumGridRow[];
+  /** What the groups have in common: it has no members of its own, and a dash where nobody agreed to all. */
+  readonly foot?: QuorumGridRow;
+}
+
+/** Of more servers only the counts are told. */
+const MOST_COLUMNS = 9;
+
+/** Who must agree, and who has: a column for each server, a row for each group that needs a majority of its own. */
+export function QuorumGrid({ label, rows, foot }: Props) {
+  const columns = useMemo(() => columnsOf(rows), [rows]);
+  return (
+    <div className={styles.grid}>
+      {columns.length > 0 && (
+        <div className={styles.row} aria-hidden="true">
+          <span className={styles.name} />
+          <span className={styles.rest}>
+            {columns.map((id) => (
+              <b key={id} className={styles.head}>
+                S{id}
+              </b>
+            ))}
+            <span className={styles.end} />
+          </span>
+        </div>
+      )}
+      <ul aria-label={label}>
+        {rows.map((row, i) => (
+          <Row key={i} columns={columns} {...row} />
+        ))}
+        {foot && <Row columns={columns} {...foot} isFoot />}
+      </ul>
+    </div>
+  );
+}
+
+function columnsOf(rows: readonly QuorumGridRow[]): readonly number[] {
+  const servers = [...new Set(rows.flatMap(({ members }) => members))];
+  return servers.length > MOST_COLUMNS ? [] : servers.sort((a, b) => a - b);
+}
+
+interface RowProps extends QuorumGridRow {
+  readonly columns: readonly number[];
+  readonly isFoot?: boolean;
+}
+
+function Row({ columns, isFoot = false, ...row }: RowProps) {
+  const { name, note, members, agreed, count, verdict, tone, sentence, term, onOpen, isOpen } = row;
+  const [first, last] = [members[0] ?? 0, members.at(-1) ?? 0];
+  return (
+    <li className={styles.row} data-foot={isFoot || undefined} data-term={termColorSlot(term)}>
+      {onOpen ? (
+        <button type="button" className={styles.name} aria-label={sentence} aria-pressed={isOpen} onClick={onOpen}>
+          <Name name={name} note={note} />
+        </button>
+      ) : (
+        <span className={styles.name}>
+          <span className="visually-hidden">{sentence}</span>
+          <Name name={name} note={note} />
+        </span>
+      )}
+      <span className={styles.rest} aria-hidden="true">
+        {columns.map((id) => (
+          <span
+            key={id}
+            className={styles.cell}
+            data-before={(first < id && id <= last) || undefined}
+            data-after={(first <= id && id < last) || undefined}
+          >
+            {members.includes(id) || agreed.includes(id) ? <Box agreed={agreed.includes(id)} /> : <i />}
+          </span>
+        ))}
+        <span className={styles.end} data-tone={tone}>
+          <b>{count}</b>
+          <small>{verdict}</small>
+        </span>
+      </span>
+    </li>
+  );
+}
+
+const Name = ({ name, note }: Pick<QuorumGridRow, 'name' | 'note'>) => (
+  <span aria-hidden="true">
+    <b>{name}</b>
+    <small>{note}</small>
+  </span>
+);
+
+const Box = ({ agreed }: { readonly agreed: boolean }) => (
+  <svg viewBox="0 0 24 24" data-agreed={agreed}>
+    <rect x="1" y="1" width="22" height="22" rx="3" />
+    {agreed && <path d="M6 12.5l4.2 4.7l7.8-9.6" />}
+  </svg>
+);

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { scene } from '../../testing/scene.ts';
+import { configurationName, selectHasMembershipChanged } from './configuration-names.ts';
+
+const old = { index: 0, configuration: { voters: [1, 2, 3], outgoing: [], learners: [] } };
+const both = { index: 5, configuration: { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] } };
+const later = { index: 6, configuration: { voters: [3, 4, 5], outgoing: [], learners: [] } };
+const nobody = { index: 0, configuration: { voters: [], outgoing: [], learners: [] } };
+const namesOf = (members: Parameters<typeof configurationName>[0]) =>
+  [1, 2, 3, 4, 5].map((id) => configurationName(members, id));
+
+test('while old and new members must both agree, short words tell who knows of it', () => {
+  const members = {
+    ...scene.members,
+    now: both.configuration,
+    known: [old, both, nobody],
+    goesBy: [-1, 1, 0, 1, 2, 1],
+  };
+  expect(namesOf(members)).toEqual(['both', 'old', 'both', 'none yet', 'both']);
+});
+
+test('afterwards the members are named again, whatever a removed server still believes', () => {
+  const members = { ...scene.members, now: later.configuration, known: [both, later], goesBy: [-1, 0, 1, 1, 1, 0] };
+  expect(namesOf(members), 'S5 is a member and has not heard of it').toEqual(['both', 'new', 'new', 'new', 'both']);
+  expect(namesOf({ ...members, goesBy: [-1, 0, 1, 1, 1, 1] })).toEqual(['both', 'S3–5', 'S3–5', 'S3–5', 'S3–5']);
+});
+
+test('nothing is said of members before they have ever changed', () => {
+  expect(selectHasMembershipChanged(scene)).toBe(false);
+  expect(selectHasMembershipChanged({ ...scene, size: 6 }), 'a server has come').toBe(true);
+  expect(selectHasMembershipChanged({ ...scene, members: { ...scene.members, known: [both] } })).toBe(true);
+});

@@ -1,0 +1,38 @@
+/** What the members that a server goes by are called: while they change, short words say more than lists of servers. */
+import { range } from 'd3';
+import { configurationText, serversText } from '../../../narration/index.ts';
+import type { Configuration } from '../../../raft/core/types.ts';
+import type { State } from '../../store/index.ts';
+
+const words = { old: 'old', both: 'both', new: 'new', none: 'none yet' } as const;
+
+type Members = State['members'];
+
+/** What server `id` goes by: `old`, `both` or `new` while a member knows of a time in which both must agree; else the voters. */
+export function configurationName(members: Members, id: number): string {
+  const own = members.known[members.goesBy[id] ?? -1]?.configuration;
+  if (own === undefined) return '';
+  const { voters, outgoing } = own;
+  if (outgoing.length > 0) return words.both;
+  if (voters.length === 0) return words.none;
+  const joint = jointIn(members);
+  const isSame = (ids: readonly number[]) => String(ids) === String(voters);
+  if (joint && isSame(joint.outgoing)) return words.old;
+  return joint && isSame(joint.voters) ? words.new : serversText(voters);
+}
+
+/** A server that has been removed may go by it for ever, and changes nothing any more. */
+function jointIn({ now, goesBy, known }: Members): Configuration | undefined {
+  return known.find(
+    ({ configuration }, place) =>
+      configuration.outgoing.length > 0 && [...now.voters, ...now.outgoing].some((id) => goesBy[id] === place),
+  )?.configuration;
+}
+
+/** Whether the members have ever changed: where they have not, nothing is said of them. */
+export function selectHasMembershipChanged({ run, size, members }: Pick<State, 'run' | 'size' | 'members'>): boolean {
+  if (run === null) return false;
+  const { servers } = run.options;
+  const first = configurationText({ voters: range(1, servers + 1), outgoing: [], learners: [] });
+  return size !== servers || members.known.some(({ configuration }) => configurationText(configuration) !== first);
+}

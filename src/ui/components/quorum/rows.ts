@@ -1,0 +1,33 @@
+/** The rows of a quorum grid: the groups that must agree to one decision. */
+import { type QuorumRow, quorumRows, quorumSentence, serversText } from '../../../narration/index.ts';
+import type { Configuration } from '../../../raft/core/types.ts';
+import type { QuorumGridRow } from './QuorumGrid.tsx';
+
+const words = {
+  groups: { all: 'Members', old: 'Old', new: 'New' },
+  of: (agreed: number, members: number) => `${agreed} of ${members}`,
+  agreed: 'agreed',
+  needs: (needed: number) => `needs ${needed}`,
+} as const;
+
+/** One group, or while the members change the old and the new ones, each with its own majority (JC-1). */
+export const groupRows = (
+  configuration: Configuration,
+  agreed: readonly number[],
+  term: number,
+): readonly QuorumGridRow[] => quorumRows(configuration, agreed).map((row) => ({ ...rowOf(row), term }));
+
+function rowOf(row: QuorumRow): Omit<QuorumGridRow, 'term'> {
+  const { group, members, agreed, needed } = row;
+  const isEnough = agreed.length >= needed;
+  return {
+    name: words.groups[group],
+    note: serversText(members),
+    members,
+    agreed,
+    count: words.of(agreed.length, members.length),
+    verdict: isEnough ? words.agreed : words.needs(needed),
+    ...(isEnough && { tone: 'safe' }),
+    sentence: quorumSentence(row),
+  };
+}

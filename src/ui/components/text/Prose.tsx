@@ -1,0 +1,77 @@
+import { memo } from 'react';
+import { TermBullet } from '../../kit/glyphs/index.ts';
+import { rulesByBox } from '../../../narration/index.ts';
+import type { RuleId } from '../../../raft/catalog/index.ts';
+import { actions } from '../../store/index.ts';
+import styles from './Prose.module.css';
+
+/** Words around a text that names rules. */
+export const proseText = { openRule: (id: string): string => `What rule ${id} says` };
+
+const RULES = new Set<string>(rulesByBox().flatMap(({ rules }) => rules.map(({ id }) => id)));
+const isRule = (id: string) => RULES.has(id);
+
+/** A text of a lesson. `plain`: inside a control, where no other control may stand. */
+export const Prose = memo(function Prose({ text, plain = false }: { readonly text: string; readonly plain?: boolean }) {
+  return parseProse(text, isRule).map((part, i) => <Piece key={i} part={part} plain={plain} />);
+});
+
+function Piece({ part, plain }: { readonly part: Spelt; readonly plain: boolean }) {
+  if (typeof part === 'string') return part;
+  switch (part.kind) {
+    case 'server':
+      return <b className={styles.server}>{`S${part.server}`}</b>;
+    case 'term':
+      return <TermBullet term={part.term} size={24} label={String(part.term)} />;
+    case 'code':
+      return <code className={styles.code}>{part.text}</code>;
+    case 'rule':
+      return plain ? (
+        <b className={styles.server}>{part.rule}</b>
+      ) : (
+        <button
+          type="button"
+          className={styles.rule}
+          aria-label={proseText.openRule(part.rule)}
+          onClick={() => actions.openRule(part.rule as RuleId)}
+        >
+          {part.rule}
+        </button>
+      );
+  }
+}
+
+type Spelt =
+  | string
+  | { readonly kind: 'server'; readonly server: number }
+  | { readonly kind: 'term'; readonly term: number }
+  | { readonly kind: 'rule'; readonly rule: string }
+  /** A command, a log or a name of Figure 2 between backquotes. */
+  | { readonly kind: 'code'; readonly text: string };
+
+const MARKS = /`([^`]+)`|\bS(\d{1,2})\b|\b([Tt]erm )(\d{1,4})\b|\b([A-Z]{2,3}-\d{1,2}[a-z]?)\b/g;
+
+/**
+ * The text of a lesson, taken apart: servers (S3), terms (term 4) and rules (RV-3) are drawn as such.
+ * @param isRule of all that looks like the id of a rule only what is one is drawn as one
+ */
+export function parseProse(text: string, isRule: (id: string) => boolean): readonly Spelt[] {
+  const parts: Spelt[] = [];
+  let rest = 0;
+  for (const match of text.matchAll(MARKS)) {
+    const [whole, code, server, word, term, rule] = match;
+    if (rule !== undefined && !isRule(rule)) continue;
+    const before = text.slice(rest, match.index) + (word ?? '');
+    if (before !== '') parts.push(before);
+    if (code !== undefined) parts.push({ kind: 'code', text: code });
+    else if (server !== undefined) parts.push({ kind: 'server', server: Number(server) });
+    else if (term !== undefined) parts.push({ kind: 'term', term: Number(term) });
+    else parts.push({ kind: 'rule', rule: rule! });
+    rest = match.index + whole.length;
+  }
+  if (rest < text.length) parts.push(text.slice(rest));
+  return parts;
+}
+
+/** The same for the ear: without the marks. */
+export const proseToPlainText = (text: string): string => text.replaceAll('`', '');

@@ -1,0 +1,261 @@
+import { memo, type ReactNode, useMemo } from 'react';
+import { FaultShape, type FaultGlyphKind, MessageShape, outlinePath } from '../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import { horizontalLinesPath } from '../../geometry/paths.ts';
+import {
+  findCrowdedMarks,
+  headerSides,
+  type HeaderObstacle,
+  chooseVisibleMarks,
+  headerTextWidth,
+  headerLabelSpan,
+} from '../../geometry/timeline/header.ts';
+import { actionName, configurationText, serversText } from '../../../narration/index.ts';
+import type { Micros } from '../../../sim/state/types.ts';
+import { type Bookmark, isFault, type State, type TimelineMark, useStore } from '../../store/index.ts';
+import { isSnapshot, marksOf, configurationSpansOf, rowPieces, termAt, type TimelineTile } from './tiles.ts';
+import { findCommand } from '../commands/available-commands.ts';
+import { transferGaps } from './transfer-gaps.ts';
+import { timelineText } from './text.ts';
+import styles from './Timeline.module.css';
+
+interface Props {
+  readonly tiles: readonly TimelineTile[];
+  readonly bookmarks: readonly Bookmark[];
+  readonly scale: number;
+  /** Time at x = 0. */
+  readonly base: number;
+  /** Pixels above the rows, and down to their end. */
+  readonly height: number;
+  readonly rowsHeight: number;
+  /** A phone's timeline has no words. */
+  readonly silent: boolean;
+  /** The flag of the present while time stands still: no words run into it. */
+  readonly flag: HeaderObstacle | null;
+}
+
+/** Faults and key events above the rows, each with a fine line down through them. */
+export const TimelineHeader = memo(function Header({
+  tiles,
+  bookmarks,
+  scale,
+  base,
+  height,
+  rowsHeight,
+  silent,
+  flag,
+}: Props) {
+  const marks = useMemo(() => {
+    const told = [...toldOfMarks(tiles, scale), ...toldOfMembers(tiles), ...bookmarks.map(toldOfBookmark)];
+    const all = told.map(({ at, label, interest, shape, small }, key) => {
+      const text = silent ? '' : label;
+      return {
+        key,
+        x: (at - base) * scale,
+        text,
+        width: text === '' ? 0 : headerTextWidth(text),
+        interest,
+        shape,
+        small,
+      };
+    });
+    const shown = chooseVisibleMarks(all);
+    const sides = headerSides(shown, flag);
+    const placed = shown.map((item) => {
+      const side = sides.get(item.key) ?? 'none';
+      const span = headerLabelSpan(item, side);
+      return { ...item, side, span, toldFrom: base + Math.max(item.x, span.to) / scale };
+    });
+    const spans = placed.filter(({ side }) => side !== 'none').map(({ span }) => span);
+    const isFree = (x: number) => spans.every(({ from, to }) => x < from - SMALL || x > to + SMALL);
+    return placed.filter(({ x, small }) => !small || isFree(x));
+  }, [tiles, bookmarks, scale, base, silent, flag]);
+
+  const toldUntil = useStore(useMemo(() => selectToldUntil(marks), [marks]));
+
+  const middle = height / 2 - 1;
+  return (
+    <g>
+      <Deciders tiles={tiles} base={base} scale={scale} y={height - 3} />
+      {marks.map(({ key, shape, small, x, text, side, toldFrom }) => (
+        <g key={key} transform={`translate(${x} ${middle})`}>
+          {!small && <path className={styles.guide} d={`M0,${height - middle - 4}V${height - middle + rowsHeight}`} />}
+          {shape}
+          {side !== 'none' && toldFrom <= toldUntil && (
+            <text
+              className={styles.label}
+              textAnchor={side === 'left' ? 'end' : 'start'}
+              x={side === 'left' ? -11 : 11}
+              y="4.5"
+            >
+              {text}
+            </text>
+          )}
+        </g>
+      ))}
+    </g>
+  );
+});
+
+/** Half a mark of a crowd. */
+const SMALL = 3.5;
+
+/** While time goes on, words come when the present has passed them whole: its flag covers none, and no edge cuts them. */
+const selectToldUntil =
+  (marks: readonly { readonly toldFrom: number }[]) =>
+  ({ playing, clock }: State): number =>
+    playing ? Math.max(-Infinity, ...marks.map(({ toldFrom }) => toldFrom).filter((at) => at <= clock)) : Infinity;
+
+interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'base' | 'height'> {
+  readonly until: number;
+}
+
+/** The marks alone, without words, up to the present. */
+export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
+  const { tiles, scale, base, height, until } = props;
+  const marks = useMemo(
+    () => [...toldOfMarks(tiles, scale), ...toldOfMembers(tiles)].filter(({ at }) => at <= until),
+    [tiles, scale, until],
+  );
+  return marks.map(({ at, shape }, key) => (
+    <g key={key} transform={`translate(${(at - base) * scale} ${height / 2 - 1})`}>
+      {shape}
+    </g>
+  ));
+});
+
+/** What stands in the header. */
+interface Told {
+  readonly at: number;
+  readonly label: string;
+  readonly interest: number;
+  readonly shape: ReactNode;
+  /** One of a crowd: without words and line. */
+  readonly small: boolean;
+}
+
+/** In a run by hand nearly everything is an act: where they crowd they are small, so that faults and elections stand out. */
+function toldOfMarks(tiles: readonly TimelineTile[], scale: number): readonly Told[] {
+  const marks = marksOf(tiles);
+  const gaps = transferGaps(marks, (server) => rowPieces(tiles, server));
+  const crowd = findCrowdedMarks(
+    marks.filter(({ kind }) => kind === 'command' || kind === 'client').map(({ at }) => at * scale),
+  );
+  return marks.map((mark) => {
+    const small = isPlain(mark) && crowd.has(mark.at * scale);
+    return {
+      at: mark.at,
+      label: small ? '' : (addedBy(mark, tiles) ?? markLabel(mark, gaps.get(mark.event))),
+      interest: small ? 0 : interestOf(mark),
+      shape: <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} unit={small ? SMALL : 7} />,
+      small,
+    };
+  });
+}
+
+/** The lives of new servers begin with the act that added them. */
+function addedBy({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[]): string | undefined {
+  if (kind !== 'command' || name !== 'addServer') return undefined;
+  const tracks = tiles.find(({ from, to }) => at >= from && at < to)?.timeline.tracks ?? [];
+  const added = tracks.filter(({ pieces }) => pieces[0]?.at === at).map(({ server }) => server);
+  return added.length === 0 ? undefined : timelineText.added(serversText(added));
+}
+
+/** An act that breaks nothing and has no sign of its own. */
+const isPlain = ({ kind, name, args }: TimelineMark): boolean =>
+  kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'act' && !isFault(name, args);
+
+/** Who decides from here on. */
+const toldOfMembers = (tiles: readonly TimelineTile[]): readonly Told[] =>
+  configurationSpansOf(tiles).flatMap(({ at, configuration }) => {
+    if (at === 0) return [];
+    const label = configuration.outgoing.length > 0 ? timelineText.both : configurationText(configuration);
+    // As the entry in the logs that says so.
+    const shape = <path className={styles.members} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
+    return [{ at, label, interest: 7, shape, small: false }];
+  });
+
+/** From when to when they decided, as a line below the words; double while old and new members must both agree (JC-1). */
+function Deciders({
+  tiles,
+  base,
+  scale,
+  y,
+}: {
+  tiles: readonly TimelineTile[];
+  base: number;
+  scale: number;
+  y: number;
+}) {
+  const end = tiles.at(-1)?.to ?? 0;
+  return configurationSpansOf(tiles).map(({ at, until, configuration }) => {
+    const x = (at - base) * scale + GAP / 2;
+    const width = (Math.min(until, end) - base) * scale - x - GAP / 2;
+    const lines = configuration.outgoing.length > 0 ? [y - 2, y + 1.5] : [y];
+    return width > 0 && <path key={at} className={styles.deciders} d={horizontalLinesPath(x, width, ...lines)} />;
+  });
+}
+/** Between the lines of two configurations. */
+const GAP = 5;
+
+/** The reader's own marks are told before anything but a broken property. */
+const toldOfBookmark = ({ note, moment: { now } }: Bookmark): Told => ({
+  at: now,
+  label: note,
+  interest: 8,
+  shape: <path className={styles.bookmark} d="M-4.5,-7h9v13l-4.5,-4.2l-4.5,4.2z" />,
+  small: false,
+});
+
+function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; unit: number }) {
+  switch (mark.name === 'timeout' ? 'timeout' : isSnapshot(mark) ? 'snapshot' : mark.kind) {
+    case 'timeout':
+      return <path data-term={termColorSlot(term)} className={styles.keyed} d={outlinePath('diamond', 5.2)} />;
+    case 'leader':
+      return (
+        <path
+          data-term={termColorSlot(term)}
+          className={styles.keyed}
+          d={outlinePath('crown', 6.2)}
+          transform="translate(0 1.5)"
+        />
+      );
+    case 'client':
+      return <MessageShape kind="clientRequest" term={term} unit={5} />;
+    case 'violation':
+      return <FaultShape kind="act" unit={8} />;
+    case 'snapshot':
+      return <MessageShape kind="snapshot" term={term} unit={5.5} />;
+    case 'command':
+      return (
+        <g className={isFault(mark.name, mark.args) ? undefined : styles.own}>
+          <FaultShape kind={glyphOf(mark.name)} unit={unit} />
+        </g>
+      );
+  }
+}
+
+const glyphOf = (name: string): FaultGlyphKind => findCommand(name)?.glyph ?? 'act';
+
+/** `gap`: nobody led for so long before. */
+export function markLabel(mark: TimelineMark, gap?: Micros): string {
+  const { kind, name, args, server } = mark;
+  switch (kind) {
+    case 'timeout':
+      return timelineText.timesOut(server);
+    case 'leader':
+      return gap === undefined ? timelineText.leads(server) : timelineText.takesOver(server, gap);
+    case 'violation':
+      return timelineText.violation;
+    case 'client':
+    case 'snapshot':
+    case 'command':
+      return findCommand(name)?.short?.(args) ?? actionName(mark);
+  }
+}
+
+function interestOf({ kind, name, args }: TimelineMark): number {
+  if (kind === 'violation') return 9;
+  if (kind === 'command') return isFault(name, args) ? 6 : 3;
+  return kind === 'leader' ? 5 : kind === 'timeout' ? 4 : 1;
+}

@@ -1,0 +1,39 @@
+/** Every word of the timeline. */
+import { STATE_TEXT } from '../../../narration/state/state-text.ts';
+import type { RoleName } from '../../../raft/core/types.ts';
+
+const roles = STATE_TEXT.names.role;
+const seconds = (at: number) => `${(at / 1_000_000).toFixed(3)} s`;
+
+export const timelineText = {
+  timeline: 'Timeline: the history of each server',
+  marks: 'Faults and key events',
+  now: 'Now',
+  backToNow: 'Back to now',
+  wholeRun: 'Whole run',
+  time: 'Time',
+  place: (at: number, end: number, leader: number, term: number) =>
+    `${seconds(at)} of ${seconds(end)}, ${leader === 0 ? `nobody leads, term ${term}` : `S${leader} leads term ${term}`}`,
+  bookmark: (note: string, at: number) => `Bookmark at ${seconds(at)}${note === '' ? '' : `: ${note}`}.`,
+  widen: 'Show more time',
+  narrow: 'Show less time',
+  unfold: 'Timeline ↑',
+  fold: 'Fold the timeline',
+  shownOf: (shown: number, all: number) => `${shown} of ${all}`,
+  noLeader: 'No leader',
+  leads: (id: number) => `S${id} leads`,
+  takesOver: (id: number, gap: number) => `S${id} leads after a gap of ${Math.round(gap / 1000)} ms`,
+  timesOut: (id: number) => `S${id} times out`,
+  violation: 'Violation',
+  /** Old and new members decide. */
+  both: 'both',
+  added: (servers: string) => `${servers} added`,
+  commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,
+  mark: (label: string, at: number) => `${label} at ${seconds(at)}.`,
+  server: (id: number, role: RoleName | 'learner', status: string, term: number, letter: string) =>
+    `S${id}, ${status !== 'up' ? status : role === 'learner' ? role : roles[role]}, term ${term}${letter === '' ? '' : `, side ${letter}`}.`,
+  piece: (id: number, role: RoleName, status: string, term: number, from: number) =>
+    status === 'up'
+      ? `S${id}, ${roles[role]} of term ${term} from ${seconds(from)}.`
+      : `S${id}, ${status} from ${seconds(from)}.`,
+} as const;

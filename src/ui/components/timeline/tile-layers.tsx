@@ -1,0 +1,115 @@
+import { memo, useMemo } from 'react';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import { partitionBandsOf, stopAtBands } from '../../geometry/timeline/partition-bands.ts';
+import { pieceAt, layOutRow } from '../../geometry/timeline/role-bars.ts';
+import { layOutTileStrokes } from '../../geometry/timeline/strokes.ts';
+import {
+  PreVoteMarks,
+  LostMessageMarks,
+  IgnoredRequestMarks,
+  Lifeline,
+  CompactionMarks,
+  HeartbeatRounds,
+  RowMarks,
+  StrokePaths,
+} from './shapes.tsx';
+import { tilePieces, snapshotsOf, type TimelineTile } from './tiles.ts';
+import styles from './Timeline.module.css';
+
+interface TileProps {
+  readonly tile: TimelineTile;
+  /** Pixels per microsecond. */
+  readonly scale: number;
+  /** Left edge of the tile in the strip. */
+  readonly x: number;
+  readonly ids: readonly number[];
+  readonly row: number;
+}
+
+/** Middle of a server's row below the first row's top; undefined when its row is not seen. */
+export function timelineRowY(ids: readonly number[], row: number, server: number): number | undefined {
+  const place = ids.indexOf(server);
+  return place < 0 ? undefined : (place + 0.5) * row;
+}
+
+/** Half the height of a leader's bar. */
+export const leaderBarHalfHeight = (row: number): number => Math.max(5.2, row / 6);
+export const bulletRadius = (row: number): number => (row < 21 ? 9.5 : 10);
+
+/** Messages and lives of a tile, as paths. */
+function usePicture({ tile, scale, ids, row }: TileProps) {
+  return useMemo(() => {
+    const stop = stopAtBands(partitionBandsOf(tile.timeline.cuts, ids, row), row);
+    const stretch = { from: tile.from, to: tile.to, scale };
+    return {
+      strokes: layOutTileStrokes(tile.timeline.strokes, stretch, (server) => timelineRowY(ids, row, server), stop),
+      rows: ids.map((id) => layOutRow(tilePieces(tile, id), stretch)),
+      packs: snapshotsOf(tile).flatMap(({ server, at }) => {
+        const y = timelineRowY(ids, row, server);
+        const term = pieceAt(tilePieces(tile, server), at)?.term ?? 0;
+        return y === undefined ? [] : [{ x: (at - tile.from) * scale, y, term }];
+      }),
+    };
+  }, [tile, scale, ids, row]);
+}
+
+/** What was sent and who was what within a tile, up to the now-line. */
+export const TileLines = memo(function TileLines(props: TileProps) {
+  const { x, ids, row } = props;
+  const { strokes, rows } = usePicture(props);
+  const leader = 2 * leaderBarHalfHeight(row);
+  const heights = { follower: row < 30 ? 3 : 3.5, candidate: row / 4, leader, paused: 8 };
+  return (
+    <g transform={`translate(${x} 0)`}>
+      <StrokePaths paths={strokes.paths} looks={styles} />
+      {rows.map(({ bars }, i) =>
+        bars.map((bar, j) => <Lifeline key={`${ids[i]} ${j}`} bar={bar} y={(i + 0.5) * row} heights={heights} />),
+      )}
+      <HeartbeatRounds rounds={strokes.rounds} rise={leader / 2 + 2} />
+    </g>
+  );
+});
+
+/** What stands on the rows of a tile, up to its x `until`: bullets of new terms, signs of faults, crosses of lost messages. */
+export const TileMarks = memo(function TileMarks(props: TileProps & { until?: number }) {
+  const { x, ids, row, until = Infinity } = props;
+  const { strokes, rows, packs } = usePicture(props);
+  const radius = bulletRadius(row);
+  const isTold = (mark: { readonly x: number }) => mark.x <= until;
+  return (
+    <g transform={`translate(${x} 0)`}>
+      <LostMessageMarks path={strokes.crosses} />
+      <IgnoredRequestMarks at={strokes.ignored.filter(isTold)} radius={4} />
+      <PreVoteMarks asks={strokes.asks.filter(isTold)} radius={radius} />
+      <CompactionMarks packs={packs.filter(isTold)} unit={6} />
+      {rows.map(({ bullets, signs }, i) => (
+        <g key={ids[i]}>
+          <RowMarks
+            row={{ bullets: bullets.filter(isTold), signs: signs.filter(isTold) }}
+            y={(i + 0.5) * row}
+            radius={radius}
+            candidate={radius + 1}
+            unit={7}
+          />
+        </g>
+      ))}
+    </g>
+  );
+});
+
+/** Where the messages of a tile that are under way will land, as dots beyond the now-line. */
+export const TileFuture = memo(function TileFuture({ tile, scale, x, ids, row }: TileProps) {
+  const paths = useMemo(() => {
+    const flying = tile.timeline.strokes.filter(({ end }) => end === 'flying');
+    const stretch = { from: tile.from, to: tile.to, scale };
+    return layOutTileStrokes(flying, stretch, (server) => timelineRowY(ids, row, server)).paths;
+  }, [tile, scale, ids, row]);
+  if (paths.length === 0) return null;
+  return (
+    <g transform={`translate(${x} 0)`}>
+      {paths.map(({ key, look, term, lines }) => (
+        <path key={key} data-term={termColorSlot(term)} data-look={look} className={styles.ahead} d={lines} />
+      ))}
+    </g>
+  );
+});

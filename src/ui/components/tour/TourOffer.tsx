@@ -1,0 +1,33 @@
+import { useEffect, useState } from 'react';
+import { Button, IconButton, icons } from '../../kit/controls/index.ts';
+import { useStore } from '../../store/index.ts';
+import {
+  dismissTourOffer,
+  hasOpenedContent,
+  isFirstVisit,
+  startTour,
+  dismissTourOfferOnOpen,
+  tourText,
+} from './first-visit.ts';
+import styles from './TourOffer.module.css';
+
+/** One quiet line for newcomers, where nothing has to make room for it (design §10). */
+export function TourOffer() {
+  const opened = useStore(hasOpenedContent);
+  const [declined, setDeclined] = useState(false);
+  useEffect(dismissTourOfferOnOpen, []);
+  if (opened || declined || !isFirstVisit()) return null;
+  const decline = () => {
+    dismissTourOffer();
+    setDeclined(true);
+  };
+  return (
+    <div role="group" aria-label={tourText.offer} className={styles.offer}>
+      <p>{tourText.offer}</p>
+      <Button onClick={startTour}>{tourText.tour}</Button>
+      <IconButton label={tourText.decline} look="quiet" onClick={decline}>
+        <icons.Cross />
+      </IconButton>
+    </div>
+  );
+}

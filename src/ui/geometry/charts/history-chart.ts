@@ -1,0 +1,138 @@
+/** Lays out recorded operations as bars, one row per client. The x axis keeps the order of events, but not their distances. */
+import { ascending, group, max } from 'd3';
+import { linearizationPointsOf } from '../../../linearizability/points.ts';
+import {
+  BAR_ARROW_WIDTH,
+  BAR_BADGE_SIZE,
+  BAR_FONT_SIZE,
+  type ClientBarSpan,
+  placeClientBars,
+  type PlacedClientBar,
+} from '../timeline/client-bars.ts';
+import { textWidth } from '../text-width.ts';
+
+export interface ChartOperation {
+  readonly id: number;
+  readonly client: string;
+  readonly label: string;
+  readonly call: number;
+  /** Null if the outcome is unknown. */
+  readonly return: number | null;
+  /** Its place in the linearization order or in the conflict, from 1; 0 for none. */
+  readonly orderNumber: number;
+  readonly conflictNumber: number;
+}
+
+export interface HistoryChartLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly rows: readonly { readonly client: string; readonly top: number; readonly height: number }[];
+  /** By operation id. `y` is measured from the top of the chart. */
+  readonly bars: ReadonlyMap<number, PlacedClientBar>;
+}
+
+const LANE = 34;
+/** The room above a lane for the numbers of its linearization points. */
+const NUMBER_ROOM = 14;
+const LABEL_INSET = 5;
+const MARGIN = 20;
+/** The least distance between two events at different times. */
+const STEP = 18;
+const LABEL_PADDING = 20;
+const MAX_STRETCH = 6;
+
+/** The chart is at least `minWidth` wide, and as much wider as its labels need. */
+export function layOutHistory(operations: readonly ChartOperation[], minWidth: number): HistoryChartLayout {
+  const { spans, width } = placeOnAxis(operations, minWidth);
+  const room = { base: 0, scale: 1, width, now: width, playing: false, row: LANE };
+  const byClient = group(operations, ({ client }) => client);
+  const bars = new Map<number, PlacedClientBar>();
+  const numberRoom = operations.some(({ orderNumber }) => orderNumber > 0) ? NUMBER_ROOM : 0;
+  let height = 0;
+  const rows = [...byClient.keys()].sort(compareClients).map((client) => {
+    const top = height;
+    const own = byClient.get(client)!.map(({ id, label, conflictNumber }) => ({
+      bar: spans.get(id)!,
+      texts: [label],
+      number: conflictNumber,
+    }));
+    for (const lane of splitIntoLanes(own.sort((a, b) => a.bar.from - b.bar.from))) {
+      height += numberRoom;
+      for (const placed of placeClientBars(lane, room)) {
+        bars.set(placed.bar.id, { ...placed, y: height + placed.y, label: labelInside(placed) });
+      }
+      height += LANE;
+    }
+    return { client, top, height: height - top };
+  });
+  return { width, height, rows, bars };
+}
+
+/** Every bar is wide enough for its label, so a label that would avoid the point by leaving the bar crosses it instead. */
+function labelInside({ label, texts, left, right }: PlacedClientBar): PlacedClientBar['label'] {
+  if (label !== null && label.x > left && label.x < right) return label;
+  return { text: texts[0]!, x: left + LABEL_INSET, anchor: 'start', across: true };
+}
+
+/** "c2" comes before "c10". */
+const compareClients = (a: string, b: string): number => a.length - b.length || ascending(a, b);
+
+const widthFor = ({ label, conflictNumber }: ChartOperation): number =>
+  textWidth(label, BAR_FONT_SIZE, true) + LABEL_PADDING + (conflictNumber > 0 ? BAR_BADGE_SIZE + 4 : 0);
+
+function placeOnAxis(
+  operations: readonly ChartOperation[],
+  minWidth: number,
+): { spans: Map<number, ClientBarSpan>; width: number } {
+  // Equal times count as concurrent, so the calls at one time come before the returns at that time.
+  const calls = group(operations, ({ call }) => call);
+  const returns = group(operations, (operation) => operation.return);
+  const times = new Set(operations.flatMap((operation) => [operation.call, operation.return ?? operation.call]));
+  const callX = new Map<number, number>();
+  const returnX = new Map<number | null, number>();
+  const leastEnd = (operation: ChartOperation): number => callX.get(operation.call)! + widthFor(operation);
+  let x = -STEP;
+  for (const time of [...times].sort(ascending)) {
+    if (calls.has(time)) callX.set(time, (x += STEP));
+    if (returns.has(time)) returnX.set(time, (x = Math.max(x + STEP, ...returns.get(time)!.map(leastEnd))));
+  }
+
+  const needed = Math.max(x, max(operations, leastEnd) ?? 1);
+  const available = minWidth - 2 * MARGIN - BAR_ARROW_WIDTH;
+  const stretch = Math.min(MAX_STRETCH, Math.max(1, available / needed));
+  const toPixels = (position: number): number => MARGIN + position * stretch;
+  const order = operations.filter(({ orderNumber }) => orderNumber > 0).sort((a, b) => a.orderNumber - b.orderNumber);
+  const points = linearizationPointsOf(
+    order.map((operation) => ({
+      call: callX.get(operation.call)!,
+      return: returnX.get(operation.return) ?? needed,
+    })),
+  );
+  const pointOf = new Map(order.map(({ id }, i) => [id, points[i]!]));
+  const spans = operations.map((operation): ClientBarSpan => {
+    const point = pointOf.get(operation.id);
+    // A bar with an unknown outcome has no end. It is drawn far enough to hold its label and its point.
+    const end = returnX.get(operation.return) ?? Math.max(leastEnd(operation), (point ?? 0) + STEP / 2);
+    return {
+      id: operation.id,
+      from: toPixels(callX.get(operation.call)!),
+      to: toPixels(end),
+      outcome: operation.return === null ? 'unknown' : 'done',
+      ...(point !== undefined && { point: toPixels(point) }),
+    };
+  });
+  const width = Math.max(minWidth, Math.ceil((max(spans, ({ to }) => to) ?? 0) + MARGIN));
+  return { spans: new Map(spans.map((span) => [span.id, span])), width };
+}
+
+/** A client may have several operations open. `items` are sorted by their start. */
+function splitIntoLanes<Item extends { readonly bar: ClientBarSpan }>(items: readonly Item[]): Item[][] {
+  const lanes: Item[][] = [];
+  const reachOf = ({ bar }: Item): number => bar.to + (bar.outcome === 'unknown' ? BAR_ARROW_WIDTH : 0);
+  for (const item of items) {
+    const free = lanes.find((lane) => reachOf(lane.at(-1)!) < item.bar.from);
+    if (free === undefined) lanes.push([item]);
+    else free.push(item);
+  }
+  return lanes;
+}

@@ -1,0 +1,111 @@
+import { describe, expect, test } from 'vitest';
+import {
+  entryState,
+  columnLayout,
+  entryAt,
+  hasUnsafeCommitIndex,
+  visibleIndexRange,
+  shortCommand,
+  shortEntryText,
+  fullEntryText,
+  type LogWindowData,
+} from './cells.ts';
+
+/** Logs as strings of terms, one a server; an entry is committed up to `committed`. */
+function logs(rows: readonly string[], committed = 0, first = 1): LogWindowData {
+  const entries: LogWindowData['entries'][number][] = [];
+  const last = first - 1 + Math.max(...rows.map((row) => row.split(' ').filter(Boolean).length));
+  const positions = rows.map((row) =>
+    Array.from({ length: last - first + 1 }, (_, i) => {
+      const term = Number(row.split(' ').filter(Boolean)[i] ?? 0);
+      if (term === 0) return -1;
+      const index = first + i;
+      const known = entries.findIndex((entry) => entry.index === index && entry.term === term);
+      if (known >= 0) return known;
+      const isCommitted = index <= committed;
+      entries.push({
+        index,
+        term,
+        command: `x=${index}`,
+        committed: isCommitted,
+        majority: isCommitted,
+        doomed: false,
+      });
+      return entries.length - 1;
+    }),
+  );
+  return { first, last, longest: last, entries, rows: [[], ...positions] };
+}
+
+describe('columns', () => {
+  test('seven cells of the main screen fill the width beside the side panel', () => {
+    const layout = columnLayout(372, logs(['1 1 2 3 3 3 3']).entries, false);
+    expect(layout).toEqual({ columns: 7, pitch: 53, cell: 49 });
+  });
+
+  test('long commands widen the cells up to 88 px, and fewer fit', () => {
+    const entry = { index: 1, term: 12, command: 'account=1000', committed: false, majority: false, doomed: false };
+    const layout = columnLayout(372, [entry], false);
+    expect(layout.columns).toBe(4);
+    expect(layout.cell).toBeLessThanOrEqual(88);
+  });
+
+  test('terms alone leave room for more', () => {
+    expect(columnLayout(300, logs(['1 1']).entries, true).columns).toBe(7);
+  });
+
+  test('at least one column is left on the narrowest page', () => expect(columnLayout(10, [], false).columns).toBe(1));
+
+  test('the end stays in view, and short logs begin at 1', () => {
+    expect(visibleIndexRange(logs(['1 1 1 1 1 1 1 1 1 1 1 1']), 7)).toEqual({ first: 6, last: 12 });
+    expect(visibleIndexRange(logs(['1 1 1']), 7)).toEqual({ first: 1, last: 3 });
+    expect(visibleIndexRange(logs(['2 2 2'], 0, 998), 7)).toEqual({ first: 998, last: 1000 });
+  });
+
+  test('wait while all logs are empty', () =>
+    expect(visibleIndexRange(logs(['', '']), 7)).toEqual({ first: 1, last: 7 }));
+});
+
+test.each([
+  ['x=4', 'x4'],
+  ['y=12', 'y12'],
+  ['name=4', 'name=4'],
+  ['x=1000', 'x=1000'],
+  ['del x', '−x'],
+  ['x+1', 'x+'],
+  ['', '–'],
+])('%s is %s in a cell', (command, text) => expect(shortCommand(command)).toBe(text));
+
+test.each([
+  ['S1–3', 'S1–3'],
+  ['S1, S3, S5', 'S1,3,5'],
+  ['S1–3, learner S4', 'S1–3+'],
+  ['S1–3 and S3–5, learners S6, S7', 'both'],
+])('the members %s are %s in a cell, whatever room there is', (command, text) => {
+  const entry = { command, kind: 'configuration' } as const;
+  expect(shortEntryText(entry)).toBe(text);
+  expect(fullEntryText(entry)).toBe(text);
+});
+
+test('the state of an entry says how safe it is, and what is not yet told is left out', () => {
+  const entry = { index: 1, term: 1, command: '', committed: false, majority: false, doomed: false };
+  expect(entryState(entry)).toBe('open');
+  expect(entryState({ ...entry, majority: true })).toBe('majority');
+  expect(entryState({ ...entry, majority: true, committed: true })).toBe('committed');
+  expect(entryState({ ...entry, doomed: true })).toBe('removed');
+  expect(entryState({ ...entry, doomed: true }, false)).toBe('open');
+});
+
+test('an entry is found by server and index, and only within the window', () => {
+  const window = logs(['1 1 2', '1 1'], 0, 4);
+  expect(entryAt(window, 1, 6)?.term).toBe(2);
+  expect(entryAt(window, 2, 6)).toBeUndefined();
+  expect(entryAt(window, 1, 3)).toBeUndefined();
+  expect(entryAt(window, 9, 4)).toBeUndefined();
+});
+
+test('a server that takes an entry for committed which is not, knows too much', () => {
+  const window = logs(['1 1 2', '1 1 3'], 2);
+  expect(hasUnsafeCommitIndex(window, 1, 2)).toBe(false);
+  expect(hasUnsafeCommitIndex(window, 1, 3)).toBe(true);
+});

@@ -1,0 +1,125 @@
+/** The logs as columns of cells: how many fit, which are seen, and what each cell says (design §4.3). */
+import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+
+interface CellFacts {
+  readonly index: Index;
+  readonly term: Term;
+  readonly command: string;
+  /** The earlier entry of which it is a copy that is not executed. */
+  readonly repeats?: Index | undefined;
+  /** Left out, a command. */
+  readonly kind?: 'noop' | 'command' | 'configuration';
+  readonly committed: boolean;
+  readonly historyUnknown?: true;
+  readonly majority: boolean;
+  readonly doomed: boolean;
+}
+/** Cells of all servers for the indices `first` to `last`; `rows` holds positions in `entries`, -1 for none. */
+export interface LogWindowData {
+  readonly first: Index;
+  readonly last: Index;
+  readonly longest: Index;
+  readonly entries: readonly CellFacts[];
+  readonly rows: readonly ArrayLike<number>[];
+}
+export interface LogColumnLayout {
+  readonly columns: number;
+  /** Pixels from one cell to the next, and of the cell itself. */
+  readonly pitch: number;
+  readonly cell: number;
+}
+
+const NARROWEST = 44;
+export const MAX_CELL_WIDTH = 88;
+const TERM_ONLY = 34;
+export const CELL_GAP = 4;
+/** Widths of one digit of the term and one letter of the command, and what stands around them. */
+const DIGIT = 8;
+const LETTER = 7.9;
+const BETWEEN = 6;
+const PADDING = 14;
+
+/** Width that the text of a cell asks for; 0 letters = term only. */
+export function cellWidth(term: Term, letters: number): number {
+  return String(term).length * DIGIT + (letters > 0 ? BETWEEN + letters * LETTER : 0) + PADDING;
+}
+
+/** All columns are equally wide: 44 to 88 px by the widest content, then stretched a little to fill the room. */
+export function columnLayout(room: number, entries: readonly CellFacts[], termsOnly: boolean): LogColumnLayout {
+  let wanted = termsOnly ? TERM_ONLY : NARROWEST;
+  for (const entry of entries)
+    wanted = Math.max(wanted, cellWidth(entry.term, termsOnly ? 0 : shortEntryText(entry).length));
+  // Steps of four pixels: a digit more in one cell does not shift every column.
+  const cell = Math.min(MAX_CELL_WIDTH, Math.ceil(wanted / 4) * 4);
+  const columns = Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
+  const pitch = Math.floor((room + CELL_GAP) / columns);
+  return {
+    columns,
+    pitch: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP),
+    cell: Math.min(pitch, MAX_CELL_WIDTH + CELL_GAP) - CELL_GAP,
+  };
+}
+
+/**
+ * The indices that are seen: as many columns as fit, ending where the window ends; index 1 stays left while all fit.
+ * While all logs are empty the columns stand there, waiting.
+ */
+export function visibleIndexRange(
+  window: LogWindowData,
+  columns: number,
+): { readonly first: Index; readonly last: Index } {
+  const last = window.longest === 0 ? columns : window.last;
+  return { first: Math.max(1, window.first, last - columns + 1), last };
+}
+
+/** A command in a cell: `x=4` is x4, `del x` is −x, `x+1` is x+, `get x` is x?, a no-op is a dash. */
+export function shortCommand(command: string): string {
+  if (command === '') return '–';
+  const set = /^(\w{1,2})=(-?\w{1,2})$/.exec(command);
+  if (set) return `${set[1]}${set[2]}`;
+  const remove = /^del (\S+)$/.exec(command);
+  if (remove) return `−${remove[1]}`;
+  return command.replace(/^get (\S+)$/, '$1?').replace(/\+1$/, '+');
+}
+
+/** Who the members are: `S1–3`, and `both` while old and new ones must agree; a plus stands for learners. */
+export function shortConfiguration(members: string): string {
+  if (members.includes(' and ')) return 'both';
+  return members.replace(/, learner.*$/, '+').replaceAll(', S', ',');
+}
+
+type Said = Pick<CellFacts, 'command' | 'kind' | 'repeats'>;
+/** A copy has a star. One long word would make every cell short, so `register` never stands whole. */
+const marked = (text: string, { repeats }: Said): string =>
+  text === 'register' ? 'reg' : repeats === undefined ? text : `${text}*`;
+/** What an entry says, where there is room for commands as they are written; members are written in short everywhere. */
+export const fullEntryText = (entry: Said): string =>
+  entry.kind === 'configuration' ? shortConfiguration(entry.command) : marked(entry.command, entry);
+export const shortEntryText = (entry: Said): string =>
+  entry.kind === 'configuration' ? fullEntryText(entry) : marked(shortCommand(entry.command), entry);
+
+export type EntryState = 'committed' | 'removed' | 'majority' | 'open';
+/** How safe an entry is. `judges`: it may be told that another one is committed in its place. */
+export function entryState({ committed, majority, doomed }: CellFacts, judges = true): EntryState {
+  if (committed) return 'committed';
+  if (doomed && judges) return 'removed';
+  return majority ? 'majority' : 'open';
+}
+
+/** The state to put in words. An entry from the starting logs is not called uncommitted, unless it will be removed. */
+export const spokenEntryState = ({ historyUnknown }: CellFacts, state: EntryState): EntryState | 'starting' =>
+  historyUnknown && state !== 'removed' ? 'starting' : state;
+
+export function entryAt(window: LogWindowData, server: ServerId, index: Index): CellFacts | undefined {
+  if (index < window.first || index > window.last) return undefined;
+  return window.entries[window.rows[server]?.[index - window.first] ?? -1];
+}
+
+/** True when the server takes an entry of the window for committed that is not (the bar is then a danger bar). */
+export function hasUnsafeCommitIndex(window: LogWindowData, id: ServerId, commitIndex: Index): boolean {
+  for (let index = window.first; index <= Math.min(commitIndex, window.last); index++) {
+    const entry = entryAt(window, id, index);
+    if (entry && !entry.committed) return true;
+  }
+  return false;
+}

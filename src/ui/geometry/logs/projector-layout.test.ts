@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import type { LogWindowData } from './cells.ts';
+import { projectorColumns, projectorRows, fitCommandFont } from './projector-layout.ts';
+
+/** What stands beside the stage of a 16:9 screen, 540 px high before it is enlarged: a presentation of 1080 is twice that. */
+const ROOM = 405;
+const HEIGHT = 242;
+
+function log(length: number, command = 'x=1', term = 1): LogWindowData {
+  const entries = Array.from({ length }, (_, i) => ({
+    ...{ index: i + 1, term, command },
+    ...{ committed: false, majority: false, doomed: false },
+  }));
+  return { first: 1, last: length, longest: length, entries, rows: [[], [...entries.keys()]] };
+}
+
+test('terms are about 50 px on a projector, commands about 38, and nothing is below 26', () => {
+  const { term, command } = projectorRows(HEIGHT, 5);
+  expect(2 * term).toBeGreaterThanOrEqual(46);
+  expect(2 * command).toBeGreaterThanOrEqual(35);
+  for (const servers of [1, 3, 7, 9, 40]) {
+    const rows = projectorRows(HEIGHT, servers);
+    expect(2 * Math.min(rows.term, rows.command)).toBeGreaterThanOrEqual(26);
+    expect(rows.cell).toBeLessThan(rows.row);
+    expect(rows.term).toBeLessThan(rows.cell);
+  }
+});
+
+test('four entries tell their commands, five only their terms', () => {
+  const rows = projectorRows(HEIGHT, 5);
+  const four = projectorColumns(ROOM, log(4), rows);
+  expect(four).toMatchObject({ columns: 4, termsOnly: false, whole: true });
+  expect(4 * four.pitch).toBeLessThanOrEqual(ROOM + 4);
+  expect(projectorColumns(ROOM, log(1), rows)).toEqual(four);
+  expect(projectorColumns(ROOM, log(5), rows)).toMatchObject({ columns: 5, termsOnly: true });
+  expect(projectorColumns(ROOM, log(400), rows).columns).toBeLessThan(20);
+});
+
+test('a command that does not fit is shortened, and left out rather than cut off', () => {
+  const rows = projectorRows(HEIGHT, 5);
+  expect(projectorColumns(270, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: true, whole: false });
+  expect(projectorColumns(300, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: false, whole: false });
+  expect(projectorColumns(ROOM, log(4, 'account=1000'), rows).termsOnly).toBe(true);
+});
+
+test('commands are written smaller where that has them told, and no smaller than can be read', () => {
+  const rows = projectorRows(HEIGHT, 5);
+  const window = log(4, 'S1–5');
+  const smaller = fitCommandFont(300, window, rows);
+  expect(projectorColumns(300, window, rows).termsOnly).toBe(true);
+  expect(projectorColumns(300, window, smaller).termsOnly).toBe(false);
+  expect(smaller.command).toBeGreaterThanOrEqual(13);
+  expect(fitCommandFont(150, window, rows)).toBe(rows);
+  expect(fitCommandFont(ROOM, window, rows)).toEqual(rows);
+});

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { placeButtons } from './button-placement.ts';
+
+const home = { left: 100, top: 100, right: 250, bottom: 140 };
+const buttons = [80, 60, 100].map((width) => ({ width, height: 30 }));
+const problem = { home, anchor: 'start', buttons, gap: 6, isFree: () => true, burden: () => 0 } as const;
+
+test('buttons stand below their home, lined up with it, in one row', () => {
+  expect(placeButtons(problem)).toEqual({ left: 100, top: 146, right: 352, bottom: 176 });
+  expect(placeButtons({ ...problem, anchor: 'end' })).toMatchObject({ left: -2, right: 250 });
+});
+
+test('they wrap where a row is too long, into the narrowest box', () => {
+  const narrow = placeButtons({ ...problem, isFree: ({ left, right }) => right - left < 200 });
+  expect(narrow).toEqual({ left: 100, top: 146, right: 246, bottom: 212 });
+});
+
+test('they go above where all below is taken, and nowhere where nothing is free', () => {
+  expect(placeButtons({ ...problem, isFree: ({ bottom }) => bottom < 100 })).toMatchObject({ bottom: 94 });
+  expect(placeButtons({ ...problem, isFree: () => false })).toBeNull();
+});
+
+test('a place that covers less is worth a way', () => {
+  const burden = ({ left }: { left: number }) => (left === 100 ? 50 : 0);
+  expect(placeButtons({ ...problem, burden })?.left).not.toBe(100);
+});

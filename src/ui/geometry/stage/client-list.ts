@@ -1,0 +1,82 @@
+/** Numbered clients stand in a list: at the right, or at the foot of a narrow stage. */
+import { range } from 'd3';
+import type { ClientPlacement } from './client-placement.ts';
+import { type Box, boxCenter } from '../plane.ts';
+
+export interface ClientListLayout {
+  readonly places: readonly ClientPlacement[];
+  /** What is left of the frame for the servers. */
+  readonly rest: Box;
+}
+
+const MARGIN = 6;
+/** The least that one of them takes: its token alone. */
+const CELL = { width: 37, height: 24 };
+const TOKEN = 40;
+const WITH_WORDS = 172;
+const LEAST_WITH_WORDS = 120;
+const HIGHEST_ROW = 48;
+const TWO_LINES = 40;
+const NARROW_ROW = 28;
+const MOST_WORDY_ROWS = 2;
+
+/** Above and below a short list, for the caption of a side. */
+const CORNER = 80;
+
+/** Where their words have no room, they fold to their tokens. */
+export const layOutClientList = (count: number, frame: Box, compact: boolean): ClientListLayout =>
+  compact ? atFoot(count, frame) : atRight(count, frame);
+
+function atFoot(count: number, frame: Box): ClientListLayout {
+  const room = frame.right - frame.left - 2 * MARGIN;
+  const rowsOf = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(room / cell)));
+  const rows = rowsOf(rowsOf(LEAST_WITH_WORDS) <= MOST_WORDY_ROWS ? LEAST_WITH_WORDS : CELL.width);
+  const columns = Math.ceil(count / rows);
+  // From the corner, a single one's lines would run through the nearest server.
+  const indent = count === 1 ? Math.floor((room - TOKEN) / 2) : 0;
+  const width = Math.floor((room - indent) / columns);
+  const top = frame.bottom - MARGIN - rows * NARROW_ROW;
+  const places = range(count).map((i) => {
+    const place = placeAt(
+      i + 1,
+      frame.left + MARGIN + indent + (i % columns) * width,
+      top + Math.floor(i / columns) * NARROW_ROW,
+      width,
+      NARROW_ROW,
+    );
+    return { ...place, port: { x: boxCenter(place.token).x, y: place.token.top } };
+  });
+  return { places, rest: { ...frame, bottom: top } };
+}
+
+/** Spread from top to bottom, so that their lines stay apart. */
+function atRight(count: number, frame: Box): ClientListLayout {
+  const room = frame.bottom - frame.top - 2 * MARGIN;
+  const columns = Math.ceil(count / Math.max(1, Math.floor(room / CELL.height)));
+  const rows = Math.ceil(count / columns);
+  // The second of two columns stands half a row lower: its lines leave between the tokens of the first.
+  const lower = columns === 2 ? 0.5 : 0;
+  const width = columns === 1 ? WITH_WORDS : CELL.width + MARGIN;
+  const height = Math.min(HIGHEST_ROW, Math.floor(room / (rows + lower)));
+  const corner = Math.min(CORNER, Math.floor((room - (rows + lower) * height) / 2));
+  const pitch = Math.floor((room - 2 * corner - height) / Math.max(1, rows - 1 + lower));
+  const left = frame.right - MARGIN - columns * width;
+  const places = range(count).map((i) => {
+    const place = placeAt(
+      i + 1,
+      left + (i % columns) * width,
+      frame.top + MARGIN + corner + (Math.floor(i / columns) + (i % columns) * lower) * pitch,
+      width,
+      height,
+    );
+    return { ...place, port: { x: lower > 0 ? left : place.left, y: boxCenter(place).y } };
+  });
+  return { places, rest: { ...frame, right: left } };
+}
+
+function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
+  const lines = width < LEAST_WITH_WORDS ? 0 : height < TWO_LINES ? 1 : 2;
+  const inset = Math.max(2, (height - 30) / 2);
+  const token = { left, right: left + Math.min(TOKEN, width - 4), top: top + inset, bottom: top + height - inset };
+  return { id, left, top, right: left + width, bottom: top + height, token, lines };
+}

@@ -1,0 +1,55 @@
+import { range } from 'd3';
+import { expect, test } from 'vitest';
+import { hullPath } from './hulls.ts';
+import { distance, type Point } from '../plane.ts';
+import { layOutRing } from './ring.ts';
+
+const [reach, clearance] = [10, 5];
+const hull = (members: readonly Point[], strangers: readonly Point[], centre = { x: 50, y: 50 }) =>
+  hullPath({ members, strangers, centre, reach, clearance });
+
+test('around two servers it is a band with round ends', () => {
+  const [a, b] = [
+    { x: 20, y: 0 },
+    { x: 80, y: 0 },
+  ];
+  expect(hull([a, b], [])).toBe('M20,-10L80,-10A10,10,0,1,1,80,10L80,10L20,10A10,10,0,1,1,20,-10Z');
+  expect(hull([b, a], [])).toBe(hull([a, b], []));
+});
+
+test('it encloses no stranger', () => {
+  const [a, b] = [
+    { x: 0, y: 0 },
+    { x: 100, y: 0 },
+  ];
+  expect(hull([a, b], [{ x: 50, y: 14 }])).toBe('');
+  expect(hull([a, b], [{ x: 50, y: 16 }])).not.toBe('');
+});
+
+test('there is none around nobody, or around six', () => {
+  expect(hull([], [])).toBe('');
+  expect(hull(layOutRing(6, { left: 0, top: 0, right: 900, bottom: 500 }).positions.slice(1), [])).toBe('');
+});
+
+/** Corners and ends of arcs. */
+const pointsOf = (path: string): readonly Point[] =>
+  [...path.matchAll(/[MLA]([^MLAZ]+)/g)].map(([, numbers]) => {
+    const [x, y] = numbers!.split(',').map(Number).slice(-2);
+    return { x: x!, y: y! };
+  });
+
+// On a ring every outline keeps its distance from every member, whichever servers belong to the group.
+test.each(range(3, 10))('on a ring of %i it goes around every group of neighbours', (size) => {
+  const ring = layOutRing(size, { left: 0, top: 0, right: 1020, bottom: 520 });
+  const radius = ring.radius * 1.6;
+  const servers = ring.positions.slice(1);
+  for (const first of range(size))
+    for (const count of range(1, Math.min(5, size) + 1)) {
+      const members = range(count).map((i) => servers[(first + i) % size]!);
+      const strangers = servers.filter((p) => !members.includes(p));
+      const path = hullPath({ members, strangers, centre: ring.centre, reach: radius, clearance: ring.radius });
+      expect(path).not.toBe('');
+      for (const p of pointsOf(path))
+        expect(Math.min(...members.map((member) => distance(p, member)))).toBeGreaterThan(radius - 0.2);
+    }
+});

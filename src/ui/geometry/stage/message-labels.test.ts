@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { createRoute } from './routes.ts';
+import { placeMessageLabel } from './message-labels.ts';
+
+const at = (x: number, y: number) => ({ x, y });
+
+test('words stand above a level line', () => {
+  expect(placeMessageLabel(createRoute(at(0, 200), at(400, 200), 50), 80, [], 40, [])).toMatchObject({
+    y: -23,
+    anchor: 'middle',
+  });
+});
+
+test('words stand on the upper side of a slanted line, whichever way the message goes', () => {
+  for (const [a, b] of [
+    [at(0, 0), at(300, 300)],
+    [at(300, 300), at(0, 0)],
+  ] as const)
+    expect(placeMessageLabel(createRoute(a, b, 50), 80, [], 40, []).anchor).toBe('start');
+  expect(placeMessageLabel(createRoute(at(0, 300), at(300, 0), 50), 80, [], 40, []).anchor).toBe('end');
+});
+
+test('words go to the other side of the line where they would meet a label', () => {
+  const label = { left: 150, right: 250, top: 160, bottom: 190 };
+  expect(placeMessageLabel(createRoute(at(0, 200), at(400, 200), 50), 80, [], 40, [label]).y).toBeGreaterThan(0);
+});
+
+test('words stay behind where their message comes to a token, and do not start on one', () => {
+  const [a, b] = [at(0, 0), at(400, 0)];
+  const { first, last } = placeMessageLabel(createRoute(a, b, 50), 80, [a, b], 45, []);
+  const length = createRoute(a, b, 50).length;
+  expect(first).toBeGreaterThan(0);
+  expect(last).toBeLessThan(length);
+  expect(first).toBeLessThanOrEqual(last);
+});
+
+test('words say where other words leave them no side', () => {
+  const box = (top: number) => ({ left: 150, right: 250, top, bottom: top + 30 });
+  const way = createRoute(at(0, 200), at(400, 200), 50);
+  expect(placeMessageLabel(way, 80, [], 40, [box(160)]).isFree).toBe(true);
+  expect(placeMessageLabel(way, 80, [], 40, [box(160), box(215)]).isFree).toBe(false);
+});

@@ -1,0 +1,13 @@
+export { Button, IconButton, type ButtonProps } from './Button.tsx';
+export { cx } from './cx.ts';
+export { Dialog } from './Dialog.tsx';
+export { recoverFocus, trackLastFocus } from '../focus/focus-recovery.ts';
+export { NumberForm } from './NumberForm.tsx';
+export * as icons from './icons.tsx';
+export { NumberField } from './NumberField.tsx';
+export { hasPassiveFocus, focusPassively, trackPassiveFocus } from '../focus/passive-focus.ts';
+export { moveRovingFocus } from '../focus/roving-focus.ts';
+export { Slider } from './Slider.tsx';
+export { Tabs, tabPanelProps, type TabItem } from './Tabs.tsx';
+export { ButtonRow, ToggleGroup, type ToggleOption } from './ToggleGroup.tsx';
+export { useTooltip } from './use-tooltip.tsx';

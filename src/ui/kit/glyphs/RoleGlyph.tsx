@@ -1,0 +1,80 @@
+import { memo } from 'react';
+import { termColorSlot } from '../term-colors.ts';
+import { InlineGlyph } from './InlineGlyph.tsx';
+import { diamondDashes, outlinePath, type RoleOutline } from './outlines.ts';
+import styles from './glyphs.module.css';
+
+export type GlyphRole = 'follower' | 'preCandidate' | 'candidate' | 'leader';
+export type GlyphStatus = 'up' | 'down' | 'paused';
+
+export const OUTLINE_OF_ROLE: Readonly<Record<GlyphRole, RoleOutline>> = {
+  follower: 'circle',
+  preCandidate: 'diamond',
+  candidate: 'diamond',
+  leader: 'crown',
+};
+
+interface ShapeProps {
+  readonly role: GlyphRole;
+  readonly status: GlyphStatus;
+  readonly term: number;
+  readonly radius: number;
+  /** A learner has a dotted ring, who is no member is pale. */
+  readonly standing?: 'learner' | 'none' | 'outgoing' | undefined;
+}
+
+/** A server's role as the small token of a row, around (0, 0); the id stands beside it. */
+export const RoleShape = memo(function RoleShape({ role, status, term, radius, standing }: ShapeProps) {
+  const slot = termColorSlot(term);
+  if (status === 'down') {
+    const arm = radius * 0.95;
+    return (
+      <g data-status="down" fill="none">
+        <circle className={`${styles.sunken} ${styles.line}`} r={radius} strokeWidth="1.8" strokeDasharray="4 3" />
+        <path
+          className={styles.danger}
+          d={`M${-arm},${-arm} ${arm},${arm}M${arm},${-arm} ${-arm},${arm}`}
+          strokeWidth="2.2"
+        />
+      </g>
+    );
+  }
+  if (standing === 'learner' && role === 'follower') {
+    return (
+      <g data-term={slot} data-role={role} data-status={status} className={styles.termLine}>
+        <circle className={status === 'paused' ? styles.hatch : styles.surface} r={radius * 0.66} strokeWidth="2.4" />
+        <circle r={radius * 1.12} fill="none" strokeWidth="2" strokeDasharray="0.1 3.6" strokeLinecap="round" />
+      </g>
+    );
+  }
+  const isPale = standing === 'none' && role === 'follower';
+  // Diamond and crown reach beyond the radius; in a row all three shall fill the same height.
+  const scale = role === 'follower' ? 1 : role === 'leader' ? 0.94 : 0.86;
+  // Whoever only asks has no colour of a term yet.
+  const hollow = role === 'follower' || role === 'preCandidate';
+  const fill = status === 'paused' ? styles.hatch : hollow ? styles.surface : styles.termFill;
+  return (
+    <path
+      data-term={slot}
+      data-role={role}
+      data-status={status}
+      className={`${fill} ${isPale ? styles.line : hollow ? styles.termLine : styles.keyline}`}
+      d={outlinePath(OUTLINE_OF_ROLE[role], radius * scale)}
+      strokeWidth={hollow && !isPale ? 2.6 : 1.6}
+      {...(role === 'preCandidate' && diamondDashes(3))}
+      transform={role === 'leader' ? `translate(0 ${radius * 0.18})` : undefined}
+    />
+  );
+});
+
+/** The same as an inline picture. */
+export const RoleGlyph = memo(function RoleGlyph(
+  props: Omit<ShapeProps, 'radius'> & { size?: number; label?: string },
+) {
+  const { size = 26, label, ...shape } = props;
+  return (
+    <InlineGlyph size={size} label={label} reach={13}>
+      <RoleShape {...shape} radius={10} />
+    </InlineGlyph>
+  );
+});

@@ -1,0 +1,51 @@
+/** What there is to do, to turn and to watch: the registries of the simulator, for menus, forms and panels. */
+import {
+  type CheckId,
+  CHECKS,
+  COMMANDS,
+  type CommandDefinition,
+  type SettingDefinition,
+  SETTINGS,
+  type OptionDefinition,
+  OPTIONS,
+  type OptionPreset,
+  PRESETS,
+  type ReadModeDefinition,
+  READ_MODES,
+} from '../../history/index.ts';
+
+/** A command as the views need it. */
+export type CatalogCommand = Omit<CommandDefinition, 'possible' | 'apply' | 'problem'>;
+
+/** A safety property or an early check: its name and what must hold. */
+export interface CatalogSafetyCheck {
+  readonly id: CheckId;
+  readonly label: string;
+  readonly section: string;
+  readonly statement: string;
+}
+
+export interface Catalog {
+  readonly commands: readonly CatalogCommand[];
+  readonly dials: readonly SettingDefinition[];
+  /** What servers do beyond Figure 2, and what is known together. */
+  readonly options: readonly OptionDefinition[];
+  readonly presets: readonly OptionPreset[];
+  /** How clients can read. */
+  readonly ways: readonly ReadModeDefinition[];
+  /** In the order of the safety strip. */
+  readonly checks: readonly CatalogSafetyCheck[];
+}
+
+export { MAX_SERVER_ID } from '../../sim/commands/define.ts';
+export { MAX_CLIENTS } from '../../sim/settings/settings.ts';
+export { isEarlyCheck, isFault, mainViolation, presetOf, protectsLeader } from '../../history/index.ts';
+
+export const catalog: Catalog = {
+  commands: COMMANDS,
+  dials: SETTINGS,
+  options: OPTIONS,
+  presets: PRESETS,
+  ways: READ_MODES,
+  checks: CHECKS,
+};

@@ -1,0 +1,79 @@
+/** What the live regions say (design §5.4): politely and not too often while playing, each event whole when stepping. */
+import { conflictAlert } from '../../../narration/linearizability/conflict-headline.ts';
+import { violationAlert } from '../../../narration/index.ts';
+import { mainViolation } from '../../../history/index.ts';
+import type { EventRow } from '../../../sim/state/types.ts';
+import type { Frame } from '../../../workers/simulation/frame/types.ts';
+import type { Parts } from '../parts.ts';
+import type { State } from '../state.ts';
+import type * as Sayings from './announcement-text.ts';
+
+export interface Announcer {
+  /** A frame has come; the state has not yet seen it. */
+  heard(frame: Frame, wall: number): void;
+  /** Likewise a verdict on the clients' answers. */
+  judged(verdict: Frame['verdict']): void;
+  sayState(): void;
+}
+
+/** Wall milliseconds between two polite messages while playing. */
+const PAUSE_FOR_BREATH = 2500;
+/** News that waits for its turn, newest first; the oldest of more is only counted. */
+const MOST_NEWS = 32;
+
+export function createAnnouncer({ store: { getState, setState } }: Parts): Announcer {
+  let waiting: EventRow[] = [];
+  let skipped = 0;
+  /** Events taken when the last words were said. */
+  let spokenTo = 0;
+  let spokeAt = -Infinity;
+  let sayings: typeof Sayings | undefined;
+
+  /** `say` is given the state as it is now, even if the words have yet to load. */
+  async function polite(say: (words: typeof Sayings, state: State) => string): Promise<void> {
+    const state = getState();
+    sayings ??= await import('./announcement-text.ts');
+    const text = say(sayings, state);
+    const { narration } = getState();
+    // A live region stays silent when its text does not change, even where the same is asked for twice.
+    setState({ narration: { ...narration, polite: text === narration.polite ? `${text}\u00a0` : text } });
+  }
+  function forget(frame: Frame): void {
+    waiting = [];
+    skipped = 0;
+    spokenTo = frame.events;
+  }
+  function judged(verdict: Frame['verdict']): void {
+    const { narration, verdict: before } = getState();
+    if (verdict?.kind !== 'notLinearizable' || before.kind === 'notLinearizable') return;
+    setState({ narration: { ...narration, alert: conflictAlert(verdict.conflict) } });
+  }
+
+  return {
+    judged,
+    heard(frame, wall) {
+      const { verbosity, playing, violations } = getState();
+      if (frame.keyframe) setState({ narration: { polite: '', alert: '' } });
+      judged(frame.verdict);
+      const first = mainViolation(frame.violations ?? []);
+      if (first && first.check !== mainViolation(violations)?.check) {
+        setState({ narration: { ...getState().narration, alert: violationAlert(first) } });
+      }
+      if (frame.keyframe) {
+        if (verbosity !== 'off' && frame.news.length > 0)
+          void polite((words, state) => words.arrivalText(state, frame));
+        return forget(frame);
+      }
+      waiting.unshift(...frame.news);
+      skipped += frame.skipped + waiting.splice(MOST_NEWS).length;
+      if (waiting.length === 0 || verbosity === 'off') return forget(frame);
+      if (playing && wall - spokeAt < PAUSE_FOR_BREATH) return;
+      const others = verbosity === 'all' ? frame.events - spokenTo - waiting.length : skipped;
+      const rows = waiting;
+      void polite((words) => words.announcementOf(rows, Math.max(0, others)));
+      spokeAt = wall;
+      forget(frame);
+    },
+    sayState: () => void polite((words, state) => words.stateText(state)),
+  };
+}

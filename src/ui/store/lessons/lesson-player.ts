@@ -1,0 +1,313 @@
+/** The lesson that is open: what happens in it, what is kept of it, and the run that follows. */
+import {
+  startLesson,
+  reduceLesson,
+  type LessonEvent,
+  type PlaybackTarget,
+  type LessonPosition,
+  playbackTargetFor,
+} from '../../../content/lessons/player.ts';
+import {
+  type LinkedQuestion,
+  lessonFromQuestion,
+  lessonFromScenario,
+  stepMarker,
+} from '../../../content/lessons/from-scenario.ts';
+import type { Lesson, LessonTask } from '../../../content/lessons/types.ts';
+import { gradeAnswer } from '../../../content/lessons/grading.ts';
+import { deepEqual } from '../deep-equal.ts';
+import type { Parts } from '../parts.ts';
+import type { OpenScenario } from '../scenarios/state.ts';
+import { getCurrentStep } from '../run/story.ts';
+import { whyQuestionIncomplete } from '../scenarios/story-editor.ts';
+import type { State } from '../state.ts';
+import type { StoredRun } from '../lifecycle/run-capture.ts';
+import { isManualClockIdle } from '../playback/playback.ts';
+import { createAnswerActions, createEmptyHandCounts } from './answers.ts';
+import { createLessonDriver } from './driver.ts';
+import { findLesson, findStep, findResumeStep } from './lookup.ts';
+import { createRunControl } from './run-control.ts';
+import type { Lessons } from './lessons.ts';
+import { type LoadedLessonRun, createLessonRunLoader } from './lesson-runs.ts';
+import type { ProgressTracker } from './progress.ts';
+import type { OpenLesson } from './state.ts';
+import { lessonText } from './text.ts';
+
+/** How another run takes its place: the page begins with it; with an entry in the history; or there is one already. */
+export type LessonOpenMode = 'first' | 'entry' | 'there';
+
+type LessonPlayer = Omit<
+  Lessons,
+  'fetchSyllabus' | 'fetchDue' | 'openQuestion' | 'answerQuiz' | 'openProof' | 'fetchResults' | 'eraseProgress'
+>;
+
+type Origin = Pick<OpenLesson, 'ofScenario' | 'told' | 'link'>;
+const SYLLABUS: Origin = { ofScenario: false };
+
+/** What keeps a question from being asked; '' for nothing. */
+const missingIn = (scenario: OpenScenario | null): string =>
+  scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
+
+const nameOf = ({ lesson, standing }: Pick<OpenLesson, 'lesson' | 'standing'>) => `${lesson.id}/${standing.step}`;
+
+export function createLessonPlayer(parts: Parts, progress: ProgressTracker): LessonPlayer {
+  const { getState, setState, subscribe } = parts.store;
+  const holding = createRunControl(parts);
+  let lineNamed: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
+  /** By step, as "lesson/position": a step back by mistake costs no count. */
+  const counted = new Map<string, readonly number[]>();
+  /** As the reader had it before. */
+  let dockBefore: State['dock'] | null = null;
+  /** The run with its other futures, of which a lesson has none. */
+  let runBefore: StoredRun | null = null;
+
+  const driver = createLessonDriver(parts, holding, () => tell({ kind: 'arrived' }), free);
+
+  // Whoever has acted wants to see what comes of it.
+  subscribe((state, before) => {
+    if (state.lesson?.standing.phase !== 'doing' || state.run === before.run || state.playing) return;
+    const acted = state.run?.commands.at(-1);
+    if (acted?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) parts.player.play();
+  });
+
+  function tell(happening: LessonEvent): void {
+    const { lesson: open } = getState();
+    if (open === null) return;
+    const { step, phase } = open.standing;
+    const standing = reduceLesson(open.lesson, open.standing, happening);
+    if (standing.step === step && standing.phase === phase && happening.kind !== 'goTo') return;
+    become(open, standing);
+    // What is passed over is not waited for.
+    if (phase === 'doing' && !getState().came) void holding.watch(null);
+    void follow(happening.kind === 'arrived');
+  }
+
+  function become({ lesson, ofScenario, told, link, hands }: OpenLesson, standing: LessonPosition): void {
+    const step = lesson.steps[standing.step]!;
+    const { phase } = standing;
+    const { prompt } = step.question ?? {};
+    const { lesson: before, size } = getState();
+    if (before && before.hands.length > 0) counted.set(nameOf(before), before.hands);
+    const asked = () => counted.get(nameOf({ lesson, standing })) ?? createEmptyHandCounts(prompt, size);
+    const last = told?.story.find((_, i) => stepMarker(i) === lesson.steps[standing.step - 1]?.id);
+    setState({
+      lesson: {
+        lesson,
+        ofScenario,
+        ...(link !== undefined && { link }),
+        ...(told && { told }),
+        ...(last && { toldUntil: last.moment.now }),
+        standing,
+        draft: null,
+        verdict: gradeAnswer(step, standing.answer),
+        hands: phase === 'going' ? [] : phase === 'asking' ? asked() : hands,
+      },
+    });
+    if (phase === 'going') look(lesson, standing.step);
+    if (ofScenario) return;
+    const ends = phase === 'ended';
+    progress.reached(lesson.id, (ends ? lesson.steps[0]! : step).id, ends);
+  }
+
+  /** How the step is best seen. */
+  function look({ steps }: Lesson, step: number): void {
+    const { dock, comparing } = getState();
+    dockBefore ??= dock;
+    const shows = steps.slice(0, step + 1).findLast((one) => one.shows !== undefined)?.shows;
+    setState({ dock: shows === 'spaceTime' ? 'spaceTime' : 'timeline' });
+    if (comparing !== 0) parts.actions.compareWith(0);
+  }
+
+  function afterArriving({ steps }: Lesson, standing: LessonPosition): void {
+    const { step, phase } = standing;
+    const { task, compare } = steps[step]!;
+    if (phase === 'doing' && task !== undefined) void awaitTask(task, standing);
+    const on = compare === 'rule' ? getState().unsafe[0] : compare;
+    if (phase === 'reading' && on !== undefined) parts.actions.replayWith(on, true);
+  }
+
+  async function awaitTask({ until: { condition: name, args } }: LessonTask, standing: LessonPosition): Promise<void> {
+    if ((await holding.watch({ name, args })) && getState().lesson?.standing === standing) tell({ kind: 'done' });
+  }
+
+  /** `arrived`: the run stands where the step wants it, and what the step does there is begun. */
+  async function follow(arrived: boolean): Promise<void> {
+    const { lesson } = getState();
+    const problem = await lead((stand) => stand);
+    if (problem !== '') {
+      close();
+      parts.notices.say('problem', lessonText.refused(problem));
+    } else if (arrived && lesson !== null && getState().lesson?.standing === lesson.standing) {
+      afterArriving(lesson.lesson, lesson.standing);
+    }
+  }
+
+  /** Leads the run where the lesson wants it. The answer is '' or why the run of the step cannot be opened. */
+  async function lead(
+    how: (stand: PlaybackTarget) => PlaybackTarget,
+    open?: (line: LoadedLessonRun) => Promise<string>,
+  ): Promise<string> {
+    const { lesson } = getState();
+    if (lesson === null || lineNamed === null) return '';
+    const stand = playbackTargetFor(lesson.lesson, lesson.standing);
+    const line = await lineNamed(stand.run);
+    // Meanwhile something else may have happened in it, which has led the run itself.
+    if (getState().lesson?.standing !== lesson.standing) return '';
+    return line === null ? lessonText.notThere : driver.lead(how(stand), line, open);
+  }
+
+  function close(): void {
+    driver.stop();
+    lineNamed = null;
+    runBefore = null;
+    counted.clear();
+    setState({ lesson: null, ...(dockBefore && { dock: dockBefore }) });
+    dockBefore = null;
+  }
+
+  function free(): void {
+    close();
+    void holding.watch(null);
+    void holding.hold(null);
+  }
+
+  async function start(lesson: Lesson, step: number, origin: Origin, how: LessonOpenMode): Promise<string> {
+    const named = createLessonRunLoader(lesson, parts);
+    const standing = startLesson(lesson, step);
+    const stand = playbackTargetFor(lesson, standing);
+    const line = await named(stand.run);
+    // Nothing changes where its run cannot be had.
+    if (line === null) return lessonText.notThere;
+    driver.stop();
+    runBefore = null;
+    lineNamed = named;
+    const problem = await driver.lead(stand, line, ({ stored }) => {
+      const opening =
+        how === 'first'
+          ? parts.runs.begin(stored, false)
+          : parts.runs.visit(stored, { playing: false, entry: how === 'entry' });
+      // What was left is remembered as it was; what comes has the address of the lesson.
+      become({ lesson, ...origin, standing, draft: null, verdict: null, hands: [] }, standing);
+      setState({ page: 'run' });
+      return opening;
+    });
+    if (problem !== '') close();
+    return problem === '' ? '' : lessonText.refused(problem);
+  }
+
+  async function openAt(id: string, stepId: string, how: LessonOpenMode): Promise<string> {
+    const found = await findLesson(id);
+    if ('problem' in found) return found.problem;
+    const { lesson } = found;
+    if (stepId === '')
+      return start(lesson, findResumeStep(lesson, findStep(lesson, progress.stepOf(id)).at), SYLLABUS, how);
+    const { at, problem } = findStep(lesson, stepId);
+    if (problem !== '') parts.notices.say('info', problem);
+    return start(lesson, at, SYLLABUS, how);
+  }
+
+  /** What came by a link, or was told by the reader himself, has no text yet. */
+  const textOf = async ({ text, title }: OpenScenario): Promise<string> =>
+    text || parts.actions.fetchScenarioText(title);
+
+  async function openScenarioAsLesson(): Promise<void> {
+    const { scenario, branches } = getState();
+    const before = branches.length > 1 ? parts.runStorage.present() : null;
+    const played = scenario && (await parts.scenarios.played({ text: await textOf(scenario) }));
+    const lesson = played && lessonFromScenario(played, played.text, played.performance);
+    if (lesson === null) return parts.notices.say('info', lessonText.noNotes(missingIn(scenario)));
+    const told = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
+    // A step that the class watches past is no step.
+    const here = lesson.steps.findLastIndex(({ id }) => told.includes(id));
+    const problem = await start(
+      lesson,
+      Math.max(here, 0),
+      { ofScenario: true, ...(scenario && { told: scenario }) },
+      'there',
+    );
+    if (problem !== '') parts.notices.say('problem', problem);
+    else runBefore = before;
+  }
+
+  /** To the moment that the class has come to, where it has seen this very future. */
+  function goBackTo(before: StoredRun): void {
+    const { run, clock, events } = getState();
+    const { known } = before;
+    const seen = events <= known.events ? { at: clock, events } : { at: known.now, events: known.events };
+    const stored = deepEqual(before.run.commands, run?.commands) ? { ...before, ...seen } : before;
+    void parts.runs.visit(stored, { playing: false, entry: false });
+  }
+
+  function openAsked(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
+    const lesson = lessonFromQuestion(asked);
+    return start(lesson, lesson.steps.length - 1, { ofScenario: true, link }, how);
+  }
+
+  function continueLesson(): void {
+    const { lesson } = getState();
+    const phase = lesson?.standing.phase;
+    // Who does not want to wait is put there at once; who has stopped it to look goes on.
+    if (phase === 'going') void lead((stand) => ({ ...stand, how: 'jump' }));
+    else if (phase === 'watching' || phase === 'replaying') void lead((stand) => ({ ...stand, from: null }));
+    else tell({ kind: 'continue' });
+  }
+
+  function showProof(which: 'right' | 'wrong'): void {
+    const { lesson } = getState();
+    const step = lesson?.lesson.steps[lesson.standing.step];
+    if (!lesson || !step?.question || lesson.standing.phase !== 'explaining') return;
+    const { proof, until } = step.question;
+    const place = (which === 'wrong' ? lesson.verdict?.wrong?.proof : proof) ?? until;
+    void driver.returnFor(place).then((moment) => {
+      if (moment !== null && moment.events > 0) parts.actions.seekEvent(moment.events - 1);
+    });
+  }
+
+  /** The plan that goes on with this lesson; '' for none. */
+  async function planWith(id: string): Promise<string> {
+    const { PLAYLISTS } = await import('../../../content/lessons/index.ts');
+    const { lesson, progress: before } = getState();
+    const plan = PLAYLISTS.find((one) => one.id === before.plan);
+    const isOver = lesson?.standing.phase === 'ended' && lesson.lesson.id === plan?.lessons.at(-1);
+    return plan?.lessons.includes(id) && !isOver ? plan.id : '';
+  }
+
+  return {
+    openAt,
+    async openLesson(id, step = '', given) {
+      const plan = given ?? (await planWith(id));
+      const problem = await openAt(id, step, 'entry');
+      if (problem !== '') parts.notices.say('problem', problem);
+      else progress.follows(plan);
+    },
+    openAsked,
+    openScenarioAsLesson,
+    leaveLesson() {
+      const { lesson } = getState();
+      if (lesson === null) return;
+      const before = runBefore;
+      free();
+      // Nothing waits any more.
+      for (const { id, at } of getState().notices) if (at === 'transport') parts.notices.dismiss(id);
+      // Its run is what it was, and tells its notes again.
+      if (lesson.told) setState({ scenario: lesson.told });
+      if (before) goBackTo(before);
+    },
+    continueLesson,
+    backInLesson() {
+      const { lesson } = getState();
+      if (lesson === null) return;
+      const { step, phase } = lesson.standing;
+      // From the end it leads to the last step again.
+      tell({ kind: 'goTo', step: phase === 'ended' ? step : step - 1 });
+    },
+    goToLessonStep: (step) => tell({ kind: 'goTo', step }),
+    ...createAnswerActions(parts, progress, tell),
+    observe: (option) => tell({ kind: 'observe', option }),
+    skipTask() {
+      tell({ kind: 'done' });
+      tell({ kind: 'continue' });
+    },
+    showProof,
+  };
+}

@@ -1,0 +1,70 @@
+/** The runs that a lesson leads through, each played once, and where its places lie in them. */
+import { stepMarker } from '../../../content/lessons/from-scenario.ts';
+import type { InlineLessonRun, Lesson, RunMarker, LessonRunSource } from '../../../content/lessons/types.ts';
+import type { Moment } from '../../../history/index.ts';
+import { toStoredRun } from '../lifecycle/runs.ts';
+import { findDivergence } from '../run/story.ts';
+import type { StoredRun } from '../lifecycle/run-capture.ts';
+import type { Parts } from '../parts.ts';
+import { toScenarioRun } from '../scenarios/runner.ts';
+import type { State } from '../state.ts';
+
+/** A run of a lesson. */
+export interface LoadedLessonRun {
+  /** From its start, all of it known. Its scenario tells nothing: the lesson does. */
+  readonly stored: StoredRun;
+  /** Undefined for what is no place of it. */
+  momentOf(place: RunMarker): Moment | undefined;
+}
+
+export async function loadLessonRun(
+  source: LessonRunSource | InlineLessonRun,
+  parts: Parts,
+): Promise<LoadedLessonRun | null> {
+  if ('run' in source) return fromGivenRun(source);
+  const played = await parts.scenarios.played(source);
+  if (played === null) return null;
+  const { performance, title, text } = played;
+  const { scenario, ...stored } = toScenarioRun(performance, { name: '', title, text });
+  const places = new Map(Object.entries(performance.places));
+  performance.story.forEach(({ moment }, i) => places.set(stepMarker(i), moment));
+  places.set('start', { events: stored.events ?? 0, now: stored.at });
+  places.set('end', performance.end);
+  return {
+    stored: { ...stored, scenario: scenario && { ...scenario, story: [] } },
+    momentOf: (place) => places.get(place),
+  };
+}
+
+function fromGivenRun({ title, run, places }: InlineLessonRun): LoadedLessonRun {
+  const start: Moment = { events: run.options.servers, now: 0 };
+  const known = Object.values(places).at(-1) ?? start;
+  const scenario = { name: '', title, story: [], acts: run.commands, text: '' };
+  return {
+    stored: { ...toStoredRun(run), events: start.events, known, scenario },
+    momentOf: (place) => (place === 'start' ? start : places[place]),
+  };
+}
+
+/** Played when it is first needed. */
+export function createLessonRunLoader(
+  { runs }: Lesson,
+  parts: Parts,
+): (run: string) => Promise<LoadedLessonRun | null> {
+  const lines = new Map<string, Promise<LoadedLessonRun | null>>();
+  return (run) => {
+    const known = lines.get(run) ?? loadLessonRun(runs[run]!, parts);
+    lines.set(run, known);
+    return known;
+  };
+}
+
+/** Whether the shown branch has all that the lesson's line has, act by act. */
+export function containsLessonRun({ stored }: LoadedLessonRun, { run }: Pick<State, 'run'>): boolean {
+  const [told, done] = [stored.run.commands, run?.commands ?? []];
+  return run?.seed === stored.run.seed && done.length >= told.length && findDivergence(told, done).told === undefined;
+}
+
+/** Nothing more happens before it, and its time has come. */
+export const isAtMoment = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
+  events === moment.events && clock >= moment.now;

@@ -1,0 +1,319 @@
+import { describe, expect, test } from 'vitest';
+import {
+  rightAnswer,
+  rightObservation,
+  wrongAnswers,
+  wrongObservation,
+} from '../../../content/lessons/testing/answers.ts';
+import {
+  advanceToPhase,
+  LESSON_ID,
+  LESSON,
+  openTestLesson,
+  questionAt,
+  standing,
+  stepOf,
+  until,
+} from '../testing/lessons.ts';
+import { type TestStore, startTestStore } from '../testing/test-store.ts';
+import { FakeStorage } from '../testing/environment.ts';
+
+// Lessons as the page opens them, with the real handler behind the store.
+
+test('a lesson opens at its start, held before its first question, in an entry of its own', async () => {
+  const scene = await openTestLesson();
+  const { state, environment } = scene;
+  expect(state()).toMatchObject({ page: 'run', playing: false, scenario: { story: [] } });
+  expect(standing(scene)).toMatchObject({ step: 0, phase: 'reading' });
+  expect(state().hold).not.toBeNull();
+  expect(state().end.events).toBeLessThanOrEqual(state().hold!.events);
+  await environment.pass(1000);
+  await until(() => expect(environment.hash).toBe(`lesson/${LESSON_ID}/${LESSON.steps[0]!.id}`));
+  expect(environment.entries).toHaveLength(1);
+});
+
+test('the recorded answer and the exported results have both lines of the chosen option', async () => {
+  const { actions, state } = await openTestLesson('s3-is-asked-twice');
+  await actions.draftAnswer({ kind: 'choice', option: 0 });
+  await actions.lockIn();
+  const given = 'No. It has given its vote of term 1.';
+  expect(state().progress.answers).toMatchObject([{ given }]);
+  expect(await actions.fetchResults()).toContain(given);
+});
+
+test('a question holds the run until it is answered, and a wrong look brings a slow replay', async () => {
+  const scene = await openTestLesson('s3-is-asked-twice');
+  const { actions, state } = scene;
+  const asked = questionAt('s3-is-asked-twice');
+  const before = state().events;
+  expect(standing(scene).phase).toBe('asking');
+  expect(await actions.command('crash', { server: 1 })).toContain('Answer the question first.');
+  actions.goToEnd();
+  actions.step();
+  await scene.environment.pass(500);
+  expect(state().events).toBe(before);
+
+  actions.lockIn();
+  await scene.environment.pass(100);
+  expect(standing(scene).phase, 'nothing was chosen').toBe('asking');
+  const wrong = wrongAnswers(asked.prompt, 5).at(-1)!;
+  await actions.draftAnswer(wrong);
+  expect(state().lesson!.draft).toEqual(wrong);
+  await actions.lockIn();
+  expect(standing(scene).phase).toBe('watching');
+  await advanceToPhase(scene, 'observing');
+  const after = state().events;
+  expect(after).toBeGreaterThan(before);
+  await actions.observe(wrongObservation(asked));
+  expect(standing(scene).phase).toBe('replaying');
+  await scene.until(({ events }) => events === before);
+  await advanceToPhase(scene, 'observing');
+  expect(state().events).toBe(after);
+  await actions.observe(rightObservation(asked));
+  expect(standing(scene)).toMatchObject({
+    phase: 'explaining',
+    observed: [wrongObservation(asked), rightObservation(asked)],
+  });
+  expect(state().lesson!.verdict).toMatchObject({ right: false });
+  expect(state().lesson!.verdict!.wrong!.misconception).not.toBe('');
+
+  await actions.showProof('right');
+  await until(() => expect(state().selection).toEqual({ kind: 'event', event: after - 1 }));
+  expect(state().progress.answers).toMatchObject([{ question: `${LESSON_ID}/s3-is-asked-twice`, right: false }]);
+});
+
+/** To the end, with right answers. */
+async function goThrough(scene: TestStore): Promise<void> {
+  for (;;) {
+    await advanceToPhase(scene, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doing');
+    const { lesson } = scene.state();
+    const { question } = lesson!.lesson.steps[lesson!.standing.step]!;
+    switch (lesson!.standing.phase) {
+      case 'ended':
+        return;
+      case 'asking':
+        await scene.actions.draftAnswer(rightAnswer(question!.prompt));
+        await scene.actions.lockIn();
+        break;
+      case 'observing':
+        await scene.actions.observe(rightObservation(question!));
+        break;
+      case 'doing':
+        await scene.actions.skipTask();
+        break;
+      default:
+        await scene.actions.continueLesson();
+    }
+  }
+}
+
+test('is gone through to its end, and the next time begins at its start', async () => {
+  const store = new FakeStorage();
+  const scene = await openTestLesson('', (environment) => (environment.store = store));
+  await goThrough(scene);
+  const { progress } = scene.state();
+  expect(progress.lessons[LESSON_ID]).toEqual({ step: LESSON.steps[0]!.id, done: true });
+  const questions = LESSON.steps.filter(({ question }) => question !== undefined);
+  expect(progress.answers.map(({ right }) => right)).toEqual(questions.map(() => true));
+  const table = (await scene.actions.fetchResults()).split('\r\n');
+  expect(table[0]).toBe('when,question,given,right,misconception');
+  expect(table).toHaveLength(questions.length + 2);
+  expect(table[1]).toContain(`${LESSON_ID}/${questions[0]!.id}`);
+  await scene.actions.eraseProgress();
+  expect(scene.state().progress).toEqual({ lessons: {}, answers: [] });
+  expect([...store.kept.keys()]).not.toContain('raftarium.progress');
+});
+
+test('goes on where the reader stopped, also after a reload', async () => {
+  const store = new FakeStorage();
+  const first = await openTestLesson('candidates', (environment) => (environment.store = store));
+  await first.environment.pass(1000);
+  const { hash } = first.environment;
+  expect(hash).toBe(`lesson/${LESSON_ID}/candidates`);
+  first.environment.leave();
+
+  const again = await openTestLesson('', (environment) => (environment.store = store));
+  expect(stepOf(again)).toBe('candidates');
+  const reloaded = await startTestStore((environment) => {
+    environment.store = store;
+    environment.hash = hash;
+  });
+  await advanceToPhase(reloaded, 'reading');
+  expect(stepOf(reloaded)).toBe('candidates');
+  expect(reloaded.state().events).toBe(first.state().events);
+});
+
+describe('the run is the reader’s, too', () => {
+  test('what he does before a question is a branch; going on leads back to the lesson’s own line', async () => {
+    const scene = await openTestLesson('candidates');
+    const { actions, state } = scene;
+    const { run } = state();
+    expect(await actions.command('crash', { server: 2 })).toBe('');
+    await until(() => expect(state().branches.length).toBe(2));
+    await actions.continueLesson();
+    await advanceToPhase(scene, 'asking');
+    expect(stepOf(scene)).toBe('s3-is-asked-twice');
+    expect(state().run!.commands).toEqual(run!.commands);
+  });
+
+  test('undo takes back what he did himself, and nothing of the lesson', async () => {
+    const scene = await openTestLesson('candidates');
+    const { actions, state } = scene;
+    const { events, branch } = state();
+    actions.undo();
+    await until(() => expect(state().notices.at(-1)?.text).toContain('In a lesson only your own acts'));
+    expect(state()).toMatchObject({ events, branch });
+    await actions.command('crash', { server: 2 });
+    actions.undo();
+    await until(() => expect(state()).toMatchObject({ events, branch }));
+    expect(state().lesson).not.toBeNull();
+  });
+
+  test('leaving keeps the run as it stands, free', async () => {
+    const scene = await openTestLesson('s3-is-asked-twice');
+    const { actions, state, environment } = scene;
+    const { events, end } = state();
+    await actions.leaveLesson();
+    await until(() => expect(state()).toMatchObject({ lesson: null, hold: null, events }));
+    await until(() => expect(state().end.events).toBeGreaterThan(end.events));
+    await environment.pass(1000);
+    await until(() => expect(environment.hash).not.toContain('lesson'));
+    expect(await actions.command('crash', { server: 1 })).toBe('');
+  });
+
+  test('another run that is opened ends the lesson, and Back leads to its step again', async () => {
+    const scene = await openTestLesson('candidates');
+    const { actions, state, environment } = scene;
+    await environment.pass(1000);
+    await actions.openScenario('figure-8', { playing: false });
+    await until(() => expect(environment.hash).toBe('figure-8'));
+    await until(() => expect(state()).toMatchObject({ lesson: null, hold: null }));
+    environment.back();
+    await advanceToPhase(scene, 'reading');
+    expect(stepOf(scene)).toBe('candidates');
+  });
+});
+
+test('a worker that dies is followed by one that holds the run just the same', async () => {
+  const scene = await openTestLesson('s3-is-asked-twice');
+  const { state, environment } = scene;
+  const { events, hold, end } = state();
+  environment.worker.die('for a test');
+  await until(() => expect(environment.workers).toHaveLength(2));
+  await until(() => expect(state().notices.at(-1)?.text).toContain('started again'));
+  await until(() => expect(state()).toMatchObject({ phase: 'ready', events, hold, end }));
+  expect(standing(scene).phase).toBe('asking');
+});
+
+describe('links', () => {
+  test.each([
+    ['lesson/one-leader-per-tern', 'did you mean “one-leader-per-term”?'],
+    ['lesson/zzz', 'There is no lesson “zzz”. The list of lessons has all there are.'],
+    ['lesson/', 'is no lesson. Right ones look like #lesson/losing-a-leader'],
+  ])('%s is told', async (hash, sentence) => {
+    const { state } = await startTestStore((environment) => (environment.hash = hash));
+    await until(() => expect(state().notices.at(-1)?.text).toContain(sentence));
+    expect(state()).toMatchObject({ phase: 'ready', lesson: null });
+  });
+
+  test('an unknown step is told, and the lesson begins at its start', async () => {
+    const scene = await startTestStore((environment) => (environment.hash = `lesson/${LESSON_ID}/candidatess`));
+    await advanceToPhase(scene, 'reading');
+    expect(standing(scene).step).toBe(0);
+    expect(scene.state().notices.at(-1)?.text).toBe(
+      'This lesson has no step “candidatess”; the nearest is “candidates”. It begins at its start.',
+    );
+  });
+
+  test.each(['lessons', 'experiment'])('#%s is a page over the run', async (page) => {
+    const { state, environment, actions } = await startTestStore((environment) => (environment.hash = page));
+    await until(() => expect(state()).toMatchObject({ page, phase: 'ready' }));
+    await environment.pass(1000);
+    expect(environment.hash).toBe(page);
+    actions.setPage('run');
+    await environment.pass(1000);
+    await until(() => expect(environment.hash).not.toBe(page));
+  });
+});
+
+test.each(['{', '[]', '{"lessons":{"a":1},"answers":[]}', '{"lessons":{},"answers":[{"question":3}]}'])(
+  'what was kept and cannot be read is put aside: %s',
+  async (text) => {
+    const store = new FakeStorage();
+    store.setItem('raftarium.progress', text);
+    const { actions, state } = await startTestStore((environment) => (environment.store = store));
+    await actions.fetchSyllabus();
+    expect(state().progress).toEqual({ lessons: {}, answers: [] });
+    expect(store.kept.get('raftarium.progress.unreadable')).toBe(text);
+    expect(state().notices.at(-1)?.tone).toBe('problem');
+  },
+);
+
+test('a scenario is presented however its text was written', async () => {
+  const { actions, state } = await startTestStore();
+  const text = `{ // Of a lecture
+    "raftarium": 1, "title": “Three”, "goal": "See it.", "cluster": { "servers": 3, "seed": 1 },
+    "steps": [{ "at": 500, "note": "Look." },],
+  }`;
+  expect(await actions.openScenarioText(text)).toEqual([]);
+  await actions.openScenarioAsLesson();
+  expect(state().lesson?.lesson).toMatchObject({ title: 'Three', goal: 'See it.', steps: [{ text: 'Look.' }] });
+});
+
+test('a run that was presented has its other futures afterwards, and stands where the class has seen it', async () => {
+  const scene = await startTestStore();
+  const { actions, state } = scene;
+  const { events } = state();
+  actions.step();
+  await until(() => expect(state().events).toBeGreaterThan(events));
+  actions.stepBack();
+  await until(() => expect(state().events).toBe(events));
+  await actions.command('crash', { server: 1 });
+  await actions.tellHere('note');
+  actions.changeStep(0, { note: 'S1 is down.' });
+  const { branches, branch, scenario } = state();
+  await actions.openScenarioAsLesson();
+  await advanceToPhase(scene, 'reading');
+  expect(state().branches).toHaveLength(1);
+  const seen = state().events;
+  actions.leaveLesson();
+  await until(() => expect(state()).toMatchObject({ lesson: null, branch, scenario, events: seen }));
+  expect(state().branches.map(({ id }) => id)).toEqual(branches.map(({ id }) => id));
+});
+
+test('a scenario is a lesson of its own notes and questions, of which nothing is kept', async () => {
+  const scene = await startTestStore();
+  const { actions, state } = scene;
+  await actions.openScenario('figure-8', { playing: false });
+  const { scenario } = state();
+  const { story } = scenario!;
+  actions.seekMoment(story[1]!.moment);
+  await until(() => expect(state().events).toBe(story[1]!.moment.events));
+  await actions.openScenarioAsLesson();
+  await advanceToPhase(scene, 'reading', 'asking');
+  expect(state().lesson).toMatchObject({ ofScenario: true, lesson: { title: state().scenario!.title } });
+  expect(state().lesson!.lesson.steps).toHaveLength(story.length);
+  expect(standing(scene).step, 'where one stands').toBe(1);
+  expect(state().lesson!.toldUntil, 'what is older than the step before is past').toBe(story[0]!.moment.now);
+  const asks = story.findIndex(({ question }) => question !== null);
+  await actions.goToLessonStep(asks);
+  await advanceToPhase(scene, 'asking');
+  expect(state()).toMatchObject({ events: story[asks]!.moment.events, hold: story[asks]!.moment });
+  await actions.setHands(0, 7);
+  await actions.setHands(1, 3.4);
+  await actions.setHands(99, 1);
+  expect(state().lesson!.hands.slice(0, 2)).toEqual([7, 3]);
+  await actions.reveal();
+  await advanceToPhase(scene, 'explaining');
+  expect(state().lesson).toMatchObject({ verdict: null, standing: { answer: { kind: 'hands' } } });
+  expect(state().events).toBe(story[asks + 1]!.moment.events);
+  expect(state().progress).toEqual({ lessons: {}, answers: [] });
+  // A step back by mistake costs no count.
+  await actions.backInLesson();
+  await advanceToPhase(scene, 'reading', 'asking');
+  await actions.goToLessonStep(asks);
+  await advanceToPhase(scene, 'asking');
+  expect(state().lesson!.hands.slice(0, 2)).toEqual([7, 3]);
+  await actions.leaveLesson();
+  expect(state()).toMatchObject({ lesson: null, scenario });
+});

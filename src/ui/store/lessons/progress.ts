@@ -1,0 +1,105 @@
+/** What is known of the reader, on this device alone: how far each lesson was gone through, and what was answered. */
+import type { Parts } from '../parts.ts';
+import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
+import type { GivenAnswer, LessonProgress } from './state.ts';
+
+const KEY = 'progress';
+const NOTHING: LessonProgress = { lessons: {}, answers: [] };
+/** Older ones are forgotten: storage is bounded, and nobody reads on. */
+const MOST_ANSWERS = 2000;
+
+type Change = (progress: LessonProgress) => LessonProgress;
+
+export interface ProgressTracker {
+  /** Where to go on in a lesson: the step's id; '' for its start. */
+  stepOf(lesson: string): string;
+  reached(lesson: string, step: string, done: boolean): void;
+  /** '' for no plan. */
+  follows(plan: string): void;
+  answered(answer: Omit<GivenAnswer, 'when'>): void;
+  erase(): void;
+}
+
+export function loadProgress({ store, storage, environment }: Pick<Parts, 'store' | 'storage' | 'environment'>): void {
+  const load = () => store.setState(({ progress }) => ({ progress: storage.load(KEY, readProgress) ?? progress }));
+  load();
+  // Who comes back to this tab sees what was done in another one.
+  environment.onVisibilityChange(load);
+}
+
+export function createProgressTracker(parts: Parts): ProgressTracker {
+  const { setState } = parts.store;
+  /** What storage has not taken: where it is forbidden or full, all that was done since the page was opened. */
+  let unkept: readonly Change[] = [];
+
+  /** Another tab may have kept something since: each change is made to what is stored now. */
+  const latest = (): LessonProgress =>
+    unkept.reduce((progress, change) => change(progress), parts.storage.load(KEY, readProgress) ?? NOTHING);
+
+  function keep(change: Change): void {
+    const before = latest();
+    const progress = change(before);
+    setState({ progress });
+    if (progress === before) return;
+    unkept = parts.storage.save(KEY, progress) ? [] : [...unkept, change];
+  }
+
+  return {
+    stepOf: (lesson) => latest().lessons[lesson]?.step ?? '',
+    reached: (lesson, step, ends) =>
+      keep((progress) => {
+        const before = progress.lessons[lesson];
+        const done = ends || (before?.done ?? false);
+        if (before?.step === step && before.done === done) return progress;
+        return { ...progress, lessons: { ...progress.lessons, [lesson]: { step, done } } };
+      }),
+    follows: (plan) =>
+      keep((progress) => {
+        const { plan: before = '', ...rest } = progress;
+        if (before === plan) return progress;
+        return plan === '' ? rest : { ...rest, plan };
+      }),
+    answered(answer) {
+      const given = { ...answer, when: new Date().toISOString() };
+      keep((progress) => ({ ...progress, answers: [...progress.answers, given].slice(-MOST_ANSWERS) }));
+    },
+    erase() {
+      unkept = [];
+      setState({ progress: NOTHING });
+      parts.storage.forget(KEY);
+    },
+  };
+}
+
+/** Null when it is not what is kept here. */
+function readProgress(value: unknown): LessonProgress | null {
+  const { lessons, answers, plan } = fields(value);
+  if (typeof lessons !== 'object' || lessons === null || !Array.isArray(answers)) return null;
+  const read = Object.entries(lessons).filter(([id]) => id !== '__proto__');
+  if (!read.every(([, one]) => isReached(one)) || !answers.every(isAnswer)) return null;
+  const kept = { lessons: Object.fromEntries(read) as LessonProgress['lessons'], answers };
+  return typeof plan === 'string' ? { ...kept, plan } : kept;
+}
+
+const fields = (value: unknown): Record<string, unknown> =>
+  typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
+
+function isReached(value: unknown): boolean {
+  const { step, done } = fields(value);
+  return typeof step === 'string' && typeof done === 'boolean';
+}
+
+function isAnswer(value: unknown): value is GivenAnswer {
+  const { question, right, given, misconception, when } = fields(value);
+  return typeof right === 'boolean' && [question, given, misconception, when].every((text) => typeof text === 'string');
+}
+
+const COLUMNS = ['when', 'question', 'given', 'right', 'misconception'] as const;
+
+/** The answers as a table for spreadsheets. */
+export function formatResultsCsv(answers: readonly GivenAnswer[]): string {
+  const lines = answers.map(({ when, question, given, right, misconception }) =>
+    [when, question, given, right ? 'yes' : 'no', misconception].map(formatCsvCell).join(','),
+  );
+  return [COLUMNS.join(','), ...lines, ''].join(CSV_LINE_END);
+}

@@ -1,0 +1,66 @@
+/** Lessons and questions: which is open, where the reader stands, and what is stored of it on this device. */
+import type { Micros } from '../../../sim/state/types.ts';
+import type { LessonAnswer, Lesson, QuizVariant, QuizItem } from '../../../content/lessons/types.ts';
+import type { OpenScenario } from '../scenarios/state.ts';
+import type { LessonPosition, AnswerGrade } from '../../../content/lessons/player.ts';
+
+export interface LessonState {
+  readonly lesson: OpenLesson | null;
+  readonly progress: LessonProgress;
+  /** The question that “Check yourself” opens with, in this guise; null: what is due. */
+  readonly asked: { readonly item: string; readonly form: number } | null;
+}
+
+export const initialLessonState: LessonState = {
+  lesson: null,
+  progress: { lessons: {}, answers: [] },
+  asked: null,
+};
+
+export interface OpenLesson {
+  readonly lesson: Lesson;
+  /** Made of a scenario's own notes and questions, for a class: nothing of it is kept. */
+  readonly ofScenario: boolean;
+  /** The scenario that it is made of, which tells its notes again once the lesson is left; absent elsewhere. */
+  readonly told?: OpenScenario;
+  /** What the address says while a question is open that came by it; absent elsewhere. */
+  readonly link?: string;
+  /** When the step before this one was told, in a scenario; absent elsewhere. */
+  readonly toldUntil?: Micros;
+  readonly standing: LessonPosition;
+  /** What is being answered on the picture or by a field, before it is locked in. */
+  readonly draft: LessonAnswer | null;
+  /** Of what was locked in; null while asking, and for a class. */
+  readonly verdict: AnswerGrade | null;
+  /** Hands for each option of the question, typed or tapped; all 0 before. */
+  readonly hands: readonly number[];
+}
+
+/** What is known of the reader, on this device alone. */
+export interface LessonProgress {
+  /** By lesson: the step to go on from, and whether its end was reached. */
+  readonly lessons: Readonly<Record<string, { readonly step: string; readonly done: boolean }>>;
+  /** In the order in which they were given. */
+  readonly answers: readonly GivenAnswer[];
+  /** The id of the plan that is followed, until it ends or a lesson is opened that is not in it. */
+  readonly plan?: string;
+}
+
+export interface GivenAnswer {
+  /** "lesson/step", or the id of a quiz item and its form: "q07/2". */
+  readonly question: string;
+  readonly right: boolean;
+  /** As words: "S3", "1 1 4", the option's text. */
+  readonly given: string;
+  readonly misconception: string;
+  /** Day and time, ISO 8601, of this device. */
+  readonly when: string;
+}
+
+/** A quiz item in the guise in which it is due. */
+export interface Due {
+  readonly item: QuizItem;
+  /** From 0. */
+  readonly form: number;
+  readonly asked: QuizVariant;
+}

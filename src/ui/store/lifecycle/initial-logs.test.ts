@@ -1,0 +1,69 @@
+import { describe, expect, test } from 'vitest';
+import { defaultRun } from '../../../history/index.ts';
+import { flushPromises } from '../testing/environment.ts';
+import { startTestStore } from '../testing/test-store.ts';
+import { toStoredRun } from './runs.ts';
+
+const up = (currentTerm: number, ...log: number[]) => ({ currentTerm, log, down: false });
+
+describe('a run that begins with logs', () => {
+  test('is paused, all follow, some are down, and one undo takes it back', async () => {
+    const { state, actions, environment } = await startTestStore();
+    await environment.pass(1000);
+    const { seed } = state().run!;
+    await actions.startWithLogs([up(2, 1, 2), { ...up(2, 1), down: true }, up(2, 1)]);
+    await flushPromises();
+    expect(state()).toMatchObject({ size: 3, playing: false, clock: 0, canUndo: 'Undo new run' });
+    const told = state().servers.flatMap((server) =>
+      server ? [[server.status, server.role, server.currentTerm, server.votedFor, server.lastIndex]] : [],
+    );
+    expect(told).toEqual([
+      ['up', 'follower', 2, 1, 2],
+      ['down', 'follower', 2, 1, 1],
+      ['up', 'follower', 2, 1, 1],
+    ]);
+    expect(state().notices).toEqual([]);
+    actions.undo();
+    await flushPromises();
+    expect(state().run!.seed).toBe(seed);
+  });
+
+  test('begins again with the same servers down', async () => {
+    const { state, actions, environment } = await startTestStore();
+    await actions.startWithLogs([up(1, 1), { ...up(1, 1), down: true }, up(1)]);
+    await environment.pass(200);
+    actions.sameSeedAgain();
+    await flushPromises();
+    expect(state().servers[2]!.status).toBe('down');
+  });
+
+  test('can be played on from, and then its last act is taken back first', async () => {
+    const { state, actions, until } = await startTestStore();
+    await actions.startWithLogs([up(2, 1, 2), up(2, 1), up(2, 1)]);
+    actions.play();
+    await until(({ servers }) => servers.some((server) => server?.role === 'leader'));
+    expect(state().servers.filter((server) => server?.role === 'leader')).toHaveLength(1);
+    actions.pause();
+    await actions.command('crash', { server: 3 });
+    await flushPromises();
+    expect(state().canUndo).toBe('Undo crash S3');
+  });
+});
+
+test('impossible logs are opened with a warning, which goes when another run is opened', async () => {
+  const { state, runs, actions } = await startTestStore();
+  const initial = [
+    { id: 1, currentTerm: 2, votedFor: 0, log: [1, 2] },
+    { id: 2, currentTerm: 2, votedFor: 0, log: [2] },
+    { id: 3, currentTerm: 2, votedFor: 0, log: [] },
+  ];
+  expect(await runs.visit(toStoredRun({ ...defaultRun(1, 3), initial }), { playing: false, entry: true })).toBe('');
+  const warnings = () => state().notices.map(({ text }) => text);
+  expect(warnings()).toEqual([
+    'No run of Raft leads to these starting logs and terms. Term 2 would need two leaders: it begins at entry 2 of S1 and at entry 1 of S2.',
+  ]);
+  expect(state().servers[1]!.lastIndex).toBe(2);
+  actions.newRun({ servers: 5 });
+  await flushPromises();
+  expect(warnings().join()).not.toContain('two leaders');
+});

@@ -1,0 +1,249 @@
+/**
+ * The address and what is shown keep to each other: what the address asks for is opened, and while the run is paused the
+ * address tells where it stands.
+ */
+import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
+import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
+import type { LinkViewState } from '../../../formats/link/types.ts';
+import { defaultRun, type StoredBranches } from '../../../history/index.ts';
+import type { Parts } from '../parts.ts';
+import { toStoredRun } from '../lifecycle/runs.ts';
+import type { State } from '../state.ts';
+import type { StoredRun } from '../lifecycle/run-capture.ts';
+import { storeText as pageWords } from '../text.ts';
+import { fromViewParams, toViewParams } from './view-params.ts';
+import { DEFAULT_SEED, type LinkTarget, resolveLink } from './link-target.ts';
+import { createBrokenLinkNotice, LINK_NOTICE_PLACE, type BrokenLink } from './broken-link.ts';
+import { linkText } from './text.ts';
+import { writeRunHash, writePageHash } from './link-writer.ts';
+
+export interface UrlSync {
+  /** Once, at load: opens what the address asks for, and listens to it from then on. */
+  begin(): void;
+  /** Another run is shown now: it has an entry of its own, and the one before it leads back to what was left. */
+  moved(left: State, stored: StoredRun | null): void;
+}
+
+/** Wall milliseconds after which the address follows what was done. */
+const SETTLED = 500;
+/** What an address tells. */
+const LINKED_FIELDS = [
+  'run',
+  'scenario',
+  'events',
+  'clock',
+  'branch',
+  'branches',
+  'dock',
+  'phoneView',
+  'panelTab',
+  'selection',
+  'viewAs',
+  'rule',
+  'playing',
+  'page',
+  'lesson',
+] as const satisfies readonly (keyof State)[];
+
+/** A run that was left, as it was, and what was looked at. */
+interface VisitedRun {
+  readonly stored: StoredRun;
+  readonly look: LinkViewState;
+}
+
+/** So many of them. */
+const MOST_LEFT = 20;
+/** What a page without an address shows. */
+const BARE = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
+
+export function createUrlSync(parts: Parts): UrlSync {
+  const { environment } = parts;
+  const { getState, setState, subscribe } = parts.store;
+  const left = new Map<string, VisitedRun>();
+  /** What stands in the address bar, as far as the page has read or written it. */
+  let here = '';
+  /** The same as the browser spells it; another one where it refuses to be written. */
+  let spelled = '';
+  /** The address that led to what is shown: another one than `here` where that was refused. */
+  let shown: string | null = null;
+  /** One address is written after the other. */
+  let writing = Promise.resolve();
+  /** Addresses that were asked for: by then what was to be written is of no use any more. */
+  let asked = 0;
+  /** The last of them that was opened or refused. */
+  let answered = 0;
+  let writes = 0;
+
+  /** `isWanted`: nothing has made it void meanwhile. */
+  function inTurn(write: (isWanted: () => boolean) => Promise<void>): Promise<void> {
+    const before = asked;
+    writing = writing.then(() => write(() => asked === before)).catch(() => {});
+    return writing;
+  }
+
+  const refusing = createBrokenLinkNotice(parts, {
+    restore: (hash) => void (isAnotherComing() || say(hash, 'replace')),
+    dismissed: () => void (getState().playing || write()),
+  });
+  const openDefault = () => parts.runs.begin(toStoredRun(defaultRun(DEFAULT_SEED)), true);
+  const complain = () => parts.notices.say('problem', pageWords.partMissing);
+
+  let cancel = () => {};
+  subscribe((state, before) => {
+    if (LINKED_FIELDS.every((key) => state[key] === before[key])) return;
+    cancel();
+    if (state.phase !== 'ready') return;
+    if (!state.playing) cancel = environment.after(SETTLED, () => void write());
+    // The address of a page goes with it, also where the run goes on at once.
+    else if (state.page !== before.page) void write();
+  });
+
+  function put(hash: string, entry: 'replace' | 'push'): void {
+    if (isAnotherComing()) return;
+    refusing.end();
+    shown = hash;
+    if (hash !== here) say(hash, entry);
+  }
+
+  function say(hash: string, entry: 'replace' | 'push'): void {
+    here = hash;
+    environment.setAddressHash(hash, entry);
+    spelled = environment.addressHash();
+  }
+
+  /** A link that was pasted, or Back: the browser changes the address first, and tells of it a little later. */
+  const isAnotherComing = () => environment.addressHash() !== spelled;
+
+  function remember(stored: StoredRun | null, look: LinkViewState): void {
+    if (stored === null || shown === null) return;
+    left.delete(shown);
+    left.set(shown, { stored, look });
+    for (const oldest of [...left.keys()].slice(0, left.size - MOST_LEFT)) left.delete(oldest);
+  }
+
+  const addressOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
+    writePageHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }, parts);
+
+  const hashOfShown = async (): Promise<string> => {
+    const state = getState();
+    return state.run ? addressOf(state, await parts.runStorage.branches()) : '';
+  };
+
+  /** A page that was opened without an address keeps none while nothing was done. */
+  async function hashNow(state: State, branches: StoredBranches | null): Promise<string> {
+    const hash = await addressOf(state, branches);
+    return here === '' && hash === BARE ? here : hash;
+  }
+
+  function write(): Promise<void> {
+    const mine = ++writes;
+    return inTurn(async (isWanted) => {
+      const state = getState();
+      if (mine !== writes || state.embedded || state.phase !== 'ready') return;
+      // While an address is read, what is shown is about to be left, or the address has to be kept.
+      if (answered !== asked) return;
+      const hash = await hashNow(state, await parts.runStorage.branches());
+      const keeps = await refusing.keeps(hash);
+      if (!keeps && isWanted() && mine === writes) put(hash, 'replace');
+    });
+  }
+
+  function moved(before: State, stored: StoredRun | null): void {
+    const after = getState();
+    if (after.embedded) return;
+    void inTurn(async (isWanted) => {
+      const was = before.run && (await hashNow(before, (stored?.branches ?? null) as StoredBranches | null));
+      const is = await addressOf(after, null);
+      if (!isWanted()) return;
+      if (was !== null) put(was, 'replace');
+      if (writePageHash(before) === null) remember(stored, toViewParams(before));
+      // Even where another one comes, what was left keeps its address for itself.
+      shown = is;
+      put(is, 'push');
+    });
+  }
+
+  async function open(first: boolean): Promise<void> {
+    const hash = environment.addressHash();
+    spelled = hash;
+    if (!first && hash === here) return;
+    refusing.end();
+    here = hash;
+    // Back from an address that opened nothing.
+    if (hash === shown && answered === asked) return;
+    const turn = ++asked;
+    try {
+      await openThat(hash, first, () => turn === asked);
+    } finally {
+      if (turn === asked) answered = turn;
+    }
+  }
+
+  /** The page itself needs no reader of links: it comes with the first of them. */
+  async function readThat(hash: string, first: boolean): Promise<LinkTarget> {
+    const { readLink: readAddress } = await import('../../../formats/link/reader.ts');
+    return resolveLink(await readAddress(hash), parts, first, openDefault);
+  }
+
+  async function openThat(hash: string, first: boolean, isWanted: () => boolean): Promise<void> {
+    const address = environment.wholeAddress();
+    if (!first && parts.runStorage.isWhole() && writePageHash(getState()) === null)
+      remember(parts.runStorage.present(), toViewParams(getState()));
+    const again = left.get(hash);
+    const read = again ? asItWas(again) : await readThat(hash, first);
+    if (!isWanted()) return;
+    if (read.kind === 'nothing') return void (first && (await openDefault()));
+    if (read.kind === 'problem') return refuse(read.problem, { hash, address }, first);
+    if (read.kind === 'lesson') {
+      const problem = await read.open(first);
+      if (problem === '') shown = hash;
+      else if (isWanted()) refuse(problem, { hash, address }, first);
+      return;
+    }
+    const { stored, look } = read;
+    // What lies over the run belongs to the address that was left.
+    const { page } = getState();
+    if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'asking') setState({ page: 'run' });
+    // Whoever is sent an address sees what its sender saw, and plays it when ready.
+    const problem = first
+      ? await parts.runs.begin(stored, false)
+      : await parts.runs.visit(stored, { playing: false, entry: false });
+    if (problem === '') shown = hash;
+    if (!isWanted()) return;
+    if (problem !== '') return refuse(linkText.notARun(problem), { hash, address }, first);
+    if (look !== null) setState(fromViewParams(look, getState()));
+    const says = getState().embedded ? read.warns : read.says(getState());
+    // What was said of the address before is past.
+    for (const { id, at } of getState().notices) if (at === LINK_NOTICE_PLACE) parts.notices.dismiss(id);
+    if (says !== '') parts.notices.say('info', says, LINK_NOTICE_PLACE);
+  }
+
+  function refuse(problem: string, refused: BrokenLink, first: boolean): void {
+    const told = first ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
+    const opened = first ? openDefault() : Promise.resolve('');
+    refusing.refuse(told, refused, () => opened.then(hashOfShown));
+  }
+
+  return {
+    begin() {
+      here = spelled = environment.addressHash();
+      if (isEmptyHash(here)) shown = here;
+      // The next one may come before the first has shown anything.
+      environment.onAddressChange(() => void open(getState().phase === 'loading').catch(complain));
+      if (isEmptyHash(here)) return void openDefault();
+      void open(true).catch(() => {
+        complain();
+        return openDefault();
+      });
+    },
+    moved,
+  };
+}
+
+const asItWas = ({ stored, look }: VisitedRun): LinkTarget => ({
+  kind: 'run',
+  stored,
+  look,
+  says: () => '',
+  warns: '',
+});

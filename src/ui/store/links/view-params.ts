@@ -1,0 +1,74 @@
+/** What the reader looks at, as it travels in an address: what stands at its default is left out. */
+import type { LinkViewState } from '../../../formats/link/index.ts';
+import type { State } from '../state.ts';
+import type { PanelTab, Selection } from '../view/state.ts';
+
+const TABS: readonly PanelTab[] = ['why', 'events', 'rules', 'inspect', 'safety', 'network'];
+
+export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, rule }: State): LinkViewState {
+  const view = dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
+  const selected = selectionText(selection);
+  return {
+    ...(view && { view }),
+    // Whoever gets the run does not write in it at once, and may have to answer first.
+    ...(panelTab !== 'why' && panelTab !== 'notes' && { tab: panelTab }),
+    ...(selected && { selection: selected }),
+    ...(viewAs !== 0 && { as: viewAs }),
+    ...(rule !== '' && { rule }),
+  };
+}
+
+/** What is not there any more is not looked at. */
+export function fromViewParams(look: LinkViewState, state: State): Partial<State> {
+  const { view, tab, selection = '', as = 0, rule = '' } = look;
+  return {
+    dock: view === 'space-time' ? 'spaceTime' : 'timeline',
+    phoneView: view === 'logs' ? 'logs' : 'stage',
+    panelTab: TABS.find((known) => known === tab) ?? 'why',
+    selection: readSelection(selection, state) ?? { kind: 'none' },
+    viewAs: as <= state.size ? as : 0,
+    rule,
+  };
+}
+
+/** Undefined where nothing is. */
+function selectionText(selection: Selection): string | undefined {
+  switch (selection.kind) {
+    case 'none':
+      return undefined;
+    case 'server':
+      return `S${selection.server}`;
+    case 'client':
+      return `C${selection.client}`;
+    case 'message':
+      return `m${selection.message}`;
+    case 'link':
+      return `S${selection.from}-S${selection.to}`;
+    case 'entry':
+      return `S${selection.server}:${selection.index}`;
+    case 'event':
+      return `e${selection.event}`;
+  }
+}
+
+/** Null for what this run has nothing of. An entry is the one that lies at its place now. */
+function readSelection(text: string, { size, logs, end, network }: State): Selection | null {
+  const client = Number(/^C(\d+)$/i.exec(text)?.[1]);
+  if (client >= 1 && client <= network.clients.length) return { kind: 'client', client };
+  const [, server, other, index] = /^S(\d+)(?:-S(\d+)|:(\d+))?$/i.exec(text) ?? [];
+  const [, letter, number] = /^([me])(\d+)$/i.exec(text) ?? [];
+  if (letter?.toLowerCase() === 'm') return { kind: 'message', message: Number(number) };
+  if (letter !== undefined) return Number(number) < end.events ? { kind: 'event', event: Number(number) } : null;
+  if (server === undefined || !isServer(Number(server), size)) return null;
+  const from = Number(server);
+  if (other !== undefined) {
+    const to = Number(other);
+    return isServer(to, size) && to !== from ? { kind: 'link', from, to } : null;
+  }
+  if (index === undefined) return { kind: 'server', server: from };
+  const place = logs.rows[from]?.[Number(index) - logs.first] ?? -1;
+  const entry = logs.entries[place];
+  return entry === undefined ? null : { kind: 'entry', server: from, index: entry.index, term: entry.term };
+}
+
+const isServer = (id: number, size: number) => id >= 1 && id <= size;

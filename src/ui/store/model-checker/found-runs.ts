@@ -1,0 +1,102 @@
+/** What is done with a run that was found, or played by hand: it is shown in the page, or given to others. */
+import { writeRunLink } from '../../../formats/link/writer.ts';
+import type { RunDiagram, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
+import { STORY_LIMITS } from '../../../formats/scenario/file/limits.ts';
+import { isBefore, type Moment } from '../../../history/index.ts';
+import { deepEqual } from '../deep-equal.ts';
+import { whyNoCommand } from '../lessons/restrictions.ts';
+import type { Parts } from '../parts.ts';
+import { toStoredRun } from '../lifecycle/runs.ts';
+import { storeText } from '../text.ts';
+
+export interface TitledFoundRun {
+  readonly start: ModelCheckStart;
+  readonly run: RunDiagram;
+  readonly title: string;
+}
+
+export interface FoundRunActions {
+  /** As a branch where it begins in the run that is shown, else as a run of its own. The answer is '' or why not. */
+  play(found: TitledFoundRun): Promise<string>;
+  /** As a run of its own in front of a class, one step at a time. The answer is '' or why not. */
+  present(found: TitledFoundRun): Promise<string>;
+  /** It opens before the first step, and tells each of them. */
+  fetchLink(found: TitledFoundRun): Promise<string>;
+}
+
+/** The run may be saved as a scenario file. */
+const fitted = (title: string): string =>
+  title.length > STORY_LIMITS.title ? `${title.slice(0, STORY_LIMITS.title - 1)}…` : title;
+const endOf = ({ start, steps }: RunDiagram): Moment => steps.at(-1)?.end ?? start;
+/** `opening`: what is said at the start, before the first step. */
+function storyOf({ start, steps }: RunDiagram, opening = '') {
+  const notes = steps.map(({ end, says }) => ({ moment: end, note: `${says}.` }));
+  if (opening !== '') notes.unshift({ moment: start, note: opening });
+  return notes.map((note, index) => ({ index, ...note, question: null }));
+}
+
+export function createFoundRuns(parts: Parts): FoundRunActions {
+  const { getState } = parts.store;
+  const seek = (moment: Moment) => parts.player.move({ type: 'seek', to: { kind: 'moment', moment } });
+
+  async function branchOff(from: Moment, { run, title }: TitledFoundRun): Promise<string> {
+    const refused = whyNoCommand(getState());
+    if (refused !== '') return refused;
+    await seek(from);
+    const answer = await parts.player.move({ type: 'follow', name: title, commands: run.added, end: endOf(run) });
+    if (answer?.type !== 'frame') return answer?.type === 'failed' ? answer.problem.message : storeText.workerGone;
+    await seek(run.start);
+    return '';
+  }
+
+  function open({ run: drawn, title }: TitledFoundRun, opening = ''): Promise<string> {
+    const { run, start } = drawn;
+    const scenario = { name: '', title: fitted(title), story: storyOf(drawn, opening), acts: run.commands, text: '' };
+    return parts.runs.visitWhole({
+      ...toStoredRun(run),
+      at: start.now,
+      events: start.events,
+      known: endOf(drawn),
+      scenario,
+    });
+  }
+
+  function turnToRun(): void {
+    parts.actions.select({ kind: 'none' });
+    parts.actions.setPhoneView('stage');
+    parts.actions.setPage('run');
+  }
+
+  return {
+    async play(found) {
+      const { start } = found;
+      const { run, end, reducedMotion } = getState();
+      const isHere = start.kind === 'moment' && deepEqual(start.run, run) && !isBefore(end, start.moment);
+      const problem = await (isHere ? branchOff(start.moment, found) : open(found));
+      if (problem !== '') return problem;
+      turnToRun();
+      if (!reducedMotion) parts.actions.play();
+      return '';
+    },
+    async present(found) {
+      // A branch has no steps of its own to tell.
+      const problem = await open(found, found.title);
+      if (problem !== '') return problem;
+      turnToRun();
+      parts.actions.present();
+      return '';
+    },
+    async fetchLink({ run, title }) {
+      const shared = {
+        run: run.run,
+        branches: null,
+        moment: run.start,
+        end: endOf(run),
+        look: {},
+        title: fitted(title),
+        story: storyOf(run),
+      };
+      return parts.actions.addressForOthers() + (await writeRunLink(shared));
+    },
+  };
+}

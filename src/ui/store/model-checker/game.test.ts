@@ -1,0 +1,54 @@
+import { expect, test, vi } from 'vitest';
+import { deepEqual } from '../deep-equal.ts';
+import { startTestStore } from '../testing/test-store.ts';
+import { createFakeModelCheckerWorkers } from '../testing/model-checker-workers.ts';
+import { createGame } from './game.ts';
+
+async function enter() {
+  const scene = await startTestStore();
+  const game = createGame(scene, createFakeModelCheckerWorkers().start);
+  await game.enter();
+  const state = game.useGame.getState;
+  const round = () => state().round!;
+  async function searched() {
+    await vi.waitUntil(() => state().search!.phase !== 'searching', { timeout: 60_000, interval: 1 });
+    return state().search!;
+  }
+  return { scene, game, state, round, searched };
+}
+
+test('hints lead to par; the better score is kept, and the next visit begins with the next level', async () => {
+  const { scene, game, state, round, searched } = await enter();
+  const { level } = round();
+  for (let step = 0; step < level.par; step++) {
+    expect(round().isBroken).toBe(false);
+    game.hint();
+    const { choice } = (await searched()).found!.steps[step]!;
+    expect(round().next.filter((offered) => deepEqual(offered.choice, choice))).toHaveLength(1);
+    await game.take(choice);
+  }
+  expect(state().scores).toEqual({ [level.rule]: { steps: level.par, hints: level.par } });
+  const { steps } = round().run;
+  await game.begin(level);
+  for (const { choice } of steps) await game.take(choice);
+  const later = createGame(scene, createFakeModelCheckerWorkers().start);
+  await later.enter();
+  expect(later.useGame.getState()).toMatchObject({
+    scores: { [level.rule]: { hints: 0 } },
+    round: { level: state().levels[1] },
+  });
+});
+
+test('with all rules on the search tries in vain, and the reader has two steps more than par', async () => {
+  const { game, state, round, searched } = await enter();
+  const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
+  await game.begin(level, true);
+  expect((await searched()).progress.ending?.kind).toBe('none');
+  for (let step = 0; step < level.par + 3; step++) {
+    const [first] = round().next;
+    if (first) await game.take(first.choice);
+  }
+  expect([round().run.steps.length, round().isBroken]).toEqual([level.par + 2, false]);
+  await game.takeBack();
+  expect(round().run.steps).toHaveLength(level.par + 1);
+});

@@ -1,0 +1,136 @@
+/** "Break it": the reader takes the steps of the search by hand, with one rule off, and then with all rules on. */
+import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import type { ModelChoice } from '../../../model-checker/types.ts';
+import type { GameLevel, GamePosition, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
+import type { Parts } from '../parts.ts';
+import type { WorkerLike } from '../run/connection.ts';
+import { createModelCheckerClient } from './client.ts';
+import { type RunningModelCheck, type ModelCheckState, startModelCheck } from './search.ts';
+
+export interface GameState {
+  /** The easiest first. */
+  readonly levels: readonly GameLevel[];
+  readonly round: GameRound | null;
+  /** With the rule off, the search for a hint from the present step. With it on, the search from the start. */
+  readonly search: ModelCheckState | null;
+  /** The best solution on this device, by the rule that was off. */
+  readonly scores: Readonly<Partial<Record<string, GameScore>>>;
+  readonly problem: string;
+}
+
+export interface GameRound extends GamePosition {
+  readonly level: GameLevel;
+  /** All rules are on. */
+  readonly on: boolean;
+  readonly hints: number;
+}
+
+export interface GameScore {
+  readonly steps: number;
+  readonly hints: number;
+}
+
+export interface GameActions {
+  readonly useGame: UseBoundStore<StoreApi<GameState>>;
+  /** Where the reader was, else at the first level that is not solved. */
+  enter(): Promise<void>;
+  begin(level: GameLevel, on?: boolean): Promise<void>;
+  take(choice: ModelChoice): Promise<void>;
+  takeBack(): Promise<void>;
+  hint(): void;
+  leave(): void;
+}
+
+/** So many steps more than par are allowed. */
+const SPARE = 2;
+const KEY = 'scores';
+
+export const getStepLimit = ({ par }: GameLevel): number => par + SPARE;
+export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(level) - run.steps.length;
+const choicesOf = ({ run }: GameRound): readonly ModelChoice[] => run.steps.map(({ choice }) => choice);
+
+export function toRoundQuery(
+  { level, on }: Pick<GameRound, 'level' | 'on'>,
+  steps: number = getStepLimit(level),
+): ModelCheckRequest {
+  return {
+    start: { kind: 'rule', rule: level.rule, on },
+    question: level.question,
+    bounds: { ...level.bounds, steps },
+  };
+}
+
+export function createGame({ storage }: Pick<Parts, 'storage'>, startWorker: () => WorkerLike): GameActions {
+  const useGame = create<GameState>()(() => ({ levels: [], round: null, search: null, scores: {}, problem: '' }));
+  const { getState, setState } = useGame;
+  const client = createModelCheckerClient(startWorker);
+  let running: RunningModelCheck | null = null;
+  const fail = ({ message }: Error) => setState({ problem: message });
+
+  function searchFor(query: ModelCheckRequest | null): void {
+    running?.release();
+    setState({ search: null });
+    running = query && startModelCheck(startWorker, query, (search) => setState({ search }));
+  }
+
+  async function walk(from: Omit<GameRound, keyof GamePosition>, after: readonly ModelChoice[]): Promise<void> {
+    const round = { ...from, ...(await client.ask('walk', { ...toRoundQuery(from), after })) };
+    if (!round.on) searchFor(null);
+    setState({ round, problem: '' });
+    if (round.isBroken) keepScore(round);
+  }
+  async function begin(level: GameLevel, on = false): Promise<void> {
+    await walk({ level, on, hints: 0 }, []);
+    if (on) searchFor(toRoundQuery({ level, on }));
+  }
+
+  /** Another tab may have solved other levels meanwhile. */
+  const scoresNow = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
+  function keepScore({ level, run, hints }: GameRound): void {
+    const scores = scoresNow();
+    const [best, steps] = [scores[level.rule], run.steps.length];
+    if (best && (best.hints - hints || best.steps - steps) <= 0) return;
+    setState({ scores: { ...scores, [level.rule]: { steps, hints } } });
+    storage.save(KEY, getState().scores);
+  }
+
+  async function enter(): Promise<void> {
+    const [levels, scores] = [await client.ask('levels'), scoresNow()];
+    setState({ levels, scores, problem: '' });
+    const { round } = getState();
+    if (round === null) await begin(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
+    else if (round.on) searchFor(toRoundQuery(round));
+  }
+
+  return {
+    useGame,
+    enter: () => enter().catch(fail),
+    begin: (level, on) => begin(level, on).catch(fail),
+    async take(choice) {
+      const { round } = getState();
+      if (round && !round.isBroken && getStepsLeft(round) > 0)
+        await walk(round, [...choicesOf(round), choice]).catch(fail);
+    },
+    async takeBack() {
+      const { round } = getState();
+      if (round) await walk(round, choicesOf(round).slice(0, -1)).catch(fail);
+    },
+    hint() {
+      const { round, search } = getState();
+      if (round === null || search !== null) return;
+      setState({ round: { ...round, hints: round.hints + 1 } });
+      searchFor({ ...toRoundQuery(round, getStepsLeft(round)), after: choicesOf(round) });
+    },
+    leave() {
+      searchFor(null);
+      client.close();
+    },
+  };
+}
+
+function readScores(value: unknown): GameState['scores'] | null {
+  if (typeof value !== 'object' || value === null) return null;
+  const isScore = (score: Partial<GameScore> | null) =>
+    Number.isInteger(score?.steps) && Number.isInteger(score?.hints);
+  return Object.values(value).every(isScore) ? (value as GameState['scores']) : null;
+}

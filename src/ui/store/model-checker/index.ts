@@ -1,0 +1,27 @@
+/** The searches of this page. Only their views import it, so that the first picture has nothing of it. */
+import { parts } from '../index.ts';
+import { startModelCheckerWorker } from '../workers.ts';
+import { createModelCheckResults } from './results.ts';
+import { createQueryForm } from './query-form.ts';
+import { createModelCheckerClient } from './client.ts';
+import { createFoundRuns } from './found-runs.ts';
+import { createGame } from './game.ts';
+
+export type * from '../../../model-checker/types.ts';
+export type * from '../../../workers/model-checker/protocol.ts';
+export { deepEqual } from '../deep-equal.ts';
+export type { ModelCheckEntry } from './results.ts';
+export { type ModelCheckForm, toModelCheckQuery, type ModelCheckOutput } from './query-form.ts';
+export type { TitledFoundRun } from './found-runs.ts';
+export { getStepLimit, toRoundQuery, type GameRound, type GameScore, getStepsLeft } from './game.ts';
+export type { ModelCheckState } from './search.ts';
+
+export const modelCheckResults = createModelCheckResults(startModelCheckerWorker);
+export const { useAnswers } = modelCheckResults;
+export const { useAsking, ...asking } = createQueryForm(
+  parts,
+  createModelCheckerClient(startModelCheckerWorker),
+  modelCheckResults,
+);
+export const { useGame, ...game } = createGame(parts, startModelCheckerWorker);
+export const foundRunActions = createFoundRuns(parts);

@@ -1,0 +1,61 @@
+/** One search in a worker of its own. The page asks for it slice by slice, so to stop is to ask no more. */
+import type { ModelCheckUpdate, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
+import type { WorkerLike } from '../run/connection.ts';
+import { createModelCheckerClient } from './client.ts';
+
+export interface ModelCheckState extends ModelCheckUpdate {
+  readonly query: ModelCheckRequest;
+  /** stopped: it can go on where it is. released: it has given its memory back, and would begin anew. */
+  readonly phase: 'searching' | 'stopped' | 'released' | 'ended' | 'failed';
+  readonly assumes: readonly string[];
+  /** Why it has failed. */
+  readonly problem: string;
+}
+
+export interface RunningModelCheck {
+  stop(): void;
+  goOn(): void;
+  release(): void;
+}
+
+/** Wall milliseconds: counts that change more often cannot be read. */
+const SLICE = 500;
+const NOT_BEGUN: ModelCheckUpdate = { progress: { states: 0, depth: 0, share: 0, ending: null }, took: 0, found: null };
+
+/** `onChange` is called at once, and with every change. */
+export function startModelCheck(
+  startWorker: () => WorkerLike,
+  query: ModelCheckRequest,
+  onChange: (state: ModelCheckState) => void,
+): RunningModelCheck {
+  const client = createModelCheckerClient(startWorker);
+  let state: ModelCheckState = { ...NOT_BEGUN, query, phase: 'searching', assumes: [], problem: '' };
+  let isWorking = false;
+  const hasWorker = () => state.phase === 'searching' || state.phase === 'stopped';
+
+  function change(changes: Partial<ModelCheckState>): void {
+    if (!hasWorker()) return;
+    state = { ...state, ...changes };
+    if (!hasWorker()) client.close();
+    onChange(state);
+  }
+  const fail = ({ message }: Error) => change({ phase: 'failed', problem: message });
+
+  async function work(): Promise<void> {
+    if (isWorking) return;
+    isWorking = true;
+    while (state.phase === 'searching') {
+      const advanced = await client.ask('advance', SLICE);
+      change({ ...advanced, ...(advanced.progress.ending && { phase: 'ended' }) });
+    }
+    isWorking = false;
+  }
+  function goOn(): void {
+    change({ phase: 'searching' });
+    work().catch(fail);
+  }
+
+  client.ask('open', query).then((assumes) => change({ assumes }), fail);
+  goOn();
+  return { stop: () => change({ phase: 'stopped' }), goOn, release: () => change({ phase: 'released' }) };
+}

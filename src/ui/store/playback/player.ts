@@ -1,0 +1,230 @@
+/** Plays the run: joins the clock, the pace and the worker's frames, and tells the truth about the speed. */
+import type { Moment } from '../../../history/index.ts';
+import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
+import type { Frame, SimulationResponse, FrameViewport } from '../../../workers/simulation/frame/types.ts';
+import { getCurrentStep } from '../run/story.ts';
+import { createPlaybackClock } from './clock.ts';
+import type { SimulationRequestBody } from '../run/connection.ts';
+import { createDwell, DWELL_MS, DWELL_MARKS } from './dwell.ts';
+import { getAutoSpeed, getManualStepDuration, isKeyMessage } from './pace.ts';
+import { hasReached } from './playback.ts';
+import type { Parts } from '../parts.ts';
+import type { SpeedMode } from './state.ts';
+
+export interface Player {
+  /** `guided`: up to a moment, where it pauses; else as far as the reader lets it. */
+  play(guided?: GuidedPlayback): void;
+  pause(): void;
+  setPace(pace: SpeedMode): void;
+  wake(): void;
+  /** Fetches what the page looks at anew. */
+  look(): void;
+  /** Pauses, and asks for something that moves the present. */
+  move(question: MoveRequest): Promise<SimulationResponse | null>;
+  /** It is not led this way any more. */
+  release(way: GuidedPlayback): void;
+  isGuided(): boolean;
+  /** Pauses, and goes on to this time. */
+  reach(to: Micros): void;
+  /** A frame has come; the state has not yet seen it. */
+  arrived(frame: Frame, asked: boolean): void;
+}
+
+type RequestWithViewport = Extract<SimulationRequestBody, { view: FrameViewport }>;
+/** A request that moves the present; what the page looks at is added to it. */
+export type MoveRequest = RequestWithViewport extends infer V
+  ? V extends RequestWithViewport
+    ? Omit<V, 'view'>
+    : never
+  : never;
+
+/** How a lesson leads: not beyond this moment, also when the reader pauses and plays on, until `release`. */
+export interface GuidedPlayback {
+  readonly stop: Moment;
+  readonly slow: boolean;
+  /** What comes at the stop decides something that was asked. */
+  readonly decides: boolean;
+}
+
+/** Wall milliseconds that the worker may spend on one frame: it must answer before the next picture. */
+const BUDGET = 12;
+/** With reduced motion a step takes so many wall milliseconds, and skims simulated time at most at this speed. */
+const STEP_LENGTH = 500;
+const STEP_SPEED = 2;
+/** What is to be looked at closely plays at this part of the speed, and under the manual clock of the pace. */
+const SLOW = 0.4;
+const SLOW_BY_HAND = 0.5;
+
+export function createPlayer(parts: Parts): Player {
+  const { environment, store, live } = parts;
+  const speedometer = createSpeedometer();
+  let keyAt = environment.wall();
+  let nextAt: Micros = Infinity;
+  let gapFrom: Micros = 0;
+  /** Wall milliseconds that the last event under the manual clock is looked at; 0 while the clock runs by itself. */
+  let byHand = 0;
+  let stepBefore = -1;
+  let eventsBefore = 0;
+  let guided: GuidedPlayback | null = null;
+  /** Under Follow, as it would be if nothing were looked at. */
+  let followed = 0;
+  const looking = createDwell(environment.wall, () => DWELL_MS / handPart());
+  const toLook = (wall: number): number => (guided === null ? 0 : looking.left(wall));
+
+  const clock = createPlaybackClock({
+    environment,
+    live,
+    ask: (to) => {
+      const { pace, reducedMotion } = store.getState();
+      const stopOnKey = reducedMotion || pace.kind === 'follow';
+      const one = live.playing && byHand > 0;
+      const request = { type: 'frame', to, budgetMs: BUDGET, stopOnKey, one, view: parts.viewing.port() } as const;
+      const led = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
+      void parts.session.ask({ ...request, ...led }).then((answer) => {
+        if (answer?.type !== 'frame') clock.lost();
+        else if (live.playing && isOver(answer.frame) && toLook(environment.wall()) === 0) pause();
+      });
+    },
+    speed(elapsed, wall) {
+      const { pace, reducedMotion } = store.getState();
+      if (reducedMotion || byHand > 0) return STEP_SPEED;
+      const part = guided?.slow === true ? SLOW : 1;
+      const toNext = nextAt - live.playhead;
+      // Messages creep on while something is looked at.
+      const most = toLook(wall) === 0 ? Infinity : toNext / 1000 / toLook(wall);
+      if (pace.kind === 'fixed') return Math.min(part * pace.speed, most);
+      if (live.messages.some(isKeyMessage)) keyAt = wall;
+      const { messages } = live;
+      followed = getAutoSpeed({
+        messages,
+        gap: nextAt - gapFrom,
+        toNext,
+        quiet: wall - keyAt,
+        elapsed,
+        speed: followed,
+      });
+      return Math.min(part * followed, most);
+    },
+    rests: (wall) => toLook(wall) > 0 && (byHand > 0 || store.getState().reducedMotion || nextAt <= live.playhead),
+    interval: () => Math.max(byHand, store.getState().reducedMotion ? STEP_LENGTH / handPart() : 0),
+    ticked(wall) {
+      tellSpeed(wall);
+      for (const part of [parts.frames, parts.events, parts.reload, parts.hint]) part.tick(wall);
+    },
+  });
+
+  /** Where a lesson leads, or nobody may look further. */
+  function isOver({ events, now, hold }: Frame): boolean {
+    return [hold, guided?.stop].some((end) => hasReached(end, events, now));
+  }
+  const handPart = (): number => (guided?.slow === true ? SLOW_BY_HAND : 1);
+
+  function tellSpeed(wall: number): void {
+    const { pace, tooSlow, reducedMotion } = store.getState();
+    const reached = speedometer.read(live.playhead, wall);
+    const steps = reducedMotion || byHand > 0;
+    const slow = !steps && pace.kind === 'fixed' && reached !== null && reached < ENOUGH * live.speed;
+    if (slow !== tooSlow) store.setState({ tooSlow: slow });
+    live.toldSpeed = slow || steps ? (reached ?? live.speed) : live.speed;
+  }
+
+  function lookingTime({ events, now, news }: Frame): number {
+    const state = store.getState();
+    const story = state.scenario?.story ?? [];
+    const at = getCurrentStep({ ...state, events, clock: now });
+    const { note = '', question = null } = (at === stepBefore ? undefined : story[at]) ?? {};
+    stepBefore = at;
+    return getManualStepDuration({
+      note: [note, question?.text ?? ''].join(' ').trim(),
+      marks: news.reduce((all, row) => all | row.marks, 0),
+      lead: at < 0 ? (story[0]?.moment.events ?? 0) : 0,
+      pace: state.handPace * handPart(),
+    });
+  }
+
+  function pause(): void {
+    clock.stop();
+    store.setState({ playing: false, tooSlow: false });
+    parts.frames.settle(environment.wall());
+  }
+
+  return {
+    play(leading) {
+      if (store.getState().phase !== 'ready') return;
+      if (leading) looking.begin(environment.wall());
+      guided = leading ?? guided;
+      speedometer.reset();
+      keyAt = environment.wall();
+      store.setState({ playing: true });
+      clock.start();
+    },
+    pause,
+    release(way) {
+      if (guided === way) guided = null;
+    },
+    isGuided: () => guided !== null,
+    setPace(pace) {
+      speedometer.reset();
+      if (pace.kind === 'fixed') live.toldSpeed = pace.speed;
+      store.setState({ pace, tooSlow: false, speed: live.toldSpeed });
+    },
+    wake: clock.wake,
+    look: clock.look,
+    async move(question) {
+      if (live.playing) pause();
+      clock.hold();
+      const answer = await parts.session.ask({ ...question, view: parts.viewing.port() } as RequestWithViewport);
+      clock.release();
+      return answer;
+    },
+    reach(to) {
+      if (live.playing) pause();
+      clock.reach(to);
+    },
+    arrived(frame, asked) {
+      clock.arrived(frame, asked);
+      byHand = frame.manual ? lookingTime(frame) : 0;
+      if (frame.nextAt !== nextAt) {
+        nextAt = frame.nextAt;
+        gapFrom = frame.now;
+      }
+      if (asked && guided !== null && frame.events > eventsBefore) {
+        const decides = guided.decides && frame.events >= guided.stop.events;
+        if (decides || frame.stoppedOn !== 0) looking.saw(frame.stoppedOn, decides, store.getState().size);
+      }
+      eventsBefore = frame.events;
+      if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) keyAt = environment.wall();
+    },
+  };
+}
+
+/** Measures the speed that the machine really reaches. */
+interface Speedometer {
+  /** Simulated time drawn at a moment of wall time; the answer is the speed of the last whole window, null before one. */
+  read(playhead: Micros, wall: number): number | null;
+  reset(): void;
+}
+
+/** Wall milliseconds over which the speed is measured. */
+const WINDOW = 700;
+/** A speed below this share of the one that was set is too slow. */
+const ENOUGH = 0.9;
+
+function createSpeedometer(): Speedometer {
+  let from: { readonly playhead: Micros; readonly wall: number } | null = null;
+  let speed: number | null = null;
+  return {
+    read(playhead, wall) {
+      from ??= { playhead, wall };
+      if (wall - from.wall >= WINDOW) {
+        speed = (playhead - from.playhead) / 1000 / (wall - from.wall);
+        from = { playhead, wall };
+      }
+      return speed;
+    },
+    reset() {
+      from = null;
+      speed = null;
+    },
+  };
+}

@@ -1,0 +1,146 @@
+/**
+ * Searches through time: to the next event of interest, to the next message, until a condition holds. The worker searches
+ * in slices, so the page sees the search go by and can give it up where it is.
+ */
+import { formatClock } from '../../../narration/core/numbers.ts';
+import { type CommandArgs, EventMark, type Micros, type Run } from '../../../sim/state/types.ts';
+import type { EventSearchGoal } from '../../../workers/simulation/frame/types.ts';
+import type { Parts } from '../parts.ts';
+import { storeText } from '../text.ts';
+import type { MoveRequest } from './player.ts';
+import { isHeld, whyCannotAdvance } from './playback.ts';
+import type { KeyEventKind, TimeSearch } from './state.ts';
+
+export interface SearchActions {
+  /** To the next, or the last, event of the kinds in `interests`; the message step to the next that arrives. */
+  nextKey(): void;
+  previousKey(): void;
+  nextMessage(): void;
+  previousMessage(): void;
+  /** Goes on until a condition of the registry holds; progress in `search`. */
+  runUntil(condition: string, args: CommandArgs): void;
+  /** Goes on to a time beyond what is known; progress in `search`. */
+  runTo(at: Micros): void;
+  cancelSearch(): void;
+  setInterests(interests: readonly KeyEventKind[]): void;
+}
+
+type Searched = Extract<MoveRequest, { until: Micros }>;
+/** What is searched for, and how. */
+type Aim = Searched extends infer S ? (S extends Searched ? Omit<S, 'until' | 'budgetMs' | 'begins'> : never) : never;
+
+/** Simulated microseconds beyond what is known: what usually comes soon, and what may take its time. */
+const SOON = 60_000_000;
+const FURTHEST = 3_600_000_000;
+/** Wall milliseconds of one slice. */
+const SLICE = 30;
+
+export function createSearch(parts: Parts): SearchActions {
+  const { getState, setState } = parts.store;
+  let search: TimeSearch | null = null;
+
+  /** True when the goal was met, false when it was not, null when somebody gave it up. */
+  async function find(label: string, aim: Aim, furthest: Micros): Promise<boolean | null> {
+    const { clock, end } = getState();
+    const mine: TimeSearch = { label, from: clock };
+    search = mine;
+    setState({ search });
+    const until = Math.max(clock, end.now) + furthest;
+    let met: boolean | null = null;
+    let begins = true;
+    while (search === mine && met === null) {
+      const answer = await parts.player.move({ ...aim, begins, until, budgetMs: SLICE });
+      begins = false;
+      if (search !== mine) return null;
+      if (answer?.type === 'failed' && answer.problem.message !== '') {
+        parts.notices.say('problem', answer.problem.message, 'transport');
+      }
+      const told = answer?.type === 'frame' ? answer.frame.search : null;
+      if (told === null) break;
+      if (told.found || told.over) met = told.found;
+    }
+    if (search === mine) cancelSearch();
+    return met;
+  }
+  function cancelSearch(): void {
+    if (search === null) return;
+    search = null;
+    setState({ search });
+  }
+
+  /** The event that was found, shown in the place of one that was selected before it. */
+  function selectFound(always: boolean): void {
+    const { selection, events } = getState();
+    if (always || selection.kind === 'event' || selection.kind === 'none') {
+      setState({ selection: { kind: 'event', event: events - 1 } });
+    }
+  }
+
+  async function go(goal: EventSearchGoal, direction: 1 | -1, label: string, nothing: string): Promise<void> {
+    const met = await find(label, { type: 'find', goal, direction }, SOON);
+    if (met === true) selectFound(false);
+    if (met === false) parts.notices.say('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
+  }
+  /** Where time does not pass by itself, or nobody may look further, nothing was looked for in vain but in what is known. */
+  function ahead(nothing: string): string {
+    if (isHeld(getState())) return whyCannotAdvance(getState());
+    return endsOnManualClock(getState().run) ? storeText.nothingByItself : nothing;
+  }
+  const marks = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().interests) });
+
+  return {
+    nextKey: () => void go(marks(), 1, storeText.lookingForKey, storeText.noKeyAhead),
+    previousKey: () => void go(marks(), -1, storeText.lookingForKey, storeText.noKeyBefore),
+    nextMessage: () => void go({ kind: 'message' }, 1, storeText.lookingForMessage, storeText.noMessageAhead),
+    previousMessage: () => void go({ kind: 'message' }, -1, storeText.lookingForMessage, storeText.noMessageBefore),
+    async runUntil(condition, given) {
+      // The dialog that offers the conditions has loaded them.
+      const {
+        conditionNotReachedText: notFoundText,
+        parseCondition,
+        runUntilText,
+      } = await import('../../../narration/navigation/run-until.ts');
+      const parsed = parseCondition({ name: condition, args: given });
+      if (!parsed.ok) return parts.notices.say('problem', parsed.problem, 'transport');
+      const { name, args } = parsed.condition;
+      const met = await find(runUntilText(name, args), { type: 'runUntil', name, args }, FURTHEST);
+      if (met === true) selectFound(true);
+      if (met === false) parts.notices.say('info', ahead(notFoundText(name, args, FURTHEST)), 'transport');
+    },
+    runTo(at) {
+      const { clock, end, manual } = getState();
+      if (manual) parts.notices.say('info', storeText.nothingByItself, 'transport');
+      else
+        void find(
+          storeText.runningOn(formatClock(at)),
+          { type: 'find', goal: { kind: 'time' }, direction: 1 },
+          at - Math.max(clock, end.now),
+        ).then((met) => met === false && parts.notices.say('info', ahead(''), 'transport'));
+    },
+    cancelSearch,
+    setInterests: (interests) => setState({ interests }),
+  };
+}
+
+/** Whether the clock is manual at the end of what is known. */
+function endsOnManualClock(run: Run | null): boolean {
+  const last = run?.commands.findLast(({ name }) => name === 'setClock');
+  return (last?.args['clock'] ?? run?.clock) === 'manual';
+}
+
+/** Interests in the simulator's marks. */
+const MARKS: Record<KeyEventKind, number> = {
+  role: EventMark.role,
+  vote: EventMark.vote,
+  refusal: EventMark.refusal,
+  // What becomes of entries: they are committed, or removed.
+  commit: EventMark.commit | EventMark.truncate,
+  apply: EventMark.apply,
+  client: EventMark.client,
+  // Whatever the reader did: what mends a fault is worth a stop as well.
+  fault: EventMark.act,
+  violation: EventMark.violation,
+};
+
+const marksOf = (interests: readonly KeyEventKind[]): number =>
+  interests.reduce((marks, interest) => marks | MARKS[interest], 0);

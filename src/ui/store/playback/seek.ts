@@ -1,0 +1,94 @@
+/**
+ * Moves the present through what is known of the run, and pauses. Of seeks that follow each other faster than they are
+ * answered only the latest counts, so that dragging never lags behind the hand.
+ */
+import type { StoreApi } from 'zustand';
+import type { EventId, Micros, Moment } from '../../../history/index.ts';
+import type { SeekTarget } from '../../../workers/simulation/frame/types.ts';
+import type { Parts } from '../parts.ts';
+import type { State } from '../state.ts';
+import { storeText } from '../text.ts';
+import { isHeld, whyCannotAdvance } from './playback.ts';
+
+export interface SeekActions {
+  /** One event forward, one back. */
+  step(): void;
+  stepBack(): void;
+  /** Simulated microseconds; negative = back. */
+  nudge(by: Micros): void;
+  goToStart(): void;
+  goToEnd(): void;
+  /** While dragging, the latest request wins. Clamped to what is known. */
+  seek(at: Micros): void;
+  /** To just after this event (default) or just before it; it is selected. */
+  seekEvent(event: EventId, side?: 'before' | 'after'): void;
+  seekMoment(moment: Moment): void;
+}
+
+export function createSeek(parts: Parts): SeekActions {
+  const { store } = parts;
+  const { getState, setState } = store;
+  /** Where the seek under way leads. */
+  let seeking: SeekTarget | null = null;
+  /** Where to go when it has been answered. */
+  let next: SeekTarget | null = null;
+
+  async function seek(to: SeekTarget): Promise<void> {
+    parts.actions.cancelSearch();
+    next = to;
+    if (seeking !== null) return;
+    while (next !== null) {
+      seeking = next;
+      next = null;
+      await parts.player.move({ type: 'seek', to: seeking });
+    }
+    seeking = null;
+  }
+
+  async function oneEvent(type: 'step' | 'stepBack'): Promise<void> {
+    parts.actions.cancelSearch();
+    const answer = await parts.player.move({ type });
+    if (answer?.type !== 'failed') return followSelection(store);
+    if (answer.problem.kind === 'nothingBefore') parts.notices.say('info', storeText.nothingBefore, 'transport');
+    if (answer.problem.kind !== 'nothingHappensNext') return;
+    parts.notices.say('info', whyCannotAdvance(getState()) || storeText.nothingHappensNext, 'transport');
+  }
+
+  /** The time that is shown, or will be when all that was asked for has been answered. */
+  function time(): number {
+    const target = next ?? seeking;
+    return target?.kind === 'time' ? target.at : getState().clock;
+  }
+
+  return {
+    step: () => void oneEvent('step'),
+    stepBack: () => void oneEvent('stepBack'),
+    nudge(by) {
+      const { end, hold } = getState();
+      const to = Math.max(0, Math.round(time() + by));
+      if (to <= end.now) return void seek({ kind: 'time', at: to });
+      parts.actions.cancelSearch();
+      const still = whyCannotAdvance(getState());
+      if (still !== '') parts.notices.say('info', still, 'transport');
+      else if (hold === null) parts.player.reach(to);
+      else void seek({ kind: 'end' });
+    },
+    goToStart: () => void seek({ kind: 'start' }),
+    goToEnd() {
+      if (isHeld(getState())) parts.notices.say('info', whyCannotAdvance(getState()), 'transport');
+      else void seek({ kind: 'end' });
+    },
+    seek: (at) => void (Number.isFinite(at) && seek({ kind: 'time', at: Math.max(0, Math.round(at)) })),
+    seekEvent(event, side = 'after') {
+      setState({ selection: { kind: 'event', event } });
+      void seek({ kind: side, event });
+    },
+    seekMoment: (moment) => void seek({ kind: 'moment', moment }),
+  };
+}
+
+/** A selected event is the one that was looked at last: it moves along. What else is selected stays. */
+function followSelection({ getState, setState }: StoreApi<State>): void {
+  const { selection, events } = getState();
+  if (selection.kind === 'event' && events > 0) setState({ selection: { kind: 'event', event: events - 1 } });
+}

@@ -1,0 +1,64 @@
+import { expect, test, vi } from 'vitest';
+import { create } from 'zustand';
+import { defaultRun } from '../../../history/index.ts';
+import { toStoredRun } from '../lifecycle/runs.ts';
+import type { Parts } from '../parts.ts';
+import { initialState, type State } from '../state.ts';
+import { createPresentationReload } from './reload.ts';
+
+const run = defaultRun(7);
+const stored = { ...toStoredRun(run), at: 1234 };
+
+/** Two pages after each other in one tab. */
+function page(kept: { place: string }, changes: Partial<State> = {}) {
+  const store = create<State>()(() => ({ ...initialState, ...changes }));
+  const begin = vi.fn(() => Promise.resolve(''));
+  const present = vi.fn();
+  const parts = { store, runs: { begin }, runStorage: { present: () => stored } } as unknown as Parts;
+  const around = {
+    keepPlace: (place: string) => void (kept.place = place),
+    takePlace: () => {
+      const { place } = kept;
+      kept.place = '';
+      return place;
+    },
+  };
+  return { ...createPresentationReload(parts, around, present), store, begin, present };
+}
+
+test('a run comes back into the presentation at its moment, once it can', async () => {
+  const kept = { place: '' };
+  page(kept, { presenting: true }).keep();
+  const after = page(kept);
+  after.comeBack();
+  expect(after.present).not.toHaveBeenCalled();
+  after.store.setState({ phase: 'ready', run });
+  await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
+  expect(after.begin).toHaveBeenCalledWith(expect.objectContaining({ at: 1234 }), false);
+  // The next page begins as any other.
+  const next = page(kept);
+  next.comeBack();
+  next.store.setState({ phase: 'ready', run });
+  expect(next.present).not.toHaveBeenCalled();
+});
+
+test('a lesson comes back by its address alone, and a page that presents nothing keeps nothing', async () => {
+  const kept = { place: '' };
+  page(kept).keep();
+  expect(kept.place).toBe('');
+  const lesson = {} as unknown as State['lesson'];
+  page(kept, { presenting: true, lesson }).keep();
+  const after = page(kept);
+  after.comeBack();
+  after.store.setState({ phase: 'ready', run, lesson });
+  await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
+  expect(after.begin).not.toHaveBeenCalled();
+});
+
+test('a place that cannot be read still leads into the presentation', async () => {
+  const after = page({ place: '{' });
+  after.comeBack();
+  after.store.setState({ phase: 'ready', run });
+  await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
+  expect(after.begin).not.toHaveBeenCalled();
+});

@@ -1,0 +1,87 @@
+/** What the lecturer's own window is told of the page. */
+import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
+import type { LessonStep, LessonQuestion } from '../../../content/lessons/types.ts';
+import { formatClock } from '../../../narration/core/numbers.ts';
+import { getCurrentStep } from '../run/story.ts';
+import type { OpenLesson } from '../lessons/state.ts';
+import type { State } from '../state.ts';
+import type { SpeakerNotes, TalkTimer } from './messages.ts';
+import { presentationText } from './text.ts';
+
+type Told = Pick<
+  SpeakerNotes,
+  'title' | 'step' | 'of' | 'text' | 'phase' | 'own' | 'teacher' | 'next' | 'nextAsks' | 'question' | 'seen'
+>;
+
+/** `following`: the title of the lesson after the open one; '' for none. */
+export function buildSpeakerNotes(state: State, talk: TalkTimer, following: string): SpeakerNotes {
+  const { lesson, headline, clock, blank, theme } = state;
+  return {
+    ...(lesson ? ofLesson(lesson, state.size, following) : ofScenario(state)),
+    headline: headline.text,
+    support: headline.support,
+    clock: `${formatClock(clock)} s`,
+    blank,
+    theme,
+    talk,
+  };
+}
+
+function ofLesson(open: OpenLesson, size: number, following: string): Told {
+  const { lesson, standing } = open;
+  const { step: at, phase } = standing;
+  const step = lesson.steps[at];
+  const next = phase === 'ended' ? undefined : lesson.steps[at + 1];
+  const { question } = step ?? {};
+  return {
+    title: lesson.title,
+    step: at + 1,
+    of: lesson.steps.length,
+    text: textOf(step, phase === 'explaining'),
+    phase,
+    own: step?.speaker ?? '',
+    teacher: lesson.teacher,
+    next: next
+      ? next.text
+      : phase === 'ended'
+        ? presentationText.following(following)
+        : presentationText.lastStep(following),
+    nextAsks: next?.question?.ask ?? '',
+    question: question ? asked(question, open, size) : null,
+    seen: question?.observe ? { ask: question.observe.ask, options: seenOf(question.observe) } : null,
+  };
+}
+
+const textOf = (step: LessonStep | undefined, explains: boolean): string =>
+  [step?.text ?? '', explains ? (step?.question?.because ?? '') : ''].join(' ').trim();
+
+function asked(
+  { ask, prompt }: LessonQuestion,
+  { hands }: OpenLesson,
+  size: number,
+): NonNullable<SpeakerNotes['question']> {
+  const options = pollChoicesFor(prompt, size).map(({ text, right }) => ({ text, right }));
+  return { ask, options, hands: options.map((_, i) => hands[i] ?? 0) };
+}
+
+const seenOf = ({ options }: NonNullable<LessonQuestion['observe']>) =>
+  options.map(({ text, right = false }) => ({ text, right }));
+
+function ofScenario(state: State): Told {
+  const { scenario } = state;
+  const story = scenario?.story ?? [];
+  const at = getCurrentStep(state);
+  return {
+    title: scenario?.title ?? '',
+    step: at + 1,
+    of: story.length,
+    text: story[at]?.note ?? '',
+    phase: 'free',
+    own: '',
+    teacher: '',
+    next: story[at + 1]?.note ?? (story.length > 0 ? presentationText.lastStep('') : ''),
+    nextAsks: '',
+    question: null,
+    seen: null,
+  };
+}

@@ -1,0 +1,152 @@
+/** Questions about the moment that is shown. An answer about another line of events than the one shown now is none. */
+import type { ServerId } from '../../../raft/core/types.ts';
+import type {
+  OperationBar,
+  LinearizabilityResult,
+  LinearizationTail,
+  ReadModeComparison,
+  CheckedTimeRange,
+} from '../../../history/client-verdict.ts';
+import type {
+  BranchId,
+  NextEventChoice,
+  BranchComparison,
+  Explanation,
+  ServerKnowledge,
+  ExplanationQuery,
+  RuleCount,
+  TimelineData,
+} from '../../../history/index.ts';
+import type { EventId, EventRow, MessageId, Micros } from '../../../sim/state/types.ts';
+import type {
+  EventDetail,
+  FiringsQuery,
+  MessageField,
+  SimulationResponse,
+} from '../../../workers/simulation/frame/types.ts';
+import type { Parts } from '../parts.ts';
+import type { State } from '../state.ts';
+import type { SimulationRequestBody as Request } from './connection.ts';
+
+/** Answers are null when they could not be had, or another run was opened. */
+export interface QueryActions {
+  /** The row of one event, ahead of the present too. */
+  fetchEvent(event: EventId): Promise<EventRow | null>;
+  /** The newest key event up to the present. */
+  fetchLatestKeyEvent(): Promise<EventRow | null>;
+  /** What a message in flight says, field by field. */
+  fetchMessage(message: MessageId): Promise<readonly MessageField[] | null>;
+  fetchExplanation(question: ExplanationQuery): Promise<Explanation | null>;
+  fetchDetail(event: EventId): Promise<EventDetail | null>;
+  fetchRules(): Promise<readonly RuleCount[] | null>;
+  fetchFirings(query: FiringsQuery): Promise<readonly EventRow[] | null>;
+  fetchChoices(): Promise<readonly NextEventChoice[] | null>;
+  fetchKnowledge(server: ServerId): Promise<ServerKnowledge | null>;
+  fetchComparison(branch: BranchId): Promise<BranchComparison | null>;
+  /** What these clients asked and were told in a stretch of time; `bars` is null if they are too many to draw. */
+  fetchBars(
+    stretch: CheckedTimeRange,
+    clients: readonly number[],
+  ): Promise<{ readonly bars: readonly OperationBar[] | null } | null>;
+  fetchOrder(): Promise<LinearizationTail | null>;
+  fetchFinding(stretch: CheckedTimeRange): Promise<LinearizabilityResult | null>;
+  /** The run with each way of reading; `compared` is null if it is too long for that. */
+  fetchSixWays(): Promise<{ readonly compared: ReadModeComparison | null } | null>;
+  /** The clients' history as `raftarium history` reads it. */
+  fetchHistoryFile(): Promise<string | null>;
+  /** A stretch of the timeline; an empty one where it could not be had. */
+  fetchTimeline(from: Micros, to: Micros, maxStrokes: number, maxDots?: number): Promise<TimelineData>;
+}
+
+type Answer<Type extends SimulationResponse['type']> = Extract<SimulationResponse, { type: Type }>;
+
+export function createQueries(parts: Parts): QueryActions {
+  const { getState } = parts.store;
+
+  /** Null when the worker is gone, could not say, or another line is shown by now. */
+  async function about<Type extends SimulationResponse['type']>(
+    request: Request & { readonly type: Type },
+  ): Promise<Answer<Type> | null> {
+    const { epoch } = getState();
+    const answer = await parts.session.ask(request);
+    if (answer?.type !== request.type || getState().epoch !== epoch) return null;
+    return answer as Answer<Type>;
+  }
+
+  /** The same moment has the same choices, whoever asks. */
+  let asked: { readonly at: State; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
+  function fetchChoices(): Promise<readonly NextEventChoice[] | null> {
+    const at = getState();
+    if (asked !== null && isSameMoment(asked.at, at)) return asked.choices;
+    const choices = about({ type: 'choices' }).then((answer) => answer?.choices ?? null);
+    const mine = { at, choices };
+    asked = mine;
+    // What was answered when the run had gone on is no answer about the moment that was asked about.
+    void choices.then((found) => {
+      if (asked === mine && (found === null || !isSameMoment(at, getState()))) asked = null;
+    });
+    return choices;
+  }
+
+  return {
+    fetchEvent: async (event) => (await about({ type: 'row', event }))?.row ?? null,
+    async fetchLatestKeyEvent() {
+      const query = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
+      return (await about({ type: 'events', query }))?.rows[0] ?? null;
+    },
+    fetchMessage: async (message) => (await about({ type: 'message', message }))?.fields ?? null,
+    fetchExplanation: async (question) => (await about({ type: 'explain', question }))?.explanation ?? null,
+    fetchDetail: async (event) => (await about({ type: 'event', event }))?.detail ?? null,
+    fetchRules: async () => (await about({ type: 'rules' }))?.counts ?? null,
+    fetchFirings: async (query) => (await about({ type: 'firings', query }))?.rows ?? null,
+    fetchChoices,
+    fetchKnowledge: async (server) => (await about({ type: 'knowledge', server }))?.knowledge ?? null,
+    fetchBars: (stretch, clients) => about({ type: 'bars', stretch, clients }),
+    fetchOrder: async () => (await about({ type: 'order' }))?.order ?? null,
+    fetchFinding: async (stretch) => (await about({ type: 'finding', stretch }))?.finding ?? null,
+    fetchSixWays: () => about({ type: 'sixWays' }),
+    fetchHistoryFile: async () => (await about({ type: 'historyFile' }))?.text ?? null,
+    fetchTimeline: createTimelineCache(parts),
+    fetchComparison: async (branch) => (await about({ type: 'compare', with: branch }))?.comparison ?? null,
+  };
+}
+
+const isSameMoment = (a: State, b: State): boolean =>
+  a.run === b.run && a.epoch === b.epoch && a.events === b.events && a.end.events === b.end.events;
+
+/** Stretches of the timeline that are kept. */
+const MOST_KEPT = 12;
+/** What is told of a stretch that could not be had. */
+const NOTHING: Omit<TimelineData, 'from' | 'to'> = {
+  tracks: [],
+  marks: [],
+  commits: [],
+  strokes: [],
+  strokesLeftOut: false,
+  cuts: [],
+  members: [],
+  dots: [],
+  dotsLeftOut: false,
+};
+
+/** One that was asked for already, and cannot have changed, is not asked for again. */
+function createTimelineCache(parts: Parts): QueryActions['fetchTimeline'] {
+  const kept = new Map<string, Promise<TimelineData>>();
+
+  async function fetch(from: number, to: number, maxStrokes: number, maxDots: number): Promise<TimelineData> {
+    const answer = await parts.session.ask({ type: 'timeline', query: { from, to, maxStrokes, maxDots } });
+    if (answer?.type !== 'timeline') return { ...NOTHING, from, to };
+    return answer.timeline;
+  }
+
+  return (from, to, maxStrokes, maxDots = 0) => {
+    const { epoch, end } = parts.store.getState();
+    const key = [epoch, end.events, from, to, maxStrokes, maxDots].join(' ');
+    const known = kept.get(key);
+    if (known) return known;
+    const timeline = fetch(from, to, maxStrokes, maxDots);
+    kept.set(key, timeline);
+    for (const oldest of [...kept.keys()].slice(0, kept.size - MOST_KEPT)) kept.delete(oldest);
+    return timeline;
+  };
+}

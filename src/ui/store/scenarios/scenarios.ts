@@ -1,0 +1,131 @@
+/** Opens scenarios: of the library, from a text, at random. They are read and played by the worker. */
+import type { ScenarioResult, ScenarioQuestion, TextProblem } from '../../../formats/scenario/index.ts';
+import type { ScenarioPreview } from '../../../workers/simulation/frame/types.ts';
+import { isFault } from '../catalog.ts';
+import type { Parts } from '../parts.ts';
+import type { StoredRun } from '../lifecycle/run-capture.ts';
+import { trackCompletion } from './completion.ts';
+import { loadLibrary, loadScenarioText } from './library.ts';
+import { createScenarioRunner, toScenarioRun, type ScenarioSuccess } from './runner.ts';
+import type { ScenarioLibrary } from './state.ts';
+import { toCompleteQuestion } from './story-editor.ts';
+import { isScenarioUnchanged, getBranchStory } from '../run/story.ts';
+import { scenarioText } from './text.ts';
+
+export interface ScenarioActions {
+  /** Loaded when the library is first opened. */
+  fetchLibrary(): Promise<ScenarioLibrary>;
+  /** How a scenario of the library ends; null when it could not be made. */
+  fetchPreview(name: string): Promise<ScenarioPreview | null>;
+  /** Of the library, from its start. The run before it can be had back by undo. */
+  openScenario(name: string, how: { readonly playing: boolean }): Promise<void>;
+  /** Any seed will do. */
+  surpriseMe(): void;
+  /** What is wrong with it; nothing changes. */
+  checkScenario(text: string): Promise<readonly TextProblem[]>;
+  /** Opens the scenario that a text describes, from its start; with problems it does not, and nothing changes. */
+  openScenarioText(text: string): Promise<readonly TextProblem[]>;
+  /** The run that is shown, up to the end of what is known, as the text of a scenario file, with its notes and questions. */
+  fetchScenarioText(title: string): Promise<string>;
+  /** What failed of the scenario that is open, played anew: steps and expectations, in sentences. */
+  rehearse(text: string): Promise<readonly TextProblem[]>;
+}
+
+export interface Scenarios extends ScenarioActions {
+  /** A scenario of the library as a run, from its start; null for a name that is none, or without a worker. */
+  runOf(name: string): Promise<StoredRun | null>;
+  /** What a scenario of the library is when it is played; null likewise. */
+  performanceOf(name: string): Promise<ScenarioResult | null>;
+  /** Of the library, or by its text: how it is called, what it is when it is played; null likewise. */
+  played(source: Source): Promise<Sourced | null>;
+}
+
+type Source = { readonly scenario: string } | { readonly text: string };
+interface Sourced extends ScenarioSuccess {
+  readonly text: string;
+}
+
+export function createScenarios(parts: Parts): Scenarios {
+  const { store, environment } = parts;
+  const performing = createScenarioRunner(parts);
+  trackCompletion(parts, performing.known);
+
+  async function played(source: Source): Promise<Sourced | null> {
+    const text = 'text' in source ? source.text : await loadScenarioText(source.scenario);
+    const whole = text === null ? null : await performing.playOurs(text);
+    return text !== null && whole !== null ? { ...whole, text } : null;
+  }
+  async function runNamed(name: string): Promise<StoredRun | null> {
+    const whole = await played({ scenario: name });
+    return whole && toScenarioRun(whole.performance, { name, title: whole.title, text: whole.text });
+  }
+
+  async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
+    const problem = await parts.runs.visit(stored, { playing, entry: true });
+    if (problem === '') store.setState({ page: 'run' });
+    else parts.notices.say('problem', scenarioText.refused(problem));
+    return problem === '';
+  }
+
+  async function surpriseMe(): Promise<void> {
+    const seed = environment.freshSeed();
+    const performance = await performing.surprise(seed);
+    if (performance === null) return;
+    if (!(await visit(toScenarioRun(performance, { name: '', title: scenarioText.surprise(seed), text: '' }), true)))
+      return;
+    const { options, commands } = performance.run;
+    const faults = commands.filter(({ name, args }) => isFault(name, args)).length;
+    const another = { label: scenarioText.another, run: () => void surpriseMe() };
+    parts.notices.say('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
+  }
+
+  return {
+    runOf: runNamed,
+    performanceOf: async (name) => (await played({ scenario: name }))?.performance ?? null,
+    played,
+    fetchLibrary: loadLibrary,
+    async fetchPreview(name) {
+      const text = await loadScenarioText(name);
+      return text === null ? null : performing.preview(text);
+    },
+    async openScenario(name, { playing }) {
+      const stored = await runNamed(name);
+      if (stored === null) parts.notices.say('problem', scenarioText.notThere(name));
+      else await visit(stored, playing);
+    },
+    surpriseMe,
+    checkScenario: performing.check,
+    async openScenarioText(text) {
+      const played = await performing.play(text);
+      if ('problems' in played) return played.problems;
+      await visit(toScenarioRun(played.performance, { name: '', title: played.title, text }), false);
+      return [];
+    },
+    async fetchScenarioText(title) {
+      const state = store.getState();
+      const { bookmarks, branch, scenario, lesson } = state;
+      const marked = bookmarks.filter((one) => one.branch === branch && one.note !== '');
+      // As it was written it says more than a record of it: what is expected, and for whom it is.
+      if (scenario?.text && scenario.title === title && marked.length === 0 && !lesson && isScenarioUnchanged(state))
+        return scenario.text;
+      const notes = [
+        ...getBranchStory(state).map(({ moment, note, question }) => ({
+          moment,
+          note,
+          question: atEnd(toCompleteQuestion(question)),
+        })),
+        ...marked.map(({ moment, note }) => ({ moment, note, question: null })),
+      ];
+      const answer = await parts.session.ask({ type: 'record', title, notes });
+      return answer?.type === 'recorded' ? answer.text : '';
+    },
+    async rehearse(text) {
+      const played = await performing.play(text);
+      return 'problems' in played ? played.problems : played.unmet;
+    },
+  };
+}
+
+/** A record has no labelled steps. */
+const atEnd = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
+  question === null || question.until === '' ? question : { ...question, until: 'end' };

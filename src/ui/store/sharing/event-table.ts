@@ -1,0 +1,34 @@
+/** All events as a table for spreadsheets (RFC 4180). */
+import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
+import { CLIENT, type EventRow } from '../../../history/index.ts';
+import type { Parts } from '../parts.ts';
+import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
+
+const COLUMNS = ['time', 'n', 'kind', 'server', 'message', 'rules', 'sentence'] as const;
+
+/** Null when the worker is gone. Times are seconds; `n` counts from 1. */
+export async function fetchEventTable({ session }: Parts): Promise<string | null> {
+  const lines = [COLUMNS.join(',')];
+  for (let from: number | null = 0; from !== null;) {
+    const answer = await session.ask({ type: 'rows', from });
+    if (answer?.type !== 'rows') return null;
+    for (const row of answer.rows) lines.push(lineOf(row));
+    from = answer.next;
+  }
+  return lines.join(CSV_LINE_END) + CSV_LINE_END;
+}
+
+function lineOf(row: EventRow): string {
+  const { at, id, kind, server, message, fired } = row;
+  const rules = [...new Set(fired.map(({ rule }) => rule))].join(' ');
+  const time = `${Math.floor(at / 1_000_000)}.${String(at % 1_000_000).padStart(6, '0')}`;
+  const who = server === CLIENT ? 'client' : `S${server}`;
+  return [time, id + 1, kind, who, message === 0 ? '' : `m${message}`, rules, plainly(row)]
+    .map(formatCsvCell)
+    .join(',');
+}
+
+const plainly = (row: EventRow): string =>
+  sentencesOf(row)
+    .map((sentence) => plainText(spokenSentence(sentence)))
+    .join(' ');

@@ -1,0 +1,114 @@
+/** Gives the run to others: as a link, as a trace, as a table. */
+import type { Parts } from '../parts.ts';
+import { writeRunHash } from '../links/link-writer.ts';
+import { storeText } from '../text.ts';
+
+/**
+ * Where whoever opens a link begins; `step`: at that of the open lesson, with its text and its question; `question`: at
+ * the one that the scenario asks here, without its answer and without anything that comes later.
+ */
+export type LinkStart = 'step' | 'question' | 'moment' | 'start' | 'blank';
+
+export interface ShareLink {
+  /** The whole address. */
+  readonly link: string;
+  /** The part from `#` on, with it. */
+  readonly hash: string;
+  /** Commands of the run that travel in it. */
+  readonly acts: number;
+  readonly servers: number;
+  /** Branches that travel beside the shown one. */
+  readonly branches: number;
+  /** It is longer than what every chat program carries: a file is the way out. */
+  readonly tooLong: boolean;
+  /** Others cannot open it: it points to this machine, or to a file. */
+  readonly local: boolean;
+}
+
+export interface SharingActions {
+  /** Null when there is no run yet. */
+  fetchLink(opensAt: LinkStart): Promise<ShareLink | null>;
+  /** Where others find this page: '' for where it is. Remembered on this device. The answer is '' or what is wrong. */
+  setAddressForOthers(address: string): string;
+  /** As it is set; the default of the build, or where the page is. */
+  addressForOthers(): string;
+  /** Lines of the trace; `next` goes on from there and is null after the last. */
+  fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null>;
+  /** All events up to the end of what is known, as CSV. */
+  fetchTable(): Promise<string | null>;
+  /** The hash of the state that is shown: equal states have equal hashes, here and everywhere. */
+  fetchDigest(): Promise<string | null>;
+}
+
+/** Under which the address for others is stored. */
+const KEY = 'address';
+/** A message of some chat programs holds no more characters. */
+const LONGEST = 2000;
+/** Characters of a trace at once. */
+const TRACE_PART = 400_000;
+
+export function createSharing(parts: Parts): SharingActions {
+  const { environment } = parts;
+  const { getState } = parts.store;
+  let given: string | null = null;
+
+  function addressForOthers(): string {
+    given ??=
+      parts.storage.load(KEY, (value) => (typeof value === 'string' && problemOf(value) === '' ? value : '')) ?? '';
+    return given || environment.defaultAddress() || environment.address();
+  }
+
+  return {
+    addressForOthers,
+    setAddressForOthers(typed) {
+      const to = typed.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
+      const problem = problemOf(to);
+      if (problem !== '') return problem;
+      given = to;
+      parts.storage.save(KEY, to);
+      return '';
+    },
+    async fetchLink(opensAt) {
+      const state = getState();
+      const { run, branches } = state;
+      if (run === null) return null;
+      const hash = `#${await writeRunHash({ state, branches: await parts.runStorage.branches(), opensAt }, parts)}`;
+      const link = addressForOthers() + hash;
+      const isBare = opensAt === 'blank' || opensAt === 'step';
+      return {
+        link,
+        hash,
+        acts: isBare ? 0 : run.commands.length,
+        servers: run.options.servers,
+        branches: isBare ? 0 : branches.length - 1,
+        tooLong: link.length > LONGEST,
+        local: isLocalUrl(link),
+      };
+    },
+    async fetchTrace(from) {
+      const answer = await parts.session.ask({ type: 'trace', from, limit: TRACE_PART });
+      return answer?.type === 'trace' ? { lines: answer.lines, next: answer.next } : null;
+    },
+    fetchTable: () => import('./event-table.ts').then(({ fetchEventTable: tableOf }) => tableOf(parts)),
+    async fetchDigest() {
+      const answer = await parts.session.ask({ type: 'digest' });
+      return answer?.type === 'digest' ? (answer.digest >>> 0).toString(16).padStart(8, '0') : null;
+    },
+  };
+}
+
+/** It is written into every link, before `?embed` and `#`. */
+function problemOf(address: string): string {
+  if (address === '') return '';
+  if (!/^https?:\/\/[^/]/i.test(address) || !URL.canParse(address)) return storeText.noAddress;
+  const { username, password } = new URL(address);
+  if (username + password !== '') return storeText.secretAddress;
+  return /[?#]/.test(address) ? storeText.longAddress : '';
+}
+
+/** Whether an address leads nobody else anywhere: to this very machine, or to a file on it. */
+export function isLocalUrl(address: string): boolean {
+  if (!URL.canParse(address)) return true;
+  const { protocol, hostname } = new URL(address);
+  return !/^https?:$/.test(protocol) || /^(localhost|.*\.localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);
+}

@@ -1,0 +1,169 @@
+import { memo, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { icons } from '../../kit/controls/index.ts';
+import { LazyMenu, LazyPopup } from '../../kit/controls/lazy-popups.tsx';
+import { BRANCH_HEIGHT, branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
+import type { TimeScale } from '../../geometry/timeline/window.ts';
+import { branchSummary, branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';
+import { actions, type BranchInfo, useStore } from '../../store/index.ts';
+import { type RovingGrid, useRovingGrid } from '../../hooks/use-roving-grid.ts';
+import { useBranchRemoval } from '../../hooks/use-branch-removal.ts';
+import { NoteForm } from '../dialogs/DialogField.tsx';
+import { BranchLanes } from './BranchLanes.tsx';
+import styles from './Branches.module.css';
+
+export const branchStripText = {
+  strip: 'Branches: the futures of this run',
+  show: (id: number, name: string, line: string, shown: boolean) =>
+    `Branch ${id}, ${name}, ${line}${shown ? ', shown' : ''}.`,
+  shown: 'shown here',
+  compare: 'Compare',
+  compareWith: (id: number) => `Compare with branch ${id}`,
+  more: (id: number) => `Branch ${id}: more`,
+  rename: 'Rename…',
+  remove: 'Delete',
+  name: 'Name',
+} as const;
+
+/** To show, to compare, more. */
+const COLUMNS = 3;
+
+/** The futures of the run as thin parallel timelines above the one that is shown (design §7a). */
+export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout: RowLayout; time: TimeScale }) {
+  const branches = useStore((state) => state.branches);
+  const shown = useStore((state) => state.branch);
+  const comparing = useStore((state) => state.comparing);
+  const { gridProps, cellProps } = useRovingGrid(branches.length, () => COLUMNS);
+  const remove = useBranchRemoval(gridProps.ref);
+  const height = branchesHeight(branches.length, layout.screen);
+  return (
+    <section className={styles.strip} style={{ height }} aria-label={branchStripText.strip}>
+      <div className={styles.scroll} style={{ height: branches.length * BRANCH_HEIGHT }}>
+        <BranchLanes branches={branches} shown={shown} time={time} gutter={layout.gutter} />
+        <div {...gridProps} role="grid" aria-label={branchStripText.strip}>
+          {branches.map((branch, i) => (
+            <BranchRow
+              key={branch.id}
+              branch={branch}
+              shown={branch.id === shown}
+              compared={branch.id === comparing}
+              stays={branchRemovalBlocker(branch, branches.length)}
+              onRemove={() => remove(branch.id)}
+              cell={(column) => cellProps(i, column)}
+            />
+          ))}
+        </div>
+      </div>
+    </section>
+  );
+});
+
+interface Props {
+  readonly branch: BranchInfo;
+  readonly shown: boolean;
+  readonly compared: boolean;
+  /** Why it cannot be removed; '' = it can. */
+  readonly stays: string;
+  readonly onRemove: () => void;
+  readonly cell: (column: number) => ReturnType<RovingGrid['cellProps']>;
+}
+
+/** Its number and its words over the line, and what can be done with it. */
+function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
+  const [menu, setMenu] = useState<MenuProps['at'] | null>(null);
+  const { id } = branch;
+  const [name, line] = [branchName(branch), branchSummary(branch)];
+  const compare = () => actions.compareWith(compared ? 0 : id);
+  const choose = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
+    if (shiftKey && !shown) compare();
+    else actions.showBranch(id);
+  };
+  return (
+    <div role="row" className={styles.row} data-shown={shown || undefined}>
+      <span role="gridcell">
+        <button
+          type="button"
+          className={styles.name}
+          aria-label={branchStripText.show(id, name, line, shown)}
+          onClick={choose}
+          {...cell(0)}
+        >
+          <i className={styles.number}>{id}</i>
+          <b>{name}</b>
+          <span>{shown ? branchStripText.shown : line}</span>
+        </button>
+      </span>
+      <span role="gridcell" className={styles.acts}>
+        <button
+          type="button"
+          className={styles.act}
+          aria-label={branchStripText.compareWith(id)}
+          aria-pressed={compared}
+          aria-disabled={shown || undefined}
+          data-hidden={shown || undefined}
+          onClick={() => !shown && compare()}
+          {...cell(1)}
+        >
+          {branchStripText.compare}
+        </button>
+      </span>
+      <span role="gridcell">
+        <button
+          type="button"
+          className={styles.act}
+          aria-label={branchStripText.more(id)}
+          aria-haspopup="menu"
+          onClick={({ currentTarget }) => {
+            const { left, bottom } = currentTarget.getBoundingClientRect();
+            setMenu({ x: left, y: bottom });
+          }}
+          {...cell(2)}
+        >
+          <icons.Down />
+        </button>
+      </span>
+      {menu && <BranchMenu {...{ branch, name, stays, onRemove }} at={menu} onClose={() => setMenu(null)} />}
+    </div>
+  );
+}
+
+interface MenuProps extends Pick<Props, 'branch' | 'stays' | 'onRemove'> {
+  readonly name: string;
+  readonly at: { readonly x: number; readonly y: number };
+  readonly onClose: () => void;
+}
+
+/** Another name for a branch, or its end. */
+function BranchMenu({ branch: { id }, name, at, stays, onRemove, onClose }: MenuProps) {
+  const [naming, setNaming] = useState(false);
+  if (naming)
+    return (
+      <LazyPopup label={name} at={at} onClose={onClose}>
+        <NoteForm
+          inPopup
+          label={branchStripText.name}
+          initial={name}
+          onCancel={onClose}
+          onDone={(text) => {
+            onClose();
+            actions.renameBranch(id, text);
+          }}
+        />
+      </LazyPopup>
+    );
+  return (
+    <LazyMenu
+      label={name}
+      items={[
+        { id: 'rename', label: branchStripText.rename },
+        { id: 'remove', label: branchStripText.remove, unavailable: stays },
+      ]}
+      at={at}
+      onChoose={(chosen) => {
+        if (chosen === 'rename') return setNaming(true);
+        onClose();
+        onRemove();
+      }}
+      onClose={onClose}
+    />
+  );
+}

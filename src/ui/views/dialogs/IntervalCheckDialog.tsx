@@ -1,0 +1,114 @@
+import { type FormEvent, useState } from 'react';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { barSentence, barTimes } from '../../../narration/linearizability/operation-text.ts';
+import {
+  conflictCauseText,
+  conflictCauseTitle,
+  conflictTitle,
+} from '../../../narration/linearizability/conflict-reasons.ts';
+import { formatClock } from '../../../narration/core/numbers.ts';
+import type {
+  LinearizabilityViolation,
+  LinearizabilityResult,
+  CheckedTimeRange as Times,
+} from '../../../history/client-verdict.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { DialogField } from './DialogField.tsx';
+import { parseTypedTime } from './GoToTimeDialog.tsx';
+import { dialogText as shared } from './text.ts';
+import styles from './dialogs.module.css';
+
+const words = {
+  title: 'Check a stretch of the history',
+  how: 'One wrong answer spoils a history for good. The answers within a stretch can be judged by themselves. Earlier writes still count: they made the values.',
+  from: 'From',
+  to: 'To',
+  check: 'Check',
+  ahead: (now: number) => `The present is at ${formatClock(now)} s. Answers after it are not checked.`,
+  backwards: 'It must not end before it begins.',
+  failed: 'It could not be checked. Try again.',
+  between: ({ from, to }: Times) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
+  found: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
+} as const;
+
+const ENDS = ['from', 'to'] as const;
+type Texts = Readonly<Record<(typeof ENDS)[number], string>>;
+const USUAL_LENGTH = 300_000;
+/** The clock shows whole milliseconds, so an end means all of its millisecond. */
+const REST_OF_MILLISECOND = 999;
+
+/** Whether one order explains the answers between two times. */
+export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void }) {
+  const [texts, setTexts] = useState<Texts>(() => {
+    const { clock } = useStore.getState();
+    return { from: formatClock(Math.max(0, clock - USUAL_LENGTH)), to: formatClock(clock) };
+  });
+  const [problems, setProblems] = useState<Partial<Texts>>({});
+  const [checked, setChecked] = useState<{
+    readonly times: Times;
+    readonly finding: LinearizabilityResult | null;
+  } | null>(null);
+  const check = async (event: FormEvent) => {
+    event.preventDefault();
+    const times = { from: parseTypedTime(texts.from), to: parseTypedTime(texts.to) };
+    const found = problemsOf(times, useStore.getState().clock);
+    setProblems(found);
+    setChecked(null);
+    if (found.from || found.to) return;
+    setChecked({ times, finding: await actions.fetchFinding({ ...times, to: times.to + REST_OF_MILLISECOND }) });
+  };
+  const finding = checked?.finding;
+  return (
+    <Dialog title={words.title} closeLabel={shared.close} onClose={onClose}>
+      <p>{words.how}</p>
+      <form className={styles.stretch} onSubmit={(event) => void check(event)}>
+        {ENDS.map((end) => (
+          <DialogField
+            key={end}
+            label={words[end]}
+            first={end === 'from'}
+            value={texts[end]}
+            problem={problems[end] ?? ''}
+            onFocus={(event) => event.currentTarget.select()}
+            onChange={(text) => setTexts({ ...texts, [end]: text })}
+          />
+        ))}
+        <div className={styles.foot}>
+          <Button look="primary" type="submit">
+            {words.check}
+          </Button>
+        </div>
+      </form>
+      <p role="status" className={styles.label}>
+        {checked && (finding ? `${words.between(checked.times)} ${words.found[finding.kind]}` : words.failed)}
+      </p>
+      {finding?.kind === 'notLinearizable' && <Conflict conflict={finding.conflict} />}
+    </Dialog>
+  );
+}
+
+function problemsOf({ from, to }: Times, now: number): Partial<Texts> {
+  const problemOf = (at: number): string => (Number.isNaN(at) ? shared.goTo.noTime : at > now ? words.ahead(now) : '');
+  return { from: problemOf(from), to: problemOf(to) || (to < from ? words.backwards : '') };
+}
+
+function Conflict({ conflict }: { readonly conflict: LinearizabilityViolation }) {
+  const { operations, cause } = conflict;
+  return (
+    <div className={styles.conflict}>
+      <p>{conflictTitle(conflict)}:</p>
+      <ol>
+        {operations.map((bar) => (
+          <li key={bar.id}>
+            {barSentence(bar)}, {barTimes(bar)}.
+          </li>
+        ))}
+      </ol>
+      {cause && (
+        <p>
+          {conflictCauseTitle(cause)}. {conflictCauseText(cause)}
+        </p>
+      )}
+    </div>
+  );
+}

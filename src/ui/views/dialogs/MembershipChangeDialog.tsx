@@ -1,0 +1,78 @@
+import { range } from 'd3';
+import { useState } from 'react';
+import { assessMembershipChange } from '../../components/membership/change-assessment.ts';
+import {
+  withMemberKind,
+  type MemberKind,
+  memberKindOf,
+  plannedConfiguration,
+} from '../../components/membership/planned-configuration.ts';
+import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
+import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
+import { actions, MAX_SERVER_ID, useStore } from '../../store/index.ts';
+import { dialogText } from './text.ts';
+import styles from './dialogs.module.css';
+
+const w = dialogText.members;
+const PLACES = (['voter', 'learner', 'none'] satisfies MemberKind[]).map((value) => ({
+  value,
+  label: w.places[value],
+}));
+/** New servers that can be chosen besides those there are. */
+const MORE = 2;
+
+/** The choice that stands at the first server. */
+const beginsAtFirst = (list: HTMLElement | null) => markInitialFocus(list?.querySelector('input:checked') ?? null);
+
+/** Who is to be a member, and before anybody confirms it, what that takes. */
+export function MembershipChangeDialog({ onClose }: { readonly onClose: () => void }) {
+  const members = useStore((state) => state.members);
+  const size = useStore((state) => state.size);
+  const atOnce = useStore((state) => state.unsafe.includes('switchesDirectly'));
+  // What comes next begins where all that has been asked for ends.
+  const before = plannedConfiguration(members);
+  const [wanted, setWanted] = useState({ voters: before.voters, learners: before.learners });
+  const [problem, setProblem] = useState('');
+  const verdict = assessMembershipChange(before, wanted, size, atOnce);
+  const last = Math.min(MAX_SERVER_ID, Math.max(size, ...wanted.voters, ...wanted.learners) + MORE);
+  const confirm = async () => {
+    const refusal = await actions.command('changeMembers', wanted);
+    if (refusal === '') onClose();
+    else setProblem(refusal);
+  };
+  return (
+    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
+      <ul ref={beginsAtFirst} className={styles.members}>
+        {range(1, last + 1).map((id) => (
+          <li key={id}>
+            <b>S{id}</b>
+            <span>{id > size && w.isNew}</span>
+            <ToggleGroup
+              label={w.server(id, id > size)}
+              choices={PLACES}
+              value={memberKindOf(wanted, id)}
+              onChange={(place) => {
+                setWanted(withMemberKind(wanted, id, place));
+                setProblem('');
+              }}
+            />
+          </li>
+        ))}
+      </ul>
+      <p role="status" className={styles.verdict} data-possible={verdict.isPossible}>
+        {verdict.text}
+      </p>
+      {problem && (
+        <p role="alert" className={styles.problem}>
+          {problem}
+        </p>
+      )}
+      <div className={styles.foot}>
+        <Button onClick={onClose}>{w.cancel}</Button>
+        <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void confirm()}>
+          {w.confirm}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,33 @@
+import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
+import { openSetting } from '../../components/asked-dial.ts';
+import { selectHasSidePanel } from '../../components/clients/client-settings.ts';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { useStore } from '../../store/index.ts';
+import { OperationForm } from '../side-panel/clients/OperationForm.tsx';
+import { dialogText } from './text.ts';
+import styles from './dialogs.module.css';
+
+/** A client's write or read: at first by the selected client, and to the selected server. */
+export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
+  const kind = useStore(({ dialog }) => (dialog === 'read' ? dialog : 'write'));
+  const hasDials = useStore(selectHasSidePanel);
+  const toDial = () => {
+    onClose();
+    openSetting(`${kind}Rate`);
+  };
+  return (
+    <Dialog key={kind} title={dialogText[kind].title} closeLabel={dialogText.close} onClose={onClose}>
+      <div
+        ref={(element) => markInitialFocus(element?.querySelector('input:not([type=radio])') ?? null)}
+        className={styles.roomy}
+      >
+        <OperationForm only={kind} onSent={onClose} />
+        {hasDials && (
+          <Button look="quiet" onClick={toDial}>
+            {dialogText[kind].many}
+          </Button>
+        )}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,108 @@
+import { useEffect } from 'react';
+import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { formatClock, formatCount, formatSpan } from '../../../narration/core/numbers.ts';
+import type { OperationBar, ReadModeComparison as Compared, ReadModeOutcome } from '../../../history/client-verdict.ts';
+import { actions, catalog } from '../../store/index.ts';
+import { LINEARIZABILITY, CheckMark } from '../side-panel/safety/SafetyStrip.tsx';
+import { dialogText as shared } from './text.ts';
+import styles from './ReadModesDialog.module.css';
+
+const words = {
+  title: 'Six ways to read, in this run',
+  waiting: 'The run is played again with each way…',
+  tooLong: 'This run is too long to be played six times. Go to an earlier moment.',
+  how: (until: number) => `The same start and the same acts, played up to ${formatClock(until)} s with each way.`,
+  way: 'Way',
+  read: ({ client, key, from }: OperationBar) => `C${client} reads ${key} at ${formatClock(from)} s`,
+  reads: 'All reads',
+  verdict: 'History',
+  verdicts: { linearizable: 'linearizable', notLinearizable: 'not linearizable', undecided: 'undecided' },
+  noAnswer: 'no answer',
+  gets: ({ value, stale }: OperationBar) => `gets ${value ?? 'no value'}${stale ? ': stale' : ''}`,
+  after: ({ from, to }: OperationBar) => `after ${formatSpan(to - from)}`,
+  answered: ({ answered, reads, stale }: ReadModeOutcome) =>
+    `${formatCount(answered)} of ${formatCount(reads)} answered${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
+  wait: (wait: number) => `half within ${formatSpan(wait)}`,
+  replay: 'Replay',
+  replayHow: (how: string) => `Replay with reads ${how}`,
+  shown: 'This run',
+  note: 'A way that can be stale is often right by luck. Lease switches on loyal voters and CheckQuorum too.',
+} as const;
+
+/** What the clients would have been told with each way of reading, and the way into each of these runs. */
+export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
+  // Each new moment would be played six times.
+  useEffect(() => actions.pause(), []);
+  const answer = useWorkerQuery(actions.fetchSixWays, true);
+  const compared = answer?.compared;
+  return (
+    <Dialog title={words.title} closeLabel={shared.close} onClose={onClose} className={styles.dialog}>
+      <p role="status">{answer === undefined ? words.waiting : compared ? words.how(compared.until) : words.tooLong}</p>
+      {compared && <Table compared={compared} onClose={onClose} />}
+    </Dialog>
+  );
+}
+
+function Table({ compared: { read, ways }, onClose }: { readonly compared: Compared; readonly onClose: () => void }) {
+  return (
+    <>
+      <table className={styles.table}>
+        <thead>
+          <tr>
+            <th scope="col">{words.way}</th>
+            <th scope="col">{read ? words.read(read) : words.reads}</th>
+            <th scope="col">{words.verdict}</th>
+            <td />
+          </tr>
+        </thead>
+        <tbody>
+          {ways.map((outcome) => {
+            const { way, verdict, isShown } = outcome;
+            const { label, how, words: gives } = catalog.ways.find(({ id }) => id === way)!;
+            const replay = () => {
+              onClose();
+              actions.replayWith(way);
+            };
+            return (
+              <tr key={way}>
+                <th scope="row">
+                  {label} <small>{gives}</small>
+                </th>
+                {read ? <OneRead read={outcome.read!} /> : <AllReads outcome={outcome} />}
+                <td>
+                  <span className={styles.verdict}>
+                    <CheckMark holds={LINEARIZABILITY[verdict].holds} /> <span>{words.verdicts[verdict]}</span>
+                  </span>
+                </td>
+                <td>
+                  {isShown ? (
+                    words.shown
+                  ) : (
+                    <Button aria-label={words.replayHow(how)} onClick={replay}>
+                      {words.replay}
+                    </Button>
+                  )}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      <p className={styles.note}>{words.note}</p>
+    </>
+  );
+}
+
+const OneRead = ({ read }: { readonly read: OperationBar }) => (
+  <td data-stale={read.stale}>
+    <b>{read.outcome === 'done' ? words.gets(read) : words.noAnswer}</b>{' '}
+    {read.outcome === 'done' && <small>{words.after(read)}</small>}
+  </td>
+);
+
+const AllReads = ({ outcome }: { readonly outcome: ReadModeOutcome }) => (
+  <td data-stale={outcome.stale > 0 || undefined}>
+    <b>{words.answered(outcome)}</b> {outcome.wait !== null && <small>{words.wait(outcome.wait)}</small>}
+  </td>
+);

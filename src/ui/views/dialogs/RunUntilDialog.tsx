@@ -1,0 +1,131 @@
+import { type FormEvent, useState } from 'react';
+import {
+  buildCondition,
+  initialParameterValue,
+  parameterOptions,
+} from '../../components/commands/condition-parameters.ts';
+import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
+import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
+import { OFFERED_CONDITIONS, type OfferedCondition } from '../../../narration/navigation/run-until.ts';
+import { whyUnsupported } from '../../../model-checker/supported-checks.ts';
+import type { CommandArgs } from '../../../sim/state/types.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { DialogField } from './DialogField.tsx';
+import { dialogText } from './text.ts';
+import styles from './dialogs.module.css';
+
+const w = dialogText.runUntil;
+type Params = OfferedCondition['params'];
+
+const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
+  ({ kind: 'condition', condition: buildCondition(condition, args) }) as const;
+
+/** Every condition of the registry; one with parameters opens its form. */
+export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
+  const [open, setOpen] = useState('');
+  const [scope, setScope] = useState<'this' | 'all'>('this');
+  const presenting = useStore((state) => state.presenting);
+  const conditions = OFFERED_CONDITIONS.filter((one) => scope === 'this' || whyUnsupported(questionOf(one)) === null);
+  const run = (condition: OfferedCondition, args: CommandArgs) => {
+    onClose();
+    if (scope === 'this') actions.runUntil(condition.id, args);
+    else actions.askAllRuns({ question: questionOf(condition, args) });
+  };
+  return (
+    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
+      {!presenting && <ToggleGroup label={w.where} choices={w.scopes} value={scope} onChange={setScope} />}
+      <ul className={styles.conditions}>
+        {conditions.map((condition, i) => (
+          <li key={condition.id}>
+            <button
+              type="button"
+              ref={i === 0 ? markInitialFocus : undefined}
+              aria-expanded={condition.params.length > 0 ? open === condition.id : undefined}
+              onClick={() => (condition.params.length > 0 ? setOpen(condition.id) : run(condition, {}))}
+            >
+              {condition.words.label}
+              {condition.params.length > 0 && '…'}
+            </button>
+            {open === condition.id && (
+              <Form
+                verb={scope === 'this' ? w.run : w.search}
+                params={condition.params}
+                onRun={(args) => run(condition, args)}
+              />
+            )}
+          </li>
+        ))}
+      </ul>
+    </Dialog>
+  );
+}
+
+function Form(props: { readonly verb: string; readonly params: Params; readonly onRun: (args: CommandArgs) => void }) {
+  const { verb, params, onRun } = props;
+  const size = useStore((state) => state.size);
+  const [values, setValues] = useState<Readonly<Record<string, string>>>(() =>
+    Object.fromEntries(params.map((param) => [param.name, initialParameterValue(param)])),
+  );
+  const [problem, setProblem] = useState({ name: '', text: '' });
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const args: Record<string, string | number> = {};
+    for (const param of params) {
+      const value = values[param.name]!;
+      if (param.type === 'choice' || param.type === 'text') args[param.name] = value;
+      else {
+        const figure = value.trim() === '' ? Number.NaN : Number(value) * (param.type === 'duration' ? 1000 : 1);
+        if (param.type === 'integer' && !(Number.isInteger(figure) && figure >= param.min && figure <= param.max))
+          return setProblem({ name: param.name, text: w.outside(param.label, param.min, param.max) });
+        args[param.name] = figure;
+      }
+    }
+    onRun(args);
+  };
+  const change = (name: string) => (value: string) => {
+    setValues({ ...values, [name]: value });
+    setProblem({ name: '', text: '' });
+  };
+  return (
+    <form className={styles.conditionForm} onSubmit={submit}>
+      {params.map((param) => (
+        <Asked
+          key={param.name}
+          param={param}
+          size={size}
+          value={values[param.name]!}
+          problem={problem.name === param.name ? problem.text : ''}
+          onChange={change(param.name)}
+        />
+      ))}
+      <Button look="primary" type="submit">
+        {verb}
+      </Button>
+    </form>
+  );
+}
+
+function Asked(props: {
+  readonly param: Params[number];
+  readonly size: number;
+  readonly value: string;
+  readonly problem: string;
+  readonly onChange: (value: string) => void;
+}) {
+  const { param, size, value, problem, onChange } = props;
+  const options = parameterOptions(param, size);
+  if (options === null)
+    return <DialogField label={param.label} value={value} problem={problem} inputMode="numeric" onChange={onChange} />;
+  return (
+    <label className={styles.choice}>
+      {param.label}
+      <select value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+        {options.map(([id, label]) => (
+          <option key={id} value={id}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,72 @@
+import { useState } from 'react';
+import { startTour } from '../../components/tour/first-visit.ts';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { DialogField } from './DialogField.tsx';
+import { dialogText } from './text.ts';
+import styles from './dialogs.module.css';
+
+/** One line of the list. */
+export interface ShortcutRow {
+  readonly group: string;
+  /** The keys as they stand on a keyboard: `Shift + K`. */
+  readonly keys: readonly string[];
+  readonly does: string;
+  /** What must be the case; '' = it always works. */
+  readonly when: string;
+}
+
+/** All keys that do something, by group, searchable. */
+export function ShortcutsDialog({
+  rows,
+  onClose,
+}: {
+  readonly rows: readonly ShortcutRow[];
+  readonly onClose: () => void;
+}) {
+  const [search, setSearch] = useState('');
+  const singleKeys = useStore((state) => state.singleKeys);
+  const presenting = useStore((state) => state.presenting);
+  const wanted = search.trim().toLowerCase();
+  const found = rows.filter((row) => `${row.keys.join(' ')} ${row.does} ${row.when}`.toLowerCase().includes(wanted));
+  const groups = [...new Set(found.map((row) => row.group))];
+  return (
+    <Dialog title={dialogText.keys.title} closeLabel={dialogText.close} onClose={onClose}>
+      {!singleKeys && (
+        <p className={styles.off}>
+          {dialogText.keys.off} <Button onClick={() => actions.setSingleKeys(true)}>{dialogText.keys.switchOn}</Button>
+        </p>
+      )}
+      <DialogField label={dialogText.keys.search} role="searchbox" first value={search} onChange={setSearch} />
+      {/* In front of a class nothing takes the place of what is presented. */}
+      {!presenting && (
+        <p className={styles.tour}>
+          {dialogText.keys.tour} <Button onClick={startTour}>{dialogText.keys.startTour}</Button>
+        </p>
+      )}
+      {groups.map((group) => (
+        <section key={group} className={styles.keys}>
+          <h3>{group}</h3>
+          <dl>
+            {found
+              .filter((row) => row.group === group)
+              .map((row) => (
+                <div key={row.does}>
+                  <dt>
+                    {row.keys.map((key) => (
+                      <kbd key={key}>{key}</kbd>
+                    ))}
+                  </dt>
+                  <dd>
+                    {row.does}
+                    {row.when && <span className={styles.when}>{dialogText.keys.when(row.when)}</span>}
+                  </dd>
+                </div>
+              ))}
+          </dl>
+        </section>
+      ))}
+      {found.length === 0 && <p role="status">{dialogText.keys.none(search.trim())}</p>}
+    </Dialog>
+  );
+}

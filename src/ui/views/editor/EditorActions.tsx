@@ -1,0 +1,98 @@
+import { useId, useState, type FormEvent } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import { actions, type TextProblem } from '../../store/index.ts';
+import { versionNoticeIn } from '../../../formats/scenario/file/version.ts';
+import { saveFile, slugify } from '../../components/image-export/files.ts';
+import { type JumpToPosition, ProblemList, problemsTone } from './CodeEditor.tsx';
+import { titleInSource } from './template.ts';
+import { editorText } from './text.ts';
+import styles from './ScenarioEditor.module.css';
+
+interface Props {
+  readonly text: string;
+  readonly isSound: boolean;
+  /** The answer is '' or why not. */
+  readonly onSave: (name: string, text: string) => Promise<string>;
+  readonly onSay: (tone: 'good' | 'problem', sentence: string) => void;
+  readonly onJump: JumpToPosition;
+}
+
+/** What can be done with the text. */
+export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
+  const [named, setNamed] = useState<string | null>(null);
+  const id = useId();
+  const title = titleInSource(text);
+  const notice = versionNoticeIn(text);
+  const name = named ?? title;
+
+  const open = async () => {
+    const [first] = await actions.openScenarioText(text).catch(() => [{ problem: editorText.failedToLoad }]);
+    if (first) onSay('problem', first.problem);
+  };
+  const download = () => {
+    const file = `${slugify(title) || 'scenario'}.json`;
+    saveFile(new Blob([text], { type: 'application/json' }), file);
+    onSay('good', editorText.downloaded(file));
+  };
+  const save = async (event: FormEvent) => {
+    event.preventDefault();
+    const problem = await onSave(name, text).catch(() => editorText.failedToLoad);
+    if (problem !== '') onSay('problem', problem);
+    else onSay('good', editorText.savedAs(name.trim()));
+    setNamed(null);
+  };
+  return (
+    <section className={styles.part} aria-label={editorText.text}>
+      <div className={styles.row}>
+        <Button look="primary" unavailable={!isSound} onClick={() => void open()} aria-describedby={`${id}-open`}>
+          {editorText.open}
+        </Button>
+        <Button onClick={download}>{editorText.download}</Button>
+      </div>
+      <p id={`${id}-open`}>{isSound ? editorText.openNote : editorText.mendFirst}</p>
+      {isSound && notice !== '' && <p role="status">{notice}</p>}
+      <form className={styles.nameForm} onSubmit={(event) => void save(event)}>
+        <label htmlFor={`${id}-name`}>{editorText.name}</label>
+        <input
+          id={`${id}-name`}
+          autoComplete="off"
+          value={name}
+          onChange={({ currentTarget }) => setNamed(currentTarget.value)}
+        />
+        <Button type="submit">{editorText.save}</Button>
+      </form>
+      <Rehearsal key={text} text={text} isSound={isSound} onJump={onJump} />
+    </section>
+  );
+}
+
+/** Plays the text and tells what is not as it expects. Another text is not checked yet. */
+function Rehearsal({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | 'onJump'>) {
+  const [isPlaying, setPlaying] = useState(false);
+  /** Null until it was played to its end. */
+  const [failures, setFailures] = useState<readonly TextProblem[] | null>(null);
+  const rehearse = async () => {
+    setPlaying(true);
+    setFailures(null);
+    const notLoaded = { line: 0, column: 0, path: '', problem: editorText.failedToLoad };
+    setFailures(await actions.rehearse(text).catch(() => [notLoaded]));
+    setPlaying(false);
+  };
+  return (
+    <div className={styles.part}>
+      <h2>{editorText.played}</h2>
+      <Button unavailable={!isSound || isPlaying} onClick={() => void rehearse()}>
+        {editorText.rehearse}
+      </Button>
+      <p role="status" data-tone={problemsTone(failures)}>
+        {isPlaying ? editorText.rehearsing : sentenceOf(failures)}
+      </p>
+      <ProblemList problems={failures ?? []} onJump={onJump} />
+    </div>
+  );
+}
+
+function sentenceOf(failures: readonly TextProblem[] | null): string {
+  if (failures === null) return editorText.notPlayed;
+  return failures.length === 0 ? editorText.asExpected : editorText.failed(failures.length);
+}

@@ -1,0 +1,68 @@
+import { Button } from '../../kit/controls/index.ts';
+import { decodeText } from '../../../formats/scenario/file/encoding.ts';
+import { actions, type TextProblem, useStore } from '../../store/index.ts';
+import { runTitle } from '../../components/sharing/run-title.ts';
+import { FileButton } from './file-import.tsx';
+import { SCENARIO_TEMPLATE } from './template.ts';
+import { editorText } from './text.ts';
+import styles from './ScenarioEditor.module.css';
+
+/** Where a text comes from: the run that is shown, a file, nothing. */
+export function EditorSources(props: {
+  readonly onText: (text: string, sentence: string) => void;
+  readonly onProblem: (sentence: string) => void;
+}) {
+  const { onText, onProblem } = props;
+  const record = async () => {
+    try {
+      const text = await actions.fetchScenarioText(runTitle(useStore.getState()));
+      if (text === '') onProblem(editorText.noRun);
+      else onText(text, editorText.recorded(useStore.getState().run?.commands.length ?? 0));
+    } catch {
+      onProblem(editorText.failedToLoad);
+    }
+  };
+  return (
+    <section className={styles.part} aria-labelledby="begin-with">
+      <h2 id="begin-with">{editorText.build}</h2>
+      <Button onClick={() => void record()}>{editorText.record}</Button>
+      <p>{editorText.recordNote}</p>
+      <FileButton label={editorText.openFile} />
+      <p>{editorText.dropNote}</p>
+      <Button onClick={() => onText(SCENARIO_TEMPLATE, editorText.emptied)}>{editorText.empty}</Button>
+    </section>
+  );
+}
+
+/** Characters of the longest text that is taken. */
+const MOST = 1_000_000;
+
+type Brought =
+  | { readonly kind: 'scenario'; readonly name: string; readonly text: string }
+  /** It can be read, and what it says is no scenario; `line`: the first one with a problem, as it stands there. */
+  | {
+      readonly kind: 'wrong';
+      readonly name: string;
+      readonly text: string;
+      readonly first: TextProblem;
+      readonly line: string;
+    }
+  | { readonly kind: 'unreadable'; readonly sentence: string };
+
+/** A file that somebody brings. */
+export async function readScenarioFile(file: File): Promise<Brought> {
+  const { name } = file;
+  if (file.size > 4 * MOST) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
+  try {
+    const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
+    if (!decoded.ok) return { kind: 'unreadable', sentence: editorText.notText(name, decoded.problem) };
+    const { text } = decoded;
+    if (text.length > MOST) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
+    const [first] = await actions.checkScenario(text);
+    if (first === undefined) return { kind: 'scenario', name, text };
+    const line = (text.split('\n')[first.line - 1] ?? '').trim();
+    return { kind: 'wrong', name, text, first, line: line.length > 160 ? `${line.slice(0, 159)}…` : line };
+  } catch {
+    return { kind: 'unreadable', sentence: editorText.notRead(name) };
+  }
+}

@@ -1,0 +1,94 @@
+import { useEffect, useRef, useState, type FormEvent } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import type { SavedScenario } from '../../store/index.ts';
+import { editorText } from './text.ts';
+import styles from './ScenarioEditor.module.css';
+
+/** What the reader keeps on this device. */
+export function SavedScenarios(props: {
+  readonly saved: readonly SavedScenario[];
+  readonly onEdit: (one: SavedScenario) => void;
+  /** The answer is '' or why not. */
+  readonly onRename: (name: string, to: string) => Promise<string>;
+  readonly onRemove: (one: SavedScenario) => void;
+}) {
+  const { saved, onEdit, onRename, onRemove } = props;
+  const [renaming, setRenaming] = useState('');
+  return (
+    <section className={styles.part} aria-labelledby="saved-here">
+      <h2 id="saved-here">{editorText.saved}</h2>
+      {saved.length === 0 && <p>{editorText.nothingSaved}</p>}
+      <ul className={styles.saved}>
+        {saved.map((one) =>
+          one.name === renaming ? (
+            <li key={one.name}>
+              <NameForm
+                name={one.name}
+                onName={async (to) => {
+                  const problem = await onRename(one.name, to);
+                  if (problem === '') setRenaming('');
+                  return problem;
+                }}
+                onCancel={() => setRenaming('')}
+              />
+            </li>
+          ) : (
+            <li key={one.name}>
+              <button
+                type="button"
+                className={styles.savedName}
+                aria-label={editorText.edit(one.name)}
+                onClick={() => onEdit(one)}
+              >
+                {one.name}
+              </button>
+              <Button look="quiet" aria-label={editorText.rename(one.name)} onClick={() => setRenaming(one.name)}>
+                {editorText.renameShort}
+              </Button>
+              <Button look="quiet" aria-label={editorText.remove(one.name)} onClick={() => onRemove(one)}>
+                {editorText.removeShort}
+              </Button>
+            </li>
+          ),
+        )}
+      </ul>
+    </section>
+  );
+}
+
+/** Escape leaves the name as it is. */
+function NameForm(props: { name: string; onName: (to: string) => Promise<string>; onCancel: () => void }) {
+  const [problem, setProblem] = useState('');
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => input.current!.select(), []);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void props.onName(input.current!.value).then(setProblem);
+  };
+  return (
+    <form
+      className={styles.nameForm}
+      onSubmit={submit}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        event.preventDefault();
+        props.onCancel();
+      }}
+    >
+      <input
+        ref={input}
+        aria-label={editorText.newName(props.name)}
+        aria-invalid={problem !== ''}
+        autoComplete="off"
+        defaultValue={props.name}
+      />
+      <Button type="submit">{editorText.keepName}</Button>
+      {problem !== '' && (
+        <p role="alert" data-tone="problem">
+          {problem}
+        </p>
+      )}
+    </form>
+  );
+}

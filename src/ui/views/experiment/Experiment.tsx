@@ -1,0 +1,46 @@
+import { useEffect } from 'react';
+import { type ExperimentState, experimentActions, useExperiment } from '../../store/experiment/index.ts';
+import { OverlayPage } from '../../components/page/OverlayPage.tsx';
+import { ExperimentControls, ProgressAnnouncement } from './controls.tsx';
+import { ExperimentPlot } from './ExperimentPlot.tsx';
+import { PredictionOutcome, Prediction } from './Prediction.tsx';
+import { ResultTable } from './ResultTable.tsx';
+import { experimentText } from './text.ts';
+import styles from './Experiment.module.css';
+
+const selectAsking = ({ phase }: ExperimentState) => phase === 'asking';
+
+/** Elections by the thousand, as Figure 16 of the paper has them; over the run. */
+export function Experiment() {
+  const asking = useExperiment(selectAsking);
+  useEffect(() => experimentActions.leave, []);
+  return (
+    <OverlayPage title={experimentText.title} sentence={experimentText.sentence}>
+      <div className={styles.page}>
+        <section className={styles.about}>
+          <h2>{experimentText.about}</h2>
+          <p>{experimentText.measured}</p>
+          <p>{experimentText.settings}</p>
+        </section>
+        {asking ? (
+          <Prediction />
+        ) : (
+          <>
+            <ExperimentControls />
+            <div className={styles.results}>
+              <ExperimentPlot />
+              <ResultTable />
+            </div>
+            <PredictionOutcome />
+          </>
+        )}
+        <section className={styles.about}>
+          <h2>{experimentText.leavesOut}</h2>
+          <p>{experimentText.leavesOutText}</p>
+          <p>{experimentText.leavesOutWrites}</p>
+        </section>
+      </div>
+      <ProgressAnnouncement />
+    </OverlayPage>
+  );
+}

@@ -1,0 +1,92 @@
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { BarShape } from '../../components/client-bars/BarShape.tsx';
+import { useWidth } from '../../hooks/use-size.ts';
+import { BAR_FONT_SIZE } from '../../geometry/timeline/client-bars.ts';
+import { layOutHistory } from '../../geometry/charts/history-chart.ts';
+import { textWidth } from '../../geometry/text-width.ts';
+import { conflictSign } from '../../../narration/linearizability/operation-text.ts';
+import type { ExcerptOperation } from '../../store/history-check/index.ts';
+import { historyFileText } from './text.ts';
+import styles from './History.module.css';
+
+export interface HistoryOperationsProps {
+  readonly operations: readonly ExcerptOperation[];
+  readonly conflictSize: number;
+  /** The id of the selected operation, and of the one to keep in view. */
+  readonly selected: number | null;
+  readonly revealed: number | null;
+  readonly onSelect: (id: number) => void;
+}
+
+const MAX_GUTTER = 130;
+
+/** Each operation as a bar from its request to its response. A line connects the linearization points in order. */
+export function HistoryChart({
+  operations,
+  conflictSize,
+  selected,
+  revealed,
+  onSelect,
+}: HistoryOperationsProps): ReactNode {
+  const scroller = useRef<HTMLDivElement>(null);
+  const visibleWidth = useWidth(scroller, 0);
+  const names = operations.map(({ client }) => textWidth(historyFileText.client(client), 14, true));
+  const gutter = Math.min(MAX_GUTTER, Math.ceil(Math.max(...names)) + 20);
+  const { width, height, rows, bars } = useMemo(
+    () => layOutHistory(operations, visibleWidth - gutter),
+    [operations, visibleWidth, gutter],
+  );
+
+  useEffect(() => {
+    const element = scroller.current;
+    const bar = revealed === null ? undefined : bars.get(revealed);
+    if (element === null || bar === undefined) return;
+    const room = element.clientWidth - gutter;
+    const { scrollLeft, scrollTop, clientHeight } = element;
+    // Leave most of the room on the left, where the operations that led to this one are.
+    if (bar.left < scrollLeft || bar.right > scrollLeft + room) {
+      element.scrollLeft = Math.min(bar.left - 8, bar.right - 0.8 * room);
+    }
+    if (bar.y - bar.height < scrollTop || bar.y + bar.height / 2 > scrollTop + clientHeight) {
+      element.scrollTop = bar.y - clientHeight / 2;
+    }
+  }, [revealed, bars, gutter]);
+
+  const points = operations.flatMap(({ id, orderNumber }) => {
+    const { point, y, height: barHeight } = bars.get(id)!;
+    return point === null ? [] : { id, orderNumber, x: point, y, top: y - barHeight / 2 };
+  });
+  return (
+    <div ref={scroller} className={styles.chart} role="img" aria-label={historyFileText.chart} tabIndex={0}>
+      <div className={styles.clients} style={{ width: gutter, height }}>
+        {rows.map((row) => (
+          <div key={row.client} style={{ height: row.height }} title={row.client}>
+            {historyFileText.client(row.client)}
+          </div>
+        ))}
+      </div>
+      <svg width={width} height={height}>
+        <path
+          className={styles.rules}
+          d={rows.map(({ top }) => (top === 0 ? '' : `M0,${top - 0.5}H${width}`)).join('')}
+        />
+        <polyline className={styles.order} points={points.map(({ x, y }) => `${x},${y}`).join(' ')} />
+        {operations.map(({ id, position, source, conflictNumber }) => (
+          <BarShape
+            key={id}
+            placed={bars.get(id)!}
+            name={`${historyFileText.line(position)}${source}`}
+            sign={conflictSign(conflictNumber, conflictSize)}
+            ringed={id === selected}
+            onClick={() => onSelect(id)}
+          />
+        ))}
+        {points.map(({ id, orderNumber, x, top }) => (
+          <text key={id} className={styles.orderNumber} x={x} y={top - 6} fontSize={BAR_FONT_SIZE} textAnchor="middle">
+            {orderNumber}
+          </text>
+        ))}
+      </svg>
+    </div>
+  );
+}

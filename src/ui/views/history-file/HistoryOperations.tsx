@@ -1,0 +1,96 @@
+import { type ReactNode, useState } from 'react';
+import { BarLegendItems } from '../../components/client-bars/BarLegend.tsx';
+import { Button, type ToggleOption, ToggleGroup } from '../../kit/controls/index.ts';
+import type { HistoryExcerpt, ExcerptQuery, HistoryCheckSummary } from '../../store/history-check/index.ts';
+import { HistoryChart } from './HistoryChart.tsx';
+import { HistoryTable } from './HistoryTable.tsx';
+import { historyFileText } from './text.ts';
+import styles from './History.module.css';
+
+interface Props {
+  readonly summary: HistoryCheckSummary;
+  readonly excerpt: HistoryExcerpt;
+  readonly onQuery: (query: ExcerptQuery) => void;
+}
+
+const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
+  { value: 'conflict', label: historyFileText.scopes.conflict },
+  { value: 'all', label: historyFileText.scopes.all },
+];
+
+/** One part of a checked history as a chart and a table, with the controls that choose the part. */
+export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
+  const { scope, key, previous, next } = excerpt;
+  const { keys, conflictSize, failedKey } = summary;
+  const hasKeys = keys.length > 1 && scope === 'all';
+  const hasParts = previous !== null || next !== null;
+  return (
+    <>
+      {(conflictSize > 0 || hasKeys || hasParts) && (
+        <div className={styles.toolbar}>
+          {conflictSize > 0 && (
+            <ToggleGroup
+              label={historyFileText.scope}
+              choices={SCOPES}
+              value={scope}
+              onChange={(value) => onQuery({ scope: value, key: failedKey, start: null })}
+            />
+          )}
+          {hasKeys && (
+            <label>
+              {historyFileText.key}
+              <select
+                value={key === null ? -1 : keys.indexOf(key)}
+                onChange={({ currentTarget }) =>
+                  onQuery({ scope, key: keys[Number(currentTarget.value)] ?? null, start: null })
+                }
+              >
+                <option value={-1}>{historyFileText.allKeys}</option>
+                {keys.map((name, i) => (
+                  <option key={name} value={i}>
+                    {name}
+                  </option>
+                ))}
+              </select>
+            </label>
+          )}
+          <span role="status">{hasParts && historyFileText.range(excerpt)}</span>
+          {hasParts && (
+            <div className={styles.pager}>
+              <Button unavailable={previous === null} onClick={() => onQuery({ scope, key, start: previous })}>
+                {historyFileText.previous}
+              </Button>
+              <Button unavailable={next === null} onClick={() => onQuery({ scope, key, start: next })}>
+                {historyFileText.next}
+              </Button>
+            </div>
+          )}
+        </div>
+      )}
+      {/* Each part starts with its own selection and scroll position. */}
+      <Part key={JSON.stringify([scope, key, excerpt.start])} summary={summary} excerpt={excerpt} />
+    </>
+  );
+}
+
+function Part({ summary: { verdict, conflictSize }, excerpt: { operations } }: Omit<Props, 'onQuery'>): ReactNode {
+  const [selected, setSelected] = useState<number | null>(null);
+  const lastInConflict = operations.find(({ conflictNumber }) => conflictNumber > 0 && conflictNumber === conflictSize);
+  const shared = {
+    operations,
+    conflictSize,
+    selected,
+    revealed: selected ?? lastInConflict?.id ?? null,
+    onSelect: setSelected,
+  };
+  return (
+    <>
+      <HistoryChart {...shared} />
+      <div className={styles.legend}>
+        <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} inRow />
+        <span>{historyFileText.axis}</span>
+      </div>
+      <HistoryTable {...shared} isOrdered={verdict === 'linearizable'} />
+    </>
+  );
+}

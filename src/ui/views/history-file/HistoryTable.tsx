@@ -1,0 +1,69 @@
+import { type ReactNode, useEffect } from 'react';
+import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
+import { conflictSign } from '../../../narration/linearizability/operation-text.ts';
+import type { HistoryOperationsProps } from './HistoryChart.tsx';
+import { historyFileText } from './text.ts';
+import styles from './History.module.css';
+
+/** The operations of the chart as text, with one tab stop. The arrow keys move the selection. */
+export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdered: boolean }): ReactNode {
+  const { operations, conflictSize, selected, revealed, onSelect, isOrdered } = props;
+  const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
+  const { ref } = gridProps;
+  const hasNumbers = isOrdered || conflictSize > 0;
+
+  useEffect(() => {
+    const scroller = ref.current;
+    const row = scroller?.querySelector<HTMLElement>(`[data-operation="${revealed}"]`);
+    if (!scroller || !row) return;
+    // scrollIntoView would also scroll the dialog, and move the verdict out of view.
+    const lowest = row.offsetTop + row.offsetHeight - scroller.clientHeight;
+    const highest = row.offsetTop - scroller.querySelector('thead')!.offsetHeight;
+    scroller.scrollTop = Math.min(highest, Math.max(lowest, scroller.scrollTop));
+  }, [ref, revealed]);
+
+  return (
+    <div {...gridProps} className={styles.table}>
+      <table role="grid" aria-label={isOrdered ? historyFileText.tables.order : historyFileText.tables.calls}>
+        <thead>
+          <tr>
+            {hasNumbers && (
+              <th scope="col">{isOrdered ? historyFileText.columns.order : historyFileText.columns.conflict}</th>
+            )}
+            <th scope="col">{historyFileText.columns.line}</th>
+            <th scope="col">{historyFileText.columns.client}</th>
+            <th scope="col">{historyFileText.columns.operation}</th>
+            <th scope="col">{historyFileText.columns.source}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {operations.map(({ id, orderNumber, conflictNumber, position, client, label, source, return: end }, i) => (
+            <tr
+              key={id}
+              data-operation={id}
+              aria-selected={id === selected}
+              onFocus={() => onSelect(id)}
+              {...cellProps(i, 0)}
+            >
+              {hasNumbers && (
+                <td>
+                  {orderNumber > 0 && orderNumber}
+                  {conflictNumber > 0 && <b className={styles.badge}>{conflictSign(conflictNumber, conflictSize)}</b>}
+                </td>
+              )}
+              <td>{position}</td>
+              <td>{client}</td>
+              <td>
+                <b>{label}</b>
+                {end === null && ` (${historyFileText.unknown})`}
+              </td>
+              <td title={source}>
+                <code>{source}</code>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+import type { ReactNode } from 'react';
+import { TickOrCross } from '../../components/question/TickOrCross.tsx';
+import { Button } from '../../kit/controls/index.ts';
+import type { HistoryProblem, HistoryCheckSummary } from '../../store/history-check/index.ts';
+import { historyFileText } from './text.ts';
+import styles from './History.module.css';
+
+interface VerdictProps {
+  readonly name: string;
+  readonly summary: HistoryCheckSummary;
+  readonly isEmpty: boolean;
+  readonly initial: string | null;
+  readonly onInitial: (initial: string) => void;
+}
+
+export function HistoryVerdict({ name, summary, isEmpty, initial, onInitial }: VerdictProps): ReactNode {
+  const { verdict, size, explanation, conflictSize, suggestedInitial, warnings } = summary;
+  const lead = {
+    linearizable: isEmpty ? historyFileText.empty : historyFileText.linearizable,
+    notLinearizable: historyFileText.conflict(conflictSize),
+    undecided: historyFileText.undecided,
+  }[verdict];
+  return (
+    <>
+      <div className={styles.verdict} data-verdict={verdict}>
+        <div className={styles.heading}>
+          {verdict !== 'undecided' && <TickOrCross right={verdict === 'linearizable'} />}
+          <h3>{historyFileText.verdicts[verdict]}</h3>
+          <span>{historyFileText.file(name, size)}</span>
+        </div>
+        <p>{[lead, ...explanation, ...(initial === null ? [] : [historyFileText.initial(initial)])].join(' ')}</p>
+        {suggestedInitial !== null && (
+          <Button onClick={() => onInitial(suggestedInitial)}>{historyFileText.tryInitial(suggestedInitial)}</Button>
+        )}
+      </div>
+      {warnings.length > 0 && (
+        <ul className={styles.warnings} aria-label={historyFileText.warnings}>
+          {warnings.map(([warning, line]) => (
+            <li key={warning}>
+              <b>{historyFileText.line(line)}</b>
+              {warning}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+export function HistoryRejection(props: { readonly name: string; readonly problem: HistoryProblem }): ReactNode {
+  const { line, problem, source } = props.problem;
+  return (
+    <>
+      <div className={styles.verdict}>
+        <div className={styles.heading}>
+          <h3>{historyFileText.rejected(props.name)}</h3>
+        </div>
+        <p>
+          {line > 0 && <b>{historyFileText.line(line)}</b>}
+          {problem}
+        </p>
+        {source !== '' && <code>{source}</code>}
+      </div>
+      <p className={styles.formats}>{historyFileText.formats}</p>
+    </>
+  );
+}

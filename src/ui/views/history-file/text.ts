@@ -1,0 +1,44 @@
+import { formatCount } from '../../../narration/core/numbers.ts';
+import type { HistoryExcerpt } from '../../store/history-check/index.ts';
+
+export const historyFileText = {
+  title: 'Linearizability check',
+  close: 'Close',
+  checking: (name: string): string => `Checking ${name}…`,
+  verdicts: { linearizable: 'Linearizable', notLinearizable: 'Not linearizable', undecided: 'Undecided' },
+  file: (name: string, size: string): string => `${name}, ${size}`,
+  linearizable: 'Each operation can take effect at one point between its request and its response, in the order below.',
+  empty: 'The file contains no operations.',
+  conflict: (size: number): string =>
+    size === 1
+      ? 'No order explains the marked operation.'
+      : `No order explains the ${formatCount(size)} marked operations.`,
+  undecided: 'The checker ran out of steps before it found an order or a conflict.',
+  initial: (value: string): string => `Keys start with the value ${JSON.stringify(value)}.`,
+  tryInitial: (value: string): string => `Check again with initial value ${JSON.stringify(value)}`,
+  warnings: 'Warnings',
+  line: (line: number | string): string => `Line ${line}: `,
+  rejected: (name: string): string => `${name} could not be checked`,
+  formats: 'Supported formats: JSON Lines or a JSON array of operations, Jepsen or Knossos EDN, and Jepsen text logs.',
+  key: 'Key',
+  allKeys: 'All keys',
+  scope: 'Operations to show',
+  scopes: { conflict: 'Conflict only', all: 'All operations' },
+  range: ({ start, end, total }: HistoryExcerpt): string =>
+    `Operations ${formatCount(start + 1)}–${formatCount(end)} of ${formatCount(total)}`,
+  previous: 'Previous',
+  next: 'Next',
+  chart: 'Operations by client over time. The table below lists the same operations.',
+  client: (client: string): string => (/^\d+$/.test(client) ? `Client ${client}` : client),
+  axis: 'Time runs left to right, not to scale.',
+  tables: { order: 'Operations in linearization order', calls: 'Operations in order of their requests' },
+  columns: {
+    order: 'Order',
+    conflict: 'Conflict',
+    line: 'Line',
+    client: 'Client',
+    operation: 'Operation',
+    source: 'In the file',
+  },
+  unknown: 'outcome unknown',
+} as const;

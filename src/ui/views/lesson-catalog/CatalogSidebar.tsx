@@ -1,0 +1,81 @@
+import type { RefObject } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import { actions, type LessonProgress, type Syllabus } from '../../store/index.ts';
+import { SearchField } from '../../components/page/SearchField.tsx';
+import { SidebarRow } from '../../components/page/SidebarRow.tsx';
+import { pageText as common } from '../../components/page/text.ts';
+import { type CatalogSelection, lessonMatches } from './groups.ts';
+import { countCompletedLessons } from './LessonProgressBar.tsx';
+import { startTour, tourText as tourWords } from '../../components/tour/first-visit.ts';
+import { lessonCatalogText } from './text.ts';
+import styles from '../../components/page/Sidebar.module.css';
+
+interface Props {
+  readonly syllabus: Syllabus;
+  readonly progress: LessonProgress;
+  readonly chosen: CatalogSelection;
+  readonly text: string;
+  /** What is looked for in all parts, so that none is the chosen one; empty: nothing is. */
+  readonly terms: readonly string[];
+  readonly field: RefObject<HTMLInputElement | null>;
+  readonly onSearch: (text: string) => void;
+  readonly onChoose: (chosen: CatalogSelection) => void;
+}
+
+/** Search, the parts with how far the reader has come, plans for an occasion, and the ways out. */
+export function CatalogSidebar(props: Props) {
+  const { syllabus, progress, chosen, text, terms, field, onSearch, onChoose } = props;
+  const searching = terms.length > 0;
+  const isChosen = (kind: CatalogSelection['kind'], id: string) =>
+    !searching && chosen.kind === kind && chosen.id === id;
+  return (
+    <nav className={styles.shelf} aria-label={lessonCatalogText.shelf}>
+      <SearchField field={field} text={text} onSearch={onSearch} />
+      <div className={styles.rows}>
+        <h2>{lessonCatalogText.parts}</h2>
+        <ul className={styles.packs}>
+          {syllabus.parts.map(({ id, title }) => {
+            const own = syllabus.lessons.filter(({ part }) => part === id);
+            const done = countCompletedLessons(own, progress);
+            const hits = own.filter((lesson) => lessonMatches(lesson, terms)).length;
+            return (
+              own.length > 0 && (
+                <SidebarRow
+                  key={id}
+                  title={title}
+                  count={searching ? hits : lessonCatalogText.doneOf(done, own.length)}
+                  name={
+                    searching
+                      ? lessonCatalogText.partHits(title, hits)
+                      : lessonCatalogText.partName(title, done, own.length)
+                  }
+                  isChosen={isChosen('part', id)}
+                  onChoose={() => onChoose({ kind: 'part', id })}
+                />
+              )
+            );
+          })}
+        </ul>
+        <h2>{lessonCatalogText.plans}</h2>
+        <ul className={styles.packs}>
+          {syllabus.playlists.map(({ id, title, minutes }) => (
+            <SidebarRow
+              key={id}
+              title={title}
+              count={common.minutes(minutes)}
+              name={lessonCatalogText.planName(title, minutes)}
+              isChosen={isChosen('plan', id)}
+              onChoose={() => onChoose({ kind: 'plan', id })}
+            />
+          ))}
+        </ul>
+      </div>
+      <div className={styles.others}>
+        <Button onClick={() => actions.setPage('quiz')}>{lessonCatalogText.quiz}</Button>
+        <Button onClick={() => actions.setPage('experiment')}>{lessonCatalogText.experiment}</Button>
+        <Button onClick={() => actions.setPage('game')}>{lessonCatalogText.game}</Button>
+        <Button onClick={startTour}>{tourWords.tour}</Button>
+      </div>
+    </nav>
+  );
+}

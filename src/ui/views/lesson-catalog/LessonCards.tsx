@@ -1,0 +1,143 @@
+import { sum } from 'd3';
+import { type KeyboardEvent, useId } from 'react';
+import { Button, cx, icons } from '../../kit/controls/index.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { LessonProgress } from '../../store/index.ts';
+import { HighlightedText } from '../../components/page/SearchField.tsx';
+import { pageText as common } from '../../components/page/text.ts';
+import type { LessonCardGroup } from './groups.ts';
+import { LessonProgressBar, countCompletedLessons, completionOf } from './LessonProgressBar.tsx';
+import { presentLesson, restartLesson, startOrResumeLesson } from './lesson-actions.ts';
+import { lessonCatalogText } from './text.ts';
+import cards from '../../components/page/CardList.module.css';
+import options from '../../components/question/OptionCards.module.css';
+import styles from './LessonCatalog.module.css';
+
+interface Props {
+  readonly group: LessonCardGroup;
+  readonly numberOf: (lesson: string) => number;
+  readonly progress: LessonProgress;
+  readonly open: string;
+  readonly terms: readonly string[];
+  readonly onOpen: (lesson: string, byKey: boolean) => void;
+}
+
+/** The lessons of a part or of a plan, in order. */
+export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: Props) {
+  const { id, title, goal, lessons, minutes } = group;
+  return (
+    <section className={cards.group} aria-labelledby={`lessons-${id}`}>
+      <header className={cards.groupHead}>
+        <h2 id={`lessons-${id}`}>{title}</h2>
+        <span className={cards.count}>
+          {minutes === undefined
+            ? common.done(countCompletedLessons(lessons, progress), lessons.length)
+            : lessonCatalogText.inPlan(
+                lessons.length,
+                minutes,
+                sum(lessons, (lesson) => lesson.minutes),
+              )}
+        </span>
+      </header>
+      <p className={styles.goal}>{goal}</p>
+      {minutes !== undefined && <Plan {...{ group, numberOf, progress }} />}
+      <ol className={cards.cards}>
+        {lessons.map((lesson) => (
+          <LessonCard
+            key={lesson.id}
+            lesson={lesson}
+            number={numberOf(lesson.id)}
+            progress={progress}
+            isOpen={lesson.id === open}
+            terms={terms}
+            onOpen={onOpen}
+          />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** Starts its first lesson, or goes on with the first that is not done. */
+function Plan({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 'progress'>) {
+  const { id: plan, lessons } = group;
+  const next = lessons.find(({ id }) => !progress.lessons[id]?.done);
+  const [first] = lessons;
+  if (!first) return null;
+  const label = !next
+    ? lessonCatalogText.planDone
+    : next === first
+      ? lessonCatalogText.startPlan
+      : lessonCatalogText.goOnPlan(numberOf(next.id));
+  return (
+    <div className={styles.plan}>
+      <Button onClick={() => (next ? startOrResumeLesson(next.id, plan) : restartLesson(first, plan))}>
+        <icons.Play />
+        {label}
+      </Button>
+      <Button onClick={() => void presentLesson(next ?? first, plan)}>{lessonCatalogText.presentPlan}</Button>
+    </div>
+  );
+}
+
+interface CardProps extends Pick<Props, 'progress' | 'terms' | 'onOpen'> {
+  readonly lesson: Lesson;
+  /** From 1, in the whole syllabus. */
+  readonly number: number;
+  readonly isOpen: boolean;
+}
+
+/** A lesson: what it is for, what it is against, and how far the reader has come. A click opens it, a double click starts it. */
+function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardProps) {
+  const { id, title, minutes, goal, misconception } = lesson;
+  const own = useId();
+  const standing = completionOf(lesson, progress);
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    startOrResumeLesson(id);
+  };
+  return (
+    <li className={cards.item}>
+      <button
+        type="button"
+        className={cx(cards.card, styles.card)}
+        data-card={id}
+        aria-current={isOpen}
+        aria-labelledby={`${own}-number ${own}-title ${own}-minutes`}
+        aria-describedby={`${own}-about`}
+        tabIndex={isOpen ? 0 : -1}
+        onClick={() => onOpen(id, false)}
+        onDoubleClick={() => startOrResumeLesson(id)}
+        onKeyDown={onKeyDown}
+      >
+        <span className={cx(options.number, styles.number)} data-done={standing.isDone || undefined}>
+          <span aria-hidden="true">{number}</span>
+          <span id={`${own}-number`} className="visually-hidden">
+            {lessonCatalogText.number(number)}
+          </span>
+        </span>
+        <span className={styles.words}>
+          <span className={cards.head}>
+            <b id={`${own}-title`} className={cards.title}>
+              <HighlightedText text={title} terms={terms} />
+            </b>
+            <span id={`${own}-minutes`} className={cards.minutes}>
+              <span aria-hidden="true">{common.minutes(minutes)}</span>
+              <span className="visually-hidden">{common.minutesName(minutes)}</span>
+            </span>
+          </span>
+          <span id={`${own}-about`} className={cards.about}>
+            <span>
+              <HighlightedText text={goal} terms={terms} />
+            </span>
+            <span className={cards.misconception}>
+              <b>{common.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
+            </span>
+            <LessonProgressBar standing={standing} />
+          </span>
+        </span>
+      </button>
+    </li>
+  );
+}

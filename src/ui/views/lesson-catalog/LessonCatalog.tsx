@@ -1,0 +1,209 @@
+import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { actions, type LessonProgress, type Syllabus, useStore } from '../../store/index.ts';
+import { CardList } from '../../components/page/CardList.tsx';
+import { searchTermsOf } from '../../components/page/text-search.ts';
+import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
+import { handleSearchKey } from '../../components/page/search-keys.ts';
+import { useNarrow } from '../../hooks/use-screen.ts';
+import { type CatalogSelection, groupLessons } from './groups.ts';
+import { LessonCards } from './LessonCards.tsx';
+import { CatalogSidebar } from './CatalogSidebar.tsx';
+import { LessonDetails } from './LessonDetails.tsx';
+import { suggestNextLesson } from './LessonProgressBar.tsx';
+import { startOrResumeLesson } from './lesson-actions.ts';
+import { lessonCatalogText } from './text.ts';
+import page from '../../components/page/OverlayPage.module.css';
+import styles from './LessonCatalog.module.css';
+
+const toLibrary = () => actions.setPage('library');
+const toQuiz = () => actions.setPage('quiz');
+
+/** The syllabus and how far the reader has come in it, over the run. */
+export function LessonCatalog() {
+  const [syllabus, again] = useLoaded(actions.fetchSyllabus);
+  const sentence = syllabus ? lessonCatalogText.sentence(syllabus.lessons.length, syllabus.parts.length) : '';
+  return (
+    <OverlayPage title={lessonCatalogText.title} sentence={sentence} navigation={<Others />}>
+      {syllabus ? (
+        <Course syllabus={syllabus} />
+      ) : (
+        <PageLoadStatus
+          text={syllabus === null ? lessonCatalogText.failed : lessonCatalogText.loading}
+          failed={syllabus === null}
+          onAgain={again}
+        />
+      )}
+    </OverlayPage>
+  );
+}
+
+function Others() {
+  return (
+    <>
+      <Button look="headline" className={page.roomy} onClick={toLibrary}>
+        {lessonCatalogText.scenarios}
+      </Button>
+      <Button look="headline" className={page.roomy} onClick={toQuiz}>
+        {lessonCatalogText.quiz}
+      </Button>
+    </>
+  );
+}
+
+/** Parts and plans at the left, their lessons, and the opened one at the right. */
+function Course({ syllabus }: { readonly syllabus: Syllabus }) {
+  const { lessons } = syllabus;
+  const progress = useStore((state) => state.progress);
+  const [open, setOpen] = useState(() => presentOf(syllabus));
+  const [chosen, setChosen] = useState<CatalogSelection>(() => partOf(syllabus, open));
+  const [text, setText] = useState('');
+  const [isPage, setIsPage] = useState(false);
+  const narrow = useNarrow();
+  const field = useRef<HTMLInputElement>(null);
+  const course = useRef<HTMLDivElement>(null);
+
+  const terms = searchTermsOf(text);
+  const groups = groupLessons(syllabus, chosen, terms);
+  const hits = groups.flatMap((group) => group.lessons);
+  const lesson = hits.find(({ id }) => id === open) ?? hits[0];
+  const numberOf = (id: string) => lessons.findIndex((one) => one.id === id) + 1;
+
+  const choose = (next: CatalogSelection) => {
+    setText('');
+    setChosen(next);
+    const [first] = groupLessons(syllabus, next, []).flatMap((group) => group.lessons);
+    if (first && !narrow) setOpen(first.id);
+  };
+  const openLesson = (id: string, byKey: boolean) => {
+    setOpen(id);
+    if (narrow && !byKey) setIsPage(true);
+  };
+  const focusCard = useCallback(
+    () => course.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus(),
+    [],
+  );
+  useEffect(focusCard, [focusCard]);
+  const toList = () => {
+    setIsPage(false);
+    requestAnimationFrame(focusCard);
+  };
+
+  const onKeyDown = (event: KeyboardEvent) =>
+    handleSearchKey(event, {
+      field,
+      escape: (inField) => (isPage ? toList : inField && text !== '' ? () => setText('') : null),
+      toFound: focusCard,
+    });
+  const shownAsPage = narrow && isPage;
+  return (
+    <div ref={course} className={page.shelves} onKeyDown={onKeyDown}>
+      {!shownAsPage && (
+        <>
+          <CatalogSidebar
+            syllabus={syllabus}
+            progress={progress}
+            chosen={chosen}
+            text={text}
+            terms={terms}
+            field={field}
+            onSearch={setText}
+            onChoose={choose}
+          />
+          <div className={page.middle}>
+            <p role="status" className="visually-hidden">
+              {terms.length > 0 && lessonCatalogText.hits(hits.length)}
+            </p>
+            {terms.length === 0 && <GoOn lessons={lessons} progress={progress} />}
+            <CardList onMove={(id) => openLesson(id, true)}>
+              {groups.map((group) => (
+                <LessonCards
+                  key={group.id}
+                  group={group}
+                  numberOf={numberOf}
+                  progress={progress}
+                  open={lesson?.id ?? ''}
+                  terms={terms}
+                  onOpen={openLesson}
+                />
+              ))}
+            </CardList>
+            {groups.length === 0 && (
+              <div className={page.nothing}>
+                <p>{lessonCatalogText.nothing(text.trim())}</p>
+                <Button onClick={() => setText('')}>{lessonCatalogText.showAll}</Button>
+              </div>
+            )}
+          </div>
+        </>
+      )}
+      {lesson && (!narrow || shownAsPage) && (
+        <LessonDetails
+          lesson={lesson}
+          progress={progress}
+          number={numberOf(lesson.id)}
+          part={syllabus.parts.find(({ id }) => id === lesson.part)?.title ?? ''}
+          isPage={shownAsPage}
+          onBack={toList}
+        />
+      )}
+      {!lesson && !narrow && <aside className={styles.none} aria-label={lessonCatalogText.opened} />}
+    </div>
+  );
+}
+
+/** The one thing to do now. */
+function GoOn({ lessons, progress }: Pick<Syllabus, 'lessons'> & { readonly progress: LessonProgress }) {
+  const ahead = suggestNextLesson(lessons, progress);
+  if (!ahead) return null;
+  const { kind, lesson, step } = ahead;
+  if (kind === 'allDone')
+    return (
+      <div className={styles.goOn}>
+        <Button look="primary" onClick={() => actions.setPage('quiz')}>
+          {lessonCatalogText.quiz}
+        </Button>
+        <p>
+          <b>{lessonCatalogText.allDone(lessons.length)}</b> {lessonCatalogText.allDoneWhy}
+        </p>
+      </div>
+    );
+  const number = lessons.indexOf(lesson) + 1;
+  const label =
+    kind === 'goOn'
+      ? lessonCatalogText.goOn(number, step)
+      : kind === 'begin'
+        ? lessonCatalogText.begin
+        : lessonCatalogText.next(number);
+  return (
+    <div className={styles.goOn}>
+      <Button look="primary" onClick={() => startOrResumeLesson(lesson.id)}>
+        <icons.Play />
+        {label}
+      </Button>
+      <p>
+        <b>{lesson.title}</b>
+        <span>
+          {kind === 'goOn'
+            ? lessonCatalogText.goOnWhy
+            : kind === 'begin'
+              ? lessonCatalogText.beginWhy
+              : lessonCatalogText.nextWhy}
+        </span>
+      </p>
+    </div>
+  );
+}
+
+/** The lesson that is open below, else the one to do now. */
+function presentOf({ lessons }: Syllabus): string {
+  const { lesson, progress } = useStore.getState();
+  return (
+    lessons.find(({ id }) => id === lesson?.lesson.id)?.id ?? suggestNextLesson(lessons, progress)?.lesson.id ?? ''
+  );
+}
+
+function partOf({ lessons, parts }: Syllabus, open: string): CatalogSelection {
+  const part = lessons.find(({ id }) => id === open)?.part ?? parts[0]?.id;
+  return { kind: 'part', id: part ?? '' };
+}

@@ -1,0 +1,108 @@
+import { useEffect, useRef } from 'react';
+import { Button, icons } from '../../kit/controls/index.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { LessonProgress } from '../../store/index.ts';
+import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
+import { pageText as common } from '../../components/page/text.ts';
+import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
+import { usePreview } from '../../components/scenario-preview/use-preview.ts';
+import { LessonProgressBar, completionOf } from './LessonProgressBar.tsx';
+import { presentLesson, restartLesson, startOrResumeLesson } from './lesson-actions.ts';
+import { lessonCatalogText } from './text.ts';
+import open from '../../components/page/card-details.module.css';
+import styles from './LessonCatalog.module.css';
+
+interface Props {
+  readonly lesson: Lesson;
+  readonly progress: LessonProgress;
+  readonly number: number;
+  /** The title of its part. */
+  readonly part: string;
+  /** A page of its own, where there is room for one thing at a time. */
+  readonly isPage: boolean;
+  readonly onBack: () => void;
+}
+
+/** All that is to be known of a lesson before it starts. */
+export function LessonDetails({ lesson, progress, number, part, isPage, onBack }: Props) {
+  const { id, title, goal, misconception, minutes, sections, teacher, steps } = lesson;
+  const back = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (isPage) back.current?.focus();
+  }, [isPage]);
+  const standing = completionOf(lesson, progress);
+  const predictions = steps.flatMap(({ question }) => question ?? []);
+  const tasks = steps.flatMap(({ task }) => task ?? []);
+  return (
+    <aside className={open.open} aria-label={lessonCatalogText.opened} data-page={isPage || undefined}>
+      {isPage && (
+        <Button ref={back} className={open.back} onClick={onBack}>
+          ← {lessonCatalogText.toList}
+        </Button>
+      )}
+      <LessonPicture key={id} lesson={lesson} />
+      <div className={open.text}>
+        <p className={styles.kicker}>{lessonCatalogText.number(number)}</p>
+        <h2>{title}</h2>
+        <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, part)}</p>
+        <p className={styles.standing}>
+          <LessonProgressBar standing={standing} />
+        </p>
+        <dl>
+          <Fact term={lessonCatalogText.goal} text={asSentence(goal)} />
+          {misconception !== '' && <Fact term={common.manyThink} text={asSentence(misconception)} />}
+          <Fact
+            term={lessonCatalogText.inIt}
+            text={asSentence(lessonCatalogText.counts(steps.length, predictions.length, tasks.length))}
+          />
+        </dl>
+        <ul className={styles.inIt}>
+          {steps.flatMap(({ id, question, task }) => [
+            question && (
+              <li key={`${id}-asks`}>
+                <b>{lessonCatalogText.predict}</b> {question.ask}
+              </li>
+            ),
+            task && (
+              <li key={`${id}-does`}>
+                <b>{lessonCatalogText.act}</b> {task.does}
+              </li>
+            ),
+          ])}
+        </ul>
+        <div className={open.acts}>
+          <Button look="primary" onClick={() => startOrResumeLesson(id)}>
+            <icons.Play />
+            {standing.step > 0
+              ? lessonCatalogText.goOnAt(standing.step)
+              : standing.isDone
+                ? lessonCatalogText.again
+                : lessonCatalogText.start}
+          </Button>
+          {standing.step > 1 && <Button onClick={() => restartLesson(lesson)}>{lessonCatalogText.again}</Button>}
+          <Button onClick={() => void presentLesson(lesson)}>{lessonCatalogText.present}</Button>
+          <CopyLink key={id} to={`lesson/${id}`} name={lessonCatalogText.link} />
+        </div>
+        {teacher !== '' && <TeacherNote text={teacher} shown={false} />}
+      </div>
+    </aside>
+  );
+}
+
+/** How its run of the library ends; nothing for a lesson whose runs are its own. */
+function LessonPicture({ lesson }: { readonly lesson: Lesson }) {
+  const source = Object.values(lesson.runs).find((run) => 'scenario' in run);
+  return source ? (
+    <Picture name={source.scenario} showsLogs={lesson.steps.some(({ shows }) => shows === 'logs')} />
+  ) : null;
+}
+
+function Picture({ name, showsLogs }: { readonly name: string; readonly showsLogs: boolean }) {
+  const place = useRef<HTMLDivElement>(null);
+  const preview = usePreview(name, place);
+  return (
+    <div ref={place} className={open.picture}>
+      <PreviewPicture preview={preview} showsLogs={showsLogs} servers={5} />
+    </div>
+  );
+}

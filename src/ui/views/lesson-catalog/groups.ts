@@ -1,0 +1,33 @@
+/** Which lessons the middle of the page shows: a part's, a plan's, or what was looked for. */
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { Syllabus } from '../../store/index.ts';
+import { containsAllTerms } from '../../components/page/text-search.ts';
+
+/** What is chosen on the shelf. */
+export type CatalogSelection = { readonly kind: 'part' | 'plan'; readonly id: string };
+
+export interface LessonCardGroup {
+  readonly id: string;
+  readonly title: string;
+  readonly goal: string;
+  readonly lessons: readonly Lesson[];
+  /** Of a plan, which can be started as a whole. */
+  readonly minutes?: number;
+}
+
+export const lessonMatches = ({ title, goal, misconception, sections }: Lesson, terms: readonly string[]): boolean =>
+  containsAllTerms([title, goal, misconception, ...sections], terms);
+
+export function groupLessons(
+  { parts, lessons, playlists }: Syllabus,
+  chosen: CatalogSelection,
+  terms: readonly string[],
+): readonly LessonCardGroup[] {
+  const plan = playlists.find(({ id }) => chosen.kind === 'plan' && id === chosen.id);
+  if (plan && terms.length === 0)
+    return [{ ...plan, lessons: plan.lessons.flatMap((id) => lessons.filter((lesson) => lesson.id === id)) }];
+  return parts
+    .filter(({ id }) => terms.length > 0 || id === chosen.id)
+    .map((part) => ({ ...part, lessons: lessons.filter((one) => one.part === part.id && lessonMatches(one, terms)) }))
+    .filter((group) => group.lessons.length > 0);
+}

@@ -1,0 +1,115 @@
+import { useEffect, useRef, useState } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import type { LessonQuestion } from '../../../content/lessons/types.ts';
+import { formatClock, sentenceOf } from '../../../narration/index.ts';
+import { actions, useStore, type OpenLesson } from '../../store/index.ts';
+import { answerText, correctAnswerText } from '../../components/question/answers.ts';
+import { MisconceptionNote, AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
+import { questionText as asking } from '../../components/question/text.ts';
+import { FiredRuleCards } from '../../components/rules/FiredRuleCards.tsx';
+import { Prose } from '../../components/text/Prose.tsx';
+import { NarrationText } from '../../components/text/NarrationText.tsx';
+import { useEventRow } from '../../hooks/use-event-row.ts';
+import { ContinueButton, type LessonPhaseProps } from './StepFooter.tsx';
+import { HandsHistogram } from './ShowOfHands.tsx';
+import { lessonPlayerText } from './text.ts';
+import styles from './LessonPanel.module.css';
+
+/** Why it came so: what happened beside what was said, and the event that decides between them. */
+export function ExplanationPhase({ open, step: { question }, children }: LessonPhaseProps) {
+  const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
+  const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const { verdict } = open;
+  if (!question) return null;
+  const show = (which: 'right' | 'wrong') => {
+    setProof(which);
+    actions.showProof(which);
+  };
+  return (
+    <>
+      <Outcome open={open} question={question} />
+      <Seen open={open} question={question} />
+      {verdict?.wrong && <MisconceptionNote wrong={verdict.wrong} />}
+      <p className={styles.text}>
+        <Prose text={question.because} />
+      </p>
+      <div className={styles.proofs}>
+        <Button aria-pressed={proof === 'right'} onClick={() => show('right')}>
+          {lessonPlayerText.proves}
+        </Button>
+        {verdict?.wrong && (
+          <Button aria-pressed={proof === 'wrong'} onClick={() => show('wrong')}>
+            {lessonPlayerText.disproves}
+          </Button>
+        )}
+      </div>
+      {proof !== null && event >= 0 && <Proof key={event} event={event} />}
+      {children}
+      <ContinueButton open={open} />
+    </>
+  );
+}
+
+interface AnsweredProps {
+  readonly open: OpenLesson;
+  readonly question: LessonQuestion;
+}
+
+/** "You said S3. It was S1", or how the hands of a class fell. */
+function Outcome({ open: { standing, verdict }, question }: AnsweredProps) {
+  const { answer } = standing;
+  const { prompt } = question;
+  if (answer === null) return null;
+  const itWas = <AnswerVerdict right strong label={lessonPlayerText.itWas} text={correctAnswerText(prompt)} />;
+  if (answer.kind === 'hands')
+    return (
+      <>
+        <h3 className={styles.ask}>{lessonPlayerText.counted}</h3>
+        <HandsHistogram prompt={prompt} hands={answer.hands} />
+        {itWas}
+      </>
+    );
+  const right = verdict?.right ?? false;
+  return (
+    <>
+      <h3 className={styles.ask}>{right ? asking.right : asking.wrong}</h3>
+      {/* First, so that it is in sight however long the answers are. */}
+      {!right && itWas}
+      <AnswerVerdict right={right} label={lessonPlayerText.youSaid} text={answerText(answer, question)} />
+    </>
+  );
+}
+
+/** What was twice seen wrongly. */
+function Seen({ open, question }: AnsweredProps) {
+  const { observed } = open.standing;
+  const options = question.observe?.options ?? [];
+  const right = options.find((option) => option.right);
+  if (right === undefined || observed.length < 2 || options[observed.at(-1)!] === right) return null;
+  return <AnswerVerdict right label={lessonPlayerText.happened} text={right.text} />;
+}
+
+/** The event that decides, with the rule that acted or refused; the picture stands at it. */
+function Proof({ event }: { readonly event: number }) {
+  const row = useEventRow(event);
+  const section = useRef<HTMLElement>(null);
+  const isThere = Boolean(row);
+  useEffect(() => {
+    section.current?.scrollIntoView({ block: 'nearest' });
+  }, [isThere]);
+  if (!row) return null;
+  const { headline, reason } = sentenceOf(row);
+  return (
+    <section ref={section} className={styles.proof} aria-live="polite" aria-label={lessonPlayerText.proof}>
+      <p>
+        <time>{formatClock(row.at)} s</time> <NarrationText parts={headline} bullets />
+      </p>
+      {reason.length > 0 && (
+        <p>
+          <NarrationText parts={reason} bullets />
+        </p>
+      )}
+      {row.fired.length > 0 && <FiredRuleCards row={row} />}
+    </section>
+  );
+}

@@ -1,0 +1,144 @@
+import { useRef, useState } from 'react';
+import { Button, cx, icons, useTooltip } from '../../kit/controls/index.ts';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { Logo } from '../../components/headline/HeadlineText.tsx';
+import { selectLesson } from '../../components/question/lesson-selectors.ts';
+import { useSyllabus } from '../../components/question/use-syllabus.ts';
+import { isMac, useCopy } from '../../hooks/use-copy.ts';
+import { requestPanelFocus } from './pending-focus.ts';
+import { lessonPlayerText } from './text.ts';
+import headline from '../../components/headline/Headline.module.css';
+import styles from './LessonHeadline.module.css';
+
+const MENU = 'lesson-menu';
+const openLessons = () => actions.setPage('lessons');
+
+/** The headline while a lesson is open: which one, how far, and the ways out of it. */
+export function LessonHeadline() {
+  const open = useStore(selectLesson);
+  return open && <Opened open={open} />;
+}
+
+function Opened({ open }: { readonly open: OpenLesson }) {
+  const { lesson, standing, ofScenario } = open;
+  const syllabus = useSyllabus();
+  const number = (syllabus?.lessons.findIndex(({ id }) => id === lesson.id) ?? -1) + 1;
+  const menu = useRef<HTMLDivElement>(null);
+  const acts = (
+    <>
+      {!ofScenario && <LinkToStep lesson={lesson.id} step={lesson.steps[standing.step]!.id} />}
+      <Button look="headline" onClick={actions.present}>
+        {lessonPlayerText.present}
+      </Button>
+      {!ofScenario && (
+        <Button look="headline" onClick={openLessons}>
+          {lessonPlayerText.lessons}
+        </Button>
+      )}
+      <Button look="headline" onClick={actions.leaveLesson}>
+        {ofScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
+      </Button>
+    </>
+  );
+  return (
+    <header className={cx(headline.headline, styles.headline)}>
+      <span className={headline.mark}>
+        <Logo />
+      </span>
+      <div className={styles.text}>
+        <h1 title={lesson.title}>{lessonPlayerText.title(number, lesson.title)}</h1>
+        {lesson.steps.length > 1 && <p>{lessonPlayerText.count(standing.step + 1, lesson.steps.length)}</p>}
+      </div>
+      {lesson.steps.length > 1 && <StepBoxes open={open} />}
+      <nav className={styles.acts} aria-label={lessonPlayerText.menu}>
+        {acts}
+      </nav>
+      <Button look="headline" className={styles.more} popoverTarget={MENU} aria-label={lessonPlayerText.menu}>
+        <icons.More />
+      </Button>
+      <div
+        ref={menu}
+        id={MENU}
+        popover="auto"
+        role="group"
+        aria-label={lessonPlayerText.menu}
+        className={styles.menu}
+        onClick={() => menu.current?.hidePopover()}
+      >
+        {acts}
+      </div>
+    </header>
+  );
+}
+
+/** A box for each step; those that were seen lead back to it, and no further: questions keep their outcome. */
+function StepBoxes({ open: { lesson, standing } }: { readonly open: OpenLesson }) {
+  const progress = useStore((state) => state.progress.lessons)[lesson.id];
+  const kept = progress?.done ? lesson.steps.length - 1 : lesson.steps.findIndex(({ id }) => id === progress?.step);
+  const [reached, setReached] = useState({ lesson: lesson.id, step: 0 });
+  const seen = Math.max(kept, standing.step, reached.lesson === lesson.id ? reached.step : 0);
+  if (reached.lesson !== lesson.id || reached.step < seen) setReached({ lesson: lesson.id, step: seen });
+  return (
+    <ol className={styles.boxes} aria-label={lessonPlayerText.steps}>
+      {lesson.steps.map(({ id }, i) => (
+        <li key={id}>
+          <Box step={i} here={i === standing.step} seen={i <= seen} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Box({ step, here, seen }: { readonly step: number; readonly here: boolean; readonly seen: boolean }) {
+  const name = lessonPlayerText.step(step + 1, here, seen);
+  const { handlers, tip } = useTooltip(name);
+  const go = () => {
+    requestPanelFocus();
+    actions.goToLessonStep(step);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.box}
+        aria-label={name}
+        aria-current={here ? 'step' : undefined}
+        data-seen={seen || undefined}
+        {...handlers}
+        {...(seen ? { onClick: go } : { 'aria-disabled': true })}
+      >
+        <i />
+      </button>
+      {tip}
+    </>
+  );
+}
+
+/** Copies the link of this step; where the clipboard refuses, the link itself is selected. */
+function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: string }) {
+  const field = useRef<HTMLInputElement>(null);
+  const { copied, copy } = useCopy(field);
+  const link = `${actions.addressForOthers()}#lesson/${lesson}/${step}`;
+  const refused = copied === 'refused';
+  return (
+    <span className={styles.link}>
+      <Button look="headline" onClick={() => void copy(link)}>
+        {copied === 'yes' ? lessonPlayerText.copied : lessonPlayerText.link}
+      </Button>
+      <span role="status" className="visually-hidden">
+        {copied === 'yes' && lessonPlayerText.copied}
+        {refused && lessonPlayerText.copyByHand(isMac())}
+      </span>
+      <input
+        ref={field}
+        className={refused ? styles.field : 'visually-hidden'}
+        tabIndex={refused ? 0 : -1}
+        readOnly
+        value={link}
+        aria-label={lessonPlayerText.link}
+        aria-hidden={!refused}
+        title={refused ? lessonPlayerText.copyByHand(isMac()) : undefined}
+      />
+    </span>
+  );
+}

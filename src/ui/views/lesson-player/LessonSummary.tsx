@@ -1,0 +1,122 @@
+import { useEffect, useRef, useState } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
+import { actions, type Due, useStore } from '../../store/index.ts';
+import { useLoaded } from '../../components/page/OverlayPage.tsx';
+import { OptionButtons } from '../../components/question/OptionCards.tsx';
+import { useSyllabus } from '../../components/question/use-syllabus.ts';
+import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
+import { questionText as asking } from '../../components/question/text.ts';
+import { Prose } from '../../components/text/Prose.tsx';
+import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
+import { lessonPlayerText } from './text.ts';
+import styles from './LessonPanel.module.css';
+
+/** More than this at once is an examination. */
+const MOST = 2;
+const openLessons = () => actions.setPage('lessons');
+
+/** What is asked again, what was learnt, and what comes next. */
+export function LessonSummary({ open: { lesson, ofScenario }, children }: LessonPhaseProps) {
+  const syllabus = useSyllabus();
+  const answers = useStore((state) => state.progress.answers);
+  const followed = useStore((state) => state.progress.plan ?? '');
+  const { next = null, plan = null } = syllabus ? findNextLesson(syllabus, lesson.id, followed) : {};
+  // The newest answer to each question of this lesson counts.
+  const given = new Map(
+    answers.filter(({ question }) => question.startsWith(`${lesson.id}/`)).map((one) => [one.question, one.right]),
+  );
+  const right = [...given.values()].filter(Boolean).length;
+  return (
+    <>
+      {/* First, so that all its answers are in sight on the screen of a laptop. */}
+      {!ofScenario && <AskedAgain own={lesson.quiz} />}
+      {lesson.goal !== '' && (
+        <p className={styles.text}>
+          <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
+        </p>
+      )}
+      {given.size > 0 && <p className={styles.note}>{lessonPlayerText.seen(right, given.size)}</p>}
+      {plan && <p className={styles.note}>{lessonPlayerText.inPlan(plan)}</p>}
+      {children}
+      <StepFooter first>
+        {next && (
+          <Button look="primary" onClick={() => void actions.openLesson(next.id)}>
+            {lessonPlayerText.nextLesson(next.title)}
+          </Button>
+        )}
+        <Button onClick={openLessons}>{lessonPlayerText.lessons}</Button>
+        <Button onClick={() => actions.goToLessonStep(0)}>{lessonPlayerText.once}</Button>
+      </StepFooter>
+    </>
+  );
+}
+
+/** Of what is due: this lesson's own first. Asked once, so that an answer does not take its question away. */
+function AskedAgain({ own }: { readonly own: readonly string[] }) {
+  const [due] = useLoaded(actions.fetchDue);
+  const rank = ({ item }: Due) => (own.includes(item.id) ? 0 : 1);
+  const [at, setAt] = useState(0);
+  const first = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MOST);
+  const one = first[at];
+  // One at a time, so that none lies below the foot of the panel.
+  const goOn = at < first.length - 1 ? () => setAt(at + 1) : null;
+  return one && <QuizQuestion key={one.item.id} due={one} follows={at > 0} onGoOn={goOn} />;
+}
+
+interface QuestionProps {
+  readonly due: Due;
+  /** The press that led here is gone: the focus comes along. */
+  readonly follows: boolean;
+  /** To the next one; null after the last. */
+  readonly onGoOn: (() => void) | null;
+}
+
+/** A question of the quiz, asked in place; answered, it tells why at once. */
+function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
+  const [given, setGiven] = useState<number | null>(null);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (follows || given !== null) heading.current?.focus();
+  }, [follows, given]);
+  const { ask, options, because } = due.asked;
+  const chosen = given === null ? undefined : options[given];
+  const answer = (option: number) => {
+    setGiven(option);
+    actions.answerQuiz(due, option);
+  };
+  return (
+    <section className={styles.quiz} aria-label={lessonPlayerText.again}>
+      <p className={styles.kicker}>{lessonPlayerText.again}</p>
+      <h3 ref={heading} tabIndex={-1}>
+        <Prose text={ask} />
+      </h3>
+      {!chosen && <OptionButtons options={options} onChoose={answer} />}
+      <div role="status">
+        {chosen && (
+          <>
+            <AnswerVerdict
+              right={chosen.wrong === null}
+              label={chosen.wrong === null ? asking.right : asking.wrong}
+              text={chosen.text}
+            />
+            {chosen.wrong && (
+              <p>
+                <b>{asking.behind}</b> <Prose text={chosen.wrong.misconception} />
+              </p>
+            )}
+            <p>
+              <Prose text={because} />
+            </p>
+          </>
+        )}
+      </div>
+      {chosen && (
+        <div className={styles.proofs}>
+          {onGoOn && <Button onClick={onGoOn}>{lessonPlayerText.another}</Button>}
+          <Button onClick={() => void actions.openProof(due.item.id)}>{lessonPlayerText.proves}</Button>
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,112 @@
+/** Counting hands in a class, and what comes of it. */
+import { max, sum } from 'd3';
+import { useState } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import { pollChoicesFor, optionText } from '../../../content/lessons/poll-choices.ts';
+import type { AnswerPrompt } from '../../../content/lessons/types.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
+import { questionText as asking } from '../../components/question/text.ts';
+import { requestPanelFocus } from './pending-focus.ts';
+import { lessonPlayerText } from './text.ts';
+import cards from '../../components/question/OptionCards.module.css';
+import styles from './ShowOfHands.module.css';
+
+const NONE: readonly number[] = [];
+
+interface Raised {
+  readonly name: string;
+  /** The answer itself, where its short name does not say it. */
+  readonly text?: string;
+  readonly right: boolean;
+}
+
+/** For what hands are counted: options by their numbers, else the answers; where none can be listed who was right. */
+function useRaised(prompt: AnswerPrompt): readonly Raised[] {
+  const choices = pollChoicesFor(
+    prompt,
+    useStore((state) => state.size),
+  );
+  if (choices.length === 0)
+    return [
+      { name: asking.right, right: true },
+      { name: asking.wrong, right: false },
+    ];
+  return choices.map(({ right, ...choice }, i) =>
+    prompt.kind === 'choice' ? { name: String(i + 1), text: optionText(choice), right } : { name: choice.text, right },
+  );
+}
+
+/** For whoever asks a class: hands for each answer, seen by nobody else until they are revealed. */
+export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
+  const [open, setOpen] = useState(false);
+  const hands = useStore((state) => state.lesson?.hands ?? NONE);
+  const options = useRaised(prompt).map(({ name }) => name);
+  const total = sum(hands);
+  if (!open && total === 0)
+    return (
+      <p>
+        <Button look="quiet" onClick={() => setOpen(true)}>
+          {lessonPlayerText.hands.ask}
+        </Button>
+      </p>
+    );
+  const reveal = () => {
+    requestPanelFocus();
+    actions.reveal();
+  };
+  const clear = () => {
+    options.forEach((_, i) => actions.setHands(i, 0));
+    setOpen(false);
+  };
+  return (
+    <section className={styles.hands} aria-label={lessonPlayerText.hands.title}>
+      <h3>
+        {lessonPlayerText.hands.title} <small>{lessonPlayerText.hands.how}</small>
+      </h3>
+      <VoteSteppers options={options} hands={hands} onSet={actions.setHands} />
+      <p className={styles.foot}>
+        <Button look="primary" unavailable={total === 0} onClick={reveal}>
+          {lessonPlayerText.hands.reveal}
+        </Button>
+        <Button onClick={clear}>{total === 0 ? lessonPlayerText.hands.fold : lessonPlayerText.hands.clear}</Button>
+        <span role="status">{lessonPlayerText.hands.total(total)}</span>
+      </p>
+    </section>
+  );
+}
+
+/** How many chose what, shown when it is revealed; what is right is marked by a tick, not by colour alone. */
+export function HandsHistogram({
+  prompt,
+  hands,
+}: {
+  readonly prompt: AnswerPrompt;
+  readonly hands: readonly number[];
+}) {
+  const total = sum(hands);
+  const most = max(hands) ?? 0;
+  return (
+    <ul className={styles.histogram} aria-label={lessonPlayerText.hands.chart}>
+      {useRaised(prompt).map(({ name, text, right }, i) => {
+        const count = hands[i] ?? 0;
+        return (
+          <li key={i} data-right={right || undefined}>
+            <span className="visually-hidden">{lessonPlayerText.hands.bar(text ?? name, count, total, right)}</span>
+            <span className={cards.number} aria-hidden="true">
+              {name}
+            </span>
+            <span className={styles.track} aria-hidden="true">
+              {text && <small>{text}</small>}
+              <i style={{ width: most === 0 ? 0 : `${(100 * count) / most}%` }} />
+            </span>
+            <span className={styles.amount} aria-hidden="true">
+              {count}
+              {right && ' ✓'}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

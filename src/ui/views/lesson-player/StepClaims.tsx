@@ -1,0 +1,29 @@
+import { Button } from '../../kit/controls/index.ts';
+import { type ClaimId, getClaim } from '../../../model-checker/claims/index.ts';
+import { actions } from '../../store/index.ts';
+import styles from './StepClaims.module.css';
+
+/** What a step says of all runs, each with the search that tests it. The lesson waits below that page. */
+export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
+  return (
+    <details className={styles.claims}>
+      <summary>Test it in all runs</summary>
+      <ul>
+        {ids.map((id) => {
+          const claim = getClaim(id);
+          return (
+            <li key={id}>
+              <p id={`claim-${id}`}>{claim.says}</p>
+              <Button
+                aria-describedby={`claim-${id}`}
+                onClick={() => actions.askAllRuns({ start: { kind: 'claim', claim: id } })}
+              >
+                {claim.holds === 'can' ? 'Find such a run' : 'Look for a counterexample'}
+              </Button>
+            </li>
+          );
+        })}
+      </ul>
+    </details>
+  );
+}

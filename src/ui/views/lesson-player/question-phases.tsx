@@ -1,0 +1,142 @@
+/** A question from its asking on: it is answered, the run goes on, and the reader says what was to be seen. */
+import { useState } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import { isCompleteAnswer } from '../../../content/lessons/grading.ts';
+import { actions, useStore, type State } from '../../store/index.ts';
+import { answerText } from '../../components/question/answers.ts';
+import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { OptionButtons } from '../../components/question/OptionCards.tsx';
+import { Prose } from '../../components/text/Prose.tsx';
+import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
+import { ShowOfHands } from './ShowOfHands.tsx';
+import { requestPanelFocus } from './pending-focus.ts';
+import { AnswerInput } from './AnswerInput.tsx';
+import { runStatusHeadline } from './headlines.ts';
+import { lessonPlayerText } from './text.ts';
+import styles from './LessonPanel.module.css';
+
+/** The question stands before its decisive event, and nothing goes on before it is answered. */
+export function QuestionPhase({ open: { standing, draft }, step: { text, question }, children }: LessonPhaseProps) {
+  const [hinted, setHinted] = useState(false);
+  if (!question) return null;
+  const { ask, prompt, hint, open = false } = question;
+  return (
+    <>
+      <p className={styles.text}>
+        <Prose text={text} />
+      </p>
+      <h3 className={styles.ask}>
+        <Prose text={ask} />
+      </h3>
+      <AnswerInput prompt={prompt} lettered={open} />
+      {hinted && hint !== undefined && (
+        <p className={styles.hint} role="status">
+          <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
+        </p>
+      )}
+      <p className={styles.note}>{open ? lessonPlayerText.staysHere : lessonPlayerText.notGraded}</p>
+      {!open && <ShowOfHands prompt={prompt} />}
+      {children}
+      <StepFooter first={standing.step === 0}>
+        <Button
+          look="primary"
+          unavailable={!isCompleteAnswer(prompt, draft)}
+          {...(draft === null && { title: lessonPlayerText.answerFirst })}
+          onClick={actions.lockIn}
+        >
+          {open ? lessonPlayerText.lockInOnly : lessonPlayerText.lockIn}
+        </Button>
+        {hint !== undefined && !hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
+      </StepFooter>
+    </>
+  );
+}
+
+/** What somebody sent has been answered: nobody here knows what is right, but the run may be tried. */
+export function AnsweredPhase({ open: { standing }, step: { question } }: LessonPhaseProps) {
+  if (!question || standing.answer === null) return null;
+  return (
+    <>
+      <div className={styles.said}>
+        <p>
+          <Prose text={question.ask} />
+        </p>
+        <p>
+          {lessonPlayerText.youSaid}: <b>{answerText(standing.answer, question)}</b>
+        </p>
+      </div>
+      <p className={styles.text}>{lessonPlayerText.notTold}</p>
+      <p className={styles.text}>{lessonPlayerText.tryIt}</p>
+      <StepFooter first={standing.step === 0}>
+        <Button look="primary" onClick={playOn}>
+          {lessonPlayerText.playOn}
+        </Button>
+      </StepFooter>
+    </>
+  );
+}
+
+function playOn(): void {
+  actions.leaveLesson();
+  if (!useStore.getState().manual) actions.play();
+}
+
+/** While the run decides a question the panel tells what can be watched, but not that it broke something; before it is asked, nothing. */
+const selectText = (state: State) => {
+  const { text, broken } = runStatusHeadline(state);
+  if (selectShowsVerdicts(state)) return text;
+  return broken || state.lesson?.standing.phase === 'going' ? '' : text;
+};
+
+/** The run is on its way: what happens now is told as the headline would, for the lesson stands in the headline's place. */
+export function PlayingPhase({ open: { standing }, step: { question }, children }: LessonPhaseProps) {
+  const { phase, answer } = standing;
+  const text = useStore(selectText);
+  const playing = useStore((state) => state.playing);
+  const comes = phase === 'going';
+  return (
+    <>
+      {text !== '' && <p className={styles.now}>{text}</p>}
+      <p className={styles.note}>
+        {comes ? lessonPlayerText.going : phase === 'watching' ? lessonPlayerText.watching : lessonPlayerText.replaying}
+      </p>
+      {question && answer && answer.kind !== 'hands' && (
+        <div className={styles.said}>
+          <p>
+            <Prose text={question.ask} />
+          </p>
+          <p>
+            {lessonPlayerText.youSaid}: <Prose text={answerText(answer, question)} />
+          </p>
+        </div>
+      )}
+      {children}
+      {(comes || !playing) && (
+        <StepFooter first>
+          <Button onClick={actions.continueLesson}>{comes ? lessonPlayerText.arrive : lessonPlayerText.goOn}</Button>
+        </StepFooter>
+      )}
+    </>
+  );
+}
+
+const choose = (option: number) => {
+  requestPanelFocus();
+  actions.observe(option);
+};
+
+/** What was seen, before anything is explained. */
+export function ObservationPhase({ open: { standing }, step: { question }, children }: LessonPhaseProps) {
+  if (!question?.observe) return null;
+  const { ask, options } = question.observe;
+  return (
+    <>
+      {standing.observed.length > 0 && <p className={styles.note}>{lessonPlayerText.lookAgain}</p>}
+      <h3 className={styles.ask}>
+        <Prose text={ask} />
+      </h3>
+      <OptionButtons options={options} onChoose={choose} />
+      {children}
+    </>
+  );
+}

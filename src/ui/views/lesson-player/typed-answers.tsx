@@ -1,0 +1,114 @@
+/** Answers that are typed: a log, a number. */
+import { max, range } from 'd3';
+import { useId, useState } from 'react';
+import { Button, IconButton } from '../../kit/controls/index.ts';
+import { TermBullet } from '../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import { actions, useStore, type State } from '../../store/index.ts';
+import { MAX_ANSWER_LOG_LENGTH, parseLogAnswer, termsOfLogAnswer } from '../../components/question/answers.ts';
+import { lessonPlayerText } from './text.ts';
+import styles from './AnswerInput.module.css';
+
+/** The terms that a log may hold: none is later than the latest. */
+const selectLatest = ({ servers }: State) => Math.max(1, max(servers, (one) => one?.currentTerm) ?? 0);
+/** More terms than this are typed. */
+const MOST = 9;
+
+/** A log written as the terms of its entries; how many there will be is part of the answer. */
+export function LogAnswerField({ server, right }: { readonly server: number; readonly right: string }) {
+  const id = useId();
+  const latest = useStore(selectLatest);
+  const oneDigit = Math.max(latest, ...termsOfLogAnswer(right)) < 10;
+  const [text, setText] = useState('');
+  const log = parseLogAnswer(text, oneDigit);
+
+  const write = (next: string) => {
+    setText(next);
+    const terms = parseLogAnswer(next, oneDigit);
+    actions.draftAnswer(terms.length === 0 ? null : { kind: 'log', log: terms.join(' ') });
+  };
+  return (
+    <>
+      <label className={styles.how} htmlFor={id}>
+        {lessonPlayerText.log(server)}
+      </label>
+      <div className={styles.field}>
+        <input
+          id={id}
+          inputMode="numeric"
+          autoComplete="off"
+          value={text}
+          aria-describedby={`${id} how`}
+          onChange={({ currentTarget }) => write(currentTarget.value)}
+        />
+        <ol className={styles.cells} aria-hidden="true">
+          {log.map((term, i) => (
+            <li key={i} data-term={termColorSlot(term)}>
+              {term}
+            </li>
+          ))}
+          {log.length < MAX_ANSWER_LOG_LENGTH && <li />}
+        </ol>
+        <p role="status" className="visually-hidden">
+          {lessonPlayerText.logCells(log)}
+        </p>
+      </div>
+      <p id={`${id} how`} className={styles.how}>
+        {lessonPlayerText.logHelp}
+      </p>
+      <div className={styles.row}>
+        {range(Math.max(1, latest - MOST + 1), latest + 1).map((term) => (
+          <Button
+            key={term}
+            aria-label={lessonPlayerText.term(term)}
+            unavailable={log.length >= MAX_ANSWER_LOG_LENGTH}
+            onClick={() => write([...log, term].join(' '))}
+          >
+            <TermBullet term={term} size={26} />
+          </Button>
+        ))}
+        <Button unavailable={log.length === 0} onClick={() => write(log.slice(0, -1).join(' '))}>
+          {lessonPlayerText.removeLast}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+const readNumber = (text: string): number | null => (/^\d{1,9}$/.test(text) ? Number(text) : null);
+
+/** A whole number from 0 on, typed or stepped to. */
+export function NumberAnswerField({ unit }: { readonly unit: string }) {
+  const id = useId();
+  const [text, setText] = useState('');
+  const write = (next: string) => {
+    setText(next);
+    const number = readNumber(next);
+    actions.draftAnswer(number === null ? null : { kind: 'number', number });
+  };
+  const step = (by: number) => write(String(Math.max(0, (readNumber(text) ?? (by > 0 ? -1 : 1)) + by)));
+  return (
+    <>
+      <label className={styles.how} htmlFor={id}>
+        {lessonPlayerText.number}
+      </label>
+      <div className={styles.field}>
+        <IconButton label={lessonPlayerText.less} onClick={() => step(-1)}>
+          −
+        </IconButton>
+        <input
+          id={id}
+          className={styles.figure}
+          inputMode="numeric"
+          autoComplete="off"
+          value={text}
+          onChange={({ currentTarget }) => write(currentTarget.value.replaceAll(/\D/g, ''))}
+        />
+        <IconButton label={lessonPlayerText.more} onClick={() => step(1)}>
+          +
+        </IconButton>
+        {unit}
+      </div>
+    </>
+  );
+}

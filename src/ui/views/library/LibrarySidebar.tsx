@@ -1,0 +1,115 @@
+import type { RefObject } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import { SearchField } from '../../components/page/SearchField.tsx';
+import { SidebarRow } from '../../components/page/SidebarRow.tsx';
+import { actions, type ScenarioLibrary, type SavedScenario } from '../../store/index.ts';
+import { openFileInEditor, FileButton } from '../editor/file-import.tsx';
+import { SCENARIO_TEMPLATE } from '../editor/template.ts';
+import type { ScenarioCardGroup } from './ScenarioCards.tsx';
+import type { LibraryFilter } from './filter.ts';
+import { libraryText } from './text.ts';
+import styles from '../../components/page/Sidebar.module.css';
+
+/** Stands for the reader's own among the ids of packs. */
+export const SAVED_PACK_ID = '/saved';
+const MINUTES = [5, 10];
+
+/** The editor takes it, and its last text can be had back there. */
+const bringEmpty = () => openFileInEditor(new File([SCENARIO_TEMPLATE], libraryText.emptyName));
+
+/** Search, packs, filters, and the ways to a scenario that is not in the library. */
+export function LibrarySidebar(props: {
+  readonly library: ScenarioLibrary;
+  readonly wanted: LibraryFilter;
+  /** With those of their scenarios that pass the search and the filters. */
+  readonly packs: readonly ScenarioCardGroup[];
+  /** '' = all, SAVED = what the reader keeps. */
+  readonly pack: string;
+  readonly saved: readonly SavedScenario[];
+  readonly field: RefObject<HTMLInputElement | null>;
+  readonly onWant: (change: Partial<LibraryFilter>) => void;
+  readonly onPack: (id: string) => void;
+}) {
+  const { library, wanted, packs, pack, saved, field, onWant, onPack } = props;
+  const searching = wanted.text.trim() !== '';
+  const sizes = [...new Set(library.cards.map(({ servers }) => servers))].sort((a, b) => a - b);
+  const { servers, minutes } = wanted;
+  const filters = [
+    {
+      title: libraryText.servers,
+      chips: sizes.map((size) => ({
+        label: String(size),
+        name: libraryText.serversName(size),
+        on: servers.includes(size),
+        want: { servers: servers.includes(size) ? servers.filter((one) => one !== size) : [...servers, size] },
+      })),
+    },
+    {
+      title: libraryText.time,
+      chips: MINUTES.map((most) => ({
+        label: libraryText.atMost(most),
+        name: libraryText.atMostName(most),
+        on: minutes === most,
+        want: { minutes: minutes === most ? Infinity : most },
+      })),
+    },
+  ];
+  return (
+    <nav className={styles.shelf} aria-label={libraryText.shelf}>
+      <SearchField field={field} text={wanted.text} onSearch={(text) => onWant({ text })} />
+
+      <div className={styles.rows}>
+        <h2>{libraryText.packs}</h2>
+        <ul className={styles.packs}>
+          {packs.map(({ id, title, cards }) => (
+            <SidebarRow
+              key={id}
+              title={title}
+              count={cards.length}
+              name={libraryText.packName(title, cards.length, searching)}
+              isChosen={id === pack}
+              onChoose={() => onPack(id)}
+            />
+          ))}
+        </ul>
+        <h2>{libraryText.yours}</h2>
+        <ul className={styles.packs}>
+          <SidebarRow
+            title={libraryText.saved}
+            count={saved.length}
+            name={libraryText.packName(libraryText.saved, saved.length, false)}
+            isChosen={pack === SAVED_PACK_ID}
+            onChoose={() => onPack(SAVED_PACK_ID)}
+          />
+        </ul>
+      </div>
+
+      {filters.map(({ title, chips }) => (
+        <div key={title} className={styles.filter} role="group" aria-label={title}>
+          <h2>{title}</h2>
+          <div className={styles.chips}>
+            {chips.map(({ label, name, on, want }) => (
+              <button
+                key={name}
+                type="button"
+                className={styles.chip}
+                aria-label={name}
+                aria-pressed={on}
+                onClick={() => onWant(want)}
+              >
+                {label}
+              </button>
+            ))}
+          </div>
+        </div>
+      ))}
+
+      <div className={styles.others}>
+        <Button onClick={actions.surpriseMe}>{libraryText.surprise}</Button>
+        <Button onClick={() => actions.askAllRuns()}>{libraryText.ask}</Button>
+        <FileButton label={libraryText.openFile} />
+        <Button onClick={bringEmpty}>{libraryText.empty}</Button>
+      </div>
+    </nav>
+  );
+}

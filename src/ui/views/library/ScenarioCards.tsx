@@ -1,0 +1,141 @@
+import { memo, useId, useRef, type KeyboardEvent } from 'react';
+import type { LibraryCard } from '../../store/index.ts';
+import { CardList } from '../../components/page/CardList.tsx';
+import { HighlightedText } from '../../components/page/SearchField.tsx';
+import { pageText as common } from '../../components/page/text.ts';
+import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
+import { usePreview } from '../../components/scenario-preview/use-preview.ts';
+import { matchingReferences } from './filter.ts';
+import { libraryText } from './text.ts';
+import styles from '../../components/page/CardList.module.css';
+
+export interface ScenarioCardGroup {
+  readonly id: string;
+  readonly title: string;
+  readonly cards: readonly LibraryCard[];
+}
+
+/** The cards, pack by pack: one tab stop, arrows between them in the order of the page. */
+export function ScenarioCards(props: {
+  readonly groups: readonly ScenarioCardGroup[];
+  readonly open: string;
+  readonly done: readonly string[];
+  readonly terms: readonly string[];
+  /** `byKey`: the focus moved there; else it was pressed. */
+  readonly onOpen: (name: string, byKey: boolean) => void;
+  readonly onStart: (name: string) => void;
+}) {
+  const { groups, open, done, terms, onOpen, onStart } = props;
+  const all = groups.flatMap(({ cards }) => cards);
+  const stop = all.some(({ name }) => name === open) ? open : all[0]?.name;
+  return (
+    <CardList onMove={(name) => onOpen(name, true)}>
+      {groups.map(({ id, title, cards }) => (
+        <section key={id} className={styles.group} aria-labelledby={`pack-${id}`}>
+          <header className={styles.groupHead}>
+            <h2 id={`pack-${id}`}>{title}</h2>
+            <span>{terms.length > 0 ? libraryText.hits(cards.length) : libraryText.inOrder(cards.length)}</span>
+            <span className={styles.count}>
+              {common.done(cards.filter(({ name }) => done.includes(name)).length, cards.length)}
+            </span>
+          </header>
+          <ul className={styles.cards}>
+            {cards.map((card) => (
+              <Card
+                key={card.name}
+                card={card}
+                isOpen={card.name === open}
+                isDone={done.includes(card.name)}
+                hasTabStop={card.name === stop}
+                terms={terms}
+                onOpen={onOpen}
+                onStart={onStart}
+              />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </CardList>
+  );
+}
+
+/** A scenario: how it ends, what it is for, and what it is against. A click opens it, a double click starts it. */
+const Card = memo(function Card(props: {
+  readonly card: LibraryCard;
+  readonly isOpen: boolean;
+  readonly isDone: boolean;
+  /** The one tab stop of the cards. */
+  readonly hasTabStop: boolean;
+  readonly terms: readonly string[];
+  readonly onOpen: (name: string, byKey: boolean) => void;
+  readonly onStart: (name: string) => void;
+}) {
+  const { card, isOpen, isDone, hasTabStop, terms, onOpen, onStart } = props;
+  const { name, title, minutes, goal, misconception, shows, servers } = card;
+  const button = useRef<HTMLButtonElement>(null);
+  const preview = usePreview(name, button);
+  const id = useId();
+  const references = matchingReferences(card, terms);
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    onStart(name);
+  };
+  return (
+    <li className={styles.item}>
+      <button
+        ref={button}
+        type="button"
+        className={styles.card}
+        data-card={name}
+        aria-current={isOpen}
+        aria-labelledby={`${id}-title ${id}-minutes`}
+        aria-describedby={`${id}-about`}
+        tabIndex={hasTabStop ? 0 : -1}
+        onClick={() => onOpen(name, false)}
+        onDoubleClick={() => onStart(name)}
+        onKeyDown={onKeyDown}
+      >
+        <span className={styles.picture}>
+          <PreviewPicture preview={preview} showsLogs={shows === 'logs'} servers={servers} />
+        </span>
+        <span className={styles.words}>
+          <span className={styles.head}>
+            <b id={`${id}-title`} className={styles.title}>
+              <HighlightedText text={title} terms={terms} />
+            </b>
+            <span id={`${id}-minutes`} className={styles.minutes}>
+              {isDone && <Tick />}
+              <span aria-hidden="true">{common.minutes(minutes)}</span>
+              <span className="visually-hidden">{common.minutesName(minutes)}</span>
+            </span>
+          </span>
+          <span id={`${id}-about`} className={styles.about}>
+            <span>
+              <HighlightedText text={goal} terms={terms} />
+            </span>
+            {misconception !== '' && (
+              <span className={styles.misconception}>
+                <b>{common.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
+              </span>
+            )}
+            {references.length > 0 && (
+              <span className={styles.references}>
+                <HighlightedText text={references.join(' · ')} terms={terms} />
+              </span>
+            )}
+          </span>
+        </span>
+      </button>
+    </li>
+  );
+});
+
+/** It was seen to its end. */
+function Tick() {
+  return (
+    <svg className={styles.tick} width="16" height="16" viewBox="0 0 16 16" role="img" aria-label={libraryText.isDone}>
+      <path d="M2.5 8.5l3.6 3.8L13.5 4" />
+    </svg>
+  );
+}

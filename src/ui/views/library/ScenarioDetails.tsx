@@ -1,0 +1,76 @@
+import { useEffect, useRef } from 'react';
+import { Button, icons } from '../../kit/controls/index.ts';
+import type { LibraryCard } from '../../store/index.ts';
+import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
+import { pageText as common } from '../../components/page/text.ts';
+import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
+import { usePreview } from '../../components/scenario-preview/use-preview.ts';
+import { libraryText } from './text.ts';
+import styles from '../../components/page/card-details.module.css';
+
+/** All that is to be known of a scenario before it starts. */
+export function ScenarioDetails(props: {
+  readonly card: LibraryCard;
+  /** "Elections 3" */
+  readonly place: string;
+  /** A page of its own, where there is room for one thing at a time. */
+  readonly isPage: boolean;
+  readonly onStart: (name: string, playing: boolean) => void;
+  readonly onBack: () => void;
+}) {
+  const { card, place, isPage, onStart, onBack } = props;
+  const { name, title, goal, misconception, correction, tasks, teacher, minutes, sections, rules, servers } = card;
+  const picture = useRef<HTMLDivElement>(null);
+  const back = useRef<HTMLButtonElement>(null);
+  const preview = usePreview(name, picture);
+  useEffect(() => {
+    if (isPage) back.current?.focus();
+  }, [isPage]);
+  return (
+    <aside className={styles.open} aria-label={libraryText.opened} data-page={isPage || undefined}>
+      {isPage && (
+        <Button ref={back} className={styles.back} onClick={onBack}>
+          ← {libraryText.toList}
+        </Button>
+      )}
+      <div ref={picture} className={styles.picture}>
+        <PreviewPicture preview={preview} showsLogs={card.shows === 'logs'} servers={servers} />
+      </div>
+      <div className={styles.text}>
+        <h2>{title}</h2>
+        <p className={styles.facts}>{libraryText.facts(servers, minutes, sections, place)}</p>
+        <dl>
+          {goal !== '' && <Fact term={libraryText.goal} text={asSentence(goal)} />}
+          {misconception !== '' && (
+            <Fact
+              term={common.manyThink}
+              text={[misconception, correction].filter(Boolean).map(asSentence).join(' ')}
+            />
+          )}
+          {tasks.length > 0 && (
+            <>
+              <dt>{libraryText.youWill}</dt>
+              <dd>
+                <ol>
+                  {tasks.map((task, i) => (
+                    <li key={i}>{task}</li>
+                  ))}
+                </ol>
+              </dd>
+            </>
+          )}
+          {rules.length > 0 && <Fact term={libraryText.rules} text={rules.join(', ')} />}
+        </dl>
+        <div className={styles.acts}>
+          <Button look="primary" onClick={() => onStart(name, true)}>
+            <icons.Play />
+            {libraryText.start}
+          </Button>
+          <Button onClick={() => onStart(name, false)}>{libraryText.startPaused}</Button>
+          <CopyLink key={name} to={name} name={libraryText.link} />
+        </div>
+        {teacher !== '' && <TeacherNote text={teacher} />}
+      </div>
+    </aside>
+  );
+}

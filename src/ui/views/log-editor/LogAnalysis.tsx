@@ -1,0 +1,160 @@
+import { Fragment, type ReactNode, type Ref } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import type { Electability, ServerLog, EntrySafetyRange } from '../../../narration/safety/impossible-logs.ts';
+import { DraftCell } from './DraftCell.tsx';
+import type { DraftAnalysis, DraftProblem } from './draft.ts';
+import { actions } from '../../store/index.ts';
+import { voteRejectionText } from './vote-rejections.ts';
+import { analysisLines, logEditorText } from './text.ts';
+import styles from './LogAnalysis.module.css';
+
+/** Who can win, with whose votes, and what becomes of the entries; or why nothing can be said. */
+export function LogAnalysis(props: {
+  readonly judgement: DraftAnalysis;
+  readonly ref: Ref<HTMLElement>;
+  /** Said before the answer. */
+  readonly children: ReactNode;
+}) {
+  const { answer, problems, holders } = props.judgement;
+  return (
+    <section ref={props.ref} className={styles.answers} aria-label={logEditorText.answers} tabIndex={-1}>
+      {props.children}
+      {problems.length > 0 && <NoAnswer problems={problems} />}
+      {answer && (
+        <>
+          <h2>{logEditorText.winners(answer.electable)}</h2>
+          <p className={styles.support}>{logEditorText.when(answer.electable)}</p>
+          <Votes electable={answer.electable} holders={holders} />
+          <h3>{logEditorText.fates}</h3>
+          <Fates stretches={answer.stretches} />
+          {answer.stretches.length > 0 && (
+            <Button
+              className={styles.comeAbout}
+              onClick={() => actions.askAllRuns({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
+            >
+              {logEditorText.comeAbout}
+            </Button>
+          )}
+        </>
+      )}
+    </section>
+  );
+}
+
+/** Names each rule that the logs violate once. */
+function NoAnswer({ problems }: { readonly problems: readonly DraftProblem[] }) {
+  const unreadable = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
+  const violated = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
+  return (
+    <>
+      <h2>{logEditorText.noAnswer}</h2>
+      {unreadable.length > 0 && <p className={styles.support}>{logEditorText.unread(unreadable)}</p>}
+      {violated.length > 0 && <p className={styles.support}>{logEditorText.impossible}</p>}
+      {violated.map((kind) => (
+        <p key={kind} className={styles.rule}>
+          <b>{logEditorText.rules[kind][0]}</b>
+          {logEditorText.rules[kind][1]}
+        </p>
+      ))}
+    </>
+  );
+}
+
+/** A row for each server that could ask, a column for each that could answer; below it, why some refuse. */
+function Votes({ electable, holders }: { readonly electable: Electability; readonly holders: readonly ServerLog[] }) {
+  const { candidates, needed } = electable;
+  const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
+  const vote = (voters: readonly number[], id: number) => (!isUp(id) ? 'isDown' : voters.includes(id) ? 'yes' : 'no');
+  const refusing = (voters: readonly number[]) => holders.filter(({ id }) => vote(voters, id) === 'no');
+  if (candidates.length === 0) return null;
+  return (
+    <>
+      <table className={styles.votes}>
+        <caption className="visually-hidden">{logEditorText.votesFor}</caption>
+        <thead>
+          <tr>
+            <td />
+            {holders.map(({ id }) => (
+              <th key={id} scope="col" data-down={!isUp(id) || undefined}>
+                S{id}
+              </th>
+            ))}
+            <th scope="col">
+              <span className="visually-hidden">{logEditorText.votesFor}</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {candidates.map(({ id, voters }) => (
+            <Fragment key={id}>
+              <tr>
+                <th scope="row">{logEditorText.asks(id)}</th>
+                {holders.map((voter) => (
+                  <td key={voter.id}>
+                    <Vote is={vote(voters, voter.id)} />
+                  </td>
+                ))}
+                <td data-wins={voters.length >= needed || undefined}>
+                  {voters.length >= needed
+                    ? logEditorText.wins(voters.length)
+                    : logEditorText.fails(voters.length, needed)}
+                </td>
+              </tr>
+              {refusing(voters).length > 0 && (
+                <tr className={styles.why}>
+                  <td colSpan={holders.length + 2}>{voteRejectionText(holders[id - 1]!, refusing(voters))}</td>
+                </tr>
+              )}
+            </Fragment>
+          ))}
+        </tbody>
+      </table>
+      {candidates.some(({ voters }) => refusing(voters).length > 0) && (
+        <p className={styles.restriction}>
+          <Button aria-label={logEditorText.openRule} onClick={openRule}>
+            {logEditorText.rule}
+          </Button>
+          {logEditorText.restriction}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** What is typed stays while the rule is read beside the run. */
+function openRule(): void {
+  actions.openRule(logEditorText.rule);
+  actions.setPage('run');
+}
+
+const STROKES = { yes: 'M-4.5,0.5 -1.5,3.5 4.5,-3.5', no: 'M-3.5,-3.5 3.5,3.5M3.5,-3.5 -3.5,3.5', isDown: 'M-4,0 4,0' };
+
+const Vote = ({ is }: { readonly is: keyof typeof STROKES }) => (
+  <svg className={styles.vote} data-vote={is} viewBox="-11 -11 22 22" role="img" aria-label={logEditorText[is]}>
+    <rect x="-10" y="-10" width="20" height="20" rx="3" />
+    <path d={STROKES[is]} />
+  </svg>
+);
+
+function Fates({ stretches }: { readonly stretches: readonly EntrySafetyRange[] }) {
+  if (stretches.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
+  return (
+    <>
+      <ul className={styles.fates}>
+        {analysisLines(stretches).map((stretch) => (
+          <li key={`${stretch.first} ${stretch.holders.join(' ')}`}>
+            <span aria-hidden="true">
+              <DraftCell term={stretch.term} stretch={stretch} />
+            </span>
+            <p>
+              <b>{logEditorText.fate[stretch.fate]}:</b> {logEditorText.about(stretch)}
+            </p>
+          </li>
+        ))}
+      </ul>
+      <p className={styles.drawn} aria-hidden="true">
+        {logEditorText.drawn}
+      </p>
+    </>
+  );
+}

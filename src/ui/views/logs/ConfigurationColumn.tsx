@@ -1,0 +1,35 @@
+import { memo } from 'react';
+import { configurationName } from '../../components/quorum/configuration-names.ts';
+import { shortConfiguration } from '../../geometry/logs/cells.ts';
+import { useStore } from '../../store/index.ts';
+import styles from './Logs.module.css';
+import { logsText } from './text.ts';
+
+/** Pixels of the column. */
+export const CONFIGURATION_COLUMN_WIDTH = 74;
+
+export interface LogSideColumnProps {
+  readonly ids: readonly number[];
+  readonly header: number;
+  readonly row: number;
+}
+
+/** MC-2: which members each server goes by: the latest in its log, committed or not. The rows of the grid say it too. */
+export const ConfigurationColumn = memo(function GoesBy({ ids, header, row }: LogSideColumnProps) {
+  const members = useStore((state) => state.members);
+  const newest = Math.max(...members.known.map(({ index }) => index));
+  const isNewest = (id: number) => {
+    const known = members.known[members.goesBy[id] ?? -1];
+    return known?.index === newest && known.configuration.voters.length > 0;
+  };
+  return (
+    <div className={styles.goesBy} style={{ width: CONFIGURATION_COLUMN_WIDTH }} aria-hidden="true">
+      <span style={{ height: header }}>{logsText.goesBy}</span>
+      {ids.map((id) => (
+        <span key={id} style={{ height: row }} data-newest={isNewest(id) || undefined}>
+          {shortConfiguration(configurationName(members, id))}
+        </span>
+      ))}
+    </div>
+  );
+});

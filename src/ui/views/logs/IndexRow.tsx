@@ -1,0 +1,61 @@
+import { range } from 'd3';
+import type { RovingGrid } from '../../hooks/use-roving-grid.ts';
+import { CELL_GAP } from '../../geometry/logs/cells.ts';
+import { formatUpTo } from '../../../narration/index.ts';
+import styles from './Logs.module.css';
+import type { VisibleLogs } from './use-visible-logs.ts';
+import { logsText } from './text.ts';
+
+interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
+  readonly seen: VisibleLogs;
+  readonly drawnFirst: number;
+  readonly base: number;
+  readonly cell: number;
+  readonly height: number;
+}
+
+/** Width of a digit. */
+const DIGIT = 9;
+
+/** The indices above the columns. Where these are narrower than long numbers, only some of them are written. */
+export function IndexRow({ seen, drawnFirst, base, cell, height, cellProps }: IndexRowProps) {
+  const { first, last, folded, pitch } = seen;
+  const every = Math.ceil((String(last).length * DIGIT + CELL_GAP) / pitch);
+  const left = (index: number) => (index - base) * pitch;
+  const firstColumn = folded > 0 ? 2 : 1;
+  return (
+    <div role="row" className={styles.row} style={{ height }}>
+      <span
+        role="columnheader"
+        className={styles.hiddenHead}
+        style={{ left: left(first - folded) }}
+        {...cellProps(0, 0)}
+      >
+        <span className="visually-hidden">{logsText.index}</span>
+      </span>
+      {folded > 0 && (
+        <span
+          role="columnheader"
+          className={styles.index}
+          style={{ left: left(first - folded), width: folded * pitch - CELL_GAP, height }}
+          aria-label={formatUpTo(first - 1)}
+          {...cellProps(0, 1)}
+        >
+          {logsText.folded}
+        </span>
+      )}
+      {range(drawnFirst, last + 1).map((index) => (
+        <span
+          key={index}
+          role="columnheader"
+          className={styles.index}
+          data-last={index === last || undefined}
+          style={{ left: left(index), width: cell, height }}
+          {...(index < first ? { 'aria-hidden': true } : cellProps(0, index - first + firstColumn))}
+        >
+          {index % every === 0 ? index : <span className="visually-hidden">{index}</span>}
+        </span>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,194 @@
+import { range } from 'd3';
+import { memo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { markedEntries, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
+import type { LogColumns } from '../../geometry/logs/columns.ts';
+import {
+  CELL_GAP,
+  entryState,
+  entryAt,
+  shortEntryText,
+  spokenEntryState,
+  fullEntryText,
+} from '../../geometry/logs/cells.ts';
+import { configurationText, configurationKnownTo } from '../../../narration/index.ts';
+import { type State, useStore } from '../../store/index.ts';
+import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
+import styles from './Logs.module.css';
+import { IncomingSnapshotBar, LogPrefix, useIncomingSnapshot } from './snapshots.tsx';
+import { selectShowsStateMachines, storedValueText } from './StateMachineColumn.tsx';
+import { type LogProgress, useLogProgress } from './use-log-progress.ts';
+import type { VisibleLogs } from './use-visible-logs.ts';
+import { logsText } from './text.ts';
+
+interface LogRowProps {
+  readonly seen: VisibleLogs;
+  readonly id: number;
+  /** Place among the rows of the grid, and the column that has its tab stop (-1: another row has it). */
+  readonly place: number;
+  readonly tabColumn: number;
+  /** One less than `first` while a column slides out. */
+  readonly drawnFirst: number;
+  /** Index whose cell stands at x = 0 of the strip. */
+  readonly base: number;
+  readonly layout: LogColumns;
+  readonly height: number;
+  /** Height of a cell. */
+  readonly cell: number;
+  /** The leader whose nextIndex and matchIndex for this server are shown; 0 = nobody's. */
+  readonly leader: number;
+  /** There is room behind the last entry to say whether the log is on disk. */
+  readonly disk: boolean;
+}
+
+const standing = (leader: number, id: number) => (state: State) => {
+  const { matchIndex, nextIndex } = (leader !== id ? state.servers[leader] : undefined) ?? {};
+  return [matchIndex?.[id] ?? 0, nextIndex?.[id] ?? 0] as const;
+};
+
+const durability = (id: number) => (state: State) => {
+  const server = state.servers[id];
+  if (!server || server.status === 'down') return '';
+  return server.durable.sameTo < server.lastIndex ? logsText.inMemory : logsText.onDisk;
+};
+const hidden = (id: number) => (state: State) => state.viewAs > 0 && state.viewAs !== id;
+
+/** The log of one server: its entries, up to where it knows them committed, and which of them it has applied. */
+export const LogRow = memo(function LogRow(props: LogRowProps) {
+  const { seen, id, place, tabColumn, drawnFirst, base, layout, height, leader } = props;
+  const { window, first, last, folded, snapshots } = seen;
+  const known = useLogProgress(id, window);
+  const { commitIndex, lastApplied, status, danger } = known;
+  const [matchIndex, nextIndex] = useStore(useShallow(standing(leader, id)));
+  const durable = useStore(durability(id));
+  const marks = useStore(markedEntries(id)).split(',');
+  const chosen = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
+  const judges = useStore(selectShowsVerdicts);
+  const disk = props.disk && durable !== '';
+  const { pitch, cell } = layout;
+  const hollow = status === 'down';
+  const left = (index: number) => (index - base) * pitch;
+  const snapshot = snapshots[id] ?? 0;
+  const tab = (column: number) => (tabColumn === column ? 0 : -1);
+
+  return (
+    <div
+      role="row"
+      className={styles.row}
+      style={{ height }}
+      data-unknown={useStore(hidden(id)) || undefined}
+      data-lit={marks.includes('log') || undefined}
+    >
+      <span
+        role="rowheader"
+        className={styles.hiddenHead}
+        data-cell={`${place}:0`}
+        tabIndex={tab(0)}
+        style={{ left: left(first - folded) }}
+      >
+        <RowName id={id} known={known} snapshot={snapshot} durable={disk ? durable : ''} />
+      </span>
+      <LogPrefix {...{ id, seen, base, known, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
+      {range(drawnFirst, last + 1).map((index) => {
+        const entry = entryAt(window, id, index);
+        const column = index - first + (folded > 0 ? 2 : 1);
+        const common = {
+          left: left(index),
+          width: cell,
+          place: index < first ? '' : `${place}:${column}`,
+          tabIndex: tab(column),
+        };
+        const applied = index > lastApplied ? 'no' : hollow ? 'hollow' : 'yes';
+        const look = {
+          ...({ applied, lit: marks.includes(`hi ${index}`) } as const),
+          selected:
+            marks.includes(`pick ${index}`) ||
+            (index >= first && index === chosen?.index && entry?.term === chosen.term),
+        };
+        if (index <= snapshot)
+          return <CoveredCell key={index} {...common} {...look} name={logsText.packedEntry(index, id, snapshot)} />;
+        if (!entry)
+          return <MissingCell key={index} {...common} height={props.cell} name={logsText.missing(index, id)} />;
+        const state = entryState(entry, judges);
+        // Whether a copy is executed may be what a lesson asks.
+        const said = judges ? entry : { ...entry, repeats: undefined };
+        return (
+          <EntryCell
+            key={index}
+            {...common}
+            {...look}
+            name={logsText.entry(
+              index,
+              id,
+              entry.term,
+              saidIn(said),
+              spokenEntryState(entry, state),
+              index <= lastApplied,
+            )}
+            term={entry.term}
+            text={textOf(said, layout)}
+            isMembers={entry.kind === 'configuration'}
+            height={props.cell}
+            state={state}
+          />
+        );
+      })}
+      <IncomingSnapshotBar id={id} seen={seen} base={base} />
+      {commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
+        <i
+          className={styles.bar}
+          data-hollow={hollow || undefined}
+          data-danger={danger || undefined}
+          style={{ left: left(commitIndex + 1) - CELL_GAP / 2 }}
+        />
+      )}
+      {matchIndex >= first && matchIndex <= last && (
+        <i className={styles.match} style={{ left: left(matchIndex) + cell - 10 }} />
+      )}
+      {disk && (
+        <span className={styles.disk} style={{ left: left(last + 1) + 10 }} aria-hidden="true">
+          {durable}
+        </span>
+      )}
+      {nextIndex >= first && nextIndex <= last + 1 && (
+        <i className={styles.next} style={{ left: left(nextIndex) + 10 }} />
+      )}
+    </div>
+  );
+});
+
+interface RowNameProps {
+  readonly id: number;
+  readonly known: LogProgress;
+  readonly snapshot: number;
+  readonly durable: string;
+}
+
+/** What is heard of a log before its entries. */
+function RowName({ id, known, snapshot, durable }: RowNameProps) {
+  const arriving = useIncomingSnapshot(id);
+  const members = useStore((state) =>
+    selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
+  );
+  const stored = useStore((state) => (selectShowsStateMachines(state) ? storedValueText(state, id) : ''));
+  const told = [
+    logsText.server(id, known.commitIndex, known.lastApplied, known.status),
+    members && logsText.goesByMembers(members),
+    stored && logsText.holds(stored),
+    snapshot > 0 && logsText.packed(snapshot),
+    arriving && logsText.arriving(arriving),
+    durable && `${durable}.`,
+  ];
+  return <span className="visually-hidden">{told.filter(Boolean).join(' ')}</span>;
+}
+
+type Entry = Parameters<typeof shortEntryText>[0];
+const saidIn = ({ kind, command, repeats }: Entry): string =>
+  kind === 'configuration' ? logsText.members(command) : repeats === undefined ? command : logsText.repeats(repeats);
+
+/** As much of a command as the columns have room for. */
+function textOf(entry: Entry, { termsOnly, whole }: LogColumns): string {
+  if (termsOnly) return '';
+  return whole && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
+}

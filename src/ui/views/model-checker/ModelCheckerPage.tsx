@@ -1,0 +1,89 @@
+import { useEffect, useRef } from 'react';
+import { OverlayPage } from '../../components/page/OverlayPage.tsx';
+import { Button } from '../../kit/controls/index.ts';
+import { modelCheckResults, asking, type ModelCheckOutput, useAsking } from '../../store/model-checker/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { PreviousSearches } from './PreviousSearches.tsx';
+import { QueryForm } from './form/QueryForm.tsx';
+import { ResultHeading } from './ResultHeading.tsx';
+import { NextSteps } from './NextSteps.tsx';
+import { SearchResult, ResultAnnouncement } from './SearchResult.tsx';
+import { SuggestedQueries } from './SuggestedQueries.tsx';
+import { modelCheckerText } from './text.ts';
+import styles from './model-checker.module.css';
+
+/** A question about all runs, its bounds, and the answer as a run. */
+export function ModelCheckerPage() {
+  const ask = useStore((state) => state.ask);
+  useEffect(() => {
+    void asking.ask(ask);
+    return () => void asking.leave();
+  }, [ask]);
+  const { form, shown } = useAsking();
+  const id = shown.kind === 'answer' ? shown.id : 0;
+  const page = useRef<HTMLDivElement>(null);
+  const answer = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (shown.kind === 'nothing') page.current!.querySelector<HTMLElement>('input:checked')?.focus();
+    else if (shown.kind !== 'waiting') turnTo(answer.current!, page.current!);
+  }, [shown.kind, id]);
+  return (
+    <OverlayPage
+      title={modelCheckerText.title}
+      sentence={modelCheckerText.sentence}
+      onEscape={modelCheckResults.stopAll}
+    >
+      <div ref={page} className={styles.page}>
+        <div className={styles.side}>{form && <QueryForm form={form} isAgain={id !== 0} />}</div>
+        <section ref={answer} className={styles.main} aria-label={modelCheckerText.answer} tabIndex={-1}>
+          <Content shown={shown} />
+          <PreviousSearches except={id} />
+          {form && <SuggestedQueries />}
+        </section>
+      </div>
+      <ResultAnnouncement id={id} />
+    </OverlayPage>
+  );
+}
+
+/** Whoever types in the form goes on there. On a phone the answer stands below it. */
+function turnTo(answer: HTMLElement, page: HTMLElement): void {
+  answer.scrollTop = 0;
+  page.scrollTop = answer.offsetTop;
+  if (!document.activeElement?.closest('form') || page.scrollTop > 0) answer.focus({ preventScroll: true });
+}
+
+function Content({ shown }: { readonly shown: ModelCheckOutput }) {
+  switch (shown.kind) {
+    case 'waiting':
+      return <p role="status">{modelCheckerText.waiting}</p>;
+    case 'nothing':
+      return <ResultHeading title={modelCheckerText.intro} detail={modelCheckerText.how} />;
+    case 'problem':
+      return (
+        <div role="alert">
+          <ResultHeading title={modelCheckerText.noSearch} detail={shown.problem} />
+        </div>
+      );
+    case 'answer':
+      return <SearchResult key={shown.id} id={shown.id} />;
+    case 'next':
+      return <NextSteps {...shown} />;
+    case 'need': {
+      const { kind, why, scenario } = shown.need;
+      return (
+        <ResultHeading
+          kicker={modelCheckerText.needed(shown.rule)}
+          title={modelCheckerText.need[kind]}
+          detail={modelCheckerText.withoutIt(why)}
+        >
+          {scenario !== null && (
+            <Button look="primary" onClick={() => void actions.openScenario(scenario, { playing: true })}>
+              {modelCheckerText.scenario}
+            </Button>
+          )}
+        </ResultHeading>
+      );
+    }
+  }
+}

@@ -1,0 +1,36 @@
+import { groups } from 'd3';
+import { Button } from '../../kit/controls/index.ts';
+import { asking, type ModelCheckOutput } from '../../store/model-checker/index.ts';
+import { ResultHeading } from './ResultHeading.tsx';
+import { RunActions } from './run/RunActions.tsx';
+import { RunPicture } from './run/RunPicture.tsx';
+import { modelCheckerText } from './text.ts';
+import styles from './model-checker.module.css';
+
+/** Two steps ahead, by what would be different; and the shortest way to the one that is chosen. */
+export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput, { kind: 'next' }>) {
+  return (
+    <>
+      <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.prospects(prospects.length)}>
+        {chosen && <RunActions start={start} run={chosen.run} title={chosen.prospect.differs} />}
+      </ResultHeading>
+      {chosen && <RunPicture run={chosen.run} isOpen />}
+      <div className={styles.groups}>
+        {groups(prospects, ({ about }) => about).map(([about, some]) => (
+          <div key={about} role="group" aria-label={modelCheckerText.about[about]}>
+            <h3>{modelCheckerText.about[about]}</h3>
+            {some.map((prospect) => (
+              <Button
+                key={prospect.differs}
+                aria-pressed={prospect === chosen?.prospect}
+                onClick={() => void asking.choose(prospect)}
+              >
+                {prospect.differs}
+              </Button>
+            ))}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}

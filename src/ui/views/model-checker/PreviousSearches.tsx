@@ -1,0 +1,56 @@
+import { Button } from '../../kit/controls/index.ts';
+import { boundsText } from '../../../model-checker/bounds.ts';
+import { type ModelCheckEntry, asking, useAnswers } from '../../store/model-checker/index.ts';
+import { DepthProgress } from './Coverage.tsx';
+import { followUpsFor } from './follow-ups.ts';
+import { describeOutcome, queryText, startText, modelCheckerText } from './text.ts';
+import styles from './model-checker.module.css';
+
+const MARKS = {
+  searching: 'M-6,0h2.5m2.25,0h2.5m2.25,0h2.5',
+  found: 'M-5,0 -1.5,4 5,-4',
+  none: 'M-5,0h10',
+  unfinished: 'M-2.5,-5v10m5,0v-10',
+};
+
+/** The other searches of this visit, a card each. One that runs goes on meanwhile. */
+export function PreviousSearches({ except }: { readonly except: number }) {
+  const others = useAnswers((state) => state.answers).filter(({ id }) => id !== except);
+  if (others.length === 0) return null;
+  return (
+    <div className={styles.part}>
+      <h3>{modelCheckerText.before}</h3>
+      <ul className={styles.cards} aria-label={modelCheckerText.before}>
+        {others.map((answer) => (
+          <Card key={answer.id} answer={answer} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Card({ answer }: { readonly answer: ModelCheckEntry }) {
+  const { query } = answer;
+  const { kind, title } = describeOutcome(answer);
+  const [offer] = followUpsFor(answer);
+  return (
+    <li>
+      <h4>{queryText(query)}</h4>
+      <b>
+        <svg width="20" height="20" viewBox="-10 -10 20 20" aria-hidden="true">
+          <rect x="-9" y="-9" width="18" height="18" rx="4" />
+          <path d={MARKS[kind]} />
+        </svg>
+        {title}
+      </b>
+      <DepthProgress search={answer} />
+      <small>
+        From {startText(query.start)}: {boundsText(query.bounds)}
+      </small>
+      <div className={styles.buttons}>
+        <Button onClick={() => void asking.recall(answer)}>{modelCheckerText.show}</Button>
+        {offer && <Button onClick={offer.act}>{offer.label}</Button>}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,84 @@
+import { Button } from '../../kit/controls/index.ts';
+import { boundsText } from '../../../model-checker/bounds.ts';
+import {
+  type ModelCheckEntry,
+  asking,
+  deepEqual,
+  toModelCheckQuery,
+  useAnswers,
+  useAsking,
+} from '../../store/model-checker/index.ts';
+import { Coverage, DepthProgress } from './Coverage.tsx';
+import { ResultHeading } from './ResultHeading.tsx';
+import { followUpsFor } from './follow-ups.ts';
+import { RunActions } from './run/RunActions.tsx';
+import { RunPicture } from './run/RunPicture.tsx';
+import { countsText, describeOutcome, queryText, modelCheckerText } from './text.ts';
+import styles from './model-checker.module.css';
+
+const useAnswer = (id: number): ModelCheckEntry | undefined =>
+  useAnswers(({ answers }) => answers.find((answer) => answer.id === id));
+
+/** A search while it runs, and how it has ended. */
+export function SearchResult({ id }: { readonly id: number }) {
+  const answer = useAnswer(id);
+  const form = useAsking((state) => state.form);
+  if (answer === undefined) return null;
+  const { query, found, phase } = answer;
+  const { start } = query;
+  const { title, detail } = describeOutcome(answer);
+  return (
+    <>
+      <ResultHeading kicker={queryText(query)} title={title} detail={detail}>
+        {found && found.steps.length > 0 ? (
+          <RunActions start={start} run={found} title={queryText(query)} />
+        ) : (
+          <div className={styles.acts}>
+            {/* By place, so that the focus stays where Stop becomes Go on. */}
+            {followUpsFor(answer).map(({ label, act }, i) => (
+              <Button key={i} onClick={act}>
+                {label}
+              </Button>
+            ))}
+          </div>
+        )}
+      </ResultHeading>
+      {form && !deepEqual(toModelCheckQuery(form), query) && <p className={styles.old}>{modelCheckerText.old}</p>}
+      {found && (
+        <>
+          <RunPicture run={found} />
+          <div className={styles.counts}>
+            <p>
+              {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumes.join(' ')}
+            </p>
+            {start.kind === 'rule' && !start.on && (
+              <Button onClick={() => void asking.ask({ start: { ...start, on: true } })}>
+                {modelCheckerText.withRule}
+              </Button>
+            )}
+          </div>
+        </>
+      )}
+      {!found && phase !== 'failed' && (
+        <>
+          <DepthProgress search={answer} />
+          <Coverage search={answer} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** The ending is said aloud, the counts are not. */
+export function ResultAnnouncement({ id }: { readonly id: number }) {
+  const answer = useAnswer(id);
+  const outcome = answer && describeOutcome(answer);
+  return (
+    <p role="status" className="visually-hidden">
+      {outcome &&
+        (outcome.kind === 'searching'
+          ? modelCheckerText.searching
+          : `${queryText(answer.query)} ${outcome.title} ${outcome.detail}`)}
+    </p>
+  );
+}

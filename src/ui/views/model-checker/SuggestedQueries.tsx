@@ -1,0 +1,33 @@
+import { Button } from '../../kit/controls/index.ts';
+import { asking } from '../../store/model-checker/index.ts';
+import { actions } from '../../store/index.ts';
+import { modelCheckerText } from './text.ts';
+import styles from './model-checker.module.css';
+
+const SUGGESTIONS = [
+  { label: modelCheckerText.next, act: asking.lookAhead },
+  {
+    label: 'Can a term have two leaders?',
+    act: () => asking.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
+  },
+  {
+    label: 'Is the rule of Figure 8 needed?',
+    act: () => asking.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
+  },
+  { label: 'Check all runs of three servers', act: () => asking.ask({ start: { kind: 'small' } }) },
+  { label: 'Play “Break it”', act: () => actions.setPage('game') },
+];
+
+/** Questions that need no form. */
+export const SuggestedQueries = () => (
+  <div className={styles.part}>
+    <h3>{modelCheckerText.suggestions}</h3>
+    <div className={styles.buttons}>
+      {SUGGESTIONS.map(({ label, act }) => (
+        <Button key={label} onClick={() => void act()}>
+          {label}
+        </Button>
+      ))}
+    </div>
+  </div>
+);

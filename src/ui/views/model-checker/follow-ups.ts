@@ -1,0 +1,33 @@
+/** What can be done about a search that has found no run. */
+import { BOUNDS } from '../../../model-checker/bounds.ts';
+import {
+  type ModelCheckEntry,
+  modelCheckResults,
+  asking,
+  type ModelCheckBounds,
+} from '../../store/model-checker/index.ts';
+import { modelCheckerText } from './text.ts';
+
+export interface SearchFollowUp {
+  readonly label: string;
+  readonly act: () => void;
+}
+
+export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[] {
+  const { id, phase, progress, query } = answer;
+  const { bounds } = query;
+  const within = (label: string, changes: Partial<ModelCheckBounds>): SearchFollowUp => ({
+    label,
+    act: () => void asking.recall(answer, { ...bounds, ...changes }),
+  });
+  const raised = (name: keyof ModelCheckBounds, by: number) =>
+    Math.max(bounds[name], Math.min(bounds[name] + by, BOUNDS.find((bound) => bound.id === name)!.max));
+  const lower = progress.depth > 0 ? [within(modelCheckerText.lower, { steps: progress.depth })] : [];
+  if (phase === 'searching') return [{ label: modelCheckerText.stop, act: () => modelCheckResults.stop(id) }];
+  if (phase === 'stopped') return [{ label: modelCheckerText.goOn, act: () => modelCheckResults.goOn(id) }, ...lower];
+  if (phase === 'released') return [within(modelCheckerText.anew, {}), ...lower];
+  if (progress.ending?.kind === 'found') return [];
+  if (progress.ending?.kind !== 'none') return lower;
+  const raise = within(modelCheckerText.raise, { steps: raised('steps', 2), term: raised('term', 1) });
+  return bounds.flights === 0 ? [raise, within(modelCheckerText.overlap, { flights: 1 })] : [raise];
+}

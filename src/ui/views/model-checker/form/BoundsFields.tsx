@@ -1,0 +1,52 @@
+import { ToggleGroup } from '../../../kit/controls/index.ts';
+import { BOUNDS } from '../../../../model-checker/bounds.ts';
+import { asking, type ModelCheckBounds } from '../../../store/model-checker/index.ts';
+import { IntegerField } from './fields.tsx';
+import { queryFormText } from './text.ts';
+import styles from './Form.module.css';
+
+type Id = keyof ModelCheckBounds;
+
+const USUAL: readonly Id[] = ['steps', 'crashes', 'term', 'writes'];
+const RARE = BOUNDS.map(({ id }) => id).filter((id) => id !== 'flights' && !USUAL.includes(id));
+const GRAINS = (['single', 'overlap'] as const).map((value) => ({ value, label: queryFormText.grains[value] }));
+
+/** How far the search goes, and how finely it looks. */
+export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
+  const grain = bounds.flights === 0 ? 'single' : 'overlap';
+  const field = (id: Id) => {
+    const { label, min, max, endless = false } = BOUNDS.find((bound) => bound.id === id)!;
+    return (
+      <label key={id} className={styles.bound}>
+        <span>{label}</span>
+        <IntegerField
+          label={label}
+          value={bounds[id]}
+          min={id === 'flights' ? 1 : min}
+          max={max}
+          mayBeEmpty={endless}
+          onChange={(value) => asking.setBounds({ [id]: value })}
+        />
+      </label>
+    );
+  };
+  return (
+    <fieldset>
+      <legend>{queryFormText.bounds}</legend>
+      <div className={styles.bounds}>{USUAL.map(field)}</div>
+      <ToggleGroup
+        className={styles.grains}
+        label={queryFormText.grain}
+        choices={GRAINS}
+        value={grain}
+        onChange={(to) => asking.setBounds({ flights: to === 'single' ? 0 : 1 })}
+      />
+      {grain === 'overlap' && field('flights')}
+      <p className={styles.note}>{queryFormText.grainNotes[grain]}</p>
+      <details>
+        <summary>{queryFormText.more}</summary>
+        <div className={styles.bounds}>{RARE.map(field)}</div>
+      </details>
+    </fieldset>
+  );
+}

@@ -1,0 +1,178 @@
+import { type ReactNode, useId } from 'react';
+import { whyUnsupported } from '../../../../model-checker/supported-checks.ts';
+import type { EntryQuery } from '../../../../model-checker/types.ts';
+import { queryText } from '../../../../model-checker/text.ts';
+import {
+  asking,
+  type RunDiagramCluster,
+  type ModelCheckForm,
+  type ModelCheckQuery,
+} from '../../../store/model-checker/index.ts';
+import { catalog } from '../../../store/index.ts';
+import { SelectOptions, SelectField, IntegerField } from './fields.tsx';
+import { CustomQuery } from './CustomQuery.tsx';
+import { queryFormText } from './text.ts';
+import styles from './Form.module.css';
+
+const WAYS = catalog.ways.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
+
+const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
+
+/** The row that a question stands in. */
+function rowOf(question: ModelCheckQuery): string {
+  if (question.kind === 'wins' && question.lacking !== undefined) return 'lacking';
+  if (isAboutEntry(question)) return 'entry';
+  return ['breaks', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
+}
+
+/** The questions that are asked most, each with its fields, and one row for all the others. */
+export function CommonQueries({ form: { start, question, cluster } }: { readonly form: ModelCheckForm }) {
+  const name = useId();
+  const { index, server } = subjectsOf(question, cluster);
+  const row = (own: ModelCheckQuery, text: ReactNode = queryText(own)) => {
+    const isChosen = rowOf(own) === rowOf(question);
+    return (
+      <label className={styles.question}>
+        <input
+          type="radio"
+          name={name}
+          aria-label={typeof text === 'string' ? text : queryText(own)}
+          checked={isChosen}
+          onChange={() => void asking.setQuestion(own)}
+        />
+        {text}
+      </label>
+    );
+  };
+  const entryField = (label: string, about: (index: number) => ModelCheckQuery) => (
+    <IntegerField
+      label={label}
+      value={index}
+      min={1}
+      max={cluster.longest}
+      onChange={(to) => void asking.setQuestion(about(to))}
+    />
+  );
+  const serverField = (about: (server: number) => ModelCheckQuery) => (
+    <SelectField
+      label={queryFormText.server}
+      value={String(server)}
+      onChange={(to) => void asking.setQuestion(about(Number(to)))}
+    >
+      <SelectOptions of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
+    </SelectField>
+  );
+  const outcome = isAboutEntry(question) ? question.kind : 'entryLost';
+  const term = termIn(question);
+  /** Keeps the chosen term if possible. Undefined where all logs agree at the index. */
+  const termFor = (at: number): number | undefined => {
+    const terms = termsAt(cluster, at);
+    return terms.length > 1 ? (terms.find((one) => at === index && one === term) ?? terms[0]) : undefined;
+  };
+  const entry = (index: number, kind = outcome): ModelCheckQuery => {
+    const term = termFor(index);
+    return { kind, index, ...(term && { term }) };
+  };
+  const wins = (server: number): ModelCheckQuery => ({ kind: 'wins', server });
+  const lacks = (server: number, lacking = index): ModelCheckQuery => {
+    const lackingTerm = termFor(lacking);
+    return { kind: 'wins', server, lacking, ...(lackingTerm && { lackingTerm }) };
+  };
+  const outcomeField = (
+    <SelectField
+      label={queryFormText.outcome}
+      value={outcome}
+      onChange={(to) => void asking.setQuestion(entry(index, to as EntryQuery['kind']))}
+    >
+      <SelectOptions of={Object.entries(queryFormText.outcomes)} />
+    </SelectField>
+  );
+  const termField = (withTerm: (term: number) => ModelCheckQuery) =>
+    termFor(index) !== undefined && (
+      <div className={styles.other}>
+        <SelectField
+          label={queryFormText.whichEntry}
+          value={String(term)}
+          onChange={(to) => void asking.setQuestion(withTerm(Number(to)))}
+        >
+          <SelectOptions of={termsAt(cluster, index).map((one) => [String(one), queryFormText.ofTerm(one)])} />
+        </SelectField>
+      </div>
+    );
+  return (
+    <fieldset>
+      <legend>{queryFormText.question}</legend>
+      {start.kind === 'claim' && row({ kind: 'claim', claim: start.claim })}
+      {start.kind === 'logs' && (
+        <>
+          {row({ kind: 'logs', logs: start.logs })}
+          <ul className={styles.other}>
+            {start.logs.map((log, i) => (
+              <li key={i} className="mono">
+                {queryFormText.wanted(i + 1, log)}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {row({ kind: 'committedLost' })}
+      {cluster.longest > 0 &&
+        row(
+          entry(index),
+          <>
+            Can entry {entryField(queryFormText.entry, entry)} be {outcomeField}?
+          </>,
+        )}
+      {isAboutEntry(question) && termField((term) => ({ ...question, term }))}
+      {row(wins(server), <>Can {serverField(wins)} still win an election?</>)}
+      {cluster.longest > 0 &&
+        row(
+          lacks(server),
+          <>
+            Can {serverField(lacks)} win without entry {entryField(queryFormText.lacking, (to) => lacks(server, to))}?
+          </>,
+        )}
+      {question.kind === 'wins' &&
+        question.lacking !== undefined &&
+        termField((lackingTerm) => ({ ...question, lackingTerm }))}
+      {row({ kind: 'staleRead' })}
+      {question.kind === 'staleRead' && (
+        <div className={styles.other}>
+          <SelectField
+            label={queryFormText.way}
+            value={question.way ?? ''}
+            onChange={(to) => {
+              const way = WAYS.find(({ id }) => id === to)?.id;
+              void asking.setQuestion({ kind: 'staleRead', ...(way && { way }) });
+            }}
+          >
+            <option value="">{queryFormText.usualWay}</option>
+            <SelectOptions of={WAYS.map(({ id, how }) => [id, how])} />
+          </SelectField>
+        </div>
+      )}
+      {row({ kind: 'breaks', property: 'any' }, queryFormText.other)}
+      {rowOf(question) === 'other' && <CustomQuery question={question} size={cluster.servers.length} />}
+    </fieldset>
+  );
+}
+
+/** Where logs differ, an index alone names no entry. */
+function termsAt({ servers }: RunDiagramCluster, index: number): readonly number[] {
+  return [...new Set(servers.flatMap(({ entries }) => entries.find((entry) => entry.index === index)?.term ?? []))];
+}
+
+function termIn(question: ModelCheckQuery): number | undefined {
+  if (question.kind === 'wins') return question.lackingTerm;
+  return isAboutEntry(question) ? question.term : undefined;
+}
+
+/** What the fields stand at: as in the question, else the last entry and a server that does not lead. */
+function subjectsOf(
+  question: ModelCheckQuery,
+  { servers, longest }: RunDiagramCluster,
+): { readonly index: number; readonly server: number } {
+  if (question.kind === 'wins') return { index: question.lacking ?? longest, server: question.server };
+  const server = servers.find(({ role }) => role !== 'leader')?.id ?? 1;
+  return { index: isAboutEntry(question) ? question.index : longest, server };
+}

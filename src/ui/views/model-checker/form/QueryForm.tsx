@@ -1,0 +1,75 @@
+import type { FormEvent } from 'react';
+import { Button } from '../../../kit/controls/index.ts';
+import { rulesByBox } from '../../../../narration/index.ts';
+import { brokenRulesSummary, mutantsOfRule } from '../../../../narration/rules/broken-rules.ts';
+import { asking, type ModelCheckForm, toModelCheckQuery } from '../../../store/model-checker/index.ts';
+import { ClusterLogs, ClusterServers } from '../run/cluster-state.tsx';
+import { runLogColumns } from '../run/layout.ts';
+import { ruleName, startText } from '../text.ts';
+import { BoundsFields } from './BoundsFields.tsx';
+import { SelectOptions, SelectField } from './fields.tsx';
+import { CommonQueries } from './CommonQueries.tsx';
+import { queryFormText } from './text.ts';
+import styles from './Form.module.css';
+
+const RULES = rulesByBox().flatMap(({ rules }) => rules.flatMap(({ id }) => mutantsOfRule(id).map((way) => way.id)));
+const ROOM_FOR_LOGS = 245;
+const SMALL = { kind: 'small' } as const;
+
+/** Where to begin, what to look for and how far. Enter searches. */
+export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; readonly isAgain: boolean }) {
+  const { start, cluster, unsafe } = form;
+  const starts = { moment: queryFormText.thisMoment, small: startText(SMALL), [start.kind]: startText(start) };
+  return (
+    <form className={styles.form} aria-label={queryFormText.form} onSubmit={submit}>
+      <div className={styles.fields}>
+        <div>
+          <label className={styles.from}>
+            {queryFormText.from}
+            <SelectField
+              label={queryFormText.from}
+              value={start.kind}
+              onChange={(kind) => void asking.setStart(kind === 'small' ? SMALL : undefined)}
+            >
+              <SelectOptions of={Object.entries(starts)} />
+            </SelectField>
+          </label>
+          <div className={styles.cluster}>
+            <ClusterServers cluster={cluster} />
+            {cluster.longest === 0 ? (
+              <p className={styles.note}>{queryFormText.noEntries}</p>
+            ) : (
+              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, ROOM_FOR_LOGS)} />
+            )}
+          </div>
+          {unsafe.length > 0 && <p className={styles.problem}>{brokenRulesSummary(unsafe)}</p>}
+        </div>
+        <CommonQueries form={form} />
+        <BoundsFields bounds={toModelCheckQuery(form).bounds} />
+      </div>
+      <div className={styles.foot}>
+        <Button look="primary" type="submit">
+          {isAgain ? queryFormText.again : queryFormText.search}
+        </Button>
+        {start.kind !== 'rule' && (
+          <SelectField
+            label={queryFormText.ruleOff}
+            value={start.off ?? ''}
+            onChange={(off) => void asking.setRuleOff(RULES.find((id) => id === off))}
+          >
+            <option value="">{start.off ? queryFormText.ruleOn : queryFormText.noRuleOff}</option>
+            <SelectOptions of={RULES.map((id) => [id, ruleName(id)])} />
+          </SelectField>
+        )}
+      </div>
+    </form>
+  );
+}
+
+function submit(event: FormEvent<HTMLFormElement>): void {
+  event.preventDefault();
+  const wrong = event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]');
+  wrong?.closest('details')?.setAttribute('open', '');
+  if (wrong) wrong.focus();
+  else void asking.search();
+}

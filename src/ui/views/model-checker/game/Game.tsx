@@ -1,0 +1,53 @@
+import { useEffect } from 'react';
+import { OverlayPage, PageLoadStatus } from '../../../components/page/OverlayPage.tsx';
+import { brokenRuleText } from '../../../../narration/rules/broken-rules.ts';
+import { game, useGame } from '../../../store/model-checker/index.ts';
+import { GameRound } from './GameRound.tsx';
+import { gameText } from './text.ts';
+import frame from '../model-checker.module.css';
+import styles from './Game.module.css';
+
+/** The levels, and the one that is played. */
+export function Game() {
+  useEffect(() => {
+    void game.enter();
+    return game.leave;
+  }, []);
+  const { levels, round, scores, problem } = useGame();
+  return (
+    <OverlayPage title={gameText.title} sentence={gameText.sentence}>
+      {round === null || problem !== '' ? (
+        <PageLoadStatus text={problem || gameText.loading} failed={problem !== ''} onAgain={() => void game.enter()} />
+      ) : (
+        <div className={frame.page}>
+          <ol className={styles.levels} aria-label={gameText.levels}>
+            {levels.map((level, i) => {
+              const { rule, short } = brokenRuleText(level.rule);
+              const score = scores[level.rule];
+              return (
+                <li key={level.rule}>
+                  <button
+                    type="button"
+                    aria-current={level.rule === round.level.rule}
+                    data-solved={score && ''}
+                    onClick={() => void game.begin(level)}
+                  >
+                    <b>{i + 1}</b>{' '}
+                    <span>
+                      {rule}, {short}
+                    </span>{' '}
+                    <small>
+                      {gameText.par(level)}
+                      {score && ` · ${gameText.score(score)}`}
+                    </small>
+                  </button>
+                </li>
+              );
+            })}
+          </ol>
+          <GameRound round={round} />
+        </div>
+      )}
+    </OverlayPage>
+  );
+}

@@ -1,0 +1,53 @@
+import { useRef, useState } from 'react';
+import { manualCopyHint, isMac, useCopy } from '../../../hooks/use-copy.ts';
+import { Button, icons } from '../../../kit/controls/index.ts';
+import { type TitledFoundRun, foundRunActions } from '../../../store/model-checker/index.ts';
+import { isLocalUrl, useStore } from '../../../store/index.ts';
+import { runPictureText } from './text.ts';
+import styles from '../model-checker.module.css';
+
+/** Play it, Present, Copy link; and in a line of its own what there is to say of them. */
+export function RunActions(found: TitledFoundRun) {
+  const [problem, setProblem] = useState('');
+  const field = useRef<HTMLInputElement>(null);
+  const { copied, of: link, copy } = useCopy(field);
+  const leavesLesson = useStore(({ lesson }) => lesson !== null) && found.start.kind !== 'moment';
+  const isRefused = copied === 'refused';
+  const note = isRefused ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';
+  return (
+    <>
+      <div className={styles.acts}>
+        <Button
+          look="primary"
+          onClick={({ detail }) => detail < 2 && void foundRunActions.play(found).then(setProblem)}
+        >
+          <icons.Play />
+          {runPictureText.play}
+        </Button>
+        <Button onClick={({ detail }) => detail < 2 && void foundRunActions.present(found).then(setProblem)}>
+          {runPictureText.present}
+        </Button>
+        <Button
+          aria-live="polite"
+          onClick={async () => {
+            const text = await foundRunActions.fetchLink(found);
+            if (field.current === null) return;
+            field.current.value = text;
+            await copy(text);
+          }}
+        >
+          {copied === 'yes' ? runPictureText.copied : runPictureText.copy}
+        </Button>
+      </div>
+      <p className={styles.note}>
+        <span role="status">{problem || note || (leavesLesson && runPictureText.leavesLesson)}</span>
+        <input
+          ref={field}
+          readOnly
+          aria-label={runPictureText.link}
+          {...(!isRefused && { className: 'visually-hidden', tabIndex: -1, 'aria-hidden': true })}
+        />
+      </p>
+    </>
+  );
+}

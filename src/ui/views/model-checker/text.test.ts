@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { SMALL_CLUSTER_PROBLEM } from '../../../model-checker/index.ts';
+import type { ModelCheckResult, ModelCheckState } from '../../store/model-checker/index.ts';
+import { countsText, describeOutcome } from './text.ts';
+
+const search = (phase: ModelCheckState['phase'], ending: ModelCheckResult | null): ModelCheckState => ({
+  phase,
+  query: {
+    start: { kind: 'small' },
+    question: SMALL_CLUSTER_PROBLEM.question,
+    bounds: { ...SMALL_CLUSTER_PROBLEM.bounds, steps: 12 },
+  },
+  progress: { states: 40_671, depth: 8, share: 0.5, ending },
+  took: 900,
+  found: null,
+  assumes: [],
+  problem: '',
+});
+
+test.each([
+  ['stopped', null],
+  ['released', null],
+  ['failed', null],
+  ['ended', { kind: 'unfinished' }],
+] as const)('a search that is %s early says no "no", and names the last step that it has checked', (phase, ending) => {
+  const { title, detail } = describeOutcome(search(phase, ending));
+  expect(title).toBe('Not finished.');
+  expect(detail).toContain('up to 8 steps are checked, longer ones are not');
+});
+
+test('a "no" says whether longer runs could change it', () => {
+  expect(describeOutcome(search('ended', { kind: 'none', exhausted: false })).detail).toMatch(
+    /12 steps.*no proof for longer runs/,
+  );
+  expect(describeOutcome(search('ended', { kind: 'none', exhausted: true })).detail).toMatch(
+    /no proof for wider bounds/,
+  );
+});
+
+test('while it runs: the step, the count and the rate', () => {
+  expect(describeOutcome(search('searching', null)).title).toBe('Searching: step 9 of 12');
+  expect(countsText(search('searching', null))).toBe('40,671 states in 0.9 s, 45,000 a second');
+});

@@ -1,0 +1,72 @@
+import { sum } from 'd3';
+import { Button } from '../../kit/controls/index.ts';
+import type { SpeakerNotes } from '../../store/presentation/messages.ts';
+import type { NotesConnection } from '../../store/presentation/notes-connection.ts';
+import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
+import styles from './NotesWindow.module.css';
+import { notesWindowText } from './text.ts';
+
+interface Props extends Pick<SpeakerNotes, 'phase' | 'seen'> {
+  readonly question: NonNullable<SpeakerNotes['question']>;
+  readonly speaking: NotesConnection;
+  /** The presentation does what it is asked. */
+  readonly open: boolean;
+}
+
+type Options = Props['question']['options'];
+
+/** As the presentation names them: servers by their own names, other answers by letters. */
+const namesOf = (options: Options): readonly string[] => {
+  const short = options.every(({ text }) => text.length < 4);
+  return options.map(({ text }, i) => (short ? text : notesWindowText.letter(i)));
+};
+
+/** The question with its right answer, which the presentation does not show, and the hands for each; then what was seen. */
+export function QuestionNotes({ question: { ask, options, hands }, seen, phase, speaking, open }: Props) {
+  const names = namesOf(options);
+  const counts = phase === 'asking' && open;
+  return (
+    <section className={styles.card} aria-label={notesWindowText.question}>
+      <h2>{ask}</h2>
+      <List options={options} names={names} hands={counts || sum(hands) === 0 ? null : hands} />
+      {counts && (
+        <>
+          <VoteSteppers options={names} hands={hands} onSet={speaking.setHands} />
+          <p className={styles.row}>
+            <Button look="primary" onClick={() => speaking.act('reveal')}>
+              {notesWindowText.reveal}
+            </Button>
+            {options.length > 0 && <span role="status">{notesWindowText.total(sum(hands))}</span>}
+          </p>
+        </>
+      )}
+      {seen && (
+        <>
+          <h2>{notesWindowText.seen}</h2>
+          <p>{seen.ask}</p>
+          <List options={seen.options} names={null} hands={null} />
+        </>
+      )}
+    </section>
+  );
+}
+
+interface ListProps {
+  readonly options: Options;
+  readonly names: readonly string[] | null;
+  readonly hands: readonly number[] | null;
+}
+
+function List({ options, names, hands }: ListProps) {
+  return (
+    <ol className={styles.options}>
+      {options.map(({ text, right }, i) => (
+        <li key={i}>
+          {names && <b>{names[i]}</b>} {names?.[i] !== text && text}
+          {hands && `: ${notesWindowText.hands(hands[i] ?? 0)}`}
+          {right && <b className={styles.right}> ✓ {notesWindowText.right}</b>}
+        </li>
+      ))}
+    </ol>
+  );
+}

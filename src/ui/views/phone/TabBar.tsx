@@ -1,0 +1,28 @@
+import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import { actions, type State } from '../../store/index.ts';
+import styles from './phone.module.css';
+import { phoneText } from './text.ts';
+
+type View = State['phoneView'];
+const VIEWS = Object.keys(phoneText.tabs) as View[];
+
+/** Which view fills the phone. */
+export function TabBar() {
+  const { phoneView } = useStoreFields('phoneView');
+  return (
+    <nav className={styles.tabs} aria-label={phoneText.views}>
+      {VIEWS.map((id) => (
+        <button key={id} type="button" aria-current={id === phoneView ? 'page' : undefined} onClick={() => open(id)}>
+          {phoneText.tabs[id]}
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+/** Events and More are pages of the side panel. */
+function open(view: View): void {
+  actions.setPhoneView(view);
+  if (view === 'events') actions.setPanelTab('events');
+  if (view === 'more') actions.setPanelTab('inspect');
+}

@@ -1,0 +1,65 @@
+import { TickOrCross } from '../../components/question/TickOrCross.tsx';
+import { questionText as asking } from '../../components/question/text.ts';
+import { HandoutFooter } from './HandoutFooter.tsx';
+import type { HandoutProps } from './Handout.tsx';
+import styles from './print.module.css';
+import { handoutText } from './text.ts';
+
+/** All that is told, and what is right and why: on a sheet of its own also where both sides are printed. */
+export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) {
+  const { goal, misconception, correction, teacher } = about;
+  const asked = steps.filter(({ question }) => question !== null);
+  const lines = [
+    [handoutText.goal, goal],
+    [handoutText.misconception, misconception],
+    [handoutText.correction, correction],
+    [handoutText.teacher, teacher],
+  ] as const;
+  return (
+    <>
+      <p className={styles.leaf}>{handoutText.between}</p>
+      <section className={styles.leaf}>
+        <h1>{handoutText.answers}</h1>
+        <p>{title}</p>
+        {lines.map(
+          ([name, text]) =>
+            text !== '' && (
+              <p key={name}>
+                <b>{name}</b> {text}
+              </p>
+            ),
+        )}
+        <h2>{handoutText.steps}</h2>
+        <ol className={styles.steps}>
+          {steps.map((step, i) => (
+            <li key={i}>
+              {step.time !== '' && <span className={styles.at}>{step.time}</span>}
+              <div>
+                <p>{step.note}</p>
+                {step.question && (
+                  <>
+                    <h3>{handoutText.question(asked.indexOf(step) + 1, asked.length)}</h3>
+                    <p>
+                      <b>{step.question.text}</b>
+                    </p>
+                    <ul className={styles.answers}>
+                      {step.question.answers.map(({ text, right, because }, i) => (
+                        <li key={i}>
+                          <TickOrCross right={right} label={right ? asking.right : asking.wrong} />
+                          <p>
+                            {right ? <b>{text}</b> : text} <i>{because}</i>
+                          </p>
+                        </li>
+                      ))}
+                    </ul>
+                  </>
+                )}
+              </div>
+            </li>
+          ))}
+        </ol>
+        <HandoutFooter link={link} opens={opens} />
+      </section>
+    </>
+  );
+}

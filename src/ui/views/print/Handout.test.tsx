@@ -1,0 +1,107 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, test } from 'vitest';
+import { readMetadata, type FileMetadata } from '../../../formats/scenario/metadata.ts';
+import { LESSONS, tour } from '../../../content/lessons/index.ts';
+import { runScenario } from '../../../formats/scenario/index.ts';
+import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
+import { scenarioOf } from '../../../formats/scenario/testing/scenarios.ts';
+import { scene } from '../../testing/scene.ts';
+import type { State } from '../../store/index.ts';
+import { type HandoutSubject, Handout } from './Handout.tsx';
+import { PrintedLogs } from './PrintedLogs.tsx';
+import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
+import { handoutText } from './text.ts';
+
+const nothing: HandoutSubject = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
+
+/** What is printed as text, cut where the sheets for students end. */
+function sheets(steps: readonly HandoutStep[], about: HandoutSubject = nothing) {
+  const markup = renderToStaticMarkup(
+    <Handout
+      title="A run"
+      about={about}
+      steps={steps}
+      headline="S4 is about to win"
+      cluster={scene}
+      diagram={null}
+      logs={scene}
+      link="https://example.org/raft/#run"
+      opens="start"
+    />,
+  );
+  const [students = '', teacher = ''] = markup.split(handoutText.between);
+  return { students: textOf(students), teacher: textOf(teacher), marks: students.includes('<svg') };
+}
+
+const SIGNS: Readonly<Record<string, string>> = { '#x27': "'", quot: '"', lt: '<', gt: '>', amp: '&' };
+const textOf = (markup: string): string =>
+  markup.replaceAll(/<[^>]*>/g, ' ').replaceAll(/&([^;]+);/g, (_, name: string) => SIGNS[name] ?? '');
+
+function expectApart(steps: readonly HandoutStep[], about: HandoutSubject): void {
+  const { students, teacher, marks } = sheets(steps, about);
+  const first = steps.findIndex(({ question }) => question !== null);
+  expect(teacher).toContain(handoutText.answers);
+  expect(students).not.toContain(handoutText.answers);
+  for (const { question } of steps) {
+    if (question === null) continue;
+    for (const text of [question.text, ...question.options]) expect(students).toContain(text);
+    for (const { because } of question.answers) {
+      expect(teacher).toContain(because);
+      expect(students).not.toContain(because);
+    }
+  }
+  const told = steps.slice(0, first + 1).map(({ note }) => note);
+  for (const note of told) expect(students).toContain(note);
+  for (const { note } of steps.slice(first + 1)) {
+    expect(teacher).toContain(note);
+    if (!told.join(' ').includes(note)) expect(students).not.toContain(note);
+  }
+  for (const text of [about.goal, about.misconception, 'S4 is about to win']) expect(students).not.toContain(text);
+  expect(marks, 'no tick, no cross, no picture, and no code that leads to what comes').toBe(false);
+}
+
+describe('students are asked, and the answers are on the sheet of the teacher alone', () => {
+  test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('lesson %s', (_, lesson) =>
+    expectApart(handoutStepsOfLesson(lesson), { ...lesson, correction: '' }),
+  );
+
+  const asking = SCENARIO_LIBRARY.filter(({ text }) => text.includes('"ask"'));
+  test.each(asking.map(({ name, text }) => [name, text] as const))('scenario %s', (_, text) =>
+    expectApart(
+      handoutStepsOfScenario(runScenario(scenarioOf(text)).story),
+      readMetadata(JSON.parse(text) as FileMetadata),
+    ),
+  );
+});
+
+test('where nothing is asked there is no sheet of answers, and all is told', () => {
+  const steps = handoutStepsOfLesson(tour);
+  const { students, teacher } = sheets(steps, { ...nothing, goal: 'See it.' });
+  expect(teacher).toBe('');
+  for (const text of ['See it.', 'S4 is about to win', ...steps.map(({ note }) => note)])
+    expect(students).toContain(text);
+});
+
+test('on paper nothing is clicked, and no text has marks of its own', () => {
+  const texts = LESSONS.flatMap(handoutStepsOfLesson).flatMap(({ question }) => (question ? [question] : []));
+  for (const { text, options } of texts) expect([text, ...options].join(' ')).not.toMatch(/click|`|[.?!]\. /i);
+});
+
+test('a log that begins behind a snapshot says so, in line with the others', () => {
+  const servers = scene.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
+  const cells = (logs: State['logs']) =>
+    renderToStaticMarkup(<PrintedLogs {...scene} servers={servers} logs={logs} />)
+      .split('<tr>')
+      .slice(2)
+      .map((row) =>
+        [...row.matchAll(/<td([^>]*)>(.*?)<\/td>/g)].map(([, marks = '', text = '']) => [marks, textOf(text)]),
+      );
+  const [one, two] = cells(scene.logs);
+  expect(one![0]).toEqual([' data-snapshot="" colSpan="3"', 'snapshot 1–3']);
+  expect([one!.length, two!.length]).toEqual([5, 7]);
+  // Where it lies before all that has room, it has a column of its own.
+  const [later, other] = cells({ ...scene.logs, first: 5, rows: scene.logs.rows.map((row) => row.slice(4)) });
+  expect(later![0]).toEqual([' data-snapshot="" colSpan="1"', 'snapshot 1–3']);
+  expect(other![0]).toEqual(['', '1–4']);
+  expect([later!.length, other!.length]).toEqual([4, 4]);
+});

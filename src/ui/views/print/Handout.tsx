@@ -1,0 +1,140 @@
+import type { LibraryCard } from '../../store/index.ts';
+import { AnswerSheet } from './AnswerSheet.tsx';
+import { type PrintedClusterState, PrintedCluster } from './PrintedCluster.tsx';
+import { HandoutFooter, type HandoutLink } from './HandoutFooter.tsx';
+import { type PrintedLogsState, PrintedLogs } from './PrintedLogs.tsx';
+import { PrintedPicture } from './PrintedPicture.tsx';
+import styles from './print.module.css';
+import { type StudentSheet, studentSheetOf, type HandoutStep } from './sheets.ts';
+import { handoutText } from './text.ts';
+
+/** What a handout tells of the scenario or lesson that is open. */
+export type HandoutSubject = Pick<
+  LibraryCard,
+  'goal' | 'misconception' | 'correction' | 'teacher' | 'minutes' | 'sections'
+>;
+
+export interface HandoutProps extends HandoutLink {
+  readonly title: string;
+  readonly about: HandoutSubject;
+  readonly steps: readonly HandoutStep[];
+  /** What is true at the moment that is shown; not printed where something is asked. */
+  readonly headline: string;
+  /** As it is now; not printed where something is asked. */
+  readonly cluster: PrintedClusterState;
+  /** The diagram that is on the screen in the place of the cluster; null where there is none. */
+  readonly diagram: SVGSVGElement | null;
+  /** Of the first question, where there is one; null where that moment cannot be had. */
+  readonly logs: PrintedLogsState | null;
+}
+
+/** A sheet for a class; where something is asked, the answers are on another one behind it. */
+export function Handout(props: HandoutProps) {
+  const { title, about, steps } = props;
+  const { minutes, sections } = about;
+  const sheet = studentSheetOf(steps);
+  const asks = sheet.asked.length > 0;
+  return (
+    <article className={styles.handout}>
+      <p className={styles.kind}>
+        <span>
+          {[...sections, ...(minutes > 0 ? [handoutText.minutes(minutes)] : [])].join(' · ') || handoutText.made}
+        </span>
+        <span className={styles.name}>{handoutText.name}</span>
+      </p>
+      <h1>{title}</h1>
+      {asks ? <Asking {...sheet} logs={props.logs} /> : <Telling {...props} told={sheet.told} />}
+      {asks && <AnswerSheet {...props} />}
+    </article>
+  );
+}
+
+/** Without goal, misconception and link: they say or show how it ends. */
+function Asking({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 'logs'>) {
+  return (
+    <>
+      <Told told={told} />
+      {logs && <PrintedLogs {...logs} />}
+      {asked.map(({ text, options }, i) => (
+        <section key={i} className={styles.question}>
+          {i === 1 && <p>{handoutText.goesOn}</p>}
+          <h2>{handoutText.question(i + 1, asked.length)}</h2>
+          <p>
+            <b>{text}</b>
+          </p>
+          <ul className={styles.options}>
+            {options.map((option, i) => (
+              <li key={i}>{option}</li>
+            ))}
+          </ul>
+          {options.length === 0 && <Room title={handoutText.answer} lines={1} />}
+          <Room title={handoutText.why} lines={2} />
+        </section>
+      ))}
+    </>
+  );
+}
+
+function Telling({
+  about,
+  headline,
+  cluster,
+  diagram,
+  logs,
+  told,
+  link,
+  opens,
+}: HandoutProps & Pick<StudentSheet, 'told'>) {
+  const { goal, misconception } = about;
+  return (
+    <>
+      {goal !== '' && (
+        <p>
+          <b>{handoutText.goal}</b> {goal}
+        </p>
+      )}
+      {misconception !== '' && (
+        <p>
+          <b>{handoutText.misconception}</b> {misconception}
+        </p>
+      )}
+      <figure>
+        <figcaption>{headline}</figcaption>
+        {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster {...cluster} />}
+      </figure>
+      {logs && <PrintedLogs {...logs} />}
+      <Told told={told} />
+      <HandoutFooter link={link} opens={opens} />
+      <Room title={handoutText.notes} lines={6} />
+    </>
+  );
+}
+
+function Told({ told }: Pick<StudentSheet, 'told'>) {
+  if (told.length === 0) return null;
+  return (
+    <>
+      <h2>{handoutText.steps}</h2>
+      <ol className={styles.steps}>
+        {told.map(({ time, note }, i) => (
+          <li key={i}>
+            {time !== '' && <span className={styles.at}>{time}</span>}
+            <p>{note}</p>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+/** Lines to write on. */
+function Room({ title, lines }: { readonly title: string; readonly lines: number }) {
+  return (
+    <div className={styles.room}>
+      <b>{title}</b>
+      {Array.from({ length: lines }, (_, i) => (
+        <i key={i} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,51 @@
+import { range } from 'd3';
+import { isDirectionCut } from '../../components/commands/available-commands.ts';
+import { layOutRing } from '../../geometry/stage/ring.ts';
+import type { ServerState, State } from '../../store/index.ts';
+import styles from './print.module.css';
+import { handoutText } from './text.ts';
+
+/** Pixels of the style sheet: on paper each is as large as it says, so that every letter can be read. */
+const [WIDTH, HEIGHT] = [680, 330];
+const LINE = 18;
+/** More servers than these have no room for words beside them. */
+const MOST = 9;
+
+export type PrintedClusterState = Pick<State, 'servers' | 'size' | 'network'>;
+
+/** Who leads whom in which term, and between whom the network is whole. */
+export function PrintedCluster({ servers, size, network }: PrintedClusterState) {
+  if (size > MOST) return null;
+  const { positions, radius, centre } = layOutRing(size, { left: 0, top: 0, right: WIDTH, bottom: HEIGHT });
+  const links = range(1, size + 1).flatMap((from) => range(from + 1, size + 1).map((to) => [from, to] as const));
+  return (
+    <svg className={styles.cluster} width={WIDTH} height={HEIGHT} viewBox={`0 0 ${WIDTH} ${HEIGHT}`}>
+      {links
+        .filter(([from, to]) => !isDirectionCut(network.cuts, from, to) && !isDirectionCut(network.cuts, to, from))
+        .map(([from, to]) => {
+          const [a, b] = [positions[from]!, positions[to]!];
+          return <path key={`${from} ${to}`} d={`M${a.x},${a.y}L${b.x},${b.y}`} />;
+        })}
+      {servers.slice(1).map((server) => {
+        const { x, y } = positions[server.id]!;
+        const side = x < centre.x - 1 ? -1 : 1;
+        return (
+          <g key={server.id} transform={`translate(${x} ${y})`} data-role={roleOf(server)}>
+            <circle r={radius} />
+            <text className={styles.id} y="7">
+              S{server.id}
+            </text>
+            <text x={side * (radius + 9)} y={-3} textAnchor={side < 0 ? 'end' : 'start'}>
+              <tspan>{handoutText.role[roleOf(server)]}</tspan>
+              <tspan x={side * (radius + 9)} dy={LINE}>
+                {handoutText.term(server.currentTerm)}
+              </tspan>
+            </text>
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+const roleOf = ({ status, role }: ServerState) => (status === 'up' ? role : status);

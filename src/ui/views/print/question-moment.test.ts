@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import type { OpenLesson, OpenScenario, State } from '../../store/index.ts';
+import { startLesson } from '../../../content/lessons/player.ts';
+import { LESSONS } from '../../../content/lessons/index.ts';
+import { scene } from '../../testing/scene.ts';
+import { firstQuestionMoment } from './question-moment.ts';
+
+const asked = { events: 90, now: 1_150_000 };
+const scenario: OpenScenario = {
+  name: '',
+  title: 'Cut',
+  text: '',
+  acts: scene.run!.commands,
+  story: [
+    { index: 0, moment: { events: 40, now: 900_000 }, note: 'S1 leads.', question: null },
+    { index: 1, moment: asked, note: '', question: { text: 'Who wins?', answers: [], until: '' } },
+  ],
+};
+
+test('the first question of a scenario has its moment, wherever the page stands', () => {
+  expect(firstQuestionMoment({ ...scene, scenario })).toEqual(asked);
+  expect(firstQuestionMoment({ ...scene, scenario, events: 3, clock: 0 })).toEqual(asked);
+  expect(firstQuestionMoment(scene)).toBeNull();
+});
+
+test('in another future than the one that is told there is no such moment', () => {
+  const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } }] };
+  expect(firstQuestionMoment({ ...scene, scenario, run })).toBeNull();
+  expect(firstQuestionMoment({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();
+});
+
+test('a lesson is held at its first question until that is answered', () => {
+  const lesson = LESSONS.find(({ id }) => id === 'losing-a-leader')!;
+  const at = (step: number, phase: OpenLesson['standing']['phase']): State => ({
+    ...scene,
+    hold: asked,
+    lesson: {
+      lesson,
+      ofScenario: false,
+      standing: { ...startLesson(lesson, step), phase },
+      draft: null,
+      verdict: null,
+      hands: [],
+    },
+  });
+  expect(firstQuestionMoment(at(0, 'reading'))).toEqual(asked);
+  expect(firstQuestionMoment(at(1, 'asking'))).toEqual(asked);
+  expect(firstQuestionMoment(at(1, 'explaining'))).toBeNull();
+  expect(firstQuestionMoment(at(2, 'reading'))).toBeNull();
+});

@@ -1,0 +1,108 @@
+/** What stands on which sheet: students are told and asked, and only the teacher's sheet says what is right and why. */
+import type {
+  Lesson,
+  LessonStep,
+  AnswerPrompt,
+  LessonQuestion,
+  WrongAnswerFeedback,
+} from '../../../content/lessons/types.ts';
+import { formatClock } from '../../../narration/core/numbers.ts';
+import type { OpenScenario } from '../../store/index.ts';
+import { optionText } from '../../../content/lessons/poll-choices.ts';
+import { correctAnswerText } from '../../components/question/answers.ts';
+import { questionText as asking } from '../../components/question/text.ts';
+import { proseToPlainText } from '../../components/text/Prose.tsx';
+import { handoutText } from './text.ts';
+
+export interface HandoutStep {
+  /** '' in a lesson, which has no times. */
+  readonly time: string;
+  readonly note: string;
+  readonly question: HandoutQuestion | null;
+}
+
+export interface HandoutQuestion {
+  readonly text: string;
+  /** Empty where the answer is written down. */
+  readonly options: readonly string[];
+  readonly answers: readonly Judged[];
+}
+
+interface Judged {
+  readonly text: string;
+  readonly right: boolean;
+  readonly because: string;
+}
+
+/** Nothing in it says what is right. */
+export interface StudentSheet {
+  /** Up to the first question: what comes after it would answer it. */
+  readonly told: readonly Pick<HandoutStep, 'time' | 'note'>[];
+  readonly asked: readonly Pick<HandoutQuestion, 'text' | 'options'>[];
+}
+
+export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
+  const first = steps.findIndex(({ question }) => question !== null);
+  const seen = first === -1 ? steps : steps.slice(0, first + 1);
+  return {
+    told: seen.filter(({ note }) => note !== '').map(({ time, note }) => ({ time, note })),
+    asked: steps.flatMap(({ question }) => (question ? [{ text: question.text, options: question.options }] : [])),
+  };
+}
+
+export function handoutStepsOfScenario(story: OpenScenario['story']): readonly HandoutStep[] {
+  return story.map(({ moment, note, question }) => ({
+    time: handoutText.at(formatClock(moment.now)),
+    note,
+    question: question && { ...question, options: question.answers.map(({ text }) => text) },
+  }));
+}
+
+export const handoutStepsOfLesson = ({ steps }: Pick<Lesson, 'steps'>): readonly HandoutStep[] =>
+  steps.map(stepOfLesson);
+
+function stepOfLesson({ text, task, question }: LessonStep): HandoutStep {
+  return {
+    time: '',
+    note: proseToPlainText([text, task?.does].filter(Boolean).join(' ')),
+    question: question ? askedOnPaper(question) : null,
+  };
+}
+
+function askedOnPaper({ ask, prompt, because }: LessonQuestion): HandoutQuestion {
+  const answers = answersOf(prompt, because).map((answer) => ({
+    ...answer,
+    text: proseToPlainText(answer.text),
+    because: proseToPlainText(answer.because),
+  }));
+  return {
+    // Nothing can be clicked on paper.
+    text: proseToPlainText(ask).replaceAll(/\bClick\b/g, 'Name'),
+    options: prompt.kind === 'choice' ? answers.map(({ text }) => text) : [],
+    answers,
+  };
+}
+
+function answersOf(prompt: AnswerPrompt, because: string): readonly Judged[] {
+  if (prompt.kind === 'choice')
+    return prompt.options.map(({ wrong, ...option }) => ({
+      text: optionText(option),
+      ...(wrong === null ? { right: true, because } : mistaken(wrong)),
+    }));
+  const foreseen = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
+  return [
+    { text: correctAnswerText(prompt), right: true, because },
+    ...foreseen.map(({ answer, ...wrong }) => ({ text: textOf(prompt, answer), ...mistaken(wrong) })),
+    { text: handoutText.otherwise, ...mistaken(prompt.otherwise) },
+  ];
+}
+
+const mistaken = ({ misconception, because }: WrongAnswerFeedback) => ({
+  right: false,
+  because: [misconception && `${asking.behind} ${misconception}`, because].filter(Boolean).join(' '),
+});
+
+function textOf(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
+  if (prompt.kind === 'server') return asking.servers([answer].flat().map(Number));
+  return prompt.kind === 'number' ? asking.amount(Number(answer), prompt.unit) : String(answer);
+}

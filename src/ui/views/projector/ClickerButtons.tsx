@@ -1,0 +1,70 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { selectLesson } from '../../components/question/lesson-selectors.ts';
+import { nextProjectorAction } from './next-action.ts';
+import styles from './projector.module.css';
+import { useNextLesson } from './use-next-lesson.ts';
+import { projectorText } from './text.ts';
+
+/** What a clicker does, for whoever has none. */
+export function ClickerButtons() {
+  const open = useStore(selectLesson);
+  return (
+    <span className={styles.steps}>
+      <Button look="headline" aria-label={projectorText.back} onMouseDown={keepFocus} onClick={actions.presentPrevious}>
+        <icons.Left />
+      </Button>
+      {open?.standing.phase === 'ended' ? <NextLesson open={open} /> : <NextStep open={open} />}
+    </span>
+  );
+}
+
+/** A pointer leaves the focus where it is: the next Enter reveals. */
+const keepFocus = (event: { preventDefault(): void }) => event.preventDefault();
+
+function Next({ unavailable = false, children }: { readonly unavailable?: boolean; readonly children: ReactNode }) {
+  return (
+    <Button
+      look="headline"
+      className={styles.next}
+      unavailable={unavailable}
+      onMouseDown={keepFocus}
+      onClick={actions.presentNext}
+    >
+      <span>{children}</span>
+      {!unavailable && <icons.Right />}
+    </Button>
+  );
+}
+
+function NextStep({ open }: { readonly open: OpenLesson | null }) {
+  const stopped = useStopped();
+  const justAsked = useStore((state) => state.justAsked);
+  const { does, plays, waits } = nextProjectorAction(open, stopped);
+  return (
+    <Next unavailable={waits || justAsked}>
+      {plays && <small>{stopped ? projectorText.next.stopped : projectorText.next.plays}</small>}
+      {does}
+    </Next>
+  );
+}
+
+function NextLesson({ open }: { readonly open: OpenLesson }) {
+  const isLast = useNextLesson(open.lesson.id)?.next === null;
+  return <Next unavailable={isLast}>{isLast ? projectorText.next.end : projectorText.next.lesson}</Next>;
+}
+
+/** Milliseconds: between two ways the run stands for a moment, and nobody has stopped it. */
+const STANDS = 400;
+
+/** Somebody has stopped the run. */
+function useStopped(): boolean {
+  const playing = useStore((state) => state.playing);
+  const [stopped, setStopped] = useState(!playing);
+  useEffect(() => {
+    const timer = window.setTimeout(() => setStopped(!playing), playing ? 0 : STANDS);
+    return () => clearTimeout(timer);
+  }, [playing]);
+  return stopped;
+}

@@ -1,0 +1,36 @@
+/** What the next press of a clicker does, in two words: as `store/presenting/going.ts` does it. */
+import type { OpenLesson } from '../../store/index.ts';
+import { projectorText } from './text.ts';
+
+interface Next {
+  readonly does: string;
+  /** The run is on its way. */
+  readonly plays: boolean;
+  /** A press does nothing: what decides a question is watched. */
+  readonly waits: boolean;
+}
+
+/** `stopped`: somebody has stopped the run. */
+export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): Next {
+  const rests = (does: string): Next => ({ does, plays: false, waits: false });
+  if (open === null) return rests(projectorText.next.event);
+  const { lesson, standing } = open;
+  switch (standing.phase) {
+    case 'reading':
+    case 'explaining':
+      return rests(standing.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step);
+    case 'doing':
+      return rests(projectorText.next.skipTask);
+    case 'asking':
+      return rests(projectorText.reveal);
+    case 'observing':
+      return rests(projectorText.goOn);
+    case 'going':
+      return { does: projectorText.next.skipAhead, plays: true, waits: false };
+    case 'watching':
+    case 'replaying':
+      return { does: stopped ? projectorText.next.playOn : projectorText.next.watch, plays: true, waits: !stopped };
+    case 'ended':
+      return rests(projectorText.next.lesson);
+  }
+}

@@ -1,0 +1,63 @@
+/** What lies over the picture for a time. */
+import { Button, IconButton, icons } from '../../kit/controls/index.ts';
+import { formatClock } from '../../../narration/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { selectLesson } from '../../components/question/lesson-selectors.ts';
+import { WhyTab } from '../side-panel/why/WhyTab.tsx';
+import { showProjectorWhy, useProjectorOverlay } from './overlay-state.ts';
+import styles from './projector.module.css';
+import question from './question.module.css';
+import { useNextLesson } from './use-next-lesson.ts';
+import { projectorText } from './text.ts';
+
+/** The time of the now-line, above the heads of the timeline's rows. */
+export function ProjectorClock() {
+  return <p className={styles.clock}>{useStore(({ clock }) => `${formatClock(clock)} s`)}</p>;
+}
+
+/** The reason, over the picture's right side; the picture goes on beside it. */
+export function ProjectorWhy() {
+  if (!useProjectorOverlay(({ why }) => why)) return null;
+  return (
+    <section className={styles.why} aria-label={projectorText.why}>
+      <div className={styles.whyHead}>
+        <h2>{projectorText.why}</h2>
+        <IconButton label={projectorText.closeWhy} look="quiet" onClick={() => showProjectorWhy(false)}>
+          <icons.Cross />
+        </IconButton>
+      </div>
+      <WhyTab />
+    </section>
+  );
+}
+
+/** After the last step, over the picture: what comes next, and how it is opened. */
+export function ProjectorEnding() {
+  const open = useStore(selectLesson);
+  return open?.standing.phase === 'ended' ? <Card id={open.lesson.id} title={open.lesson.title} /> : null;
+}
+
+function Card({ id, title }: { readonly id: string; readonly title: string }) {
+  const { next, plan } = useNextLesson(id) ?? {};
+  return (
+    <section className={styles.ending} aria-label={projectorText.ending.end} role="status">
+      <p>
+        {projectorText.ending.end}: {title}
+        {plan && `, ${projectorText.ending.inPlan(plan.at, plan.of)}`}
+      </p>
+      {next && (
+        <>
+          <h2>{projectorText.ending.next(next.title)}</h2>
+          <p>{next.goal}</p>
+          <p className={question.foot}>
+            <Button look="primary" onClick={actions.presentNext}>
+              {projectorText.ending.open}
+            </Button>
+            {projectorText.ending.how}
+          </p>
+        </>
+      )}
+      {next === null && <h2>{projectorText.ending.last}</h2>}
+    </section>
+  );
+}

@@ -1,0 +1,187 @@
+import { sum } from 'd3';
+import { useEffect, useMemo, useState } from 'react';
+import { Button, cx } from '../../kit/controls/index.ts';
+import { actions, type Due, type State, type Syllabus, useStore } from '../../store/index.ts';
+import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
+import { SidebarRow } from '../../components/page/SidebarRow.tsx';
+import { QuizQuestionCard } from './QuizQuestionCard.tsx';
+import { dismissReturnNotice, openProofRun, type QuizViewState, takeSavedQuizView } from './proof-run.ts';
+import {
+  firstQuestionOf,
+  DUE_SECTION_ID,
+  nextQuestionAfter,
+  type QuizPosition,
+  positionOfQuestion,
+  type QuizSection,
+  quizSections,
+} from './sections.ts';
+import { QuestionList, QuizResults } from './QuizResults.tsx';
+import { quizText } from './text.ts';
+import page from '../../components/page/OverlayPage.module.css';
+import shelf from '../../components/page/Sidebar.module.css';
+import styles from './Quiz.module.css';
+
+interface Content {
+  readonly syllabus: Syllabus;
+  readonly due: readonly Due[];
+}
+
+async function fetchContent(): Promise<Content> {
+  const [syllabus, due] = await Promise.all([actions.fetchSyllabus(), actions.fetchDue()]);
+  return { syllabus, due };
+}
+
+const toLessons = () => actions.setPage('lessons');
+
+/** Every question by its topic, none of them asked yet. */
+const ALL = 'all';
+
+/** Questions apart from lessons, and what was answered so far; over the run. */
+export function Quiz() {
+  const [content, again] = useLoaded(fetchContent);
+  const wanted = useStore((state) => state.asked);
+  useEffect(dismissReturnNotice, []);
+  const others = (
+    <Button look="headline" className={page.roomy} onClick={toLessons}>
+      {quizText.lessons}
+    </Button>
+  );
+  return (
+    <OverlayPage title={quizText.title} sentence={quizText.sentence} navigation={others}>
+      {content ? (
+        <Questions key={wanted ? `${wanted.item}/${wanted.form}` : ''} {...content} wanted={wanted} />
+      ) : (
+        <PageLoadStatus
+          text={content === null ? quizText.failed : quizText.loading}
+          failed={content === null}
+          onAgain={again}
+        />
+      )}
+    </OverlayPage>
+  );
+}
+
+/** Where the reader stands who comes to the page. */
+function begin({ syllabus, due }: Content, wanted: State['asked']): QuizViewState {
+  const before = takeSavedQuizView();
+  if (before) return before;
+  const place = wanted ? positionOfQuestion(quizSections(syllabus, due), wanted.item, wanted.form) : null;
+  const first = place ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
+  return { due, visits: first ? [{ ...first, given: -1 }] : [] };
+}
+
+/** What to ask at the left, one question, and what was answered at the right. */
+function Questions({ wanted, ...content }: Content & { readonly wanted: State['asked'] }) {
+  const { syllabus } = content;
+  const progress = useStore((state) => state.progress);
+  const [standing, setStanding] = useState(() => begin(content, wanted));
+  const { due, visits } = standing;
+  const sections = useMemo(() => quizSections(syllabus, due), [syllabus, due]);
+  const visit = visits.at(-1);
+  const section = sections.find(({ id }) => id === visit?.section);
+  const question = visit && section?.asked[visit.at];
+  const next = nextQuestionAfter(sections, visit ?? { section: ALL, at: -1 }, progress);
+
+  const go = ({ section: to, at }: QuizPosition) =>
+    setStanding({ due, visits: [...visits, { section: to, at, given: -1 }] });
+  const choose = (id: string) => {
+    const chosen = sections.find((one) => one.id === id);
+    if (chosen) go(firstQuestionOf(chosen, progress));
+    else setStanding({ due, visits: [] });
+  };
+  return (
+    <div className={cx(page.shelves, styles.quiz)}>
+      <QuizShelf sections={sections} chosen={section?.id ?? ALL} onChoose={choose} />
+      <div className={page.middle}>
+        {section && visit && question ? (
+          <QuizQuestionCard
+            key={visits.length}
+            question={question}
+            place={quizText.place(visit.at + 1, section.asked.length)}
+            given={visit.given}
+            note={
+              visit.given >= 0 && section.id === DUE_SECTION_ID && visit.at === section.asked.length - 1
+                ? quizText.dueDone
+                : ''
+            }
+            next={quizText.next[next.how](sections.find(({ id }) => id === next.section)!.title)}
+            onAnswer={(given) => {
+              setStanding({ due, visits: [...visits.slice(0, -1), { ...visit, given }] });
+              actions.answerQuiz(question, given);
+            }}
+            onNext={() => go(next)}
+            onPrevious={visits.length > 1 ? () => setStanding({ due, visits: visits.slice(0, -1) }) : null}
+            onProof={() => void openProofRun(question, standing)}
+          />
+        ) : (
+          <div className={styles.topics}>
+            {sections.map(({ id, title, asked }) => (
+              <QuestionList
+                key={id}
+                title={title}
+                asked={asked}
+                progress={progress}
+                onGo={(at) => go({ section: id, at })}
+              />
+            ))}
+          </div>
+        )}
+      </div>
+      <aside className={styles.aside} aria-label={quizText.results}>
+        {section && (
+          <QuestionList
+            title={quizText.list}
+            asked={section.asked}
+            place={visit?.at}
+            progress={progress}
+            onGo={(at) => go({ section: section.id, at })}
+          />
+        )}
+        <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
+      </aside>
+    </div>
+  );
+}
+
+interface ShelfProps {
+  readonly sections: readonly QuizSection[];
+  readonly chosen: string;
+  readonly onChoose: (section: string) => void;
+}
+
+/** What is due, all questions at a glance, and the topics. */
+function QuizShelf({ sections, chosen, onChoose }: ShelfProps) {
+  const row = (id: string, title: string, count: number) => (
+    <SidebarRow
+      key={id}
+      title={title}
+      count={count}
+      name={quizText.sectionName(title, count)}
+      isChosen={id === chosen}
+      onChoose={() => onChoose(id)}
+    />
+  );
+  const due = sections.find(({ id }) => id === DUE_SECTION_ID);
+  const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
+  return (
+    <nav className={shelf.shelf} aria-label={quizText.shelf}>
+      <div className={shelf.rows}>
+        {due && (
+          <>
+            <h2>{quizText.now}</h2>
+            <ul className={shelf.packs}>{row(DUE_SECTION_ID, due.title, due.asked.length)}</ul>
+          </>
+        )}
+        <h2>{quizText.topics}</h2>
+        <ul className={shelf.packs}>
+          {row(
+            ALL,
+            quizText.all,
+            sum(topics, ({ asked }) => asked.length),
+          )}
+          {topics.map(({ id, title, asked }) => row(id, title, asked.length))}
+        </ul>
+      </div>
+    </nav>
+  );
+}

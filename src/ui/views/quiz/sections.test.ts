@@ -1,0 +1,113 @@
+import { describe, expect, test } from 'vitest';
+import type { Lesson, QuizItem } from '../../../content/lessons/types.ts';
+import type { Due, LessonProgress, Syllabus } from '../../store/index.ts';
+import {
+  firstQuestionOf,
+  tallyForQuestion,
+  tallyAnswers,
+  nextQuestionAfter,
+  type QuizPosition,
+  positionOfQuestion,
+  quizSections,
+} from './sections.ts';
+
+const item = (id: string): QuizItem => ({
+  id,
+  forms: [
+    { ask: `${id} one`, options: [], because: '' },
+    { ask: `${id} two`, options: [], because: '' },
+  ],
+  proof: { run: { text: '' }, at: 'end' },
+});
+const lesson = (id: string, part: Lesson['part'], quiz: readonly string[]) => ({ id, part, quiz }) as Lesson;
+const syllabus: Syllabus = {
+  parts: [
+    { id: 'elections', title: 'Elections', goal: '' },
+    { id: 'safety', title: 'Safety', goal: '' },
+    { id: 'loss', title: 'Loss', goal: '' },
+  ],
+  lessons: [lesson('votes', 'elections', ['q01', 'q02']), lesson('figure-8', 'safety', ['q05'])],
+  playlists: [],
+  quiz: [item('q01'), item('q02'), item('q05'), item('q18')],
+};
+const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
+const answered = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
+const due = (id: string, form: number): Due => ({ item: item(id), form, asked: item(id).forms[form]! });
+const sections = quizSections(syllabus, []);
+
+describe('questions', () => {
+  const asked = (due: readonly Due[]) =>
+    quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.ask).join(', ')]);
+  const topics = [
+    ['elections', 'q01 one, q02 one, q01 two, q02 two'],
+    ['safety', 'q05 one, q05 two'],
+    ['other', 'q18 one, q18 two'],
+  ];
+  test('are all there for everybody, by topic, each in all its guises', () => expect(asked([])).toEqual(topics));
+  test('that are due come first', () => expect(asked([due('q05', 1)])).toEqual([['due', 'q05 two'], ...topics]));
+  test('are found in the guise that is looked for', () => {
+    expect(positionOfQuestion(sections, 'q02', 1)).toEqual({ section: 'elections', at: 3 });
+    expect(positionOfQuestion(sections, 'q99', 0)).toBeNull();
+  });
+});
+
+describe('after a question comes', () => {
+  const first = [answer('q01/1', false), answer('q02/1', true)];
+  const elections = [...first, answer('q01/2', true), answer('q02/2', false)];
+  const after = (at: number, progress: LessonProgress, section = 'elections') => {
+    const { how, ...place } = nextQuestionAfter(sections, { section, at }, progress);
+    return `${how}: ${place.section} ${place.at}`;
+  };
+  test('what was not seen, round the topic', () => {
+    expect(after(1, answered(...first))).toBe('new: elections 2');
+    expect(after(3, answered(...first))).toBe('new: elections 2');
+  });
+  test('then what was not right the last time, but not at once again', () => {
+    expect(after(3, answered(...elections))).toBe('wrong: elections 0');
+    expect(after(0, answered(...elections))).toBe('wrong: elections 3');
+  });
+  test('then another topic, with what was wrong in mind', () => {
+    const mended = [...elections, answer('q01/1', true)];
+    expect(after(3, answered(...mended))).toBe('topic: safety 0');
+    const further = [...mended, answer('q05/1', true), answer('q05/2', true)];
+    expect(after(1, answered(...further), 'safety')).toBe('wrong: elections 3');
+  });
+  test('always one more, for as long as anybody likes', () => {
+    let place: QuizPosition = firstQuestionOf(sections[0]!, answered());
+    let progress = answered();
+    const seen: string[] = [];
+    for (let i = 0; i < 24; i++) {
+      const { item, form } = sections.find(({ id }) => id === place.section)!.asked[place.at]!;
+      seen.push(`${item.id}/${form + 1}`);
+      progress = answered(...progress.answers, answer(seen.at(-1)!, true));
+      place = nextQuestionAfter(sections, place, progress);
+    }
+    expect(new Set(seen.slice(0, 8)).size).toBe(8);
+    expect(seen.slice(8, 16)).toEqual(seen.slice(0, 8));
+  });
+  test('the next one that is due, and then a topic', () => {
+    const withDue = quizSections(syllabus, [due('q05', 1), due('q01', 0)]);
+    expect(nextQuestionAfter(withDue, { section: 'due', at: 0 }, answered())).toMatchObject({ section: 'due', at: 1 });
+    expect(nextQuestionAfter(withDue, { section: 'due', at: 1 }, answered())).toMatchObject({
+      section: 'elections',
+      at: 0,
+    });
+  });
+});
+
+test('a topic begins with what is new in it, though another one has wrong answers', () => {
+  const progress = answered(answer('q05/1', false), answer('q01/1', true));
+  expect(firstQuestionOf(sections[0]!, progress)).toMatchObject({ section: 'elections', at: 1 });
+});
+
+test('answers are counted by question, and those of lessons apart', () => {
+  const progress = answered(
+    answer('votes/a', true),
+    answer('q01/1', false),
+    answer('q010/1', true),
+    answer('q01/2', true),
+  );
+  expect(tallyForQuestion(due('q01', 0), progress)).toEqual({ right: 0, of: 1 });
+  expect(tallyForQuestion(due('q01', 1), progress)).toEqual({ right: 1, of: 1 });
+  expect(tallyAnswers(['q01', 'q02'], progress)).toEqual({ quiz: { right: 1, of: 2 }, lessons: { right: 2, of: 2 } });
+});

@@ -1,0 +1,127 @@
+import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useNarrow } from '../../hooks/use-screen.ts';
+import { useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
+import { SearchField } from '../../components/page/SearchField.tsx';
+import { Dialog } from '../../kit/controls/index.ts';
+import { GLOSSARY } from '../../../content/glossary/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { type SearchableAction, buildSearchEntries, type SearchEntryKind } from './entries.ts';
+import { type SearchOption, SearchOptions, optionsForResults, topicOptions } from './SearchOptions.tsx';
+import { createSearch } from './results.ts';
+import { SearchSummary } from './SearchSummary.tsx';
+import { searchText } from './text.ts';
+import styles from './SearchDialog.module.css';
+
+const fetchContent = async () => {
+  const [syllabus, library] = await Promise.all([actions.fetchSyllabus(), actions.fetchLibrary()]);
+  return { syllabus, library };
+};
+
+/** In pixels: a result with the line between groups, and all around them. On a phone sentences take more lines. */
+const SIZES = { wide: { row: 52, around: 270 }, narrow: { row: 84, around: 420 } };
+const FEWEST = 5;
+
+/** Lessons, scenarios, questions, rules and actions by any word of the textbook. */
+export function SearchDialog({
+  acts,
+  onClose,
+}: {
+  readonly acts: readonly SearchableAction[];
+  readonly onClose: () => void;
+}) {
+  const [content, again] = useLoaded(fetchContent);
+  const [text, setText] = useState('');
+  /** Of this kind everything is shown, and nothing else. */
+  const [only, setOnly] = useState<SearchEntryKind | null>(null);
+  const [at, setAt] = useState(-1);
+  const field = useRef<HTMLInputElement>(null);
+  const list = useId();
+
+  const find = useMemo(() => {
+    const { lesson } = useStore.getState();
+    return content ? createSearch(buildSearchEntries({ ...content, acts, lesson }), GLOSSARY) : null;
+  }, [content, acts]);
+  const typed = text.trim();
+  const results = useMemo(() => (find && typed !== '' ? find(typed) : null), [find, typed]);
+  const { row, around } = SIZES[useNarrow() ? 'narrow' : 'wide'];
+  const room = Math.max(FEWEST, Math.floor((window.innerHeight - around) / row));
+  const groups = results ? optionsForResults(results, room, only) : topicOptions(GLOSSARY);
+  const choices = groups.flatMap((group) => group.choices);
+  const idOf = (choice: SearchOption) => `${list}-${choices.indexOf(choice)}`;
+  const active = choices[at];
+
+  useEffect(() => field.current?.focus(), []);
+  const activeId = active && idOf(active);
+  useEffect(() => {
+    if (activeId) document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
+  }, [activeId]);
+
+  const search = (next: string) => {
+    setText(next);
+    setOnly(null);
+    setAt(next.trim() === '' ? -1 : 0);
+  };
+  const choose = (choice: SearchOption) => {
+    if (choice.kind === 'word') search(choice.word);
+    else if (choice.kind === 'hit') {
+      onClose();
+      const server = results?.server ?? 0;
+      if (choice.hit.entry.kind === 'act' && server > 0 && server <= useStore.getState().size) {
+        actions.select({ kind: 'server', server });
+      }
+      choice.hit.entry.open();
+    } else {
+      setOnly(choice.only);
+      setAt(0);
+    }
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.nativeEvent.isComposing) return;
+    const last = choices.length - 1;
+    if (event.key === 'ArrowDown') setAt(at >= last ? 0 : at + 1);
+    else if (event.key === 'ArrowUp') setAt(at <= 0 ? last : at - 1);
+    else if (event.key === 'Enter' && active) choose(active);
+    else if (event.key === 'Escape' && only) {
+      setOnly(null);
+      setAt(0);
+    } else return;
+    event.preventDefault();
+  };
+  return (
+    <Dialog title={searchText.title} closeLabel={searchText.close} className={styles.search} onClose={onClose}>
+      <SearchField
+        field={field}
+        text={text}
+        onSearch={search}
+        hint=""
+        type="text"
+        role="combobox"
+        aria-expanded={choices.length > 0}
+        aria-controls={list}
+        aria-autocomplete="list"
+        aria-activedescendant={activeId}
+        placeholder={searchText.field}
+        onKeyDown={onKeyDown}
+      />
+      {content ? (
+        <>
+          <SearchSummary typed={typed} results={results} />
+          <SearchOptions
+            id={list}
+            groups={groups}
+            terms={results?.terms ?? []}
+            active={active}
+            idOf={idOf}
+            onChoose={choose}
+          />
+        </>
+      ) : (
+        <PageLoadStatus
+          text={content === null ? searchText.failed : searchText.loading}
+          failed={content === null}
+          onAgain={again}
+        />
+      )}
+    </Dialog>
+  );
+}

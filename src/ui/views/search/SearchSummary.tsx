@@ -1,0 +1,25 @@
+import type { SearchResults } from './results.ts';
+import { searchText } from './text.ts';
+import styles from './SearchDialog.module.css';
+
+/** What can be said before anything is opened: what the word means, where to read on, and how much was found. */
+export function SearchSummary({ typed, results }: { readonly typed: string; readonly results: SearchResults | null }) {
+  if (results === null) return <div role="status" />;
+  const { topic, instead, isPartly, groups } = results;
+  const found = groups.reduce((sum, { hits }) => sum + hits.length, 0);
+  return (
+    <div role="status">
+      {instead !== '' && <p className={styles.instead}>{searchText.instead(typed, instead)}</p>}
+      {isPartly && <p className={styles.instead}>{searchText.partly}</p>}
+      {topic && (
+        <div className={styles.topic}>
+          <b>{topic.name}</b>
+          <p>{topic.says}</p>
+          <p className={styles.section}>{searchText.readIn(topic.section)}</p>
+        </div>
+      )}
+      {found > 0 && <p className="visually-hidden">{searchText.found(found)}</p>}
+      {found === 0 && !topic && <p className={styles.instead}>{searchText.nothing(typed)}</p>}
+    </div>
+  );
+}

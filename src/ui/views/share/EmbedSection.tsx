@@ -1,0 +1,94 @@
+import { useId, useRef, useState } from 'react';
+import { Button } from '../../kit/controls/index.ts';
+import { useCopy } from '../../hooks/use-copy.ts';
+import { CopyFeedback } from './LinkSection.tsx';
+import { shareText } from './text.ts';
+import styles from './share.module.css';
+
+const kinds = {
+  embed: { name: shareText.embedName, button: shareText.copyEmbed, text: embedCode },
+  markdown: { name: shareText.markdownName, button: shareText.copyMarkdown, text: markdownLink },
+} as const;
+type Kind = keyof typeof kinds;
+
+/** For somebody else's page: what is copied last is what the box shows. */
+export function EmbedSection({ link, title }: { readonly link: string; readonly title: string }) {
+  const id = useId();
+  const box = useRef<HTMLTextAreaElement>(null);
+  const [shown, setShown] = useState<Kind>('embed');
+  const { copied: outcome, of, copy } = useCopy(box);
+  const text = (kind: Kind) => (link === '' ? '' : kinds[kind].text(link, title));
+  const copied = of === text(shown) ? outcome : 'no';
+  return (
+    <div className={styles.part}>
+      <label htmlFor={id}>{shareText.embed}</label>
+      <textarea
+        ref={box}
+        id={id}
+        className={styles.code}
+        aria-label={kinds[shown].name}
+        readOnly
+        rows={3}
+        wrap="off"
+        value={text(shown)}
+        onFocus={(event) => event.currentTarget.select()}
+      />
+      <div className={styles.line}>
+        {(['embed', 'markdown'] as const).map((kind) => (
+          <Button
+            key={kind}
+            unavailable={link === ''}
+            onClick={() => {
+              setShown(kind);
+              void copy(text(kind));
+            }}
+          >
+            {copied === 'yes' && shown === kind ? shareText.copied : kinds[kind].button}
+          </Button>
+        ))}
+      </div>
+      <CopyFeedback copied={copied} />
+    </div>
+  );
+}
+
+// What is pasted into other people's pages: nothing in it may break out of its place.
+
+/** Room for stage, logs and transport of an embed (design §2). */
+const WIDTH = 720;
+const HEIGHT = 420;
+
+/** The address of the same run as a compact picture. */
+export function embedUrl(link: string): string {
+  const at = link.indexOf('#');
+  const [page, hash] = at < 0 ? [link, ''] : [link.slice(0, at), link.slice(at)];
+  return `${page}${page.includes('?') ? '&' : '?'}embed${hash}`;
+}
+
+/** An `iframe` for a page of HTML. */
+export function embedCode(link: string, title: string): string {
+  return [
+    `<iframe src="${escapeHtml(embedUrl(link))}"`,
+    `  width="${WIDTH}" height="${HEIGHT}" title="${escapeHtml(title)}"`,
+    `  loading="lazy"></iframe>`,
+  ].join('\n');
+}
+
+/** A link for a text in Markdown. */
+export function markdownLink(link: string, title: string): string {
+  const label = title.replace(/\s+/g, ' ').replace(/[\\[\]`*_<>!]/g, '\\$&');
+  const target = link.replace(/[()<>\s\\]/g, (letter) => `%${letter.charCodeAt(0).toString(16).padStart(2, '0')}`);
+  return `[${label}](${target})`;
+}
+
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
+};
+
+function escapeHtml(text: string): string {
+  return text.replace(/[&<>"']/g, (letter) => ENTITIES[letter]!).replace(/\s+/g, ' ');
+}

@@ -1,0 +1,126 @@
+import { type CSSProperties, useCallback, useLayoutEffect, useMemo, useState } from 'react';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { formatClock } from '../../../narration/core/numbers.ts';
+import { actions, type LinkStart, useStore } from '../../store/index.ts';
+import { QR_MAX_READABLE_VERSION, type QrCode, encodeQrCode } from '../../components/sharing/qr-code.ts';
+import { DownloadFallback } from './ExportSection.tsx';
+import { BaseUrlSection, LinkTargetPicker } from './LinkSection.tsx';
+import { useShareLink } from '../../hooks/use-share-link.ts';
+import { linkTargetsIn, setProjectedTarget, projectedTarget } from './link-targets.ts';
+import { useCloseOnClicker } from './use-close-on-clicker.ts';
+import { shareText } from './text.ts';
+import styles from './share.module.css';
+
+/** The link for those who have a phone in their hand. */
+export function QrCodeSection({ link, opensAt }: { readonly link: string; readonly opensAt: LinkStart }) {
+  const code = useMemo(() => (link === '' ? null : encodeQrCode(link)), [link]);
+  const unavailable = code === null;
+  // With the picture and not after it: the button says that the key is there.
+  useLayoutEffect(() => {
+    if (unavailable) return;
+    // While the dialog is open the letter is its own, but in a field, where it is written.
+    const onKeyDown = (event: KeyboardEvent) => {
+      const { target, key, ctrlKey, metaKey, altKey } = event;
+      if (key.toLowerCase() !== 'a' || ctrlKey || metaKey || altKey) return;
+      if (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) return;
+      event.preventDefault();
+      showLarge(opensAt);
+    };
+    // On its way down: a dialog lets no key out.
+    document.addEventListener('keydown', onKeyDown, true);
+    return () => document.removeEventListener('keydown', onKeyDown, true);
+  }, [unavailable, opensAt]);
+  return (
+    <div className={styles.codePart}>
+      <div className={styles.card} aria-busy={link === ''}>
+        {code ? <QrPicture code={code} /> : link !== '' && <p>{shareText.noCode}</p>}
+      </div>
+      <Button unavailable={unavailable} aria-keyshortcuts="A" onClick={() => showLarge(opensAt)}>
+        {shareText.project}
+        <kbd className={styles.key} aria-hidden>
+          A
+        </kbd>
+      </Button>
+      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
+    </div>
+  );
+}
+
+function showLarge(opensAt: LinkStart): void {
+  setProjectedTarget(opensAt);
+  actions.openDialog('code');
+}
+
+/** The code for a whole room: as high as 70 % of the screen, the address below it, and what it opens. */
+export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
+  const [opensAt, setOpensAt] = useState(() => projectedTarget(useStore.getState()));
+  const [setsAddress, setSetsAddress] = useState(false);
+  const asks = useStore((state) => linkTargetsIn(state).some((place) => place === 'step' || place === 'question'));
+  const { link, waits, renew } = useShareLink(opensAt);
+  const title = useStore((state) => state.scenario?.title ?? '');
+  const clock = formatClock(useStore((state) => state.clock));
+  const text = link?.link ?? '';
+  const onDisk = text.startsWith('file:');
+  const code = useMemo(() => (text === '' || onDisk ? null : encodeQrCode(text)), [text, onDisk]);
+  const close = useCallback(() => {
+    // Opened by its key it is of what comes first again.
+    setProjectedTarget(null);
+    onClose();
+  }, [onClose]);
+  useCloseOnClicker(close);
+  return (
+    <Dialog
+      title={title || shareText.codeTitle}
+      closeLabel={shareText.close}
+      onClose={close}
+      className={styles.codeDialog}
+    >
+      <div className={styles.large} aria-busy={waits}>
+        {code && <QrPicture code={code} />}
+        {!code && text !== '' && (
+          <>
+            <p>{onDisk ? shareText.file : shareText.noCode}</p>
+            <DownloadFallback />
+          </>
+        )}
+        {!waits && !link && <p>{shareText.noLink}</p>}
+      </div>
+      <div className={styles.opens}>
+        <p>{shareText.codeOpens[opensAt](clock)}</p>
+        {asks && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
+        <Button onClick={() => actions.openDialog('share')}>{shareText.toShare}</Button>
+      </div>
+      <p className={styles.readable} data-length={text.length > 60 ? 'long' : 'short'}>
+        {text}
+      </p>
+      {link?.local && !onDisk && !setsAddress && (
+        <div className={styles.opens}>
+          <p className={styles.note} data-problem>
+            {shareText.local(text)}
+          </p>
+          <Button onClick={() => setSetsAddress(true)}>{shareText.setAddress}</Button>
+        </div>
+      )}
+      {setsAddress && <BaseUrlSection link={link} onChanged={renew} />}
+      {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
+    </Dialog>
+  );
+}
+
+/**
+ * Dark on light in every theme: many phones read no other. Each module is a whole number of pixels, as torn ones are
+ * not read; what is left over of the place widens the quiet zone.
+ */
+function QrPicture({ code }: { readonly code: QrCode }) {
+  return (
+    <div className={styles.qr} role="img" aria-label={shareText.code}>
+      <svg
+        viewBox={`0 0 ${code.size} ${code.size}`}
+        shapeRendering="crispEdges"
+        style={{ '--modules': code.size } as CSSProperties}
+      >
+        <path className={styles.dark} d={code.path} />
+      </svg>
+    </div>
+  );
+}

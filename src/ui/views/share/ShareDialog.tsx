@@ -1,0 +1,61 @@
+import { useEffect, useState } from 'react';
+import { cx, Dialog } from '../../kit/controls/index.ts';
+import { actions, type LinkStart, useStore } from '../../store/index.ts';
+import { runTitle, clusterTitle } from '../../components/sharing/run-title.ts';
+import { QrCodeSection } from './QrCodeDialog.tsx';
+import { EmbedSection } from './EmbedSection.tsx';
+import { ExportSection } from './ExportSection.tsx';
+import { BaseUrlSection, LinkSection } from './LinkSection.tsx';
+import { useShareLink, usePausedMoment } from '../../hooks/use-share-link.ts';
+import { linkTargetsIn } from './link-targets.ts';
+import { shareText } from './text.ts';
+import styles from './share.module.css';
+
+/** The run for others: as a link, a code, a frame in their page, or a file (design §7, Share). */
+export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+  const [opensAt, setOpensAt] = useState<LinkStart>(() => linkTargetsIn(useStore.getState())[0]!);
+  const linked = useShareLink(opensAt);
+  const digest = useDigest();
+  const title = useStore(runTitle);
+  const size = useStore((state) => state.size);
+  const text = linked.link?.link ?? '';
+  const name = opensAt === 'blank' ? clusterTitle(size) : title;
+  // Nobody else's phone or page reaches a file on this disk.
+  const reaches = !actions.addressForOthers().startsWith('file:');
+  return (
+    <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
+      <div className={styles.columns}>
+        <div>
+          <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linked={linked} title={name} />
+          <BaseUrlSection link={linked.link} onChanged={linked.renew} />
+          {reaches && <EmbedSection link={text} title={name} />}
+        </div>
+        <div>
+          {reaches && <QrCodeSection link={text} opensAt={opensAt} />}
+          <ExportSection />
+        </div>
+      </div>
+      {digest !== '' && opensAt === 'moment' && (
+        <p className={cx(styles.note, styles.digest)}>{shareText.digest(digest)}</p>
+      )}
+    </Dialog>
+  );
+}
+
+/** The hash of the state that is shown; '' while it is not known. */
+function useDigest(): string {
+  const [digest, setDigest] = useState('');
+  const moment = usePausedMoment();
+  useEffect(() => {
+    if (moment === '') return;
+    let wanted = true;
+    actions.fetchDigest().then(
+      (hash) => wanted && setDigest(hash ?? ''),
+      () => undefined,
+    );
+    return () => {
+      wanted = false;
+    };
+  }, [moment]);
+  return digest;
+}

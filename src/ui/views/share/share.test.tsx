@@ -1,0 +1,89 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import type { OpenLesson, ShareLink } from '../../store/index.ts';
+import { startTestStore } from '../../store/testing/test-store.ts';
+import { scene } from '../../testing/scene.ts';
+import { showScene } from '../../testing/show-scene.ts';
+import { QrCodeSection } from './QrCodeDialog.tsx';
+import { EmbedSection } from './EmbedSection.tsx';
+import { LinkSection } from './LinkSection.tsx';
+import { linkTargetsIn, projectedTarget } from './link-targets.ts';
+import { runTitle } from '../../components/sharing/run-title.ts';
+import { shareText } from './text.ts';
+
+const nothing = () => undefined;
+const linkOf = (length: number) => `https://example.org/#1${'aB3_'.repeat(length)}`.slice(0, length);
+const shared = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
+  link,
+  hash: link.slice(link.indexOf('#')),
+  acts: 14,
+  servers: 5,
+  branches: 0,
+  tooLong: false,
+  local: false,
+  ...changes,
+});
+const linkPart = (link: ShareLink | null, waits = false) => {
+  showScene();
+  return renderToStaticMarkup(
+    <LinkSection opensAt="moment" onOpensAt={nothing} linked={{ link, waits, renew: nothing }} title="" />,
+  );
+};
+
+test('what is in the link is counted', () => {
+  expect(linkPart(shared(linkOf(412)))).toContain('5 servers, 14 actions, 412 characters.');
+  expect(linkPart(shared(linkOf(412), { acts: 1, branches: 2 }))).toContain('1 action, 2 more branches');
+  expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toContain('a scenario of the library');
+});
+
+test('of a lesson its step comes first, and the bare moment second', () => {
+  const standing = { phase: 'reading', step: 0 };
+  const open = { ofScenario: false, standing, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
+  const shown = (lesson: OpenLesson | null) => ({ ...scene, lesson });
+  expect(linkTargetsIn(shown(open))).toEqual(['step', 'moment']);
+  expect(linkTargetsIn(shown({ ...open, ofScenario: true }))).not.toContain('step');
+  expect(projectedTarget(shown(open))).toBe('step');
+  expect(projectedTarget(shown(null))).toBe('moment');
+});
+
+test('after a student acts at a question, the default link includes those actions', async () => {
+  const { actions, state } = await startTestStore();
+  const ask = { question: 'Can S2 win?', answers: [{ text: 'Yes', right: true }, { text: 'No' }] };
+  await actions.openScenarioText(JSON.stringify({ raftarium: 1, title: 'A task', steps: [{ ask }] }));
+  expect(linkTargetsIn(state())[0]).toBe('question');
+  await actions.command('timeout', { server: 2 });
+  expect(linkTargetsIn(state()).slice(0, 2)).toEqual(['moment', 'question']);
+});
+
+test('where a link reaches nobody the file is offered', () => {
+  expect(linkPart(shared(linkOf(412)))).not.toContain(shareText.scenario);
+  const long = linkPart(shared(linkOf(9120), { tooLong: true }));
+  expect(long).toContain('9,120 characters');
+  expect(long).toContain(shareText.scenario);
+});
+
+test('there is nothing to copy while there is no link', () => {
+  expect(linkPart(null, true)).toContain(shareText.making);
+  expect(linkPart(null)).toContain(shareText.noLink);
+  expect(linkPart(null).match(/aria-disabled="true"/g)).toHaveLength(1);
+});
+
+test('a code that is too dense says so, and one that is impossible says what to do', () => {
+  const part = (length: number) => renderToStaticMarkup(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
+  expect(part(300)).not.toContain(shareText.dense);
+  expect(part(900)).toContain(shareText.dense);
+  expect(part(3000)).toContain(shareText.noCode);
+  expect(part(3000)).not.toContain('<path');
+});
+
+test('a title with markup stays text in the embed code', () => {
+  const html = renderToStaticMarkup(<EmbedSection link={linkOf(60)} title={'</textarea><img src=x>'} />);
+  expect(html.match(/<\/textarea>/g)).toHaveLength(1);
+  expect(html).not.toContain('<img');
+});
+
+test('a run is called after its scenario or its cluster, never after a moment of it', () => {
+  const scenario = { name: '', title: 'Figure 8', story: [], acts: [], text: '' };
+  expect(runTitle({ scenario: null, size: 5 })).toBe('Raft: 5 servers');
+  expect(runTitle({ scenario, size: 5 })).toBe('Figure 8');
+});

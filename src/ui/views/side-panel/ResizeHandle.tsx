@@ -1,0 +1,76 @@
+import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import { readPreference, savePreference } from '../../components/preferences.ts';
+import styles from './SidePanel.module.css';
+
+const words = { separator: 'Width of the panel', width: (px: number) => `${px} pixels` } as const;
+const NARROWEST = 320;
+const WIDEST = 560;
+const STEP = 20;
+
+/**
+ * The left edge of the side panel: drag it, or focus it and use the arrows. The width is the reader's choice on this
+ * device, never part of a run or a link.
+ */
+export function ResizeHandle() {
+  const handle = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(NARROWEST);
+  const panel = () => handle.current!.parentElement!;
+
+  const set = (px: number) => {
+    applyWidth(px);
+    savePreference('panelWidth', String(clamp(px)));
+  };
+
+  useEffect(() => {
+    // Without a choice the layout decides.
+    const stored = Number(readPreference('panelWidth') ?? Number.NaN);
+    if (Number.isFinite(stored)) applyWidth(stored);
+    // It may still report when the panel has just gone.
+    const measured = panel();
+    const observer = new ResizeObserver(() => setWidth(measured.offsetWidth));
+    observer.observe(measured);
+    return () => observer.disconnect();
+  }, []);
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const targets: Partial<Record<string, number>> = {
+      ArrowLeft: panel().offsetWidth + STEP,
+      ArrowRight: panel().offsetWidth - STEP,
+      Home: WIDEST,
+      End: NARROWEST,
+    };
+    const target = targets[event.key];
+    if (target === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    set(target);
+  };
+  const onPointerMove = (event: PointerEvent<HTMLElement>) => {
+    if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
+    set(panel().getBoundingClientRect().right - event.clientX);
+  };
+  return (
+    <div
+      ref={handle}
+      role="separator"
+      tabIndex={0}
+      aria-orientation="vertical"
+      aria-label={words.separator}
+      aria-valuemin={NARROWEST}
+      aria-valuemax={WIDEST}
+      aria-valuenow={width}
+      aria-valuetext={words.width(width)}
+      className={styles.separator}
+      onKeyDown={onKeyDown}
+      onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
+      onPointerMove={onPointerMove}
+    />
+  );
+}
+
+const clamp = (px: number): number => Math.round(Math.min(WIDEST, Math.max(NARROWEST, px)));
+
+/** The frame reads the property: panel and logs share one left edge. */
+function applyWidth(px: number): void {
+  document.documentElement.style.setProperty('--panel-width', `${clamp(px)}px`);
+}

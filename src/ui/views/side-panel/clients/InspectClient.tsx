@@ -1,0 +1,112 @@
+import { range } from 'd3';
+import { useState } from 'react';
+import { clientStatusLine, selectClient } from '../../../components/clients/client-status.ts';
+import { toggleClientLinkArgs } from '../../../components/clients/client-settings.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import type { ReadModeId } from '../../../../history/index.ts';
+import { actions, catalog, useStore } from '../../../store/index.ts';
+import { useCommand } from '../shared/CommandButtons.tsx';
+import { MissingSelection, RejectionMessage, PanelSection, SelectionTitle } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import styles from './clients.module.css';
+import { OperationForm } from './OperationForm.tsx';
+import { OperationList } from './OperationList.tsx';
+import { ClientSettings } from './ClientSettings.tsx';
+import { ReadModePicker } from './ReadModePicker.tsx';
+
+const words = {
+  title: (id: number) => `Client C${id}`,
+  idle: 'has asked for nothing lately',
+  clients: 'Clients',
+  add: 'Add a client',
+  use: (how: string) => `Let all read ${how}`,
+  links: (id: number) => `Cut C${id} off from`,
+  linksNote: 'A partition of the servers leaves the links of clients alone.',
+} as const;
+
+const selectOne = (client: number) => actions.select({ kind: 'client', client });
+
+/** One client, and all that is set for clients. What changes while the run plays comes last, so that no control moves. */
+export function InspectClient({ id }: { readonly id: number }) {
+  const exists = useStore(({ network }) => id <= network.clients.length);
+  if (!exists) return <MissingSelection kind="client" />;
+  return (
+    <>
+      <SelectionTitle title={words.title(id)} lead={<Knows id={id} />} />
+      <Others id={id} />
+      <OperationForm key={id} />
+      <Reading />
+      <Links id={id} />
+      <ClientSettings client={id} />
+      <OperationList />
+    </>
+  );
+}
+
+function Knows({ id }: { readonly id: number }) {
+  const knows = useStore((state) => selectClient(state, id));
+  return knows ? clientStatusLine(knows)[0] : words.idle;
+}
+
+function Others({ id }: { readonly id: number }) {
+  const count = useStore(({ network }) => network.dials.clients);
+  const { run, problem } = useCommand();
+  const add = async () => {
+    if ((await run('setDial', { dial: 'clients', value: count + 1 })) === '') selectOne(count + 1);
+  };
+  return (
+    <div className={styles.row} role="group" aria-label={words.clients}>
+      <Button onClick={() => void add()}>{words.add}</Button>
+      {range(1, count + 1).map((client) => (
+        <Button key={client} aria-pressed={client === id} onClick={() => selectOne(client)}>
+          {sidePanelText.client(client)}
+        </Button>
+      ))}
+      <RejectionMessage text={problem} />
+    </div>
+  );
+}
+
+function Reading() {
+  const reads = useStore(({ network }) => network.reads);
+  const [chosen, setChosen] = useState<ReadModeId | null>(null);
+  const { run, problem } = useCommand();
+  const way = catalog.ways.find(({ id }) => id === (chosen ?? reads))!;
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run('setReads', { way: way.id }).then(() => setChosen(null));
+      }}
+    >
+      <ReadModePicker value={way.id} onChange={setChosen} />
+      <Button type="submit" className={styles.below} {...(way.id !== reads && { look: 'primary' })}>
+        {words.use(way.how)}
+      </Button>
+      <RejectionMessage text={problem} />
+    </form>
+  );
+}
+
+function Links({ id }: { readonly id: number }) {
+  const { network, size } = useStoreFields('network', 'size');
+  const { run, problem } = useCommand();
+  const { cutFrom = [] } = network.clients[id - 1] ?? {};
+  return (
+    <PanelSection title={words.links(id)} note={words.linksNote}>
+      <div className={styles.row} role="group" aria-label={words.links(id)}>
+        {range(1, size + 1).map((server) => (
+          <Button
+            key={server}
+            aria-pressed={cutFrom.includes(server)}
+            onClick={() => void run('cutClient', toggleClientLinkArgs(network, id, server))}
+          >
+            {sidePanelText.server(server)}
+          </Button>
+        ))}
+      </div>
+      <RejectionMessage text={problem} />
+    </PanelSection>
+  );
+}

@@ -1,0 +1,26 @@
+import { openClientSettings } from '../../../components/clients/client-settings.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { PanelSection } from '../shared/parts.tsx';
+import styles from './clients.module.css';
+import { OperationForm } from './OperationForm.tsx';
+import { OperationList } from './OperationList.tsx';
+
+const words = { title: 'Client write or read', settings: 'Clients: rates, reads, sessions' } as const;
+
+/** The form for one operation, and what became of the last ones. */
+export const ManualOperations = () => (
+  <>
+    <PanelSection title={words.title}>
+      <OperationForm />
+      <ClientSettingsLink />
+    </PanelSection>
+    <OperationList />
+  </>
+);
+
+/** Stands wherever somebody may look for what is set for clients. */
+export const ClientSettingsLink = () => (
+  <Button className={styles.below} onClick={openClientSettings}>
+    {words.settings}
+  </Button>
+);

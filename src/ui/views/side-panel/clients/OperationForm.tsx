@@ -1,0 +1,126 @@
+import { range } from 'd3';
+import { useId, useState, type FormEvent } from 'react';
+import { findCommand } from '../../../components/commands/available-commands.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { Button, ToggleGroup } from '../../../kit/controls/index.ts';
+import { leaderOf } from '../../../../narration/index.ts';
+import type { ReadModeId } from '../../../../history/index.ts';
+import { actions, MAX_CLIENTS, useStore, type State } from '../../../store/index.ts';
+import { RejectionMessage, PanelNote } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import styles from './clients.module.css';
+import { IdSelect, TextInput } from './form-fields.tsx';
+import { setReadMode, ReadModePicker } from './ReadModePicker.tsx';
+
+const words = {
+  operation: 'Operation',
+  operations: { set: 'Set', delete: 'Delete', increment: 'Increment', get: 'Read' },
+  key: 'Key',
+  value: 'Value',
+  client: 'Client',
+  newClient: (id: number) => `C${id}, new`,
+  target: 'Ask',
+  leader: 'Who it thinks leads',
+  anybody: 'Its own choice',
+  leads: (id: number) => `S${id}, who leads`,
+  ledBefore: (id: number) => `S${id}, old leader`,
+  leaderWhy: 'The client cannot see who leads. It goes by its last answer, or guesses.',
+  send: 'Send',
+} as const;
+type Op = keyof typeof words.operations;
+const OPERATIONS = (Object.keys(words.operations) as Op[]).map((value) => ({ value, label: words.operations[value] }));
+const WRITES = OPERATIONS.filter(({ value }) => value !== 'get');
+
+/** 0 while nobody leads. */
+const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
+
+interface Props {
+  /** Without it both are offered, and a read goes the way that clients have. */
+  readonly only?: 'write' | 'read';
+  readonly onSent?: () => void;
+}
+
+/** One operation by hand: at first by the selected client, to the selected server or the leader. What was typed stays when it is refused. */
+export function OperationForm({ only, onSent }: Props) {
+  const { selection, network, servers } = useStoreFields('selection', 'network', 'servers');
+  const leader = useStore(selectLeader);
+  const [op, setOp] = useState<Op>(only === 'read' ? 'get' : 'set');
+  const [key, setKey] = useState('x');
+  const [value, setValue] = useState('1');
+  const [chosen, setChosen] = useState<{ client?: number; target?: number; way?: ReadModeId }>({});
+  const [problem, setProblem] = useState('');
+  const [problemId, whyId] = [useId(), useId()];
+
+  const { client = selection.kind === 'client' ? selection.client : 1, way = network.reads } = chosen;
+  const needsLeader = op !== 'get' || (way !== 'any' && way !== 'follower');
+  const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = chosen;
+  const guesses = target === 0 && op !== 'get';
+  const at = fieldOf(problem);
+
+  const send = async (event: FormEvent) => {
+    event.preventDefault();
+    const args = { key, target, client };
+    const answer =
+      op === 'get'
+        ? (chosen.way && (await setReadMode(way))) || (await actions.command('read', args))
+        : await actions.command('write', { ...args, op, value: op === 'set' ? value : '' });
+    setProblem(answer);
+    if (answer === '') onSent?.();
+  };
+  return (
+    <form className={styles.form} onSubmit={(event) => void send(event)}>
+      {only !== 'read' && (
+        <ToggleGroup label={words.operation} choices={only ? WRITES : OPERATIONS} value={op} onChange={setOp} />
+      )}
+      <div className={styles.fields}>
+        <TextInput label={words.key} value={key} bad={at === 'key'} problemId={problemId} onChange={setKey} />
+        {op === 'set' && (
+          <TextInput label={words.value} value={value} bad={at === 'value'} problemId={problemId} onChange={setValue} />
+        )}
+        <IdSelect
+          label={words.target}
+          value={target}
+          choices={[[0, needsLeader ? words.leader : words.anybody], ...serverChoices(servers, leader)]}
+          describedBy={guesses ? whyId : undefined}
+          onChange={(id) => setChosen({ ...chosen, target: id })}
+        />
+        <IdSelect
+          label={words.client}
+          value={client}
+          choices={clientChoices(Math.max(network.dials.clients, client - 1))}
+          onChange={(id) => setChosen({ ...chosen, client: id })}
+        />
+        <Button look="primary" type="submit">
+          {words.send}
+        </Button>
+      </div>
+      {guesses && (
+        <PanelNote size="small" id={whyId}>
+          {words.leaderWhy}
+        </PanelNote>
+      )}
+      <div id={problemId}>
+        <RejectionMessage text={problem} />
+      </div>
+      {only === 'read' && <ReadModePicker value={way} onChange={(id) => setChosen({ ...chosen, way: id })} />}
+    </form>
+  );
+}
+
+const serverChoices = (servers: State['servers'], leader: number) =>
+  servers.slice(1).map(({ id, role, currentTerm }) => {
+    const isOld = role === 'leader' && currentTerm < (servers[leader]?.currentTerm ?? 0);
+    return [id, id === leader ? words.leads(id) : isOld ? words.ledBefore(id) : sidePanelText.server(id)] as const;
+  });
+
+/** To name the next one brings it in. */
+const clientChoices = (count: number) =>
+  range(1, Math.min(MAX_CLIENTS, count + 1) + 1).map(
+    (id) => [id, id > count ? words.newClient(id) : sidePanelText.client(id)] as const,
+  );
+
+/** The parameter that a refusal is about: the registry names it right after the command. */
+function fieldOf(problem: string): string {
+  const about = problem.replace(/^\w+: /, '');
+  return findCommand('write')!.params.find((param) => about.startsWith(`${param.label} `))?.name ?? '';
+}

@@ -1,0 +1,38 @@
+import { useId } from 'react';
+import type { ReadModeId } from '../../../../history/index.ts';
+import { actions, catalog, useStore } from '../../../store/index.ts';
+import { PanelNote } from '../shared/parts.tsx';
+import styles from './clients.module.css';
+
+const words = {
+  title: 'How clients read',
+  lease:
+    'Lease switches on leases, loyal voters and CheckQuorum, and they stay on. Until a majority has answered a heartbeat, it falls back to ReadIndex.',
+} as const;
+
+/** The six ways side by side. Choosing changes nothing yet: arrow keys pass over Lease, which switches options on. */
+export function ReadModePicker({
+  value,
+  onChange,
+}: {
+  readonly value: ReadModeId;
+  readonly onChange: (way: ReadModeId) => void;
+}) {
+  const group = useId();
+  return (
+    <fieldset className={styles.ways}>
+      <legend>{words.title}</legend>
+      {catalog.ways.map(({ id, label, words: gives, isSafe }) => (
+        <label key={id}>
+          <input type="radio" name={group} checked={id === value} onChange={() => onChange(id)} />
+          <b>{label}</b> <span data-unsafe={!isSafe || undefined}>{gives}</span>
+        </label>
+      ))}
+      <PanelNote size="small">{words.lease}</PanelNote>
+    </fieldset>
+  );
+}
+
+/** All clients read so from now on. The answer is the sentence of a refusal, else ''. */
+export const setReadMode = async (way: ReadModeId): Promise<string> =>
+  useStore.getState().network.reads === way ? '' : actions.command('setReads', { way });

@@ -1,0 +1,96 @@
+import { Button } from '../../../kit/controls/index.ts';
+import { formatCount } from '../../../../narration/index.ts';
+import { actions, useStore, type EventListState, type State } from '../../../store/index.ts';
+import { NextEvents } from '../next-events/NextEvents.tsx';
+import { EventList } from './EventList.tsx';
+import styles from './EventsTab.module.css';
+
+const words = {
+  filters: 'Which events',
+  filter: { key: 'Key', all: 'All', faults: 'Faults', refused: 'Refused' },
+  only: (id: number) => `Only S${id}`,
+  count: (matching: string, total: string) => `${matching} of ${total}`,
+  newer: (count: string) => `${count} newer`,
+  nothing: 'Nothing has happened yet.',
+  none: {
+    key: 'No key events yet.',
+    all: 'No events yet.',
+    faults: 'No faults in this run.',
+    refused: 'Nothing was refused in this run.',
+  },
+  noneAt: (id: number) => `Nothing of this kind at S${id}.`,
+  showAll: 'Show all',
+} as const;
+
+/** What happened, newest first. It never moves under a pointer or a focus: what is newer waits on top. */
+export function EventsTab() {
+  const feed = useStore((state) => state.feed);
+  const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  return (
+    <>
+      <NextEvents />
+      <Filters feed={feed} />
+      <div
+        className={styles.holder}
+        onPointerEnter={(event) => event.pointerType === 'mouse' && actions.holdFeed(true)}
+        onPointerLeave={(event) => actions.holdFeed(event.currentTarget.contains(document.activeElement))}
+        onFocus={() => actions.holdFeed(true)}
+        onBlur={(event) => {
+          if (!event.currentTarget.contains(event.relatedTarget)) actions.holdFeed(false);
+        }}
+      >
+        {feed.waiting > 0 && (
+          <Button className={styles.newer} onClick={actions.showWaitingEvents}>
+            {words.newer(formatCount(feed.waiting))}
+          </Button>
+        )}
+        {feed.rows.length === 0 ? <Empty feed={feed} /> : <EventList feed={feed} chosen={chosen} />}
+      </div>
+    </>
+  );
+}
+
+const FILTERS = Object.keys(words.filter) as EventListState['filter'][];
+/** Both a selected server and the one that the list is narrowed to can be pressed. */
+const selectServer = (state: State) =>
+  state.feed.server !== 0 ? state.feed.server : state.selection.kind === 'server' ? state.selection.server : 0;
+
+function Filters({ feed }: { feed: EventListState }) {
+  const server = useStore(selectServer);
+  const isOn = feed.server !== 0;
+  return (
+    <div className={styles.filters} role="group" aria-label={words.filters}>
+      {FILTERS.map((filter) => (
+        <Button
+          key={filter}
+          className={styles.filter}
+          aria-pressed={feed.filter === filter}
+          onClick={() => actions.setFeedFilter(filter, feed.server)}
+        >
+          {words.filter[filter]}
+        </Button>
+      ))}
+      {server !== 0 && (
+        <Button
+          className={styles.filter}
+          aria-pressed={isOn}
+          onClick={() => actions.setFeedFilter(feed.filter, isOn ? 0 : server)}
+        >
+          {words.only(server)}
+        </Button>
+      )}
+      <span className={styles.count}>{words.count(formatCount(feed.matching), formatCount(feed.total))}</span>
+    </div>
+  );
+}
+
+function Empty({ feed }: { feed: EventListState }) {
+  if (feed.total === 0) return <p className={styles.empty}>{words.nothing}</p>;
+  const isFiltered = feed.filter !== 'all' || feed.server !== 0;
+  return (
+    <div className={styles.empty}>
+      <p>{feed.server === 0 ? words.none[feed.filter] : words.noneAt(feed.server)}</p>
+      {isFiltered && <Button onClick={() => actions.setFeedFilter('all', 0)}>{words.showAll}</Button>}
+    </div>
+  );
+}

@@ -1,0 +1,153 @@
+import { TermBullet } from '../../../kit/glyphs/index.ts';
+import { formatSpan, formatUpTo, plural } from '../../../../narration/index.ts';
+import type { EventDetail, ServerState } from '../../../store/index.ts';
+import { PanelTable } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import styles from './InspectTab.module.css';
+
+const span = (first: number, last: number) => (first === last ? `Entry ${first}` : `Entries ${first} to ${last}`);
+const words = {
+  before: 'Before',
+  after: 'After',
+  status: 'Status',
+  statusOf: { up: 'up', down: 'down', paused: 'paused' },
+  term: 'Term',
+  termOf: (term: number) => `term ${term}`,
+  votedFor: 'Voted for',
+  role: 'Role',
+  votes: 'Votes',
+  timer: 'Timer',
+  reset: (left: string) => `reset, ${left}`,
+  notRunning: 'none',
+  log: 'Log',
+  entries: (n: number) => `${n} ${plural(n, 'entry', 'entries')}`,
+  added: (first: number, last: number) => `${span(first, last)} added:`,
+  removed: (first: number, last: number) => `${span(first, last)} removed:`,
+  snapshot: 'Snapshot',
+  upTo: (last: number) => (last === 0 ? words.none : formatUpTo(last)),
+  heard: 'Heard lately',
+  transferee: 'Hands over to',
+  disk: 'On disk',
+  onDisk: (term: number, last: number) => `term ${term}, log to ${last}`,
+  next: (id: number) => `nextIndex S${id}`,
+  match: (id: number) => `matchIndex S${id}`,
+  none: 'none',
+} as const;
+
+/** The server of an event before and after it; what is different carries the word "changed". */
+export function BeforeAfter({ detail }: { detail: EventDetail }) {
+  const rows = serverChangesOf(detail);
+  if (rows.length === 0) return null;
+  return (
+    <PanelTable className={styles.changes} head={[sidePanelText.server(detail.row.server), words.before, words.after]}>
+      {rows.map(({ name, before, after, changed }) => (
+        <tr key={name}>
+          <th scope="row">{name}</th>
+          <td>
+            <Value cell={before} />
+          </td>
+          <td>
+            <Value cell={after} />
+            {changed && <em>{sidePanelText.changed}</em>}
+          </td>
+        </tr>
+      ))}
+    </PanelTable>
+  );
+}
+
+const Value = ({ cell }: { cell: Cell }) =>
+  typeof cell === 'string' ? cell : <TermBullet term={cell.term} size={22} label={words.termOf(cell.term)} />;
+
+/** The entries that came and went, as the terms of the logs where they part. */
+export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detail: EventDetail }) {
+  const same = logBefore.findIndex((term, i) => term !== logAfter[i]);
+  const from = same === -1 ? logBefore.length : same;
+  const [removed, added] = [logBefore.slice(from), logAfter.slice(from)];
+  if (removed.length + added.length === 0) return null;
+  return (
+    <p className={styles.logChange}>
+      {removed.length > 0 && (
+        <span>
+          {words.removed(logFirst + from, logFirst + logBefore.length - 1)} <Terms terms={removed} />
+        </span>
+      )}
+      {added.length > 0 && (
+        <span>
+          {words.added(logFirst + from, logFirst + logAfter.length - 1)} <Terms terms={added} />
+        </span>
+      )}
+    </p>
+  );
+}
+
+const MOST = 12;
+const Terms = ({ terms }: { terms: readonly number[] }) => (
+  <>
+    {terms.slice(0, MOST).map((term, i) => (
+      <TermBullet key={i} term={term} size={20} label={words.termOf(term)} />
+    ))}
+    {terms.length > MOST && '…'}
+  </>
+);
+
+/** A value as text, or a term, which is drawn as its bullet. */
+type Cell = string | { readonly term: number };
+interface ChangeRow {
+  readonly name: string;
+  readonly before: Cell;
+  readonly after: Cell;
+  readonly changed: boolean;
+}
+
+/**
+ * What an event changed at its server, row by row; rows that never say more than "the same" are left out. Empty where
+ * no server took part.
+ */
+export function serverChangesOf({ before, after, timerBefore, timerAfter }: EventDetail): readonly ChangeRow[] {
+  if (before === null || after === null) return [];
+  const row = (name: string, cell: (server: ServerState) => Cell, always = false): ChangeRow[] => {
+    const [was, is] = [cell(before), cell(after)];
+    const changed = textOf(was) !== textOf(is);
+    return always || changed ? [{ name, before: was, after: is, changed }] : [];
+  };
+  const others = (after.nextIndex.length > 0 ? after : before).nextIndex.map((_, id) => id).slice(1);
+  return [
+    ...row(words.status, ({ status }) => words.statusOf[status]),
+    ...row(words.term, ({ currentTerm }) => ({ term: currentTerm }), true),
+    ...row(words.votedFor, ({ votedFor }) => sidePanelText.serverOrNobody(votedFor), true),
+    ...row(words.role, ({ role }) => sidePanelText.role[role], true),
+    ...row(words.votes, ({ votes }) => String(votes.filter((vote) => vote === 1).length)),
+    ...timerRow(timerBefore, timerAfter),
+    ...row(words.log, ({ lastIndex }) => words.entries(lastIndex), true),
+    ...row(words.snapshot, ({ snapshotIndex }) => words.upTo(snapshotIndex)),
+    ...row('commitIndex', ({ commitIndex }) => String(commitIndex)),
+    ...row('lastApplied', ({ lastApplied }) => String(lastApplied)),
+    ...row('leaderId', ({ leaderId }) => sidePanelText.serverOrNobody(leaderId)),
+    ...row(words.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : words.none)),
+    ...row(words.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNobody(transferee)),
+    ...row(words.disk, ({ durable }) => words.onDisk(durable.currentTerm, durable.lastIndex)),
+    ...others.flatMap((id) => [
+      ...row(words.next(id), ({ nextIndex }) => indexAt(nextIndex, id)),
+      ...row(words.match(id), ({ matchIndex }) => indexAt(matchIndex, id)),
+    ]),
+  ];
+}
+
+const textOf = (cell: Cell): string => (typeof cell === 'string' ? cell : String(cell.term));
+const indexAt = (indexes: readonly number[], id: number): string => String(indexes[id] ?? words.none);
+
+/** A timer that runs on is no change; one that was set anew, or stopped, is. */
+function timerRow(before: number, after: number): ChangeRow[] {
+  const set = Number.isFinite(after) && after > (Number.isFinite(before) ? before : 0);
+  const stopped = Number.isFinite(before) && !Number.isFinite(after);
+  const text = (left: number) => (Number.isFinite(left) ? formatSpan(left) : words.notRunning);
+  return [
+    {
+      name: words.timer,
+      before: text(before),
+      after: set ? words.reset(text(after)) : text(after),
+      changed: set || stopped,
+    },
+  ];
+}

@@ -1,0 +1,199 @@
+import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import {
+  branchName,
+  pluralize,
+  differenceText,
+  formatClock,
+  noDifferenceText,
+  sameInBothText,
+} from '../../../../narration/index.ts';
+import {
+  actions,
+  useStore,
+  type BranchInfo,
+  type BranchComparison as Comparison,
+  type BranchDifference,
+} from '../../../store/index.ts';
+import { LineButton, PanelNote, PanelTable, SelectionTitle } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import styles from './BranchComparison.module.css';
+
+const words = {
+  at: (clock: string) => `Compare at ${clock} s`,
+  count: (n: number) => pluralize(n, 'difference', 'differences'),
+  branches: 'The two branches',
+  number: (id: number) => `Branch ${id}`,
+  shown: (id: number) => `Branch ${id}, shown`,
+  ended: (id: number, clock: string) => `Branch ${id} ends at ${clock} s. It is compared as it ends.`,
+  runOn: 'Run it on',
+  show: (id: number) => `Show ${id} instead`,
+  swap: 'Swap',
+  stop: 'Stop comparing',
+  atEnds: 'At their ends',
+  alikeAtEnds: 'The same differences as now.',
+  sameAtEnds: 'At their ends nothing differs.',
+  gone: 'The two branches cannot be compared: one of them is gone.',
+} as const;
+
+/** Two futures beside each other: what differs now, most telling first. */
+export function BranchComparison({ other }: { other: number }) {
+  const comparison = useWorkerQuery(actions.fetchComparison, other);
+  const branches = useStore((state) => state.branches);
+  const shown = useStore((state) => state.branch);
+  // The other one is about to be shown.
+  if (other === shown) return null;
+  if (comparison) return <BranchDifferences comparison={comparison} branches={branches} shown={shown} />;
+  return comparison === null ? (
+    <div className={styles.panel}>
+      <PanelNote>{words.gone}</PanelNote>
+      <Acts other={other} />
+    </div>
+  ) : null;
+}
+
+interface Props {
+  readonly comparison: Comparison;
+  readonly branches: readonly BranchInfo[];
+  readonly shown: number;
+}
+
+export function BranchDifferences({ comparison, branches, shown }: Props) {
+  const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, partAt } = comparison;
+  // The shown one stands behind the one that it is compared with.
+  const both = [
+    { side: 'a', id: a, endsAt: aEndsAt },
+    { side: 'b', id: b, endsAt: bEndsAt },
+  ] as const;
+  const columns = a === shown ? both.toReversed() : both;
+  return (
+    <div className={styles.panel}>
+      <SelectionTitle title={words.at(formatClock(at))} />
+      <ul className={styles.pick} aria-label={words.branches}>
+        {columns.map(({ id }) => {
+          const branch = branches.find((one) => one.id === id);
+          return (
+            <li key={id}>
+              <BranchNumber id={id} shown={id === shown} /> {branch && branchName(branch)}
+            </li>
+          );
+        })}
+      </ul>
+      {differences.length === 0 ? (
+        <div className={styles.none}>
+          <p>{noDifferenceText(comparison)}</p>
+          <Button onClick={() => actions.seek(partAt)}>{sidePanelText.goThere}</Button>
+        </div>
+      ) : (
+        <Differences title={words.count(differences.length)} list={differences} columns={columns} shown={shown} />
+      )}
+      <PanelNote>{sameInBothText(comparison)}</PanelNote>
+      {both.map(
+        ({ id, endsAt }) =>
+          endsAt !== null && (
+            <div key={id} className={styles.none}>
+              <p>{words.ended(id, formatClock(endsAt))}</p>
+              <Button
+                onClick={() => {
+                  // It has no present time, so it is shown at its end.
+                  actions.showBranch(id);
+                  actions.play();
+                }}
+              >
+                {words.runOn}
+              </Button>
+            </div>
+          ),
+      )}
+      <Acts other={a === shown ? b : a} />
+      <h3>{words.atEnds}</h3>
+      {sameList(atEnds, differences) ? (
+        <PanelNote>{words.alikeAtEnds}</PanelNote>
+      ) : atEnds.length === 0 ? (
+        <PanelNote>{words.sameAtEnds}</PanelNote>
+      ) : (
+        <Differences title={words.count(atEnds.length)} list={atEnds} columns={columns} shown={shown} />
+      )}
+    </div>
+  );
+}
+
+const sameList = (one: readonly BranchDifference[], other: readonly BranchDifference[]) =>
+  one.length > 0 &&
+  one.length === other.length &&
+  one.every(({ what, servers, a, b }, i) => {
+    const twin = other[i]!;
+    return what === twin.what && a === twin.a && b === twin.b && String(servers) === String(twin.servers);
+  });
+
+function Acts({ other }: { other: number }) {
+  return (
+    <div className={styles.acts}>
+      <Button
+        onClick={() => {
+          actions.compareWith(0);
+          actions.showBranch(other);
+        }}
+      >
+        {words.show(other)}
+      </Button>
+      {/* To show the one that is compared is to compare with the one that was shown. */}
+      <Button onClick={() => actions.showBranch(other)}>{words.swap}</Button>
+      <Button onClick={() => actions.compareWith(0)}>{words.stop}</Button>
+    </div>
+  );
+}
+
+interface DifferencesProps {
+  readonly title: string;
+  readonly list: readonly BranchDifference[];
+  readonly columns: readonly { readonly side: 'a' | 'b'; readonly id: number }[];
+  readonly shown: number;
+}
+
+/** What differs, side by side; a row about servers selects the first of them. */
+function Differences({ title, list, columns, shown }: DifferencesProps) {
+  const chosen = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : 0));
+  return (
+    <PanelTable
+      className={styles.table}
+      head={[title, ...columns.map(({ id }) => <BranchNumber key={id} id={id} shown={id === shown} />)]}
+    >
+      {list.map((difference, i) => {
+        const text = differenceText(difference);
+        const [server] = difference.servers;
+        return (
+          <tr key={i} data-chosen={difference.servers.includes(chosen) || undefined}>
+            <th scope="row">
+              {server === undefined ? (
+                <NarrationText parts={text.what} />
+              ) : (
+                <LineButton onClick={() => actions.select({ kind: 'server', server })}>
+                  <NarrationText parts={text.what} />
+                </LineButton>
+              )}
+            </th>
+            {columns.map(({ side }) => (
+              <td key={side}>
+                <NarrationText parts={text[side]} />
+              </td>
+            ))}
+          </tr>
+        );
+      })}
+    </PanelTable>
+  );
+}
+
+/** A branch by its number; the one that is shown is filled in the colour of the reader's choice. */
+const BranchNumber = ({ id, shown }: { id: number; shown: boolean }) => (
+  <span
+    role="img"
+    className={styles.number}
+    data-shown={shown || undefined}
+    aria-label={shown ? words.shown(id) : words.number(id)}
+  >
+    {id}
+  </span>
+);

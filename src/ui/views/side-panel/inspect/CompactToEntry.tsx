@@ -1,0 +1,23 @@
+import { Button } from '../../../kit/controls/index.ts';
+import { useStore } from '../../../store/index.ts';
+import { useCommand } from '../shared/CommandButtons.tsx';
+import { RejectionMessage } from '../shared/parts.tsx';
+
+const words = {
+  take: (server: number, index: number) => `Let S${server} take a snapshot up to entry ${index}`,
+} as const;
+
+/** A server may pack less than it has applied: all up to the entry that is selected. */
+export function CompactToEntry({ server, index }: { readonly server: number; readonly index: number }) {
+  const { run, problem } = useCommand();
+  const state = useStore(({ servers }) => servers[server]);
+  const isLoose = state?.status === 'up' && state.snapshotIndex < index && index <= state.lastApplied;
+  return (
+    <>
+      {isLoose && (
+        <Button onClick={() => void run('compact', { server, upTo: index })}>{words.take(server, index)}</Button>
+      )}
+      <RejectionMessage text={problem} />
+    </>
+  );
+}

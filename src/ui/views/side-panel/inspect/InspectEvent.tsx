@@ -1,0 +1,152 @@
+import { useMemo, type ComponentProps } from 'react';
+import { commandsForMessage, commandsForServer } from '../../../components/commands/available-commands.ts';
+import { FiredRuleCards } from '../../../components/rules/FiredRuleCards.tsx';
+import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useEventRow } from '../../../hooks/use-event-row.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { formatClock, formatCount, nameOfMessage, sentencesOf } from '../../../../narration/index.ts';
+import type { EventId, EventRow } from '../../../../sim/state/types.ts';
+import { actions, useStore, type EventDetail, type Explanation, type State } from '../../../store/index.ts';
+import { CommandButtons } from '../shared/CommandButtons.tsx';
+import { QuorumSection } from '../membership/QuorumSection.tsx';
+import { MissingSelection, EventMarker, PanelNote, PanelSection, SelectionTitle } from '../shared/parts.tsx';
+import { Consequences, ShortCausalChain } from '../why/CausalChain.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import { BeforeAfter, LogChange } from './BeforeAfter.tsx';
+import styles from './InspectTab.module.css';
+
+const words = {
+  at: (clock: string, id: string) => `${clock} s, event ${id}`,
+  ahead: 'This event has not happened yet at the time that is shown.',
+  also: 'Also',
+  because: 'Because',
+  actHere: 'Act here',
+  branches: 'A change at this point starts a new branch. The old one stays.',
+  goesOn: 'Nothing is known beyond this point: a change just goes on.',
+  elsewhere: 'To act at this point, go there. If more is known, a change starts a new branch.',
+} as const;
+const selectEvents = (state: State) => state.events;
+const selectClock = (state: State) => state.clock;
+
+/** What happened, what it changed, why, what it led to, and what can be done about it. */
+export function InspectEvent({ id }: { id: EventId }) {
+  const row = useEventRow(id);
+  const detail = useWorkerQuery(actions.fetchDetail, id);
+  const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);
+  const story = useWorkerQuery(actions.fetchExplanation, question);
+  const ahead = id >= useStore(selectEvents);
+  if (row) return <EventCard row={row} detail={detail ?? null} story={story ?? null} />;
+  if (ahead) return <Ahead id={id} />;
+  return row === null ? <MissingSelection kind="event" /> : null;
+}
+
+interface CardProps {
+  readonly row: EventRow;
+  readonly detail: EventDetail | null;
+  readonly story: Explanation | null;
+}
+
+export function EventCard({ row, detail, story }: CardProps) {
+  const clock = useStore(selectClock);
+  const [first, ...others] = sentencesOf(row);
+  if (first === undefined) return <MissingSelection kind="event" />;
+  return (
+    <>
+      <SelectionTitle
+        glyph={<EventMarker mark={first.mark} />}
+        title={<NarrationText parts={first.headline} />}
+        lead={words.at(formatClock(row.at), formatCount(row.id + 1))}
+      />
+      {first.reason.length > 0 && (
+        <p>
+          <NarrationText parts={first.reason} bullets />
+        </p>
+      )}
+      {story?.decision && <QuorumSection decision={story.decision} isPart isDone />}
+      {detail && <BeforeAfter detail={detail} />}
+      {detail && <LogChange detail={detail} />}
+      {others.length > 0 && (
+        <PanelSection title={words.also}>
+          <ul className={styles.also}>
+            {others.map((sentence, i) => (
+              <li key={i}>
+                <NarrationText parts={sentence.headline} bullets />. <NarrationText parts={sentence.reason} bullets />
+              </li>
+            ))}
+          </ul>
+        </PanelSection>
+      )}
+      <FiredRuleCards row={row} />
+      {story && (
+        <>
+          <PanelSection title={words.because}>
+            <ShortCausalChain causes={story.causes} onJump={actions.seekEvent} />
+          </PanelSection>
+          <Consequences explanation={story} now={clock} at={row.id} onJump={actions.seekEvent} />
+        </>
+      )}
+      <ActHere row={row} sent={story?.onTheirWay.map(({ message }) => message) ?? []} />
+    </>
+  );
+}
+
+/** Selected, and then time was taken back to before it. */
+function Ahead({ id }: { id: EventId }) {
+  return (
+    <>
+      <PanelNote size="body">{words.ahead}</PanelNote>
+      <div>
+        <Button onClick={() => actions.seekEvent(id)}>{sidePanelText.goThere}</Button>
+      </div>
+    </>
+  );
+}
+
+const MOST_MESSAGES = 4;
+/** What is worth doing to a message in the moment of its sending. */
+const AT_SENDING = ['drop', 'delay', 'duplicate'];
+
+/** What can be done right after an event: to its server, and to the messages that it sent. */
+function ActHere({ row, sent }: { row: EventRow; sent: readonly number[] }) {
+  const here = useStore(selectEvents) === row.id + 1;
+  const behind = useStore((state) => state.events < state.end.events);
+  return (
+    <section className={styles.act} aria-label={words.actHere}>
+      <h3>{words.actHere}</h3>
+      <p>{here ? (behind ? words.branches : words.goesOn) : words.elsewhere}</p>
+      {here ? (
+        <Acts server={row.server} sent={sent} />
+      ) : (
+        <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goThere}</Button>
+      )}
+    </section>
+  );
+}
+
+function Acts({ server: id, sent }: { server: number; sent: readonly number[] }) {
+  const server = useStore((state) => state.servers)[id];
+  const clock = useStore(selectClock);
+  const flying = useStore((state) => state.messages).filter((message) => sent.includes(message.id));
+  return (
+    <>
+      {flying.slice(0, MOST_MESSAGES).map((message) => (
+        <Named
+          key={message.id}
+          label={nameOfMessage(message, clock)}
+          commands={commandsForMessage(message).filter(({ id }) => AT_SENDING.includes(id))}
+          args={{ message: message.id }}
+        />
+      ))}
+      {server && <Named label={sidePanelText.server(id)} commands={commandsForServer(server)} args={{ server: id }} />}
+    </>
+  );
+}
+
+/** Commands below the name of what they act on. */
+const Named = (props: ComponentProps<typeof CommandButtons>) => (
+  <div className={styles.acts}>
+    <span>{props.label}</span>
+    <CommandButtons {...props} />
+  </div>
+);

@@ -1,0 +1,100 @@
+import { useMemo } from 'react';
+import { commandsForMessage } from '../../../components/commands/available-commands.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { MessageGlyph } from '../../../kit/glyphs/index.ts';
+import { formatClock, nameOfMessage } from '../../../../narration/index.ts';
+import type { MessageKind } from '../../../../sim/state/types.ts';
+import { actions, useStore, type MessageField, type MessageInFlight, type State } from '../../../store/index.ts';
+import { CommandButtons } from '../shared/CommandButtons.tsx';
+import { FieldRow, FieldList, MissingSelection, PanelSection, SelectionTitle } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+
+const words = {
+  title: (id: number) => `Message m${id}`,
+  paper: {
+    voteRequest: 'RequestVote',
+    voteGranted: 'RequestVote, answer',
+    voteRefused: 'RequestVote, answer',
+    heartbeat: 'AppendEntries',
+    append: 'AppendEntries',
+    stored: 'AppendEntries, answer',
+    mismatch: 'AppendEntries, answer',
+    oldTerm: 'AppendEntries, answer',
+    snapshot: 'InstallSnapshot',
+    snapshotPart: 'InstallSnapshot, answer',
+    preVoteRequest: 'PreVote',
+    preVoteGranted: 'PreVote, answer',
+    preVoteRefused: 'PreVote, answer',
+    timeoutNow: 'TimeoutNow',
+    readIndexRequest: 'ReadIndex',
+    readIndexGranted: 'ReadIndex, answer',
+    readIndexRefused: 'ReadIndex, answer',
+    clientRequest: 'Client request',
+    clientAnswer: 'Client answer',
+  } satisfies Record<MessageKind, string>,
+  noEntries: 'none: a heartbeat',
+  nobody: 'nobody it knows of',
+  from: 'from',
+  to: 'to',
+  sent: 'sent',
+  arrives: 'arrives',
+  held: 'held until you release it',
+  lost: (clock: string) => `lost at ${clock} s`,
+  copy: 'This is the second copy of a duplicated message.',
+  clock: (clock: string) => `${clock} s`,
+} as const;
+
+export function InspectMessage({ id }: { id: number }) {
+  const select = useMemo(() => (state: State) => state.messages.find((message) => message.id === id), [id]);
+  const message = useStore(select);
+  return message === undefined ? <MissingSelection kind="message" /> : <Message message={message} />;
+}
+
+function Message({ message }: { message: MessageInFlight }) {
+  const clock = useStore((state) => state.clock);
+  const { id, kind, term, count } = message;
+  return (
+    <>
+      <SelectionTitle
+        glyph={<MessageGlyph kind={kind} term={term} count={count} size={34} />}
+        title={words.title(id)}
+        lead={nameOfMessage(message, clock)}
+      />
+      <CommandButtons label={sidePanelText.actions} commands={commandsForMessage(message)} args={{ message: id }} />
+      <PanelSection title={words.paper[kind]}>
+        <FieldList>
+          <FieldRow name={words.from}>{endOf(message.from, message)}</FieldRow>
+          <FieldRow name={words.to}>{endOf(message.to, message)}</FieldRow>
+          <Payload id={id} />
+          <FieldRow name={words.sent}>{words.clock(formatClock(message.sentAt))}</FieldRow>
+          <FieldRow name={words.arrives}>{arrival(message)}</FieldRow>
+        </FieldList>
+        {message.duplicate && <p>{words.copy}</p>}
+      </PanelSection>
+    </>
+  );
+}
+
+/** What the message says, under the names of Figures 2 and 13. */
+function Payload({ id }: { id: number }) {
+  return useWorkerQuery(actions.fetchMessage, id)?.map(([name, value]) => (
+    <FieldRow key={name} name={name}>
+      {fieldText(name, value)}
+    </FieldRow>
+  ));
+}
+
+function fieldText(name: string, value: MessageField[1]): string {
+  if (typeof value === 'object') return value.length === 0 ? words.noEntries : value.join(', ');
+  if (name === 'candidateId' || name === 'leaderId')
+    return value === 0 ? words.nobody : sidePanelText.server(Number(value));
+  return String(value);
+}
+
+const endOf = (id: number, { client = 1 }: MessageInFlight) =>
+  id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
+
+function arrival({ fate, deliverAt }: MessageInFlight): string {
+  if (fate === 'held') return words.held;
+  return fate === 'lose' ? words.lost(formatClock(deliverAt)) : words.clock(formatClock(deliverAt));
+}

@@ -1,0 +1,316 @@
+import { useEffect, useMemo, useState } from 'react';
+import { commandsForServer } from '../../../components/commands/available-commands.ts';
+import { pendingElection, nextPendingCommit } from '../../../components/quorum/pending-decisions.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { RoleGlyph } from '../../../kit/glyphs/index.ts';
+import {
+  formatClock,
+  formatSpan,
+  configurationKnownTo,
+  plural,
+  quorumOf,
+  quorumRows,
+} from '../../../../narration/index.ts';
+import {
+  actions,
+  type EventDetail,
+  live,
+  protectsLeader,
+  type ServerState,
+  type State,
+  useStore,
+} from '../../../store/index.ts';
+import { ManualOperations } from '../clients/ManualOperations.tsx';
+import { ReadStateFields, SessionTable } from '../clients/server-fields.tsx';
+import { CommandButtons, useCommand } from '../shared/CommandButtons.tsx';
+import { ServerConfiguration } from '../membership/ServerConfiguration.tsx';
+import { ReplacementGuide } from '../membership/ReplacementGuide.tsx';
+import { RemovedServerNotice } from '../membership/RemovedServerNotice.tsx';
+import { QuorumSection } from '../membership/QuorumSection.tsx';
+import { FieldRow, FieldList, RejectionMessage, PanelNote, PanelSection, SelectionTitle } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import { ViewAsButton } from './server-knowledge.tsx';
+import { IncomingSnapshotSection, StoredSnapshotSection, OutgoingSnapshotsSection } from './snapshot-sections.tsx';
+import { LeaderStateTable, StateMachineTable, type ServerWithPrevious } from './server-tables.tsx';
+import styles from './InspectTab.module.css';
+
+const words = {
+  status: { up: '', down: 'Down', paused: 'Paused', stalled: 'Stalled' },
+  since: (status: string, clock: string) => `${status} since ${clock} s`,
+  persistent: 'Persistent state',
+  persistentNote: 'On disk before the server confirms it, so it survives a crash.',
+  volatile: 'Volatile state',
+  volatileNote: 'A crash loses it.',
+  volatileLost: 'The crash took it.',
+  leader: 'Leader state',
+  leaderNote: 'Of each log: nextIndex is a guess, matchIndex is confirmed.',
+  disk: 'Disk',
+  store: 'Key-value store',
+  cutOff: 'Cut off',
+  cutOffHelp: 'The server loses every link, both ways.',
+  writeHere: 'Write here',
+  writeHereHelp: 'A client sends a command to this server.',
+  readHere: 'Read here',
+  readHereHelp: 'A client asks this server for a value.',
+  canWin: 'Can it win?',
+  canWinHelp: 'Searches all runs from here for one in which it is elected.',
+  roleLabel: 'role',
+  votesLabel: 'votes',
+  preVotesLabel: 'pre-votes',
+  heard: 'heard lately',
+  groups: { all: '', old: ' old', new: ' new' },
+  heardOf: (ids: readonly number[], groups: readonly Group[]) =>
+    `${sidePanelText.servers(ids)}, needs ${groups.map(({ needed, name }) => `${needed}${name}`).join(' and ')}`,
+  transferee: 'hands over to',
+  loyal: 'heard its leader',
+  loyalTo: { yes: 'lately: it wants no other', no: 'not lately: it may vote for another' },
+  votes: (groups: readonly Group[]) =>
+    groups.map(({ have, needed, name }) => `${have} of the ${needed}${name}`).join(', ') + ' it needs',
+  leaderLabel: 'leaderId',
+  log: ({ snapshotIndex: before, lastIndex, lastTerm }: ServerState) => {
+    const length = lastIndex - before;
+    if (length === 0) return before === 0 ? 'empty' : `nothing after entry ${before}`;
+    const behind = before === 0 ? '' : ` after entry ${before}`;
+    return `${length} ${plural(length, 'entry', 'entries')}${behind}, last of term ${lastTerm}`;
+  },
+  logTo: (last: number) => (last === 0 ? 'empty' : `up to entry ${last}`),
+  timer: 'election timer',
+  leaderHasNone: 'none: it leads',
+  timerLeft: (left: string, of: string) => `${left} left of ${of}`,
+  /** A leader's runs for one of these. */
+  thenChecks: 'then it counts who answered',
+  thenGivesUp: 'then it gives up handing over',
+  noTimer: 'not running',
+  inbox: 'waiting for it',
+  inboxCount: (count: number) => `${count} ${plural(count, 'message', 'messages')}`,
+  diskSame: 'A crash now would lose nothing that must last.',
+  diskLoses: 'A crash now would bring back this older state:',
+  writing: (count: number) => `${count} ${plural(count, 'write', 'writes')} under way`,
+} as const;
+
+/** While the members change there are two, each with a majority of its own (JC-1). */
+interface Group {
+  readonly name: string;
+  readonly have: number;
+  readonly needed: number;
+}
+
+export function InspectServer({ id }: { id: number }) {
+  const select = useMemo(() => (state: State) => state.servers[id], [id]);
+  const server = useStore(select);
+  return server === undefined ? null : <Server server={server} />;
+}
+
+function Server({ server }: { server: ServerState }) {
+  const before = useBefore(server);
+  const { id, status, role, currentTerm, since } = server;
+  const name =
+    status === 'up'
+      ? sidePanelText.role[role]
+      : words.since(words.status[server.stalled ? 'stalled' : status], formatClock(since));
+  return (
+    <>
+      <SelectionTitle
+        glyph={<RoleGlyph role={role} status={status} term={currentTerm} size={34} />}
+        title={`${sidePanelText.server(id)}, ${name}`}
+      />
+      <RemovedServerNotice server={id} />
+      <ReplacementGuide server={id} />
+      <Actions server={server} />
+      <ViewAsButton id={id} />
+      <Decides server={server} />
+      <ServerConfiguration server={server} />
+      <Persistent server={server} before={before} />
+      <StoredSnapshotSection server={server} />
+      <Volatile server={server} before={before} />
+      {server.nextIndex.length > 0 && (
+        <PanelSection title={words.leader} note={words.leaderNote}>
+          <LeaderStateTable server={server} before={before} />
+          <OutgoingSnapshotsSection server={server} />
+        </PanelSection>
+      )}
+      <Disk server={server} />
+      <PanelSection title={words.store}>
+        <StateMachineTable server={server} before={before} />
+      </PanelSection>
+      <SessionTable server={server} />
+      <ManualOperations />
+    </>
+  );
+}
+
+/** What the server wants others to agree to, where it leads or would like to. */
+function Decides({ server }: { server: ServerState }) {
+  const state = useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe');
+  if (server.status !== 'up' || (server.role !== 'leader' && server.role !== 'candidate')) return null;
+  const decision = server.role === 'leader' ? nextPendingCommit(state, server) : pendingElection(state, server);
+  return <QuorumSection decision={decision} isPart />;
+}
+
+function Actions({ server }: { server: ServerState }) {
+  const { id } = server;
+  const { run, problem } = useCommand();
+  const others = [
+    { label: words.cutOff, help: words.cutOffHelp, act: () => void run('partition', { sides: [[id]] }) },
+    { label: words.writeHere, help: words.writeHereHelp, act: () => actions.openDialog('write') },
+    { label: words.readHere, help: words.readHereHelp, act: () => actions.openDialog('read') },
+    {
+      label: words.canWin,
+      help: words.canWinHelp,
+      act: () => actions.askAllRuns({ question: { kind: 'wins', server: id } }),
+    },
+  ];
+  return (
+    <div>
+      <CommandButtons
+        label={sidePanelText.actions}
+        commands={commandsForServer(server)}
+        args={{ server: id }}
+        others={others}
+      />
+      <RejectionMessage text={problem} />
+    </div>
+  );
+}
+
+/** A part of the state; marked where the last event has changed it. */
+function Value({
+  server,
+  before,
+  name,
+  of,
+}: ServerWithPrevious & { name: string; of: (server: ServerState) => string | number }) {
+  return (
+    <FieldRow name={name} changed={of(server) !== of(before)}>
+      {of(server)}
+    </FieldRow>
+  );
+}
+
+const Persistent = (both: ServerWithPrevious) => (
+  <PanelSection title={words.persistent} note={words.persistentNote}>
+    <FieldList>
+      <Value name="currentTerm" of={({ currentTerm }) => currentTerm} {...both} />
+      <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNobody(votedFor)} {...both} />
+      <Value name="log[]" of={words.log} {...both} />
+    </FieldList>
+  </PanelSection>
+);
+
+function Volatile(both: ServerWithPrevious) {
+  const { server } = both;
+  const isDown = server.status === 'down';
+  const members = useStore(
+    useMemo(() => (state: State) => configurationKnownTo(state, server.id).configuration, [server.id]),
+  );
+  const unsafe = useStore((state) => state.unsafe);
+  const isLoyal = useStore(({ network }) => protectsLeader(network.options));
+  const groups = (agreed: readonly number[]): readonly Group[] =>
+    quorumRows(members, agreed).map((row) => ({
+      name: words.groups[row.group],
+      have: row.agreed.length,
+      needed: quorumOf({ size: row.members.length, unsafe }),
+    }));
+  const votesOf = ({ votes }: ServerState) =>
+    words.votes(groups(votes.flatMap((vote, voter) => (vote === 1 ? [voter] : []))));
+  return (
+    <PanelSection title={words.volatile} note={isDown ? words.volatileLost : words.volatileNote}>
+      <div className={isDown ? styles.lost : undefined}>
+        <FieldList>
+          <Value name={words.roleLabel} of={({ role }) => sidePanelText.role[role]} {...both} />
+          {server.votes.length > 0 && (
+            <Value name={words[server.role === 'candidate' ? 'votesLabel' : 'preVotesLabel']} of={votesOf} {...both} />
+          )}
+          <Value name="commitIndex" of={({ commitIndex }) => commitIndex} {...both} />
+          <Value name="lastApplied" of={({ lastApplied }) => lastApplied} {...both} />
+          <Value name={words.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNobody(leaderId)} {...both} />
+          {server.heard && (
+            <Value name={words.heard} of={({ heard }) => words.heardOf(heard ?? [], groups([]))} {...both} />
+          )}
+          {server.transferee && <FieldRow name={words.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
+          {isLoyal && server.role === 'follower' && !isDown && (
+            <Value name={words.loyal} of={({ hearsLeader }) => words.loyalTo[hearsLeader ? 'yes' : 'no']} {...both} />
+          )}
+          <IncomingSnapshotSection server={server} />
+          {!isDown && <TimerField server={server} />}
+          <ReadStateFields server={server} />
+          {server.inbox > 0 && <FieldRow name={words.inbox}>{words.inboxCount(server.inbox)}</FieldRow>}
+        </FieldList>
+      </div>
+    </PanelSection>
+  );
+}
+
+function TimerField({ server }: { server: ServerState }) {
+  const timer = useTimer(server.id);
+  return (
+    <FieldRow name={words.timer}>
+      {timer !== null
+        ? [words.timerLeft(formatSpan(timer.left), formatSpan(timer.of)), ...purposeOf(server)].join(', ')
+        : server.role === 'leader'
+          ? words.leaderHasNone
+          : words.noTimer}
+    </FieldRow>
+  );
+}
+
+function purposeOf({ transferee, heard }: ServerState): readonly string[] {
+  if (transferee !== undefined) return [words.thenGivesUp];
+  return heard ? [words.thenChecks] : [];
+}
+
+/**
+ * The running timer of a server, in microseconds; null when none runs. It is read from the live state whenever the clock
+ * is shown anew: a few times a second, at once after a step.
+ */
+function useTimer(server: number): { readonly left: number; readonly of: number } | null {
+  const clock = useStore((state) => state.clock);
+  const servers = useStore((state) => state.servers);
+  const [timer, setTimer] = useState({ left: Number.NaN, of: Number.NaN });
+  useEffect(() => {
+    const frame = requestAnimationFrame(() => {
+      const [setAt = Number.NaN, deadline = Number.NaN] = live.timers.slice(2 * (server - 1), 2 * server);
+      setTimer({ left: Math.max(0, deadline - live.playhead), of: deadline - setAt });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [clock, servers, server]);
+  return Number.isNaN(timer.of) ? null : timer;
+}
+
+/** What a crash at this very moment would bring back. */
+function Disk({ server }: { server: ServerState }) {
+  const { durable, currentTerm, votedFor, lastIndex, writesUnderWay } = server;
+  const sameLog = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
+  const same = durable.currentTerm === currentTerm && durable.votedFor === votedFor && sameLog;
+  return (
+    <PanelSection title={words.disk}>
+      <PanelNote>
+        {same ? words.diskSame : words.diskLoses} {writesUnderWay > 0 && `${words.writing(writesUnderWay)}.`}
+      </PanelNote>
+      {!same && (
+        <FieldList>
+          <FieldRow name="currentTerm">{durable.currentTerm}</FieldRow>
+          <FieldRow name="votedFor">{sidePanelText.serverOrNobody(durable.votedFor)}</FieldRow>
+          <FieldRow name="log[]">{words.logTo(durable.lastIndex)}</FieldRow>
+        </FieldList>
+      )}
+    </PanelSection>
+  );
+}
+
+const fetchLast = (): Promise<EventDetail | null> => {
+  const last = useStore.getState().events - 1;
+  return last < 0 ? Promise.resolve(null) : actions.fetchDetail(last);
+};
+
+/**
+ * What a server was before the last event; itself while the run plays, or where that event left it alone. So "changed"
+ * marks what the step has changed, whichever way the reader came here.
+ */
+function useBefore(server: ServerState): ServerState {
+  const last = useStore((state) => state.events - 1);
+  const playing = useStore((state) => state.playing);
+  const detail = useWorkerQuery(fetchLast, playing ? null : 'last');
+  return (!playing && detail?.row.id === last && detail.row.server === server.id && detail.before) || server;
+}

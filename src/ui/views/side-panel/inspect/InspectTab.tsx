@@ -1,0 +1,128 @@
+import { sort } from 'd3';
+import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { MessageGlyph, RoleGlyph } from '../../../kit/glyphs/index.ts';
+import { nameOfMessage, plural } from '../../../../narration/index.ts';
+import { actions, useStore, type Selection } from '../../../store/index.ts';
+import { ManualOperations } from '../clients/ManualOperations.tsx';
+import { InspectClient } from '../clients/InspectClient.tsx';
+import { MembershipSection } from '../membership/MembershipSection.tsx';
+import { QuorumSection } from '../membership/QuorumSection.tsx';
+import { MissingSelection, LineButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import { BranchComparison } from './BranchComparison.tsx';
+import { InspectEntry } from './InspectEntry.tsx';
+import { InspectEvent } from './InspectEvent.tsx';
+import { InspectLink } from './InspectLink.tsx';
+import { InspectMessage } from './InspectMessage.tsx';
+import { InspectServer } from './InspectServer.tsx';
+import styles from './InspectTab.module.css';
+
+const words = {
+  nothing: 'Nothing is selected. Choose a server, a message, a link, an entry or an event.',
+  servers: 'Servers',
+  messages: 'Messages in flight',
+  noMessages: 'No messages in flight.',
+  pauseToChoose: (count: number) => `${count} ${plural(count, 'message', 'messages')} in flight. Pause to choose one.`,
+  more: (count: number) => `${count} more ${plural(count, 'is', 'are')} not listed.`,
+} as const;
+
+/** Everything about what is selected, under the paper's names, and everything that can be done with it; above it the comparison. */
+export function InspectTab() {
+  const selection = useStore((state) => state.selection);
+  const size = useStore((state) => state.size);
+  const comparing = useStore((state) => state.comparing);
+  return (
+    <TabScrollArea className={styles.scroll}>
+      {comparing !== 0 && <BranchComparison other={comparing} />}
+      {!(comparing !== 0 && selection.kind === 'none') && <Card selection={selection} size={size} />}
+    </TabScrollArea>
+  );
+}
+
+function Card({ selection, size }: { selection: Selection; size: number }) {
+  const exists = (id: number) => id >= 1 && id <= size;
+  switch (selection.kind) {
+    case 'none':
+      return <InspectNothing />;
+    case 'server':
+      return exists(selection.server) ? (
+        <InspectServer key={selection.server} id={selection.server} />
+      ) : (
+        <MissingSelection kind="server" />
+      );
+    case 'client':
+      return <InspectClient id={selection.client} />;
+    case 'message':
+      return <InspectMessage key={selection.message} id={selection.message} />;
+    case 'link':
+      return exists(selection.from) && exists(selection.to) ? (
+        <InspectLink key={`${selection.from}-${selection.to}`} from={selection.from} to={selection.to} />
+      ) : (
+        <MissingSelection kind="link" />
+      );
+    case 'entry':
+      return <InspectEntry {...selection} />;
+    case 'event':
+      return <InspectEvent id={selection.event} />;
+  }
+}
+
+const LISTED = 20;
+
+/** Nothing selected: what the cluster decides next, and a way to everything that can be. */
+function InspectNothing() {
+  const servers = useStore((state) => state.servers).slice(1);
+  const playing = useStore((state) => state.playing);
+  const decision = nextDecision(useStoreFields('size', 'servers', 'members', 'network', 'logs', 'unsafe'));
+  return (
+    <>
+      {decision && <QuorumSection decision={decision} />}
+      <MembershipSection />
+      <PanelNote size="body">{words.nothing}</PanelNote>
+      <PanelSection title={words.servers}>
+        <div className={styles.row}>
+          {servers.map(({ id, role, status, currentTerm }) => (
+            <Button key={id} onClick={() => actions.select({ kind: 'server', server: id })}>
+              <RoleGlyph role={role} status={status} term={currentTerm} size={20} />
+              {sidePanelText.server(id)}
+            </Button>
+          ))}
+        </div>
+      </PanelSection>
+      <PanelSection title={words.messages}>{playing ? <MessageCount /> : <MessageList />}</PanelSection>
+      <ManualOperations />
+    </>
+  );
+}
+
+/** While the run plays, a list of messages would change faster than anyone can choose. */
+function MessageCount() {
+  const count = useStore((state) => state.messages.length + state.messagesLeftOut);
+  return <PanelNote>{count === 0 ? words.noMessages : words.pauseToChoose(count)}</PanelNote>;
+}
+
+function MessageList() {
+  const messages = useStore((state) => state.messages);
+  const leftOut = useStore((state) => state.messagesLeftOut);
+  const clock = useStore((state) => state.clock);
+  if (messages.length === 0) return <PanelNote>{words.noMessages}</PanelNote>;
+  const byArrival = sort(messages, ({ deliverAt }) => deliverAt);
+  const unlisted = Math.max(0, byArrival.length - LISTED) + leftOut;
+  return (
+    <>
+      <ul className={styles.messages}>
+        {byArrival.slice(0, LISTED).map((message) => (
+          <li key={message.id}>
+            <LineButton onClick={() => actions.select({ kind: 'message', message: message.id })}>
+              <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={24} />
+              {nameOfMessage(message, clock)}
+            </LineButton>
+          </li>
+        ))}
+      </ul>
+      {unlisted > 0 && <PanelNote>{words.more(unlisted)}</PanelNote>}
+    </>
+  );
+}

@@ -1,0 +1,64 @@
+import type { ServerState } from '../../../store/index.ts';
+import { PanelNote, PanelTable } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import styles from './InspectTab.module.css';
+
+const words = {
+  follower: 'Server',
+  itself: 'itself',
+  storeEmpty: 'No keys yet.',
+  key: 'Key',
+  value: 'Value',
+} as const;
+
+/** A server as it is, and as it was before the last event. */
+export interface ServerWithPrevious {
+  readonly server: ServerState;
+  readonly before: ServerState;
+}
+
+/** nextIndex and matchIndex of every server; the leader sends itself nothing, its matchIndex is what its disk holds. */
+export function LeaderStateTable({ server, before }: ServerWithPrevious) {
+  const others = server.nextIndex.map((_, id) => id).slice(1);
+  return (
+    <PanelTable className={styles.table} head={[words.follower, 'nextIndex', 'matchIndex']}>
+      {others.map((id) => {
+        const changed =
+          before.nextIndex.length > 0 &&
+          (before.nextIndex[id] !== server.nextIndex[id] || before.matchIndex[id] !== server.matchIndex[id]);
+        return (
+          <tr key={id} data-changed={changed || undefined}>
+            <th scope="row">{sidePanelText.server(id)}</th>
+            <td>{id === server.id ? words.itself : server.nextIndex[id]}</td>
+            <td>
+              {server.matchIndex[id]}
+              {changed && ` ${sidePanelText.changed}`}
+            </td>
+          </tr>
+        );
+      })}
+    </PanelTable>
+  );
+}
+
+/** What the entries applied so far have made of the state machine. */
+export function StateMachineTable({ server, before }: ServerWithPrevious) {
+  if (server.store.length === 0) return <PanelNote>{words.storeEmpty}</PanelNote>;
+  const old = new Map(before.store);
+  return (
+    <PanelTable className={styles.table} head={[words.key, words.value]}>
+      {server.store.map(([key, value]) => {
+        const changed = old.get(key) !== value;
+        return (
+          <tr key={key} data-changed={changed || undefined}>
+            <td>{key}</td>
+            <td>
+              {value}
+              {changed && ` ${sidePanelText.changed}`}
+            </td>
+          </tr>
+        );
+      })}
+    </PanelTable>
+  );
+}

@@ -1,0 +1,59 @@
+import { findIncomingSnapshot } from '../../../components/incoming-snapshot.ts';
+import { configurationText, formatUpTo } from '../../../../narration/index.ts';
+import { useStore, type ServerState } from '../../../store/index.ts';
+import { FieldRow, FieldList, PanelSection } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+
+const words = {
+  title: 'Snapshot',
+  note: 'It stands for the entries that the server has dropped.',
+  members: 'members then',
+  holds: 'holds',
+  keys: (count: number) => (count === 1 ? '1 key with its value' : `${count} keys with their values`),
+  arrives: 'receives',
+  parts: (last: number, from: number, parts: number, of: number) =>
+    `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, has ${parts} of ${of} parts`,
+  sends: (to: number) => `sends ${sidePanelText.server(to)}`,
+  part: (last: number, part: number, of: number) => `snapshot ${formatUpTo(last)}, part ${part} of ${of}`,
+} as const;
+
+interface Props {
+  readonly server: ServerState;
+}
+
+/** What a log begins with, under the names of Figure 13. */
+export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: Props) {
+  return (
+    snapshot && (
+      <PanelSection title={words.title} note={words.note}>
+        <FieldList>
+          <FieldRow name="lastIncludedIndex">{snapshotIndex}</FieldRow>
+          <FieldRow name="lastIncludedTerm">{snapshot.term}</FieldRow>
+          <FieldRow name={words.members}>{configurationText(snapshot.members)}</FieldRow>
+          <FieldRow name={words.holds}>{words.keys(snapshot.keys)}</FieldRow>
+        </FieldList>
+      </PanelSection>
+    )
+  );
+}
+
+/** One that comes from a leader, as far as it is here. */
+export function IncomingSnapshotSection({ server: { id } }: Props) {
+  const servers = useStore((state) => state.servers);
+  const arriving = findIncomingSnapshot({ servers }, id);
+  if (arriving === null) return null;
+  const { last, from, parts, of } = arriving;
+  return <FieldRow name={words.arrives}>{words.parts(last, from, parts, of)}</FieldRow>;
+}
+
+/** Those that a leader sends, each with the part that is on its way. */
+export const OutgoingSnapshotsSection = ({ server: { sending } }: Props) =>
+  sending && (
+    <FieldList>
+      {sending.map(({ to, last, part, of }) => (
+        <FieldRow key={to} name={words.sends(to)}>
+          {words.part(last, part, of)}
+        </FieldRow>
+      ))}
+    </FieldList>
+  );

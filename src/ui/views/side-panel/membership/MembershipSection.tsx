@@ -1,0 +1,67 @@
+import { useState } from 'react';
+import { Button } from '../../../kit/controls/index.ts';
+import { hasMajority, leaderOf, NO_MAJORITY_TEXT } from '../../../../narration/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { ServerChoice, useCommand } from '../shared/CommandButtons.tsx';
+import { RejectionMessage, PanelNote } from '../shared/parts.tsx';
+import { PendingChange } from './PendingChange.tsx';
+import { ReplacementGuide } from './ReplacementGuide.tsx';
+import { ConfigurationSteps } from './ConfigurationSteps.tsx';
+import { RemovedServerNotice } from './RemovedServerNotice.tsx';
+import styles from '../shared/parts.module.css';
+
+const words = {
+  acts: 'Change the members',
+  add: 'Add a server',
+  remove: 'Remove',
+  change: 'Change members',
+  nobodyLeads: 'Only a leader can change the members, and nobody leads now.',
+  oneAtATime: 'One change at a time: the grey ones wait until this one is done.',
+} as const;
+
+/** How far a change of the members is, and what can be done about them. */
+export const MembershipSection = () => (
+  <>
+    <ReplacementGuide />
+    <RemovedServerNotice />
+    <ConfigurationSteps />
+    <PendingChange />
+    <Acts />
+  </>
+);
+
+/** A further server may be asked for at any time: it waits its turn. The others are grey while they must wait. */
+function Acts() {
+  const { now, step } = useStore((state) => state.members);
+  const isLed = useStore((state) => leaderOf(state) !== undefined);
+  const isMajorityUp = useStore(hasMajority);
+  const { run, problem } = useCommand();
+  const [asks, setAsks] = useState(false);
+  const waits = !isLed || step !== null;
+  return (
+    <div className={styles.commands} role="group" aria-label={words.acts}>
+      <Button unavailable={!isLed} onClick={() => void run('addServer', {})}>
+        {words.add}
+      </Button>
+      <Button unavailable={waits} aria-expanded={asks && !waits} onClick={() => setAsks(!asks)}>
+        {words.remove}…
+      </Button>
+      <Button unavailable={waits} onClick={() => actions.openDialog('members')}>
+        {words.change}…
+      </Button>
+      {asks && !waits && (
+        <ServerChoice
+          label={words.remove}
+          servers={[...now.voters, ...now.learners]}
+          onChoose={(server) => {
+            setAsks(false);
+            void run('removeServer', { server });
+          }}
+        />
+      )}
+      {!isMajorityUp && <PanelNote>{NO_MAJORITY_TEXT}</PanelNote>}
+      {isMajorityUp && waits && <PanelNote>{isLed ? words.oneAtATime : words.nobodyLeads}</PanelNote>}
+      <RejectionMessage text={problem} />
+    </div>
+  );
+}

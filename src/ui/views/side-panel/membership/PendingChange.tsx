@@ -1,0 +1,55 @@
+import { useMemo } from 'react';
+import { membershipWaitText } from '../../../components/membership/waiting-text.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { configurationText, formatClock, formatSpan } from '../../../../narration/index.ts';
+import { actions, type FiringsQuery, useStore } from '../../../store/index.ts';
+import { LineButton, PanelNote } from '../shared/parts.tsx';
+import { lastCatchUp, type CatchUpRoundSummary } from './catch-up-rounds.ts';
+import styles from './membership.module.css';
+
+const words = {
+  wanted: (first: string, later: readonly string[]) => `Wanted: ${[first, ...later].join(', then ')}.`,
+  rounds: 'Rounds of catching up',
+  round: (number: number, upTo: number) => `Round ${number}, up to entry ${upTo}`,
+  soFar: 'goes on',
+  givenUp: (clock: string) => `Given up at ${clock} s: a new voter did not come level with the log (MC-7).`,
+} as const;
+
+/** The most rounds there are (MC-7), each with its end. */
+const ROUNDS: FiringsQuery = { rule: 'MC-7', verdict: 'both', before: Infinity, limit: 20 };
+
+/** What the leader has been asked for, and what that waits for. */
+export function PendingChange() {
+  const change = useStore((state) => state.members.change);
+  const firings = useWorkerQuery(actions.fetchFirings, ROUNDS);
+  const { rounds, givenUp } = useMemo(() => lastCatchUp(firings ?? []), [firings]);
+  if (change === null) {
+    return (
+      givenUp && (
+        <LineButton className={styles.givenUp} onClick={() => actions.seekEvent(givenUp.id)}>
+          {words.givenUp(formatClock(givenUp.at))}
+        </LineButton>
+      )
+    );
+  }
+  const { wanted, catchUp } = change;
+  const [first, ...later] = wanted.map(configurationText);
+  return (
+    <div className={styles.change}>
+      <p>{words.wanted(first!, later)}</p>
+      {change.waitsFor && <PanelNote size="lead">{membershipWaitText(change)}</PanelNote>}
+      {catchUp && rounds.length > 0 && <CatchUpRounds rounds={rounds} />}
+    </div>
+  );
+}
+
+export const CatchUpRounds = ({ rounds }: { readonly rounds: readonly CatchUpRoundSummary[] }) => (
+  <ol className={styles.rounds} aria-label={words.rounds}>
+    {rounds.map(({ number, upTo, lasted }) => (
+      <li key={number}>
+        <span>{words.round(number, upTo)}</span>
+        <span>{Number.isNaN(lasted) ? words.soFar : formatSpan(lasted)}</span>
+      </li>
+    ))}
+  </ol>
+);

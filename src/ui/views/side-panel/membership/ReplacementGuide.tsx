@@ -1,0 +1,99 @@
+import { useShallow } from 'zustand/shallow';
+import {
+  type ServerReplacement,
+  currentReplacement,
+  type ReplacementStep,
+} from '../../../components/membership/replacement.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { leaderOf } from '../../../../narration/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { scrollFormIntoView, useCommand } from '../shared/CommandButtons.tsx';
+import { LineButton, RejectionMessage, PanelNote, PanelSection } from '../shared/parts.tsx';
+import styles from './membership.module.css';
+
+const words = {
+  title: ({ old, fresh }: ServerReplacement) => `S${fresh} replaces S${old}`,
+  starts: ({ fresh }: ServerReplacement) => `S${fresh} starts with an empty disk.`,
+  steps: {
+    catchesUp: ({ fresh }: ServerReplacement) => `S${fresh} gets the log. It does not count yet.`,
+    joins: ({ fresh }: ServerReplacement) => `S${fresh} becomes a member.`,
+    leaves: ({ old }: ServerReplacement) => `S${old} leaves.`,
+    done: ({ old }: ServerReplacement) => `S${old} can be switched off for good.`,
+  },
+  isOff: ({ old }: ServerReplacement) => `S${old} is off, and stays off.`,
+  isDone: 'Done: ',
+  nobodyLeads: 'Nobody leads now. Ask the next leader to go on.',
+  dropped: 'It stands still: the leader gave up, or is a new one that was not asked.',
+  goOn: 'Go on',
+  otherwise: 'See what goes wrong:',
+  removeFirst: 'if the old one leaves first',
+  oldName: 'if the old one comes back with an empty disk',
+} as const;
+
+const STEPS: readonly ReplacementStep[] = ['catchesUp', 'joins', 'leaves', 'done'];
+
+interface ReplacingProps {
+  /** Only where it concerns this server. */
+  readonly server?: number;
+}
+
+/** The commonest task of all, step by step (MC-14). */
+export function ReplacementGuide({ server }: ReplacingProps) {
+  const replacement = useStore(useShallow(currentReplacement));
+  const isOff = useStore(({ servers }) => replacement !== null && servers[replacement.old]?.status === 'down');
+  if (replacement === null) return null;
+  const { old, fresh, step, isDropped } = replacement;
+  if (server !== undefined && server !== old && server !== fresh) return null;
+  const at = STEPS.indexOf(step);
+  return (
+    <PanelSection title={words.title(replacement)}>
+      {/* Above the steps: when it is gone, no other button lies under the finger. */}
+      {isDropped && <GoOn {...replacement} />}
+      <ol ref={scrollFormIntoView} className={styles.replacing}>
+        <Step place="done">{words.starts(replacement)}</Step>
+        {STEPS.map((name, i) => (
+          <Step key={name} place={i < at ? 'done' : i === at ? 'now' : 'later'}>
+            {name === 'done' && isOff ? words.isOff(replacement) : words.steps[name](replacement)}
+          </Step>
+        ))}
+      </ol>
+      <PanelNote>{words.otherwise}</PanelNote>
+      <Story name="remove-before-add">{words.removeFirst}</Story>
+      <Story name="old-name-empty-disk">{words.oldName}</Story>
+    </PanelSection>
+  );
+}
+
+const Step = ({ place, children }: { readonly place: 'done' | 'now' | 'later'; readonly children: string }) => (
+  <li data-place={place} aria-current={place === 'now' ? 'step' : undefined}>
+    {place === 'done' && <span className="visually-hidden">{words.isDone}</span>}
+    {children}
+  </li>
+);
+
+/** What a leader has been asked for goes with it. */
+function GoOn({ old, fresh, step }: ServerReplacement) {
+  const isLed = useStore((state) => leaderOf(state) !== undefined);
+  const learns = useStore(({ servers }) => servers[old]?.standing === 'learner');
+  const { run, problem } = useCommand();
+  const goOn = async () => {
+    if (step === 'catchesUp' && (await run(learns ? 'demote' : 'promote', { server: fresh })) !== '') return;
+    await run('removeServer', { server: old });
+  };
+  return (
+    <div className={styles.goOn}>
+      <p>{isLed ? words.dropped : words.nobodyLeads}</p>
+      <Button unavailable={!isLed} onClick={() => void goOn()}>
+        {words.goOn}
+      </Button>
+      <RejectionMessage text={problem} />
+    </div>
+  );
+}
+
+/** The run before it can be had back by undo. */
+const Story = ({ name, children }: { readonly name: string; readonly children: string }) => (
+  <LineButton className={styles.story} onClick={() => void actions.openScenario(name, { playing: false })}>
+    {children}
+  </LineButton>
+);

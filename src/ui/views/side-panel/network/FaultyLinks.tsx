@@ -1,0 +1,132 @@
+import { range } from 'd3';
+import { useState } from 'react';
+import { isDirectionCut, describeDegradation } from '../../../components/commands/available-commands.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { plural } from '../../../../narration/index.ts';
+import type { CommandArgs } from '../../../../sim/state/types.ts';
+import { actions, type NetworkState, type Selection, useStore } from '../../../store/index.ts';
+import { IdSelect } from '../clients/form-fields.tsx';
+import { useCommand } from '../shared/CommandButtons.tsx';
+import { LineButton, RejectionMessage, PanelNote } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import styles from './NetworkTab.module.css';
+
+const words = {
+  allOpen: 'Every link is open.',
+  link: (a: number, b: number) => `S${a} and S${b}`,
+  both: 'cut both ways',
+  oneWay: (from: number, to: number) => `cut from S${from} to S${to}`,
+  heal: (name: string) => `Heal ${name}`,
+  healShort: 'Heal',
+  healAll: 'Heal all',
+  more: (count: number) => `${count} more ${plural(count, 'link is', 'links are')} faulty.`,
+  way: (from: number, to: number) => `S${from} to S${to}`,
+  cutFrom: (servers: string) => `cut off from ${servers}`,
+  one: 'One end',
+  other: 'Other end',
+  inspect: 'Cut, flaky or slow…',
+} as const;
+
+const LISTED = 12;
+type Cuts = NetworkState['cuts'];
+
+interface Fault {
+  readonly name: string;
+  readonly state: string;
+  readonly thing: Selection;
+  readonly heal: readonly [command: string, args: CommandArgs];
+}
+
+const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
+  ...cutLinks(cuts).map(([a, b]): Fault => ({
+    name: words.link(a, b),
+    state: stateOf(cuts, a, b),
+    thing: { kind: 'link', from: a, to: b },
+    heal: ['healLink', { a, b }],
+  })),
+  ...poor.map((link): Fault => {
+    const { from, to } = link;
+    return {
+      name: words.way(from, to),
+      state: describeDegradation(link),
+      thing: { kind: 'link', from, to },
+      heal: ['healOneWay', { from, to }],
+    };
+  }),
+  ...clients.flatMap(({ cutFrom }, i): Fault[] => {
+    if (!cutFrom) return [];
+    const [client, state] = [i + 1, words.cutFrom(sidePanelText.servers(cutFrom))];
+    return [
+      {
+        name: sidePanelText.client(client),
+        state,
+        thing: { kind: 'client', client },
+        heal: ['cutClient', { client, servers: [] }],
+      },
+    ];
+  }),
+];
+
+/** Every faulty link, and how to heal it. */
+export function FaultyLinks() {
+  const faults = faultsOf(useStore((state) => state.network));
+  const { run, problem } = useCommand();
+  if (faults.length === 0) return <PanelNote size="small">{words.allOpen}</PanelNote>;
+  return (
+    <>
+      <Button onClick={() => void run('healAll', {})}>{words.healAll}</Button>
+      <ul className={styles.links}>
+        {faults.slice(0, LISTED).map(({ name, state, thing, heal }) => (
+          <li key={name}>
+            <LineButton onClick={() => actions.select(thing)}>{name}</LineButton>
+            <span>{state}</span>
+            <Button aria-label={words.heal(name)} onClick={() => void run(...heal)}>
+              {words.healShort}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {faults.length > LISTED && <PanelNote size="small">{words.more(faults.length - LISTED)}</PanelNote>}
+      <RejectionMessage text={problem} />
+    </>
+  );
+}
+
+/** Each link once, the smaller server first. */
+const cutLinks = (cuts: Cuts) =>
+  cuts
+    .filter(([from, to]) => from < to || !isDirectionCut(cuts, to, from))
+    .map(([from, to]) => [Math.min(from, to), Math.max(from, to)] as const)
+    .sort(([a, b], [c, d]) => a - c || b - d);
+
+function stateOf(cuts: Cuts, a: number, b: number): string {
+  if (!isDirectionCut(cuts, b, a)) return words.oneWay(a, b);
+  return isDirectionCut(cuts, a, b) ? words.both : words.oneWay(b, a);
+}
+
+/** The way to a link without a pointer, and in clusters too large for links to be drawn. */
+export function LinkPicker({ size }: { readonly size: number }) {
+  const [[from, to], setEnds] = useState<readonly [number, number]>([1, 2]);
+  const servers = range(1, size + 1).map((id) => [id, sidePanelText.server(id)] as const);
+  const inspect = () => {
+    actions.select({ kind: 'link', from, to });
+    actions.openPanel('inspect');
+  };
+  return (
+    <div className={styles.choice}>
+      <IdSelect
+        label={words.one}
+        value={from}
+        choices={servers}
+        onChange={(id) => setEnds([id, id === to ? from : to])}
+      />
+      <IdSelect
+        label={words.other}
+        value={to}
+        choices={servers}
+        onChange={(id) => setEnds([id === from ? to : from, id])}
+      />
+      <Button onClick={inspect}>{words.inspect}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,132 @@
+import { range } from 'd3';
+import { useState } from 'react';
+import { Button, ToggleGroup } from '../../../kit/controls/index.ts';
+import { actions, catalog, useStore, type State } from '../../../store/index.ts';
+import { ClientSettingsLink } from '../clients/ManualOperations.tsx';
+import { useCommand } from '../shared/CommandButtons.tsx';
+import { RejectionMessage, TabScrollArea, PanelSection } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import { SettingRow, settingVerdicts } from '../shared/SettingRow.tsx';
+import { LinkPicker, FaultyLinks } from './FaultyLinks.tsx';
+import styles from './NetworkTab.module.css';
+
+const words = {
+  dials: 'Dials',
+  links: 'Links',
+  partition: 'Partition',
+  partitionNote: 'Choose a side for each server, then cut.',
+  sideOf: (id: number) => `Side of S${id}`,
+  cutSides: 'Cut into sides',
+  oneSide: 'Put the servers on at least two sides.',
+  run: 'Run',
+  size: 'Servers',
+  sizeNote: 'Another size starts a new run.',
+  startSize: (size: number) => `Start a new run with ${size}`,
+  seed: 'Seed',
+  sameSeed: 'Same seed again',
+  newSeed: 'New seed',
+} as const;
+const selectSeed = (state: State) => state.run?.seed ?? 0;
+
+/** The world around the servers: how fast, how lossy, what is cut; and how to start another one. */
+export function NetworkTab() {
+  const dials = useStore((state) => state.network.dials);
+  const size = useStore((state) => state.size);
+  const seed = useStore(selectSeed);
+  const said = settingVerdicts(dials);
+  return (
+    <TabScrollArea className={styles.panel}>
+      <PanelSection title={words.dials}>
+        {catalog.dials
+          .filter(({ of }) => !of)
+          .map((dial) => (
+            <SettingRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />
+          ))}
+        <ClientSettingsLink />
+      </PanelSection>
+      <PanelSection title={words.links}>
+        <FaultyLinks />
+        {size > 1 && <LinkPicker key={size} size={size} />}
+      </PanelSection>
+      {size > 1 && (
+        <PanelSection title={words.partition} note={words.partitionNote}>
+          <Partition key={`${seed}-${size}`} size={size} />
+        </PanelSection>
+      )}
+      <PanelSection title={words.run} note={words.sizeNote}>
+        <RunForm key={size} size={size} />
+      </PanelSection>
+    </TabScrollArea>
+  );
+}
+
+/** As many sides as the page has servers; of more servers than that some share one. */
+const LETTERS = [...'ABCDEFGHI'];
+
+/** A side for each server; cutting makes exactly these sides. */
+function Partition({ size }: { size: number }) {
+  const sides = useStore((state) => state.network.sides);
+  const [letters, setLetters] = useState<readonly string[]>(() => ids(size).map((id) => letterOf(sides, id)));
+  const [local, setLocal] = useState('');
+  const { run, problem } = useCommand();
+  const choices = LETTERS.slice(0, size).map((value) => ({ value, label: value }));
+
+  const cut = () => {
+    const groups = LETTERS.map((letter) => ids(size).filter((id) => letters[id - 1] === letter)).filter(
+      (side) => side.length > 0,
+    );
+    setLocal(groups.length < 2 ? words.oneSide : '');
+    if (groups.length > 1) void run('partition', { sides: groups });
+  };
+  return (
+    <div className={styles.partition}>
+      <ul data-many={choices.length > 4 || undefined}>
+        {ids(size).map((id) => (
+          <li key={id}>
+            <span aria-hidden="true">{sidePanelText.server(id)}</span>
+            <ToggleGroup
+              label={words.sideOf(id)}
+              choices={choices}
+              value={letters[id - 1]!}
+              onChange={(letter) => setLetters(letters.with(id - 1, letter))}
+            />
+          </li>
+        ))}
+      </ul>
+      <Button onClick={cut}>{words.cutSides}</Button>
+      <RejectionMessage text={local || problem} />
+    </div>
+  );
+}
+
+const ids = (size: number) => range(1, size + 1);
+
+function letterOf(sides: State['network']['sides'], id: number): string {
+  const side = sides.findIndex((ids) => ids.includes(id));
+  return LETTERS[Math.max(0, side)] ?? LETTERS.at(-1)!;
+}
+
+const SIZES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({ value: size, label: size }));
+
+/** Members do not change while a cluster runs: another size is another run. */
+function RunForm({ size }: { size: number }) {
+  const seed = useStore(selectSeed);
+  const [chosen, setChosen] = useState(String(size));
+  return (
+    <div className={styles.run}>
+      <ToggleGroup label={words.size} choices={SIZES} value={chosen} onChange={setChosen} />
+      {chosen !== String(size) && (
+        <Button look="primary" onClick={() => actions.newRun({ servers: Number(chosen) })}>
+          {words.startSize(Number(chosen))}
+        </Button>
+      )}
+      <p>
+        {words.seed} <code>{seed}</code>
+      </p>
+      <div className={styles.row}>
+        <Button onClick={actions.sameSeedAgain}>{words.sameSeed}</Button>
+        <Button onClick={actions.newSeed}>{words.newSeed}</Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+import { Button, cx } from '../../../kit/controls/index.ts';
+import { formatClock } from '../../../../narration/index.ts';
+import { STORY_LIMITS } from '../../../../formats/scenario/file/limits.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { SaveAsScenario } from '../../../components/sharing/SaveAsScenario.tsx';
+import { goToStoryStep, useScenarioStory } from '../../../hooks/use-scenario-story.ts';
+import { LineButton, PanelNote, TabScrollArea, PanelSection } from '../shared/parts.tsx';
+import styles from './NotesTab.module.css';
+import { StepForm } from './StepForm.tsx';
+import { NoteField } from './NoteField.tsx';
+import { notesText } from './text.ts';
+
+/** What the run tells and asks: written here, at the moment that is shown. The step of that moment is the one that is open. */
+export function NotesTab() {
+  const scenario = useStore((state) => state.scenario);
+  const events = useStore((state) => state.events);
+  const clock = formatClock(useStore((state) => state.clock));
+  const { steps, at } = useScenarioStory();
+  return (
+    <TabScrollArea className={styles.notes}>
+      <PanelSection title={notesText.title} note={notesText.at(clock)}>
+        <div className={styles.row}>
+          <Button onClick={() => void actions.tellHere('question')}>{notesText.questionHere}</Button>
+          <Button onClick={() => void actions.tellHere('note')}>{notesText.noteHere}</Button>
+        </div>
+        {steps.length === 0 && <PanelNote size="body">{notesText.none}</PanelNote>}
+      </PanelSection>
+      <ol className={styles.steps}>
+        {steps.map((step, i) => {
+          // Beyond `at` lies what is to come, and what another future alone has.
+          const isOpen = i <= at && step.moment.events === events;
+          return (
+            <li key={step.index} className={cx(isOpen && styles.open)}>
+              <LineButton
+                className={styles.step}
+                aria-current={isOpen ? 'step' : undefined}
+                onClick={() => goToStoryStep(step)}
+              >
+                <time>{formatClock(step.moment.now)}</time>
+                <b>{step.question ? notesText.question : notesText.note}</b>
+                {!isOpen && <span>{step.question?.text || step.note}</span>}
+              </LineButton>
+              {isOpen && <StepForm step={step} at={i} />}
+            </li>
+          );
+        })}
+      </ol>
+      {scenario !== null && steps.length > 0 && (
+        <PanelSection title={notesText.whole}>
+          <NoteField
+            label={notesText.name}
+            value={scenario.title}
+            longest={STORY_LIMITS.title}
+            onChange={actions.nameScenario}
+          />
+          <div className={styles.row}>
+            <Button onClick={actions.present}>{notesText.present}</Button>
+            <SaveAsScenario />
+          </div>
+        </PanelSection>
+      )}
+    </TabScrollArea>
+  );
+}

@@ -1,0 +1,20 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import { readScenario } from '../../../../formats/scenario/index.ts';
+import { StepForm } from './StepForm.tsx';
+
+const answers = [true, false].map((right) => ({ text: '', right, because: '' }));
+const step = {
+  index: 0,
+  moment: { events: 9, now: 500_000 },
+  note: '',
+  question: { text: '', answers, until: '' },
+};
+
+test('a scenario file takes as much as its fields do', () => {
+  const fields = renderToStaticMarkup(<StepForm step={step} at={0} />).matchAll(/maxlength="(\d+)"/gi);
+  const [question, text, because, other, note] = [...fields].map(([, most]) => 'a'.repeat(Number(most)));
+  const ask = { question, answers: [{ text, right: true, because }, { text: other }] };
+  const file = { raftarium: 1, title: 'Long', cluster: { servers: 5, seed: 1 }, steps: [{ at: 500, note, ask }] };
+  expect(readScenario(JSON.stringify(file))).toMatchObject({ ok: true, scenario: { title: 'Long' } });
+});

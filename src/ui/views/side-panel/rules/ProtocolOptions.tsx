@@ -1,0 +1,61 @@
+import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
+import { ToggleGroup } from '../../../kit/controls/index.ts';
+import { catalog, presetOf, useStore } from '../../../store/index.ts';
+import { ClientSettingsLink } from '../clients/ManualOperations.tsx';
+import { useCommand } from '../shared/CommandButtons.tsx';
+import { RejectionMessage, PanelNote } from '../shared/parts.tsx';
+import styles from './ProtocolOptions.module.css';
+import { PresetDifferences } from './PresetDifferences.tsx';
+import { OptionSwitches } from '../shared/OptionSwitches.tsx';
+
+const words = {
+  title: 'What servers do beyond Figure 2',
+  presets: 'All at once',
+  own: 'My own',
+  ownWords: 'No preset has just these on.',
+  stuck: 'CQ-4 · The cluster can get stuck',
+  whyStuck:
+    'Where some links are cut, a leader may reach too few servers to commit anything. Those few want no other leader, and without CheckQuorum it never steps down.',
+  undo: 'A switch is an act like any other: Undo takes it back.',
+} as const;
+
+const OWN = 'own';
+
+/** Those that the warning is about stand together, and it comes after them: none moves under the pointer. */
+const ABOUT_LEADERS: readonly string[] = ['preVote', 'checkQuorum', 'stickiness'];
+const isAboutLeaders = ({ id }: { readonly id: string }) => ABOUT_LEADERS.includes(id);
+
+/** What servers do beyond Figure 2: all of it as others do it, or one by one. */
+export function ProtocolOptions() {
+  const switches = useStore((state) => state.network.options);
+  const { run, problem } = useCommand();
+  const preset = presetOf(switches);
+  const choices = catalog.presets.map(({ id, short, label }) => ({ value: id as string, label: short, name: label }));
+  const isStuck = (switches.preVote || switches.stickiness) && !switches.checkQuorum;
+  return (
+    <section className={styles.options} aria-label={words.title}>
+      <ToggleGroup
+        label={words.presets}
+        choices={preset ? choices : [...choices, { value: OWN, label: words.own }]}
+        value={preset?.id ?? OWN}
+        onChange={(id) => void run('setPreset', { preset: id })}
+      />
+      <div className={styles.preset}>
+        <PanelNote size="small">{preset?.words ?? words.ownWords}</PanelNote>
+        {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.short} />}
+      </div>
+      <OptionSwitches options={catalog.options.filter(isAboutLeaders)} />
+      {isStuck && (
+        <div role="status">
+          <RuleCard rule="CQ-4" title={words.stuck}>
+            {words.whyStuck}
+          </RuleCard>
+        </div>
+      )}
+      <OptionSwitches options={catalog.options.filter((option) => !isAboutLeaders(option) && !option.of)} />
+      <RejectionMessage text={problem} />
+      <PanelNote size="small">{words.undo}</PanelNote>
+      <ClientSettingsLink />
+    </section>
+  );
+}

@@ -1,0 +1,146 @@
+import { useState } from 'react';
+import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { icons } from '../../../kit/controls/index.ts';
+import { LazyMenu } from '../../../kit/controls/lazy-popups.tsx';
+import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
+import { mutantsOfRule, type BrokenRuleText } from '../../../../narration/rules/broken-rules.ts';
+import type { MutantId } from '../../../../raft/mutants/index.ts';
+import type { EventRow } from '../../../../sim/state/types.ts';
+import { actions, type RuleCount } from '../../../store/index.ts';
+import { useCommand } from '../shared/CommandButtons.tsx';
+import { LineButton, RejectionMessage } from '../shared/parts.tsx';
+import { sidePanelText } from '../shared/text.ts';
+import { RuleFirings } from './RuleFirings.tsx';
+import styles from './RulesTab.module.css';
+
+const words = {
+  count: (acted: number, refused: number) => (refused === 0 ? String(acted) : `${acted} of ${acted + refused}`),
+  countName: (acted: number, refused: number) =>
+    refused === 0 ? `fired ${pluralize(acted, 'time', 'times')}` : `allowed ${acted}, refused ${refused}`,
+  byConstruction: 'not counted',
+  dash: '–',
+  lit: { acted: 'acted just now', refused: 'refused just now', off: 'not obeyed just now' },
+  litAt: (clock: string) => ` at ${clock}: `,
+  off: 'off',
+  offLine: (short: string) => `Off: ${short}. `,
+  needed: (short: string) => `Is “${short}” needed?`,
+  menu: (rule: string) => `Switch ${rule} off or on`,
+  switchOff: (short: string) => `Switch off: ${short}`,
+  switchOn: (short: string) => `Switch on: ${short}`,
+} as const;
+
+interface Props {
+  readonly rule: RuleRow;
+  readonly count: RuleCount | undefined;
+  /** What it did in the event of this instant. */
+  readonly fired: EventRow['fired'];
+  readonly row: EventRow | null;
+  readonly open: boolean;
+  /** All rules that are off now. */
+  readonly unsafe: readonly MutantId[];
+}
+
+/** A rule: its id, what it asks, how often it held; lit where it acted or refused just now. Opens to its firings. */
+export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
+  const { id, line, byConstruction } = rule;
+  const verdict = fired.some(({ verdict }) => verdict === 'refused')
+    ? 'refused'
+    : fired.length > 0
+      ? 'acted'
+      : undefined;
+  const { acted = 0, refused = 0 } = count ?? {};
+  const ways = mutantsOfRule(id);
+  const off = ways.filter((way) => unsafe.includes(way.id));
+  return (
+    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={off.length > 0 || undefined}>
+      <LineButton className={styles.line} aria-expanded={open} onClick={() => actions.openRule(open ? '' : id)}>
+        <code>{id}</code>
+        <span className={styles.text}>
+          {line}
+          {verdict && (
+            <span className="visually-hidden">{` (${words.lit[fired.some(({ off }) => off) ? 'off' : verdict]})`}</span>
+          )}
+        </span>
+        <span className={styles.count}>
+          {off.length > 0 && <b className={styles.off}>{words.off}</b>}
+          <span aria-hidden="true">{byConstruction ? words.dash : words.count(acted, refused)}</span>
+          <span className="visually-hidden">
+            {byConstruction ? words.byConstruction : words.countName(acted, refused)}
+          </span>
+        </span>
+      </LineButton>
+      {ways.length > 0 && <RuleSwitch rule={id} ways={ways} unsafe={unsafe} />}
+      {ways.map(({ id: way, short }) => (
+        <LineButton
+          key={way}
+          className={styles.needed}
+          aria-label={`${words.needed(short)} ${id}`}
+          onClick={() => actions.askAllRuns({ start: { kind: 'rule', rule: way } })}
+        >
+          {words.needed(short)}
+        </LineButton>
+      ))}
+      {off.map(({ id: way, short, help }) => (
+        <p key={way} className={styles.live}>
+          <b>{words.offLine(short)}</b>
+          {help}
+        </p>
+      ))}
+      {row &&
+        fired.map((one, i) => (
+          <p key={i} className={styles.live}>
+            {row.server !== 0 && <b className={styles.token}>{sidePanelText.server(row.server)}</b>}
+            {words.litAt(formatClock(row.at))}
+            <NarrationText parts={ruleSentence(one, row)} bullets />
+          </p>
+        ))}
+      {open && <RuleFirings rule={rule} refusals={refused > 0} />}
+    </li>
+  );
+}
+
+interface SwitchProps {
+  readonly rule: string;
+  readonly ways: readonly BrokenRuleText[];
+  /** Those of all ways that are off now. */
+  readonly unsafe: readonly MutantId[];
+}
+
+/** The menu of a rule: each of its conditions can be switched off, and on again. */
+function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
+  const { run, problem } = useCommand();
+  const [at, setAt] = useState<{ readonly x: number; readonly y: number } | null>(null);
+  const isOff = (id: string) => unsafe.some((off) => off === id);
+  return (
+    <>
+      <LineButton
+        className={styles.more}
+        aria-label={words.menu(rule)}
+        aria-haspopup="menu"
+        aria-expanded={at !== null}
+        onClick={({ currentTarget }) => {
+          const { left, bottom } = currentTarget.getBoundingClientRect();
+          setAt({ x: left, y: bottom });
+        }}
+      >
+        <icons.Down />
+      </LineButton>
+      <RejectionMessage text={problem} />
+      {at && (
+        <LazyMenu
+          label={rule}
+          items={ways.map(({ id, short }) => ({
+            id,
+            label: isOff(id) ? words.switchOn(short) : words.switchOff(short),
+          }))}
+          at={at}
+          onChoose={(id) => {
+            setAt(null);
+            void run('setRule', { rule: id, state: isOff(id) ? 'on' : 'off' });
+          }}
+          onClose={() => setAt(null)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,147 @@
+import { useEffect, useRef, useState } from 'react';
+import { showOptions, useOptionsShown } from '../../../components/rules/options-shown.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useEventRow } from '../../../hooks/use-event-row.ts';
+import { Button, icons } from '../../../kit/controls/index.ts';
+import { formatClock, rulesByBox, type RuleRow } from '../../../../narration/index.ts';
+import type { MutantId } from '../../../../raft/mutants/index.ts';
+import type { RuleBox } from '../../../../raft/catalog/index.ts';
+import type { EventRow } from '../../../../sim/state/types.ts';
+import { actions, useStore, type RuleCount } from '../../../store/index.ts';
+import { TabScrollArea } from '../shared/parts.tsx';
+import { ProtocolOptions } from './ProtocolOptions.tsx';
+import { RuleLine } from './RuleLine.tsx';
+import styles from './RulesTab.module.css';
+
+const words = {
+  options: 'Options',
+  fired: 'Fired in this run',
+  none: 'No rule has fired yet.',
+  which: 'Which rules',
+  all: 'All',
+  at: (clock: string) => `At ${clock} s`,
+  noneNow: 'No rule was tested at this instant.',
+  boxes: {
+    State: 'State',
+    RequestVote: 'RequestVote, at the receiver',
+    AppendEntries: 'AppendEntries',
+    'Rules for servers': 'Rules for servers',
+    InstallSnapshot: 'InstallSnapshot',
+    'Staying available': 'Staying available',
+    'Changing the members': 'Changing the members',
+    'Clients and reads': 'Clients and reads',
+  } satisfies Record<RuleBox, string>,
+} as const;
+const BOXES = rulesByBox();
+
+/** Figure 2 in our own words, with what its rules did in this run and what they do at this instant. */
+export function RulesTab() {
+  const counts = useWorkerQuery(actions.fetchRules, 'run') ?? [];
+  const row = useReference();
+  const open = useStore((state) => state.rule);
+  const unsafe = useStore((state) => state.unsafe);
+  const [only, setOnly] = useState(false);
+  const { shown: options, wishes } = useOptionsShown();
+  const panel = useLitInSight(row, open !== '' || options);
+  useEffect(() => {
+    if (options) panel.current?.scrollTo({ top: 0 });
+  }, [panel, options, wishes]);
+  return (
+    <TabScrollArea ref={panel} className={styles.panel}>
+      <div className={styles.head}>
+        <Button aria-expanded={options} onClick={() => showOptions(!options)}>
+          {words.options}
+          <icons.Down />
+        </Button>
+        <div role="group" aria-label={words.which}>
+          <Button aria-pressed={!only} onClick={() => setOnly(false)}>
+            {words.all}
+          </Button>
+          {row && (
+            <Button aria-pressed={only} onClick={() => setOnly(true)}>
+              {words.at(formatClock(row.at))}
+            </Button>
+          )}
+        </div>
+      </div>
+      {options && <ProtocolOptions />}
+      <p className={styles.fired}>{counts.length > 0 ? words.fired : words.none}</p>
+      <RuleBoxes counts={counts} row={row} only={only} open={open} unsafe={unsafe} />
+    </TabScrollArea>
+  );
+}
+
+const fetchPresent = (): Promise<EventRow | null> => {
+  const { events } = useStore.getState();
+  return events === 0 ? Promise.resolve(null) : actions.fetchEvent(events - 1);
+};
+
+/** The event whose rules are lit: the selected one, with none the last one of the present. */
+function useReference(): EventRow | null {
+  const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selected = useEventRow(chosen);
+  const present = useWorkerQuery(fetchPresent, chosen === -1 ? 'present' : null);
+  return (chosen === -1 ? present : selected) ?? null;
+}
+
+/** Brings the first lit rule into sight, once, unless the panel opens at something else that was asked for. */
+function useLitInSight(row: EventRow | null, isAsked: boolean) {
+  const panel = useRef<HTMLDivElement>(null);
+  const done = useRef(false);
+  useEffect(() => {
+    if (row === null || done.current) return;
+    done.current = true;
+    if (!isAsked) panel.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'start' });
+  }, [row, isAsked]);
+  return panel;
+}
+
+interface BoxesProps {
+  readonly counts: readonly RuleCount[];
+  /** The event whose rules are lit. */
+  readonly row: EventRow | null;
+  /** Only the rules of that event. */
+  readonly only: boolean;
+  readonly open: string;
+  readonly unsafe: readonly MutantId[];
+}
+
+export function RuleBoxes({ counts, row, only, open, unsafe }: BoxesProps) {
+  const countOf = new Map(counts.map((count) => [count.rule, count]));
+  const firedOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
+  const boxes = BOXES.map(({ box, rules }) => ({
+    box,
+    sections: sectionsOf(rules),
+    rules: only ? rules.filter((rule) => firedOf(rule).length > 0) : rules,
+  })).filter(({ rules }) => rules.length > 0);
+  if (boxes.length === 0) return <p className={styles.none}>{words.noneNow}</p>;
+  return boxes.map(({ box, sections, rules }) => (
+    <section key={box} className={styles.box}>
+      <h3>
+        {words.boxes[box]} <small>{sections}</small>
+      </h3>
+      <ul>
+        {rules.map((rule) => (
+          <RuleLine
+            key={rule.id}
+            rule={rule}
+            count={countOf.get(rule.id)}
+            fired={firedOf(rule)}
+            row={row}
+            open={open === rule.id}
+            unsafe={unsafe}
+          />
+        ))}
+      </ul>
+    </section>
+  ));
+}
+
+/** The sections of the paper that a box draws on: "§5.1–5.3", "§7"; '' where most of its rules are not from there. */
+function sectionsOf(rules: readonly RuleRow[]): string {
+  const numbers = rules.flatMap(({ section }) => /^§(5\.\d|7)/.exec(section)?.[1] ?? []).sort();
+  if (numbers.length * 2 < rules.length) return '';
+  const [first, last] = [numbers[0], numbers.at(-1)];
+  if (first === undefined) return '';
+  return first === last ? `§${first}` : `§${first}–${last!}`;
+}

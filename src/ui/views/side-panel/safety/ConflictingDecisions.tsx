@@ -1,0 +1,79 @@
+import { type QuorumGridRow, QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
+import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { disjointQuorumsText, type QuorumRow, serversText, violationHeadline } from '../../../../narration/index.ts';
+import type { QuorumConflict } from '../../../../history/explain/types.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { PanelNote, SelectionTitle } from '../shared/parts.tsx';
+import styles from './SafetyTab.module.css';
+
+const words = {
+  grid: 'Who decided',
+  groups: { all: 'of', old: 'of the old', new: 'of the new' },
+  group: (row: QuorumRow) => `${words.groups[row.group]} ${serversText(row.members)}`,
+  count: ({ agreed, members }: QuorumRow) => `${agreed.length} of ${members.length}`,
+  isMajority: 'a majority',
+  isNone: 'no majority',
+  row: (number: number, name: string, row: QuorumRow) =>
+    `${number} ${name}: ${serversText(row.agreed)}, ${words.count(row)} ${words.group(row).replace('of', 'in')}.`,
+  inBoth: 'In both',
+  nobody: 'nobody',
+  nobodyInBoth: 'In both: nobody.',
+  elsewhere: 'Somebody was asked twice, so the members are not the cause.',
+} as const;
+
+/** The decisions that exclude each other, and whether anybody was in both (Figure 10). */
+export function ConflictingDecisions({ clash }: { readonly clash: QuorumConflict }) {
+  const chosen = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
+  const { title, decisions, both } = disjointQuorumsText(clash);
+  const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
+    groups.map((row, part): QuorumGridRow => {
+      const isMajority = row.agreed.length >= row.needed;
+      const look = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
+      return {
+        name: part === 0 && <Name number={i + 1} name={name} />,
+        note: words.group(row),
+        members: row.members,
+        agreed: row.agreed,
+        count: words.count(row),
+        verdict: isMajority ? words.isMajority : words.isNone,
+        ...(!isMajority && { tone: 'danger' }),
+        sentence: words.row(i + 1, name, row),
+        term: decision.term,
+        ...(part === 0 && { ...look, isOpen: decision.event === chosen }),
+      };
+    }),
+  );
+  return (
+    <section className={styles.clash}>
+      <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(clash.violation)} bullets />} />
+      <QuorumGrid label={words.grid} rows={rows} {...(decisions.length > 1 && { foot: footOf(clash) })} />
+      {both.length > 0 && (
+        <PanelNote size="lead">
+          {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {words.elsewhere}
+        </PanelNote>
+      )}
+    </section>
+  );
+}
+
+const Name = ({ number, name }: { readonly number: number; readonly name: string }) => (
+  <>
+    <span className={styles.decision}>{number}</span> {name}
+  </>
+);
+
+function footOf({ both, violation }: QuorumConflict): QuorumGridRow {
+  const servers = both.map(({ server }) => server);
+  const isNobody = servers.length === 0;
+  return {
+    name: words.inBoth,
+    note: '',
+    members: [],
+    agreed: servers,
+    count: isNobody ? words.nobody : serversText(servers),
+    verdict: '',
+    ...(isNobody && { tone: 'danger' }),
+    sentence: isNobody ? words.nobodyInBoth : `${words.inBoth}: ${serversText(servers)}.`,
+    term: violation.term,
+  };
+}

@@ -1,0 +1,94 @@
+import type { MouseEvent } from 'react';
+import { BarLegend } from '../../../components/client-bars/BarLegend.tsx';
+import { useLogsPlacement } from '../../../hooks/use-screen.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { focusPassively } from '../../../kit/focus/passive-focus.ts';
+import { barSentence } from '../../../../narration/linearizability/operation-text.ts';
+import { formatCount } from '../../../../narration/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { LineButton, PanelNote, SelectionTitle } from '../shared/parts.tsx';
+import { explainOperation, LinearizabilityViolation, CompareReadModesButton } from './LinearizabilityViolation.tsx';
+import styles from './SafetyTab.module.css';
+
+const words = {
+  checking: 'Checking the clients’ answers…',
+  undecided: 'Undecided',
+  tooHard: (key: string) => `The checker ran out of steps on ${key}. It found neither an order nor a conflict.`,
+  noAnswer: 'No answers yet',
+  explained: 'One order explains all answers',
+  asOneStore: 'A single store, doing one thing at a time, could have given them.',
+  order: 'The order that explains the answers',
+  waiting: 'Operations that wait',
+  ahead: 'Go to the wrong answer ahead',
+  stretch: 'Check a stretch…',
+} as const;
+
+/** Whether one order explains what the clients were told up to the present. */
+export function LinearizabilitySection() {
+  const verdict = useStore((state) => state.verdict);
+  const alone = useLogsPlacement();
+  // Under the logs, where they stand beside the timeline.
+  const hasLegend = useStore((state) => state.dock === 'timeline') && !alone;
+  if (verdict.kind === 'unchecked') return null;
+  return (
+    <div className={styles.history} onClick={keepFocus}>
+      {verdict.kind === 'checking' && <PanelNote size="lead">{words.checking}</PanelNote>}
+      {verdict.kind === 'linearizable' && <Order />}
+      {verdict.kind === 'undecided' && <SelectionTitle title={words.undecided} lead={words.tooHard(verdict.key)} />}
+      {verdict.kind === 'notLinearizable' && <LinearizabilityViolation conflict={verdict.conflict} />}
+      {/* Every stretch of a linearizable history is linearizable. */}
+      {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
+        <div>
+          <Button aria-haspopup="dialog" onClick={() => actions.openDialog('stretch')}>
+            {words.stretch}
+          </Button>
+        </div>
+      )}
+      {!hasLegend && <BarLegend />}
+    </div>
+  );
+}
+
+/** These buttons lead to another tab, moment or branch, where they are gone. The focus waits at this panel's tab. */
+function keepFocus({ target, currentTarget }: MouseEvent): void {
+  const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
+  if (tab && (target as Element).closest('button:not([aria-haspopup])')) focusPassively(document.getElementById(tab));
+}
+
+function Order() {
+  const order = useWorkerQuery(actions.fetchOrder, true);
+  if (!order) return null;
+  const { last, length, waiting, wrongAhead } = order;
+  return (
+    <section>
+      {length === 0 ? (
+        <SelectionTitle title={words.noAnswer} />
+      ) : (
+        <SelectionTitle title={words.explained} lead={words.asOneStore} />
+      )}
+      <ol className={styles.order} aria-label={words.order}>
+        {last.map((bar, i) => (
+          <li key={bar.id}>
+            <LineButton onClick={() => explainOperation(bar)}>
+              <span>{formatCount(length - last.length + i + 1)}.</span> {barSentence(bar)}
+            </LineButton>
+          </li>
+        ))}
+      </ol>
+      <ul className={styles.order} aria-label={words.waiting}>
+        {waiting.map((bar) => (
+          <li key={bar.id}>
+            <LineButton onClick={() => explainOperation(bar)}>
+              <span aria-hidden="true">…</span> {barSentence(bar)}
+            </LineButton>
+          </li>
+        ))}
+      </ul>
+      <div className={styles.acts}>
+        {wrongAhead !== null && <Button onClick={() => actions.seekEvent(wrongAhead)}>{words.ahead}</Button>}
+        {[...last, ...waiting].some(({ op }) => op === 'get') && <CompareReadModesButton />}
+      </div>
+    </section>
+  );
+}

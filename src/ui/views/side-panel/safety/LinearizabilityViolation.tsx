@@ -1,0 +1,107 @@
+import { Button } from '../../../kit/controls/index.ts';
+import { barSentence, barTimes, conflictSign } from '../../../../narration/linearizability/operation-text.ts';
+import {
+  conflictCauseText,
+  conflictCauseTitle,
+  conflictTitle,
+  whyNotLinearizable,
+} from '../../../../narration/linearizability/conflict-reasons.ts';
+import { formatClock } from '../../../../narration/index.ts';
+import { switchName } from '../../../../narration/navigation/undo-text.ts';
+import type {
+  LinearizabilityViolation as AnswerConflict,
+  OperationBar,
+  AnomalyCause,
+  AnomalyReason,
+} from '../../../../history/client-verdict.ts';
+import type { WhatIfSwitch } from '../../../../history/index.ts';
+import { actions } from '../../../store/index.ts';
+import { SelectionTitle } from '../shared/parts.tsx';
+import styles from './SafetyTab.module.css';
+
+const words = {
+  operations: 'The operations that no order explains',
+  why: (times: string) => `Ran ${times}. Click to ask why.`,
+  goThere: 'Go to this event',
+  replay: (cure: WhatIfSwitch) => `Replay with ${cure === 'sessions' ? cure : switchName(cure)}`,
+  compareBoth: 'Compare both',
+  sixWays: 'Compare all six ways',
+} as const;
+
+/** Answers that no order explains, the event in Raft behind them, and the same run with a cure. */
+export function LinearizabilityViolation({ conflict }: { readonly conflict: AnswerConflict }) {
+  const { operations, cause } = conflict;
+  return (
+    <section className={styles.misled}>
+      <SelectionTitle title={conflictTitle(conflict)} />
+      <ol className={styles.pair} aria-label={words.operations}>
+        {operations.map((bar, i) => (
+          <li key={bar.id}>
+            <OperationCard bar={bar} sign={conflictSign(i + 1, operations.length)} />
+          </li>
+        ))}
+      </ol>
+      <p>{whyNotLinearizable(conflict)}</p>
+      {cause && <CauseCard cause={cause} />}
+      {cause?.reason && <Cure reason={cause.reason} />}
+    </section>
+  );
+}
+
+export const explainOperation = ({ id }: OperationBar): void => actions.askWhy({ about: 'operation', operation: id });
+
+function OperationCard({ bar, sign }: { readonly bar: OperationBar; readonly sign: string }) {
+  return (
+    <button
+      type="button"
+      className={styles.card}
+      title={words.why(barTimes(bar))}
+      onClick={() => explainOperation(bar)}
+    >
+      <span className={styles.number}>{sign}</span>
+      <span className={styles.text}>
+        <b>{barSentence(bar)}</b>
+      </span>
+      <span className={styles.clock}>{formatClock(bar.to)}</span>
+    </button>
+  );
+}
+
+function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
+  const goThere = () => {
+    actions.seekEvent(cause.event);
+    actions.askWhy(null);
+    actions.setPanelTab('why');
+  };
+  return (
+    <button type="button" className={styles.card} data-cause="" title={words.goThere} onClick={goThere}>
+      <span className={styles.text}>
+        <b>{conflictCauseTitle(cause)}</b>
+      </span>
+      <span className={styles.clock}>{formatClock(cause.at)}</span>
+      <span>{conflictCauseText(cause)}</span>
+    </button>
+  );
+}
+
+function Cure({ reason }: { readonly reason: AnomalyReason }) {
+  const cure = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
+  return (
+    <div className={styles.acts}>
+      <Button look="primary" onClick={() => actions.replayWith(cure)}>
+        {words.replay(cure)}
+      </Button>
+      {cure === 'readIndex' ? (
+        <CompareReadModesButton />
+      ) : (
+        <Button onClick={() => actions.replayWith(cure, true)}>{words.compareBoth}</Button>
+      )}
+    </div>
+  );
+}
+
+export const CompareReadModesButton = () => (
+  <Button aria-haspopup="dialog" onClick={() => actions.openDialog('sixWays')}>
+    {words.sixWays}
+  </Button>
+);

@@ -1,0 +1,88 @@
+import { selectHasViolation, showFirstViolation } from '../../../components/violations.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { formatCount } from '../../../../narration/index.ts';
+import { catalog, isEarlyCheck, mainViolation, useStore } from '../../../store/index.ts';
+import styles from './SafetyStrip.module.css';
+
+const words = {
+  properties: 'Safety properties',
+  tick: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is broken'}`,
+  holds: 'Safety holds',
+  broken: (name = 'Safety') => `${name} broken`,
+  checkedAt: (events: string) => `checked at ${events} events`,
+  showMe: 'Show me',
+  sixth: (text: string) => `Linearizability ${text}`,
+  notLinearizable: 'Not linearizable',
+  undecided: 'answers undecided',
+} as const;
+
+const PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
+
+export const LINEARIZABILITY = {
+  checking: { holds: null, text: 'is being checked' },
+  undecided: { holds: null, text: 'is undecided' },
+  linearizable: { holds: true, text: 'holds' },
+  notLinearizable: { holds: false, text: 'is broken' },
+} as const;
+
+/**
+ * Always shown: five ticks in a fixed order, a sixth when clients' results are checked, and a button that shows what broke.
+ * An early check has no tick; the text names it for as long as all five properties hold.
+ */
+export function SafetyStrip() {
+  const violations = useStore((state) => state.violations);
+  const broken = new Set(violations.map(({ check }) => check));
+  const verdict = useStore((state) => state.verdict);
+  const sixth = verdict.kind !== 'unchecked' && LINEARIZABILITY[verdict.kind];
+  const isBroken = useStore(selectHasViolation);
+  const main = mainViolation(violations)?.check;
+  const early = catalog.checks.find(({ id }) => id === main && isEarlyCheck(id));
+  return (
+    <section className={styles.strip} aria-label={words.properties} data-broken={isBroken}>
+      <ul className={styles.ticks}>
+        {PROPERTIES.map(({ id, label }) => (
+          <li key={id} title={words.tick(label, !broken.has(id))}>
+            <CheckMark holds={!broken.has(id)} label={words.tick(label, !broken.has(id))} />
+          </li>
+        ))}
+        {sixth && (
+          <li className={styles.sixth} title={words.sixth(sixth.text)}>
+            <CheckMark holds={sixth.holds} label={words.sixth(sixth.text)} />
+          </li>
+        )}
+      </ul>
+      <b>{!isBroken ? words.holds : broken.size > 0 ? words.broken(early?.label) : words.notLinearizable}</b>
+      {!isBroken ? (
+        <CheckedAt />
+      ) : (
+        <Button className={styles.show} onClick={showFirstViolation}>
+          {words.showMe}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+function CheckedAt() {
+  const text = useStore(({ verdict, events }) =>
+    verdict.kind === 'undecided' ? words.undecided : words.checkedAt(formatCount(events)),
+  );
+  return <span className={styles.checked}>{text}</span>;
+}
+
+const QUESTION_MARK = 'M7 7.5c0-4 6-4 6 0c0 2-3 2-3 4.5M10 13.8v2';
+
+/** A box with a tick, a cross on danger, or a question mark where nobody knows. */
+export const CheckMark = ({ holds, label }: { holds: boolean | null; label?: string }) => (
+  <svg
+    className={styles.tick}
+    data-holds={holds}
+    width="20"
+    height="20"
+    viewBox="0 0 20 20"
+    {...(label ? { role: 'img', 'aria-label': label } : { 'aria-hidden': true })}
+  >
+    <rect x="0.75" y="0.75" width="18.5" height="18.5" rx="4" />
+    <path d={holds === null ? QUESTION_MARK : holds ? 'M5.5 10.5l3 3 6-7.5' : 'M6 6l8 8M14 6l-8 8'} />
+  </svg>
+);

@@ -1,0 +1,205 @@
+import { type ReactNode, useMemo, useState } from 'react';
+import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
+import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useEventRow } from '../../../hooks/use-event-row.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import {
+  formatClock,
+  formatCount,
+  namedViolationSentence,
+  plural,
+  ruleText,
+  sentenceOf,
+  violationHeadline,
+} from '../../../../narration/index.ts';
+import { brokenRuleText } from '../../../../narration/rules/broken-rules.ts';
+import type { MutantId } from '../../../../raft/mutants/index.ts';
+import type { EventId, Violation } from '../../../../sim/state/types.ts';
+import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInfo } from '../../../store/index.ts';
+import { PanelNote, TabScrollArea, SelectionTitle } from '../shared/parts.tsx';
+import { ConflictingDecisions } from './ConflictingDecisions.tsx';
+import { LinearizabilitySection } from './LinearizabilitySection.tsx';
+import { LINEARIZABILITY, CheckMark } from './SafetyStrip.tsx';
+import styles from './SafetyTab.module.css';
+
+const words = {
+  allHold: (events: string) => `All five hold, checked at ${events} events.`,
+  ok: 'holds',
+  times: (n: number) => `broken ${n} ${plural(n, 'time', 'times')}`,
+  statement: (text: string, section: string) => `${text} (${section})`,
+  nextPair: (n: number, of: number) => `Next pair (${n} of ${of})`,
+  never: (property: string) => `${property} says this never happens.`,
+  early: 'This check is not one of the five properties in Figure 3. It can fail while they all still hold.',
+  pair: 'The two events that exclude each other',
+  single: 'The event that breaks it',
+  event: (id: string) => `Event ${id}`,
+  ruleOff: (rule: string, short: string, section: string) => `${rule} is off: ${short} (${section})`,
+  replay: 'Switch on and replay',
+  compareBoth: 'Compare both',
+  linearizability: 'Linearizability',
+  promise:
+    'The promise to clients: each operation seems to happen once, at one moment between its call and its answer. (§8)',
+} as const;
+
+/** Whether the run is safe: what each property says, and where one broke the two events that exclude each other. */
+export function SafetyTab() {
+  const violations = useStore((state) => state.violations);
+  const unsafe = useStore((state) => state.unsafe);
+  // Another branch has another verdict, which stands at the top.
+  const branch = useStore((state) => state.branch);
+  return (
+    // Where it is higher than its room it scrolls by keys too: nothing in it takes the focus.
+    <TabScrollArea key={branch} className={styles.panel} tabIndex={violations.length === 0 ? 0 : undefined}>
+      {violations.length === 0 ? (
+        <>
+          <LinearizabilitySection />
+          <AllHold />
+        </>
+      ) : (
+        <Conflicts violations={violations}>
+          {unsafe.map((id) => (
+            <RuleOffCard key={id} id={id} />
+          ))}
+        </Conflicts>
+      )}
+      {violations.length > 0 && <LinearizabilitySection />}
+      <ul className={styles.properties}>
+        {catalog.checks.map(({ id, label, section, statement }) => {
+          const times = violations.filter(({ check }) => check === id).length;
+          if (times === 0 && isEarlyCheck(id)) return null;
+          return (
+            <li key={id}>
+              <CheckMark holds={times === 0} />
+              <div>
+                <b>{label}</b> <span>{times === 0 ? words.ok : words.times(times)}</span>
+                <p>{words.statement(statement, section)}</p>
+                {isEarlyCheck(id) && <p>{words.early}</p>}
+              </div>
+            </li>
+          );
+        })}
+        <Linearizability />
+      </ul>
+    </TabScrollArea>
+  );
+}
+
+function Linearizability() {
+  const kind = useStore((state) => state.verdict.kind);
+  if (kind === 'unchecked') return null;
+  const { holds, text } = LINEARIZABILITY[kind];
+  return (
+    <li>
+      <CheckMark holds={holds} />
+      <div>
+        <b>{words.linearizability}</b> <span>{text}</span>
+        <p>{words.promise}</p>
+      </div>
+    </li>
+  );
+}
+
+function AllHold() {
+  return <PanelNote size="lead">{words.allHold(formatCount(useStore((state) => state.events)))}</PanelNote>;
+}
+
+/** One broken property, one pair, and what it comes from; further pairs one by one. */
+function Conflicts({ violations, children }: { violations: readonly Violation[]; children: ReactNode }) {
+  const [at, setAt] = useState<number | null>(null);
+  const shown = Math.min(at ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
+  return (
+    <>
+      <Conflict violation={violations[shown]!} />
+      {children}
+      {violations.length > 1 && (
+        <Button onClick={() => setAt((shown + 1) % violations.length)}>
+          {words.nextPair(shown + 1, violations.length)}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** What broke, and the two decisions behind it; of another kind, the two events as numbered cards. */
+function Conflict({ violation }: { violation: Violation }) {
+  const { check, against, event, index } = violation;
+  const question = useMemo(() => ({ about: 'event', event }) as const, [event]);
+  const clashes = useWorkerQuery(actions.fetchExplanation, question)?.clashes ?? [];
+  const clash = clashes.find((one) => one.violation.check === check && one.violation.index === index);
+  const property = catalog.checks.find(({ id }) => id === check)!;
+  const events = [against, event].filter((id) => id >= 0);
+  if (clash) return <ConflictingDecisions clash={clash} />;
+  return (
+    <section>
+      <SelectionTitle
+        title={<NarrationText parts={violationHeadline(violation)} />}
+        lead={isEarlyCheck(check) ? namedViolationSentence(violation) : words.never(property.label)}
+      />
+      <ol className={styles.pair} aria-label={events.length === 2 ? words.pair : words.single}>
+        {events.map((id, i) => (
+          <li key={id}>
+            <Card event={id} number={i + 1} />
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Card({ event, number }: { event: EventId; number: number }) {
+  const row = useEventRow(event);
+  const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1)) === event;
+  const sentence = row && sentenceOf(broughtAbout(row));
+  return (
+    <button
+      type="button"
+      className={styles.card}
+      aria-pressed={chosen}
+      onClick={() => actions.select({ kind: 'event', event })}
+    >
+      <span className={styles.number}>{number}</span>
+      <span className={styles.text}>
+        <b>{sentence ? <NarrationText parts={sentence.headline} /> : words.event(formatCount(event))}</b>
+        {sentence && sentence.reason.length > 0 && (
+          <span>
+            <NarrationText parts={sentence.reason} bullets />
+          </span>
+        )}
+      </span>
+      {row && <span className={styles.clock}>{formatClock(row.at)}</span>}
+    </button>
+  );
+}
+
+/** The violation itself is told above the cards; a card tells the act that brought it about. */
+function broughtAbout<Row extends { readonly happenings: readonly { readonly what: string }[] }>(row: Row): Row {
+  const acts = row.happenings.filter(({ what }) => what !== 'violates');
+  return acts.length === 0 ? row : { ...row, happenings: acts };
+}
+
+/** The branch in which the rule is on from the start, where there is one. */
+const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo | undefined =>
+  branches.find(({ act }) => act?.name === 'setRule' && act.args['rule'] === rule && act.args['state'] === 'on');
+
+/** What a rule that is off would have asked, and what would have become of the run with it. */
+function RuleOffCard({ id }: { id: MutantId }) {
+  const branches = useStore((state) => state.branches);
+  const { rule, short, help } = brokenRuleText(id);
+  const replayed = replayOf(branches, id);
+  return (
+    <section>
+      <RuleCard rule={rule} title={words.ruleOff(rule, short, ruleText(rule)!.section)}>
+        {help}
+      </RuleCard>
+      <div className={styles.acts}>
+        <Button look="primary" onClick={() => (replayed ? actions.showBranch(replayed.id) : actions.replayWith(id))}>
+          {words.replay}
+        </Button>
+        <Button onClick={() => (replayed ? actions.compareWith(replayed.id) : actions.replayWith(id, true))}>
+          {words.compareBoth}
+        </Button>
+      </div>
+    </section>
+  );
+}

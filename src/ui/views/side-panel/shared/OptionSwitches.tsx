@@ -1,0 +1,62 @@
+import { useId } from 'react';
+import type { OptionDefinition } from '../../../../history/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { useCommand } from './CommandButtons.tsx';
+import { RejectionMessage } from './parts.tsx';
+import styles from '../rules/ProtocolOptions.module.css';
+
+const words = {
+  on: 'On',
+  off: 'Off',
+  openRule: (rule: string) => `Open ${rule} in Rules`,
+} as const;
+
+/** Options, each with its rule and its switch. */
+export function OptionSwitches({ options }: { readonly options: readonly OptionDefinition[] }) {
+  const switches = useStore((state) => state.network.options);
+  const { run, problem } = useCommand();
+  return (
+    <>
+      <ul className={styles.switches}>
+        {options.map(({ id, ...option }) => (
+          <Switch
+            key={id}
+            {...option}
+            on={switches[id]}
+            onChange={(on) => void run('setOption', { option: id, state: on ? 'on' : 'off' })}
+          />
+        ))}
+      </ul>
+      <RejectionMessage text={problem} />
+    </>
+  );
+}
+
+interface SwitchProps extends Pick<OptionDefinition, 'label' | 'rule' | 'words'> {
+  readonly on: boolean;
+  readonly onChange: (on: boolean) => void;
+}
+
+function Switch({ label, rule, words: help, on, onChange }: SwitchProps) {
+  const id = useId();
+  return (
+    <li>
+      <div>
+        <label htmlFor={id}>{label}</label>
+        <button type="button" title={words.openRule(rule)} onClick={() => actions.openRule(rule)}>
+          {rule}
+        </button>
+        <p id={`${id}-help`}>{help}</p>
+      </div>
+      <span aria-hidden="true">{on ? words.on : words.off}</span>
+      <input
+        id={id}
+        type="checkbox"
+        role="switch"
+        aria-describedby={`${id}-help`}
+        checked={on}
+        onChange={(event) => onChange(event.currentTarget.checked)}
+      />
+    </li>
+  );
+}

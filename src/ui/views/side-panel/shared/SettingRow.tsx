@@ -1,0 +1,142 @@
+import { memo, useEffect, useRef, useState } from 'react';
+import { useRequestedSetting } from '../../../components/asked-dial.ts';
+import { NumberField, Slider } from '../../../kit/controls/index.ts';
+import { valueAfterSliderMove, sliderPositionOf, SLIDER_STEPS } from '../../../geometry/slider-scale.ts';
+import { formatPerMille, formatSpan } from '../../../../narration/index.ts';
+import type { SettingDefinition } from '../../../../history/index.ts';
+import type { SettingId, Settings } from '../../../../sim/state/types.ts';
+import { actions } from '../../../store/index.ts';
+import { RejectionMessage, PanelNote } from './parts.tsx';
+import styles from '../network/NetworkTab.module.css';
+
+const words = {
+  figure: (dial: string) => `${dial}, figure`,
+  outOfRange: (dial: string, min: number, max: number, unit: string) =>
+    `${dial} must lie between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
+  notWhole: (dial: string, min: number, max: number) => `${dial} must be a whole number from ${min} to ${max}.`,
+  verdict: {
+    stable: (trip: string, timeout: string) =>
+      `Worst round trip ${trip}, shortest election timeout ${timeout}: time enough to collect votes.`,
+    tight: (trip: string, timeout: string) =>
+      `Worst round trip ${trip}, shortest election timeout ${timeout}: elections may have to repeat.`,
+    hopeless: (trip: string, timeout: string) =>
+      `Shortest round trip ${trip}, longest election timeout ${timeout}: no vote of another server comes in time.`,
+    heartbeats: (interval: string, timeout: string) =>
+      `Heartbeats come up to ${interval} apart, shortest election timeout ${timeout}: leaders can lose office without a fault.`,
+    noSpread: 'All timeouts are equal: followers may time out together and split the vote, again and again.',
+    loss: (share: string) => `About ${share} of all messages never arrive.`,
+    allLost: 'No message arrives at all, so no server gets the vote of another.',
+  },
+} as const;
+
+interface Props {
+  readonly dial: SettingDefinition;
+  /** In stored units. */
+  readonly value: number;
+  /** What the dials as they stand mean for the run; '' for nothing to say here. */
+  readonly verdict: string;
+  /** The one client for which it is turned; 0 for all. */
+  readonly client?: number;
+}
+
+/** A dial as a slider and as a field. Turning it is one command, made when the hand lets go. */
+export const SettingRow = memo(function DialRow({ dial, value, verdict, client = 0 }: Props) {
+  const [dragged, setDragged] = useState<number | null>(null);
+  const [problem, setProblem] = useState('');
+  const shown = (dragged ?? value) / perShown(dial);
+  const row = useRef<HTMLDivElement>(null);
+  const isAsked = useRequestedSetting((asked) => asked.dial === dial.id);
+  useEffect(() => {
+    if (!isAsked) return;
+    useRequestedSetting.setState({ dial: null });
+    row.current?.scrollIntoView({ block: 'center' });
+    row.current?.querySelector<HTMLElement>('input:not([type=range])')?.focus();
+  }, [isAsked]);
+
+  const set = async (next: number): Promise<string> => {
+    if (next === value) return '';
+    return client === 0
+      ? actions.setDial(dial.id, next)
+      : actions.command('setClientDial', { client, dial: dial.id, value: next });
+  };
+  const letGo = async () => {
+    if (dragged === null) return;
+    setProblem(await set(dragged));
+    setDragged(null);
+  };
+  const typed = (figure: number): string | Promise<string> => {
+    setProblem('');
+    const next = Math.round(figure * perShown(dial));
+    if (perShown(dial) === 1 && !Number.isInteger(figure)) return words.notWhole(dial.label, dial.min, dial.max);
+    const isInside = next >= dial.min && next <= dial.max;
+    return isInside
+      ? set(next)
+      : words.outOfRange(dial.label, dial.min / perShown(dial), dial.max / perShown(dial), unitOf(dial));
+  };
+  return (
+    <div
+      ref={row}
+      className={styles.dial}
+      onPointerUp={() => void letGo()}
+      onKeyUp={() => void letGo()}
+      onBlur={() => void letGo()}
+    >
+      <Slider
+        label={dial.label}
+        value={sliderPositionOf(dial, dragged ?? value)}
+        min={0}
+        max={SLIDER_STEPS}
+        step={1}
+        text={`${shown} ${unitOf(dial)}`}
+        onChange={(position) => setDragged(valueAfterSliderMove(dial, dragged ?? value, position))}
+        beside={
+          <NumberField label={words.figure(dial.label)} quiet value={shown} unit={unitOf(dial)} onCommit={typed} />
+        }
+      />
+      <PanelNote size="small">{dial.words}</PanelNote>
+      {verdict && <p className={styles.verdict}>{verdict}</p>}
+      <RejectionMessage text={problem} />
+    </div>
+  );
+});
+
+/** What stands behind a figure, and how many stored units it has: a percent is 10 parts per thousand. */
+const UNITS = {
+  ms: { shown: 'ms', size: 1000 },
+  perMille: { shown: '%', size: 10 },
+  perSecond: { shown: 'a second', size: 1 },
+  count: { shown: '', size: 1 },
+  entries: { shown: 'entries', size: 1 },
+} as const satisfies Record<SettingDefinition['unit'], object>;
+const perShown = ({ unit }: SettingDefinition): number => UNITS[unit].size;
+const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].shown;
+
+/** There is time enough for an election when this many round trips fit into the shortest timeout. */
+const ROOM = 5;
+
+/** What the dials mean for the run (EL-7: broadcastTime << electionTimeout), as one sentence beside the dial. */
+export function settingVerdicts(dials: Settings): Readonly<Partial<Record<SettingId, string>>> {
+  const said: Partial<Record<SettingId, string>> = { jitter: roundTrip(dials) };
+  const { verdict } = words;
+  const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = dials;
+  if (loss > 0) said.loss = loss === 1000 ? verdict.allLost : verdict.loss(formatPerMille(loss));
+  if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0) said.electionTimeoutMax = verdict.noSpread;
+  // The latency is the same for all of them, so it does not move them apart.
+  const silence = heartbeatInterval + timerJitter + jitter;
+  if (silence >= electionTimeoutMin)
+    said.heartbeatInterval = verdict.heartbeats(formatSpan(silence), formatSpan(electionTimeoutMin));
+  return said;
+}
+
+/** Candidate and voter each write to disk before they speak. */
+function roundTrip(dials: Settings): string {
+  const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = dials;
+  const { verdict } = words;
+  const best = 2 * (latency + diskLatency);
+  const longest = electionTimeoutMax + timerJitter;
+  if (best >= longest) return verdict.hopeless(formatSpan(best), formatSpan(longest));
+  const worst = best + 2 * jitter;
+  const trip = formatSpan(worst);
+  const timeout = formatSpan(electionTimeoutMin);
+  return worst * ROOM <= electionTimeoutMin ? verdict.stable(trip, timeout) : verdict.tight(trip, timeout);
+}

@@ -1,0 +1,185 @@
+/** Answers about the scene's moment, as the worker would give them. */
+import type { Happening } from '../../../../history/describe/happening.ts';
+import type { EventRow } from '../../../../sim/state/types.ts';
+import type {
+  NextEventChoice,
+  BranchComparison,
+  EventDetail,
+  Explanation,
+  ServerKnowledge,
+  CausalLink,
+  RuleCount,
+} from '../../../store/index.ts';
+import { scene, makeServer } from '../../../testing/scene.ts';
+
+const MS = 1000;
+
+export const makeEventRow = (
+  id: number,
+  at: number,
+  server: number,
+  happening: Happening,
+  more: Partial<EventRow> = {},
+): EventRow => ({
+  ...{ id, at: at * MS, server, kind: 'deliver', cause: id - 1, previous: id - 1, message: 0, marks: 0, fired: [] },
+  happenings: [happening],
+  ...more,
+});
+
+const cut = makeEventRow(100, 1104, 0, {
+  what: 'commanded',
+  name: 'partition',
+  args: {
+    sides: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+  },
+  refusal: null,
+});
+const times = scene.feed.rows[1]!;
+/** S3's vote, the event of the main picture. */
+export const voteEvent = scene.feed.rows[0]!;
+const link = (row: EventRow, by: CausalLink['by']): CausalLink => ({ row, by });
+
+export const voteExplanation: Explanation = {
+  question: { about: 'event', event: voteEvent.id },
+  now: scene.clock,
+  event: voteEvent,
+  causes: [link(cut, 'silence'), link(times, 'message'), link(voteEvent, 'self')],
+  effects: [
+    makeEventRow(144, 1298, 4, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }),
+  ],
+  onTheirWay: [{ message: 77, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
+  decision: null,
+  clashes: [],
+  absence: null,
+};
+
+/** Eight causes: more than are shown at once. */
+export const longExplanation: Explanation = {
+  ...voteExplanation,
+  causes: [
+    ...[10, 20, 30, 40, 50, 60].map((id) =>
+      link(makeEventRow(id, 500 + id, 1, { what: 'sendsHeartbeats', term: 3, entries: 0 }), 'timer'),
+    ),
+    ...voteExplanation.causes.slice(1),
+  ],
+};
+
+export const notCommittedExplanation: Explanation = {
+  question: { about: 'entry', server: 1, index: 6, term: 3 },
+  now: scene.clock,
+  event: makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
+  causes: [
+    link(makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self'),
+  ],
+  effects: [],
+  onTheirWay: [],
+  decision: null,
+  clashes: [],
+  absence: {
+    ...{
+      kind: 'notCommitted',
+      index: 6,
+      term: 3,
+      copies: 2,
+      needed: 3,
+      everywhere: false,
+      leader: 1,
+      leaderTerm: 3,
+      blocked: 'unreached',
+      own: 0,
+    },
+    missing: [
+      { server: 3, because: 'cut', at: Infinity },
+      { server: 4, because: 'cut', at: Infinity },
+      { server: 5, because: 'down', at: Infinity },
+    ],
+  },
+};
+
+export const noLeaderExplanation: Explanation = {
+  ...{ question: { about: 'leader' }, now: scene.clock, event: null, causes: [], effects: [], onTheirWay: [] },
+  decision: null,
+  clashes: [],
+  absence: {
+    ...{ kind: 'noLeader', needed: 3, next: 5, at: 1300 * MS, manual: false },
+    ...{ leader: 0, leaderTerm: 0, up: 5, most: 3, slow: null, loyal: [], checksQuorum: 'off' },
+    candidates: [
+      {
+        ...{ server: 4, asksFirst: false, term: 4, votes: 1, needed: 2, mayWin: true },
+        missing: [{ server: 3, because: 'onItsWay', at: Infinity, votedFor: 0, leader: 0 }],
+      },
+    ],
+  },
+};
+
+export const voteDetail: EventDetail = {
+  row: voteEvent,
+  before: makeServer(3, { votedFor: 0 }),
+  after: makeServer(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
+  timerBefore: 61 * MS,
+  timerAfter: 207 * MS,
+  ...{ logFirst: 1, logBefore: [1, 1, 2, 3, 3], logAfter: [1, 1, 2, 3, 3] },
+};
+
+export const sampleRuleCounts: readonly RuleCount[] = [
+  { rule: 'RV-3', acted: 4, refused: 2 },
+  { rule: 'EL-1', acted: 1, refused: 0 },
+  { rule: 'CM-1', acted: 0, refused: 2 },
+];
+
+const deliver = (message: number, then: Happening, server: number): NextEventChoice => ({
+  what: { kind: 'message', message },
+  acts: [
+    { name: 'deliver', args: { message } },
+    { name: 'drop', args: { message } },
+  ],
+  then: makeEventRow(141, 1289, server, then),
+  dueAt: Infinity,
+});
+const fire = (server: number, timer: 'election' | 'heartbeat', share: number, then: Happening): NextEventChoice => ({
+  what: { kind: 'timer', server, timer, share },
+  acts: [{ name: timer === 'election' ? 'timeout' : 'heartbeat', args: { server } }],
+  then: makeEventRow(141, 1289, server, then),
+  dueAt: Infinity,
+});
+const starts = { what: 'startsElection', term: 5, waited: 0, again: false } as const;
+
+export const sampleChoices: readonly NextEventChoice[] = [
+  deliver(77, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }, 4),
+  deliver(76, { what: 'votes', candidate: 4, term: 4, again: false }, 5),
+  {
+    what: { kind: 'write', server: 2, lastIndex: 6 },
+    acts: [
+      { name: 'completeWrite', args: { server: 2 } },
+      { name: 'crash', args: { server: 2 } },
+    ],
+    then: makeEventRow(141, 1289, 2, { what: 'writesDisk', last: 6 }),
+    dueAt: Infinity,
+  },
+  fire(1, 'heartbeat', 0.4, { what: 'sendsHeartbeats', term: 3, entries: 0 }),
+  ...[2, 3, 4, 5].map((id) => fire(id, 'election', 0.15 * id, starts)),
+];
+
+export const sampleComparison: BranchComparison = {
+  ...{ a: 1, b: 2, at: 1330 * MS, partAt: 1288 * MS, aEndsAt: null, bEndsAt: null },
+  differences: [
+    { what: 'role', servers: [4], a: 'leader', b: 'candidate' },
+    { what: 'votes', servers: [4], a: 3, b: 2 },
+    { what: 'leaderId', servers: [3, 5], a: 4, b: 0 },
+    { what: 'messages', servers: [], a: 3, b: 1 },
+  ],
+  same: ['currentTerm', 'votedFor', 'log'],
+  atEnds: [],
+};
+
+export const sampleKnowledge: ServerKnowledge = {
+  server: 3,
+  others: [
+    { ...{ server: 1, event: 88, at: 1100 * MS, term: 3 }, role: 'leader', lastIndex: 5 },
+    { ...{ server: 2, event: -1, at: 0, term: 0 }, role: 'unknown', lastIndex: 0 },
+    { ...{ server: 4, event: 133, at: 1283 * MS, term: 4 }, role: 'candidate', lastIndex: 5 },
+  ],
+};

@@ -1,0 +1,67 @@
+import { memo } from 'react';
+import { clientStatusLine, selectClientName } from '../../components/clients/client-status.ts';
+import { clientLineY, type DiagramLayout } from '../../geometry/spacetime/rows.ts';
+import { firstThatFits } from '../../geometry/text-width.ts';
+import type { Micros } from '../../../sim/state/types.ts';
+import { type State, useStore } from '../../store/index.ts';
+import type { DiagramLayerProps } from './diagram.ts';
+import styles from './SpaceTime.module.css';
+import { spaceTimeText } from './text.ts';
+
+/** When a lone writer first writes on this branch; null: never, or the clients have rows of bars. */
+export const selectFirstWrite = ({ run, verdict }: State): Micros | null =>
+  verdict.clients > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
+
+const SIZE = 13.5;
+/** Between the words of one moment and the next. */
+const GAP = 14;
+
+interface ClientRowProps extends DiagramLayerProps {
+  /** Nothing is said. */
+  readonly bare: boolean;
+}
+
+/** Where the client asked or heard something, and what it knew from then on: hollow as long as no answer says that it is done. */
+export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
+  const { diagram, ids, layout, base, scale, viewAs, bare } = props;
+  const known = diagram.dots.flatMap(({ event, at, client }) =>
+    client ? [{ event, x: (at - base) * scale, client }] : [],
+  );
+  return (
+    <g
+      className={styles.client}
+      transform={`translate(0 ${clientLineY(layout, ids.length)})`}
+      data-unknown={viewAs > 0 || undefined}
+    >
+      {known.map(({ event, x, client }, i) => (
+        <g key={event} transform={`translate(${x} 0)`}>
+          <circle r="5" data-state={client.state} />
+          {!bare && viewAs === 0 && (
+            <text x="9" y="18" fontSize={SIZE} data-judges="">
+              {firstThatFits(clientStatusLine(client), (known[i + 1]?.x ?? Infinity) - x - GAP, SIZE)}
+            </text>
+          )}
+        </g>
+      ))}
+    </g>
+  );
+});
+
+/** The client in the gutter. */
+export function ClientHead({ layout }: { readonly layout: DiagramLayout }) {
+  const name = useStore(selectClientName);
+  const selected = useStore((state) => state.selection.kind === 'client');
+  const { gutter, clientRow, row } = layout;
+  const y = clientLineY({ row, clientRow }, 0);
+  return (
+    <>
+      <span className="visually-hidden">{name}</span>
+      <svg className={styles.clientHead} width={gutter} height={clientRow} aria-hidden="true">
+        <g transform={`translate(${gutter / 2} ${y})`} textAnchor="middle" data-selected={selected || undefined}>
+          <rect x="-25" y={-0.28 * clientRow} width="50" height={0.56 * clientRow} rx="4" />
+          <text y="4.8">{spaceTimeText.client}</text>
+        </g>
+      </svg>
+    </>
+  );
+}

@@ -1,0 +1,22 @@
+import { type ReactNode, useMemo } from 'react';
+import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
+import { useEventRow } from '../../hooks/use-event-row.ts';
+import { plainText, sentenceOf } from '../../../narration/index.ts';
+import { type State, useStore } from '../../store/index.ts';
+import { spaceTimeText } from './text.ts';
+
+const selectTerm = (server: number) => (state: State) => state.servers[server]?.currentTerm ?? state.headline.term;
+
+/** The selected event in the largest type; `otherwise` until it is known. */
+export function EventHeadline({ event, otherwise }: { readonly event: number; readonly otherwise: ReactNode }) {
+  const row = useEventRow(event);
+  const term = useStore(useMemo(() => selectTerm(row?.server ?? 0), [row]));
+  if (!row) return otherwise;
+  return (
+    <HeadlineText
+      term={term}
+      text={spaceTimeText.title(plainText(sentenceOf(row).headline))}
+      support={spaceTimeText.support}
+    />
+  );
+}

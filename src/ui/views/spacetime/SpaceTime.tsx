@@ -1,0 +1,172 @@
+import { range } from 'd3';
+import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import type { Point } from '../../geometry/plane.ts';
+import { CLIENT_ROW_ID, clientMessageY, clientRowCount, diagramLayout } from '../../geometry/spacetime/rows.ts';
+import { placedStrokeAt } from '../../geometry/spacetime/strokes.ts';
+import { windowFollowing, NOW_SHARE } from '../../geometry/spacetime/window.ts';
+import { WINDOW_STEPS } from '../../geometry/timeline/window.ts';
+import { actions, live, useStore } from '../../store/index.ts';
+import { ClientRows } from '../../components/client-bars/ClientRows.tsx';
+import { useVisibleClients } from '../../components/client-bars/visible-clients.ts';
+import { useAutomaticStep } from '../../components/timeline/timeline-viewport.ts';
+import { stripOrigin } from '../../components/timeline/tiles.ts';
+import { selectFirstWrite } from './ClientRow.tsx';
+import { type DiagramEvent, diagramPointOf, useDiagram, useStrokePlacement } from './diagram.ts';
+import { EventGrid } from './EventGrid.tsx';
+import { holdWindow, setAutomaticSpan, useFollowPlayhead, useDiagramViewport } from './viewport.ts';
+import { MiniMap } from './MiniMap.tsx';
+import { SpaceTimePlot } from './SpaceTimePlot.tsx';
+import styles from './SpaceTime.module.css';
+import { BackToNow, SpaceTimeToolbar } from './SpaceTimeToolbar.tsx';
+import { useDiagramPointer } from './use-diagram-pointer.ts';
+import { useSize } from '../../hooks/use-size.ts';
+import { useCausalChain } from './use-causal-chain.ts';
+import { spaceTimeText } from './text.ts';
+
+/** Where the diagram stands on a desk of 1440 x 900: what is drawn before the box has been measured. */
+const UNMEASURED = { width: 1020, height: 640 };
+
+/** The window of the timeline is so many times as wide. */
+const CLOSER = 7;
+/** About twenty choices of the manual clock; who wants it closer zooms. */
+const CLOSEST_SPAN = 20_000;
+/** Below this width type and gutter are small. */
+const COMPACT = 600;
+const MARGIN = 20;
+/** With more messages than this in view routine is folded, however far apart it is. */
+const MOST_UNFOLDED = 700;
+/** Under the manual clock each choice takes so long. */
+const STEP = 1000;
+/** A click within so many pixels means the event, or the message. */
+const NEAR = 14;
+
+/**
+ * Servers as lifelines, messages as strokes between sending and arrival (design §4.5). `bare`: within somebody else's
+ * page, without tools and map, and with no words but those of what is selected.
+ */
+export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly bare?: boolean }) {
+  const scroller = useRef<HTMLDivElement>(null);
+  const { width: whole, height } = useSize(scroller, UNMEASURED);
+  const size = useStore((state) => state.size);
+  const viewAs = useStore((state) => state.viewAs);
+  const manual = useStore((state) => state.manual);
+  const compact = bare || whole < COMPACT;
+  const ids = useMemo(() => range(1, size + 1), [size]);
+  const firstWrite = useStore(selectFirstWrite);
+  const hasClient = firstWrite !== null;
+  const rows = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
+  const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.verdict.clients)));
+  const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
+  const width = Math.max(120, whole - layout.gutter - (compact ? 8 : MARGIN));
+
+  const automatic = Math.max(CLOSEST_SPAN, WINDOW_STEPS[useAutomaticStep()]! / CLOSER);
+  useEffect(() => setAutomaticSpan(automatic), [automatic]);
+  const { window: fixed, span, collapsed } = useDiagramViewport();
+  useFollowPlayhead();
+  const { diagram, tile, at } = useDiagram();
+  const window = useMemo(() => fixed ?? windowFollowing(at, span ?? automatic), [fixed, at, span, automatic]);
+  const scale = width / window.span;
+  const leftEdge = useCallback(() => fixed?.from ?? live.playhead - NOW_SHARE * window.span, [fixed, window.span]);
+  const base = stripOrigin(diagram.from, tile);
+
+  const story = useCausalChain();
+  const fold = collapsed || diagram.strokes.length > MOST_UNFOLDED;
+  const [row, next] = [layout.row, manual ? at + STEP : null];
+  const clientY = useCallback(
+    (client: number) => (hasClient || layout.clients.length > 0 ? clientMessageY(layout, size, client) : undefined),
+    [hasClient, layout, size],
+  );
+  const { bands, placed } = useStrokePlacement({
+    diagram,
+    ids,
+    row,
+    clientY,
+    base,
+    scale,
+    fold,
+    tick: row * 0.2,
+    next,
+  });
+  const sides = useStore((state) => state.network.sides);
+  const letters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
+  const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
+
+  /** What lies under the pointer: an event on its row, else a message, else a server's life. */
+  const under = ({ x, y }: Point) => {
+    const left = window.from - base;
+    const point = { x: x + left * scale, y: y - layout.header };
+    const server = rows[Math.min(size, Math.floor(point.y / layout.row))] ?? -1;
+    const time = base + point.x / scale;
+    const { y: middle } = diagramPointOf({ ids, layout, base, scale }, { server, at: time });
+    const onRow = Math.abs(point.y - middle) < Math.max(NEAR, layout.row * 0.2);
+    const near = diagram.dots.filter((dot) => dot.server === server && Math.abs(dot.at - time) * scale < NEAR);
+    const event = onRow ? near.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event : undefined;
+    const message = event === undefined ? placedStrokeAt(placed.strokes, point, NEAR)?.stroke : undefined;
+    const arrival = message && message.end !== 'flying' ? message.endedBy : undefined;
+    return { event: event ?? arrival, message, server, onRow, time };
+  };
+  const pointer = useDiagramPointer(scroller, {
+    gutter: layout.gutter,
+    width,
+    onClick: (point) => {
+      const { event, message, server, onRow } = under(point);
+      if (event !== undefined) actions.select({ kind: 'event', event });
+      else if (message) actions.select({ kind: 'message', message: message.id });
+      else if (onRow && server === CLIENT_ROW_ID) actions.select({ kind: 'client', client: 1 });
+      else if (onRow && ids.includes(server)) actions.select({ kind: 'server', server });
+      else actions.select({ kind: 'none' });
+    },
+    onDoubleClick: (point) => {
+      const { event, message, time } = under(point);
+      holdWindow();
+      if (event !== undefined) actions.seekEvent(event);
+      else if (!message) actions.seek(Math.max(0, Math.round(time)));
+    },
+  });
+
+  return (
+    <section
+      className={styles.spaceTime}
+      aria-label={spaceTimeText.diagram}
+      data-compact={compact || undefined}
+      data-bare={bare || undefined}
+      data-picture="spaceTime"
+    >
+      <div className={styles.toolbar}>{bare ? <BackToNow look="plain" /> : <SpaceTimeToolbar headline={false} />}</div>
+      <div ref={scroller} className={styles.scroller} {...pointer}>
+        <div className={styles.canvas} style={{ height: layout.height }} data-story={story !== null || undefined}>
+          <SpaceTimePlot
+            {...{ diagram, ids, layout, base, scale, viewAs, bands, story, at, compact, bare, firstWrite }}
+            placed={placed}
+            width={width}
+            window={window}
+            follows={fixed === null}
+            focusRing={focusRing}
+          />
+          <EventGrid diagram={diagram} ids={rows} layout={layout} letters={letters} onRing={setFocusRing} />
+          {clients.length > 0 && (
+            <ClientRows
+              rows={clients.length}
+              row={layout.clientRow}
+              top={layout.header + size * row}
+              gutter={layout.gutter}
+              width={width}
+              scale={scale}
+              left={leftEdge}
+            />
+          )}
+        </div>
+      </div>
+      {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={window.span} />}
+      <p className={styles.hintLine} role="status">
+        {diagram.strokesLeftOut
+          ? spaceTimeText.tooMany
+          : diagram.dotsLeftOut
+            ? spaceTimeText.walkedOnly
+            : !collapsed && placed.rounds.ticks.length + placed.rounds.brackets.length > 0
+              ? spaceTimeText.folded
+              : ''}
+      </p>
+    </section>
+  );
+});

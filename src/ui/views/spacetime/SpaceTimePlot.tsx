@@ -1,0 +1,230 @@
+import { memo, useCallback, useMemo } from 'react';
+import { clientLineY, diagramRowY } from '../../geometry/spacetime/rows.ts';
+import { NOW_SHARE, type TimeWindow } from '../../geometry/spacetime/window.ts';
+import type { PlacedStroke, PlacedStrokes } from '../../geometry/spacetime/strokes.ts';
+import type { TimelineBand } from '../../geometry/timeline/partition-bands.ts';
+import { formatClock } from '../../../narration/index.ts';
+import type { Micros } from '../../../sim/state/types.ts';
+import { live, useStore } from '../../store/index.ts';
+import { TimeTicks, PartitionBands, HeartbeatRounds, SlidingStrip } from '../../components/timeline/shapes.tsx';
+import { useTranslateX } from '../../components/timeline/timeline-viewport.ts';
+import { ClientRow } from './ClientRow.tsx';
+import { type DiagramEvent, diagramPointOf, type AnnotatedLayerProps } from './diagram.ts';
+import { Annotations } from './Annotations.tsx';
+import { EdgeTerms, Lifelines, LifelineMarks } from './lifelines.tsx';
+import { CausalChainHalo, MessageStrokes, ElectionTimerLines } from './strokes.tsx';
+import { isInChain, type HighlightedChain } from './use-causal-chain.ts';
+import { spaceTimeText } from './text.ts';
+import lines from '../../components/timeline/shapes.module.css';
+import styles from './SpaceTime.module.css';
+
+export interface SpaceTimePlotProps extends AnnotatedLayerProps {
+  readonly placed: PlacedStrokes;
+  readonly width: number;
+  readonly window: TimeWindow;
+  readonly follows: boolean;
+  readonly focusRing: DiagramEvent | null;
+}
+
+/** Pixels for the words behind the now-line. */
+const NOTE_ROOM = 220;
+
+/** The moving picture right of the servers; pointers alone look at it, the grid carries names and focus. */
+export const SpaceTimePlot = memo(function Plot(props: SpaceTimePlotProps) {
+  const { placed, width, window, follows, focusRing } = props;
+  const { diagram, bands, story, ids, layout, base, scale, at, viewAs, compact, bare, firstWrite } = props;
+  const { header, row } = layout;
+  const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
+  const end = useStore((state) => state.end.now);
+  const behind = useStore((state) => !state.playing && state.events < state.end.events);
+  const { told, others, faint } = useMemo(() => sorted(placed.strokes, story, viewAs, at), [placed, story, viewAs, at]);
+
+  const places = { ids, layout, base, scale };
+  const drawing = { ...places, diagram, viewAs };
+  const telling = { ...drawing, bands, story, at, compact, bare, firstWrite };
+  const clientY = firstWrite === null ? null : clientLineY(layout, ids.length);
+  const focus = focusRing && diagramPointOf(places, focusRing);
+  const seenFrom = follows ? at - NOW_SHARE * window.span : window.from;
+  // Nothing steps back for a story that is out of sight.
+  const seen = story !== null && isInView(story, told, seenFrom, seenFrom + window.span);
+  const saidOfCuts = viewAs === 0 && !bare ? bands : NO_BANDS;
+  // Beyond the known there is room for what slides into view until the next look.
+  const drawnTo = Math.max(diagram.to, seenFrom + 2 * window.span);
+  const bandLayer = (
+    <g transform={`translate(${(diagram.from - base) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
+      <PartitionBands bands={bands} from={diagram.from} to={drawnTo} scale={scale} row={row} />
+    </g>
+  );
+  const below = (ahead: boolean) => (
+    <>
+      <MessageStrokes strokes={faint} look="unknown" ahead={ahead} />
+      <MessageStrokes strokes={others} look={seen ? 'faint' : 'plain'} ahead={ahead} />
+      <MessageStrokes strokes={told} look="told" ahead={ahead} />
+    </>
+  );
+  return (
+    <div className={styles.plot} style={{ left: layout.gutter, width, height: layout.height }} aria-hidden="true">
+      <SlidingStrip moving={ground} top={header}>
+        <TimeTicks base={base} from={diagram.from} to={drawnTo} scale={scale} rows={row * ids.length} />
+      </SlidingStrip>
+      <div className={styles.clip} ref={past}>
+        <SlidingStrip moving={pastStrip} top={header}>
+          {bandLayer}
+          {below(false)}
+          <Lifelines {...drawing} until={drawnTo} />
+          {firstWrite !== null && (
+            <path
+              className={styles.clientLife}
+              d={`M${(firstWrite - base) * scale},${clientY}H${(drawnTo - base) * scale}`}
+            />
+          )}
+          <HeartbeatRounds rounds={placed.rounds} rise={layout.leader / 2 + 2} />
+        </SlidingStrip>
+      </div>
+      <div className={styles.clip} ref={future} data-beyond="">
+        <SlidingStrip moving={futureStrip} top={header}>
+          {bandLayer}
+          {behind && (
+            <g className={styles.known}>
+              <Lifelines {...drawing} until={Math.min(end, drawnTo)} />
+            </g>
+          )}
+          {below(true)}
+        </SlidingStrip>
+      </div>
+      <SlidingStrip moving={whole} top={header}>
+        <CausalChainHalo {...places} told={told} story={story} />
+        <ElectionTimerLines {...places} story={story} at={at} />
+        <LifelineMarks {...drawing} />
+        {clientY !== null && <ClientRow {...drawing} bare={bare} />}
+        <CutWords bands={saidOfCuts.filter((band) => band.at > seenFrom)} x={(band) => (band.at - base) * scale} />
+        <Annotations {...telling} told={told} others={others} seenFrom={seenFrom} seenTo={seenFrom + window.span} />
+        {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
+      </SlidingStrip>
+      <div ref={line} className={styles.line}>
+        <NowLine
+          layout={layout}
+          ids={ids}
+          clientY={clientY}
+          width={width}
+          behind={behind}
+          compact={compact}
+          room={(seenFrom + window.span - at) * scale > NOTE_ROOM}
+        />
+      </div>
+      <svg className={lines.still} width={1} height={layout.height}>
+        <g transform={`translate(0 ${header})`}>
+          <CutWords
+            bands={saidOfCuts.filter(({ at: cut, until }) => cut <= seenFrom && until > seenFrom)}
+            x={() => 0}
+          />
+        </g>
+      </svg>
+      <EdgeTerms diagram={diagram} ids={ids} layout={layout} left={seenFrom} scale={scale} viewAs={viewAs} />
+    </div>
+  );
+});
+
+const STRIPS = ['ground', 'past', 'pastStrip', 'future', 'futureStrip', 'whole', 'line'] as const;
+
+/**
+ * Moves the strips under the now-line. The past is clipped at the now-line, and so is the future: each clip is as wide as
+ * the plot and slides with the line, its strip slides back.
+ */
+function useStrips({ base, scale, width, window, follows }: SpaceTimePlotProps) {
+  const from = follows ? null : window.from;
+  const places = useCallback(() => {
+    const now = live.playhead;
+    const shift = Math.round((base - (from ?? now)) * scale + (from === null ? NOW_SHARE * width : 0));
+    const line = Math.round((now - base) * scale) + shift;
+    const clip = Math.max(0, Math.min(width, line));
+    return {
+      ground: shift,
+      past: clip - width,
+      pastStrip: width - clip + shift,
+      future: clip,
+      futureStrip: shift - clip,
+      whole: shift,
+      line,
+    };
+  }, [base, scale, width, from]);
+  return useTranslateX(STRIPS, places);
+}
+
+const NO_BANDS: readonly TimelineBand[] = [];
+
+/** Where a cut begins, or at the left edge as long as it lasts. */
+function CutWords({
+  bands,
+  x,
+}: {
+  readonly bands: readonly TimelineBand[];
+  readonly x: (band: TimelineBand) => number;
+}) {
+  const hasClients = useStore((state) => state.verdict.clients > 0);
+  return bands.map((band) => (
+    <text key={`${band.at} ${band.y}`} className={styles.cutWords} x={x(band) + 14} y={band.y - 9}>
+      {hasClients ? spaceTimeText.cutOfServers : spaceTimeText.cut}
+    </text>
+  ));
+}
+
+interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'width' | 'compact'> {
+  readonly clientY: number | null;
+  readonly behind: boolean;
+  /** There is room for words behind the line. */
+  readonly room: boolean;
+}
+
+/** The present, the rows ahead of it, and what they mean. */
+function NowLine({ layout, ids, clientY, width, behind, compact, room }: NowLineProps) {
+  const { header, row, height } = layout;
+  const clock = useStore((state) => formatClock(state.clock));
+  const manual = useStore((state) => state.manual);
+  const wide = compact ? 44 : Math.max(120, 9 * clock.length + 62);
+  return (
+    <svg width="1" height={height}>
+      {ids.map((id, i) => (
+        <path key={id} className={lines.dotted} d={`M0,${header + diagramRowY(i, row)}H${width}`} />
+      ))}
+      {clientY !== null && <path className={lines.dotted} d={`M0,${header + clientY}H${width}`} />}
+      <path className={styles.now} d={`M0,${compact ? 4 : 20}V${height + 6}`} />
+      <rect className={styles.flag} x="-2" y={compact ? 0 : 6} width={wide} height={compact ? 20 : 26} rx="3" />
+      <text className={styles.flagText} x={wide / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
+        {compact ? spaceTimeText.now('').replace(/ +s$/, '') : spaceTimeText.now(clock)}
+      </text>
+      {!compact && room && (
+        <text className={styles.note} x="18" y={header + 12}>
+          {(behind ? spaceTimeText.known : manual ? spaceTimeText.chosen : spaceTimeText.ahead).map((text, i) => (
+            <tspan key={text} x="18" dy={i * 18}>
+              {text}
+            </tspan>
+          ))}
+        </text>
+      )}
+    </svg>
+  );
+}
+
+/** Whether anything of a story lies from `from` to `to`. */
+function isInView({ events }: HighlightedChain, told: readonly PlacedStroke[], from: Micros, to: Micros): boolean {
+  const isThere = ({ at }: { readonly at: Micros }) => at >= from && at <= to;
+  return (
+    [...events.values()].some(isThere) || told.some(({ stroke: { sentAt, endAt } }) => sentAt <= to && endAt >= from)
+  );
+}
+
+/** told: of the story; faint: what the server through whose eyes we look cannot know of; others: all else. */
+function sorted(strokes: readonly PlacedStroke[], story: HighlightedChain | null, viewAs: number, at: Micros) {
+  const told: PlacedStroke[] = [];
+  const others: PlacedStroke[] = [];
+  const faint: PlacedStroke[] = [];
+  for (const placed of strokes) {
+    const { from, to, end, endAt } = placed.stroke;
+    const known = viewAs === 0 || from === viewAs || (to === viewAs && end === 'arrived' && endAt <= at);
+    if (!known) faint.push(placed);
+    else if (story && isInChain(story, placed.stroke)) told.push(placed);
+    else others.push(placed);
+  }
+  return { told, others, faint };
+}

@@ -1,0 +1,193 @@
+/** What is known of the stretch in view, as one diagram: whole lives, each message once, each event once. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Point } from '../../geometry/plane.ts';
+import { CLIENT_ROW_ID, clientMessageY, type DiagramLayout, diagramRowY } from '../../geometry/spacetime/rows.ts';
+import { type StrokePlacementInput, placeStrokes } from '../../geometry/spacetime/strokes.ts';
+import { tilingOf } from '../../geometry/spacetime/window.ts';
+import {
+  type TimelineBand,
+  partitionBandsOf,
+  type LinkCutInterval,
+  stopAtBands,
+} from '../../geometry/timeline/partition-bands.ts';
+import { joinPieces, type RolePiece } from '../../geometry/timeline/role-bars.ts';
+import type { Micros } from '../../../sim/state/types.ts';
+import {
+  actions,
+  type TimelineEvent,
+  type State,
+  type TimelineMessage,
+  type TimelineData,
+  type TimelineMark,
+  useStore,
+} from '../../store/index.ts';
+import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/refresh.ts';
+import { areSameTiles, type TimelineTile, TileCache } from '../../components/timeline/tiles.ts';
+import { visibleWindow, useDiagramViewport } from './viewport.ts';
+import type { HighlightedChain } from './use-causal-chain.ts';
+
+export interface SpaceTimeData {
+  readonly from: Micros;
+  readonly to: Micros;
+  /** By server id. */
+  readonly lives: ReadonlyMap<number, readonly RolePiece[]>;
+  readonly strokes: readonly TimelineMessage[];
+  readonly marks: readonly TimelineMark[];
+  readonly cuts: readonly LinkCutInterval[];
+  /** In the order of time. */
+  readonly dots: readonly TimelineEvent[];
+  readonly strokesLeftOut: boolean;
+  readonly dotsLeftOut: boolean;
+}
+
+/** Where things stand on the diagram. */
+export interface DiagramCoordinates {
+  readonly ids: readonly number[];
+  readonly layout: DiagramLayout;
+  /** Time at x = 0. */
+  readonly base: Micros;
+  /** Pixels per microsecond. */
+  readonly scale: number;
+}
+/** Where on its server's row, or on the client's, something stands that happened then. */
+export const diagramPointOf = (
+  { ids, layout, base, scale }: DiagramCoordinates,
+  { server, at, atClient = 0 }: DiagramEvent,
+): Point => ({
+  x: (at - base) * scale,
+  y:
+    server === CLIENT_ROW_ID
+      ? (clientMessageY(layout, ids.length, atClient) ?? ids.length * layout.row)
+      : diagramRowY(ids.indexOf(server), layout.row),
+});
+export interface DiagramEvent {
+  /** Or `CLIENT`. */
+  readonly server: number;
+  readonly atClient?: number;
+  readonly at: Micros;
+}
+
+export interface DiagramLayerProps extends DiagramCoordinates {
+  readonly diagram: SpaceTimeData;
+  /** The server through whose eyes we look; 0 = nobody's. */
+  readonly viewAs: number;
+}
+/** A diagram with what is said of it. */
+export interface AnnotatedLayerProps extends DiagramLayerProps {
+  readonly bands: readonly TimelineBand[];
+  readonly story: HighlightedChain | null;
+  /** The present, when the diagram was made. */
+  readonly at: Micros;
+  readonly compact: boolean;
+  /** A lone writer has a row from then on; null: it has none. */
+  readonly firstWrite: Micros | null;
+  /** Nothing is said of cuts and of what is not selected. */
+  readonly bare: boolean;
+}
+
+export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
+  const strokes = new Map<number, TimelineMessage>();
+  const cuts = new Map<Micros, LinkCutInterval>();
+  const marks = new Map<string, TimelineMark>();
+  const dots = new Map<number, TimelineEvent>();
+  const parts = new Map<number, (readonly RolePiece[])[]>();
+  for (const timeline of timelines) {
+    for (const stroke of timeline.strokes) strokes.set(stroke.id, stroke);
+    for (const cut of timeline.cuts) cuts.set(cut.at, cut);
+    for (const mark of timeline.marks) marks.set(`${mark.event} ${mark.kind}`, mark);
+    for (const dot of timeline.dots) dots.set(dot.event, dot);
+    for (const { server, pieces } of timeline.tracks) parts.set(server, [...(parts.get(server) ?? []), pieces]);
+  }
+  return {
+    from: timelines[0]?.from ?? 0,
+    to: timelines.at(-1)?.to ?? 0,
+    lives: new Map([...parts].map(([server, pieces]) => [server, joinPieces(pieces)])),
+    strokes: [...strokes.values()],
+    marks: [...marks.values()],
+    cuts: [...cuts.values()],
+    dots: [...dots.values()].sort((a, b) => a.event - b.event),
+    strokesLeftOut: timelines.some((timeline) => timeline.strokesLeftOut),
+    dotsLeftOut: timelines.some((timeline) => timeline.dotsLeftOut),
+  };
+}
+
+/** Stretches of history one after the other, and the time at which they were looked at. */
+interface Shown {
+  readonly tiles: readonly TimelineTile[];
+  readonly at: Micros;
+}
+
+/** Per tile; the diagram is about four tiles wide. */
+const MOST_STROKES = 600;
+const MOST_DOTS = 600;
+const NOTHING: Shown = { tiles: [], at: 0 };
+
+const isSameMoment = (a: State, b: State) =>
+  a.events === b.events && a.clock === b.clock && a.end.events === b.end.events && a.end.now === b.end.now;
+const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MOST_STROKES, MOST_DOTS);
+
+/** The diagram of the window, `at` the present; `tile` is the length of the stretches that it is put together of. */
+export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: Micros; readonly at: Micros } {
+  const epoch = useStore((state) => state.epoch);
+  const [{ tiles, at }, setShown] = useState(NOTHING);
+  const last = useRef(NOTHING);
+
+  useEffect(() => {
+    const cache = new TileCache(fetchTile, true);
+    const ask = async (stopped: () => boolean) => {
+      const { clock, end } = useStore.getState();
+      await cache.refresh(tilingOf(visibleWindow()), Math.max(clock, end.now), stopped);
+      if (stopped()) return;
+      const next = { tiles: cache.tiles(tilingOf(visibleWindow()), false), at: useStore.getState().clock };
+      const before = last.current;
+      const equal = areSameTiles(next.tiles, before.tiles);
+      // A zoom whose own tiles have not come keeps the picture of the old ones.
+      if ((equal && next.at === before.at) || (next.tiles.length === 0 && before.tiles.length > 0)) return;
+      last.current = equal ? { ...next, tiles: before.tiles } : next;
+      setShown(last.current);
+    };
+    const pace = () => {
+      const { playing, speed } = useStore.getState();
+      return playing ? refreshIntervalAt(speed) : 0;
+    };
+    const stop = keepRefreshing(ask, pace, (onChange) => [
+      useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
+      useDiagramViewport.subscribe(onChange),
+    ]);
+    return () => {
+      stop();
+      last.current = NOTHING;
+    };
+  }, [epoch]);
+
+  const diagram = useMemo(() => diagramOf(tiles.map(({ from, to, timeline }) => ({ ...timeline, from, to }))), [tiles]);
+  return { diagram, tile: tiles[0] ? tiles[0].to - tiles[0].from : 1, at };
+}
+
+interface PlacingInput extends Omit<StrokePlacementInput, 'strokes' | 'rowY' | 'stopY'> {
+  readonly diagram: SpaceTimeData;
+  readonly ids: readonly number[];
+  readonly row: number;
+  /** y of a client's row; without one its messages are not drawn. */
+  readonly clientY?: (client: number) => number | undefined;
+}
+
+/** Where cuts, messages and folded heartbeats lie between rows. */
+export function useStrokePlacement({ diagram, ids, row, clientY, base, scale, fold, tick, next }: PlacingInput) {
+  const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, row), [diagram, ids, row]);
+  const placed = useMemo(() => {
+    const rowY = (server: number, client = 0) =>
+      server === CLIENT_ROW_ID ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * row : undefined;
+    return placeStrokes({
+      strokes: diagram.strokes,
+      base,
+      scale,
+      rowY,
+      stopY: stopAtBands(bands, row),
+      fold,
+      tick,
+      next,
+    });
+  }, [diagram, ids, row, clientY, bands, base, scale, fold, tick, next]);
+  return { bands, placed };
+}

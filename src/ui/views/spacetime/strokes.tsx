@@ -1,0 +1,117 @@
+import { memo, useEffect, useMemo, useState } from 'react';
+import { segmentsPath } from '../../geometry/paths.ts';
+import { diagramRowY } from '../../geometry/spacetime/rows.ts';
+import { type PlacedStroke, strokeCrosses, strokePaths } from '../../geometry/spacetime/strokes.ts';
+import type { EventRow, Micros } from '../../../sim/state/types.ts';
+import { live, type State, useStore } from '../../store/index.ts';
+import { LostMessageMarks, StrokePaths } from '../../components/timeline/shapes.tsx';
+import { type DiagramCoordinates, diagramPointOf } from './diagram.ts';
+import styles from './SpaceTime.module.css';
+import type { HighlightedChain } from './use-causal-chain.ts';
+import { spaceTimeText } from './text.ts';
+
+interface StrokesProps {
+  readonly strokes: readonly PlacedStroke[];
+  /** faint: of another story than the one that is told; unknown: to the server through whose eyes we look. */
+  readonly look: 'plain' | 'faint' | 'unknown' | 'told';
+  /** Ahead of now all are dotted. */
+  readonly ahead: boolean;
+}
+
+/** Messages, and where they were lost. */
+export const MessageStrokes = memo(function Strokes({ strokes, look, ahead }: StrokesProps) {
+  const paths = useMemo(() => strokePaths(strokes), [strokes]);
+  const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
+  return (
+    <g className={styles.strokes} data-of={look} data-ahead={ahead || undefined}>
+      <StrokePaths paths={paths} looks={styles} />
+      <LostMessageMarks path={crosses} />
+    </g>
+  );
+});
+
+/** The highlight of a story: around its messages, and around events that no message of it leads to. */
+export const CausalChainHalo = memo(function Halo(
+  props: DiagramCoordinates & { told: readonly PlacedStroke[]; story: HighlightedChain | null },
+) {
+  const { told, story, ids, layout } = props;
+  const met = new Set(told.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
+  const alone = [...(story?.events.values() ?? [])].filter(({ id, server }) => !met.has(id) && ids.includes(server));
+  return (
+    <>
+      <path className={styles.halo} strokeWidth={layout.unit * 1.25} d={segmentsPath(told)} />
+      {alone.map((event) => {
+        const { x, y } = diagramPointOf(props, event);
+        return <circle key={event.id} className={styles.haloDot} cx={x} cy={y} r={layout.bullet * 0.8} />;
+      })}
+    </>
+  );
+});
+
+interface Timer {
+  readonly server: number;
+  readonly setAt: Micros;
+  readonly endsAt: Micros;
+  readonly ran: boolean;
+}
+
+const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : 0);
+
+/** Election timers of whom the reader looks at: from where it was set to where it runs out, a line below the life. */
+export const ElectionTimerLines = memo(function Timers(
+  props: DiagramCoordinates & { readonly story: HighlightedChain | null; readonly at: Micros },
+) {
+  const { ids, layout, base, scale, story, at } = props;
+  const chosen = useStore(selectServer) || (story?.event?.server ?? 0);
+  const running = useRunning(chosen, at);
+  const timers = useMemo(
+    () => [...(story ? [...story.events.values()].flatMap(ranOut) : []), ...(running ? [running] : [])],
+    [story, running],
+  );
+  return timers
+    .filter(({ server }) => ids.includes(server))
+    .map(({ server, setAt, endsAt, ran }) => {
+      const y = diagramRowY(ids.indexOf(server), layout.row) + layout.row * 0.3;
+      const [x0, x1] = [(setAt - base) * scale, (endsAt - base) * scale];
+      return (
+        <g key={`${server} ${setAt}`} className={styles.timer}>
+          <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - base) * scale))}`} />
+          {!ran && <path className={styles.timerAhead} d={`M${Math.max(x0, (at - base) * scale)},${y}H${x1}`} />}
+          <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
+          {layout.row >= 60 && story === null && (
+            <>
+              <text x={x0 + 5} y={y + 14}>
+                {x1 - x0 > 160 ? spaceTimeText.timerSet : ''}
+              </text>
+              <text x={x1 - 6} y={y + 14} textAnchor="end">
+                {ran ? spaceTimeText.timerRanOut : spaceTimeText.runsOut(endsAt)}
+              </text>
+            </>
+          )}
+        </g>
+      );
+    });
+});
+
+/** The timer whose end the event was. */
+function ranOut({ happenings, server, at }: EventRow): readonly Timer[] {
+  return happenings.flatMap((happening) =>
+    happening.what === 'startsElection' && happening.waited > 0
+      ? [{ server, setAt: at - happening.waited, endsAt: at, ran: true }]
+      : [],
+  );
+}
+
+/** The one that runs now. */
+function useRunning(server: number, at: Micros): Timer | null {
+  const [timer, setTimer] = useState<Timer | null>(null);
+  useEffect(() => {
+    const frame = requestAnimationFrame(() => {
+      const [setAt, endsAt] = [live.timers[2 * (server - 1)], live.timers[2 * (server - 1) + 1]];
+      const runs = setAt !== undefined && endsAt !== undefined && Number.isFinite(setAt) && Number.isFinite(endsAt);
+      setTimer(runs ? { server, setAt, endsAt, ran: false } : null);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [server, at]);
+  return timer;
+}

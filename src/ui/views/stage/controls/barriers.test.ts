@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { boxesOverlap, distanceToBox, segmentMeetsBox } from '../../../geometry/plane.ts';
+import { arrangeStage } from '../layout/arrangement.ts';
+import { barriersOf } from './barriers.ts';
+
+type Cuts = readonly (readonly [number, number])[];
+const bothWays = (...pairs: Cuts): Cuts => pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
+const size = { width: 54, height: 30 };
+
+function barriers(cuts: Cuts, sides: readonly (readonly number[])[] = [], servers = 5) {
+  const stage = { width: 1020, height: 500, size: servers, moved: new Map(), labelled: [] };
+  const arrangement = arrangeStage({ ...stage, cuts, sides });
+  return { arrangement, found: barriersOf({ cuts, sides }, arrangement, size) };
+}
+const apart = bothWays([1, 3], [1, 4], [1, 5], [2, 3], [2, 4], [2, 5]);
+const sides = [
+  [1, 2],
+  [3, 4, 5],
+];
+
+test('a partition is one barrier, with its button on the band and on no token or text', () => {
+  const { arrangement, found } = barriers(apart, sides);
+  const [{ box, ...barrier }] = found as [(typeof found)[number]];
+  expect(found).toHaveLength(1);
+  expect(barrier).toMatchObject({ kind: 'partition', only: true });
+  expect(barrier.cuts).toHaveLength(6);
+  const { band, texts, positions, ring } = arrangement;
+  expect(segmentMeetsBox(band!.a, band!.b, box)).toBe(true);
+  expect(texts.some((text) => boxesOverlap(text, box))).toBe(false);
+  expect(Math.min(...positions.slice(1).map((p) => distanceToBox(p, box)))).toBeGreaterThan(ring.radius * 1.4);
+});
+
+test('a link that is cut besides is healed by itself, and the partition without it', () => {
+  const { found } = barriers([...apart, ...bothWays([3, 4])], sides);
+  expect(found.map(({ kind, only, cuts }) => [kind, only, cuts.length])).toEqual([
+    ['partition', false, 6],
+    ['link', false, 1],
+  ]);
+});
+
+test('a link that is cut one way is one barrier, whichever way', () => {
+  for (const cut of [
+    [2, 4],
+    [4, 2],
+  ] as const)
+    expect(barriers([cut]).found).toMatchObject([{ kind: 'link', only: true, cuts: [cut] }]);
+});
+
+test('buttons of several links do not lie on each other, and many have none', () => {
+  const { found } = barriers(bothWays([1, 3], [2, 5], [2, 4], [1, 4]));
+  const boxes = found.map(({ box }) => box);
+  expect(boxes.length).toBeGreaterThan(2);
+  for (const [i, box] of boxes.entries())
+    expect(boxes.slice(i + 1).filter((other) => boxesOverlap(box, other))).toEqual([]);
+  const many = bothWays([1, 2], [1, 3], [1, 4], [2, 3], [2, 4], [2, 5], [3, 5]);
+  expect(barriers(many).found).toEqual([]);
+});

@@ -1,0 +1,126 @@
+/** Faults of the network as one heals them: a partition or a client's links as a whole, any other link by itself. */
+import { greatest, groups, range } from 'd3';
+import { STOP_RADIUS } from '../../../geometry/stage/partition.ts';
+import {
+  pointBetween,
+  boxesOverlap,
+  boxContains,
+  distanceToBox,
+  boxCenter,
+  segmentMeetsBox,
+  type Box,
+  type Point,
+} from '../../../geometry/plane.ts';
+import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import type { NetworkState } from '../../../store/index.ts';
+import type { Arrangement } from '../layout/arrangement.ts';
+import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
+
+type Pair = readonly [number, number];
+
+export interface Barrier {
+  /** The links that it cuts or hampers; those of a client begin with its number. */
+  readonly cuts: readonly Pair[];
+  readonly kind: 'partition' | 'link' | 'poor' | 'client';
+  /** Nothing else is faulty. */
+  readonly only: boolean;
+  /** Of its button. */
+  readonly box: Box;
+}
+
+/** More buttons would hide the picture; a link that is selected has its own. */
+const MOST_LINKS = 6;
+const GAP = 4;
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Those on which a button of this size has a free place. */
+export function barriersOf(
+  network: Pick<NetworkState, 'cuts' | 'sides'>,
+  arrangement: Arrangement,
+  size: Size,
+  flaws: readonly LinkFaultArrow[] = [],
+): Barrier[] {
+  const { cuts, sides } = network;
+  const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
+  const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
+  const dividing = pairs.filter(([a, b]) => sideOf(a) !== sideOf(b));
+  const single = pairs.filter((pair) => !dividing.includes(pair));
+  const barriers: Barrier[] = [];
+  const add = (kind: Barrier['kind'], cut: readonly Pair[], places: readonly Point[]) => {
+    const taken = barriers.map(({ box }) => box);
+    const box = freest(places, size, arrangement, taken);
+    if (box) barriers.push({ cuts: cut, kind, only: cut.length === pairs.length + flaws.length, box });
+  };
+  if (dividing.length > 0) add('partition', dividing, placesOn(dividing, arrangement, size));
+  if (single.length <= MOST_LINKS) for (const pair of single) add('link', [pair], placesAt(pair, arrangement, size));
+  const poor = flaws.filter(({ client }) => client === 0);
+  for (const { from, to, box } of poor.slice(0, MOST_LINKS)) add('poor', [[from, to]], placesAround(box, size));
+  const cutOff = groups(
+    flaws.filter(({ client }) => client !== 0),
+    ({ client }) => client,
+  );
+  for (const [client, links] of cutOff.slice(0, MOST_LINKS)) {
+    add(
+      'client',
+      links.map(({ to }) => [client, to]),
+      links.flatMap(({ box }) => placesAround(box, size)),
+    );
+  }
+  return barriers;
+}
+
+/** Along the band; without one beside the stop discs. */
+function placesOn(pairs: readonly Pair[], arrangement: Arrangement, size: Size): Point[] {
+  const { band } = arrangement;
+  return band
+    ? range(0.04, 0.97, 0.02).map((share) => pointBetween(band.a, band.b, share))
+    : pairs.flatMap((pair) => placesAt(pair, arrangement, size));
+}
+
+/** Beside the stop disc of a link, which stays in sight. */
+function placesAt([a, b]: Pair, { links }: Arrangement, size: Size): Point[] {
+  const stop = links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))?.stop;
+  if (!stop) return [];
+  const { x, y } = stop;
+  return placesAround(
+    { left: x - STOP_RADIUS, right: x + STOP_RADIUS, top: y - STOP_RADIUS, bottom: y + STOP_RADIUS },
+    size,
+  );
+}
+
+function placesAround(box: Box, { width, height }: Size): Point[] {
+  const { x, y } = boxCenter(box);
+  const [aside, off] = [width / 2 + box.right - x + GAP, height / 2 + box.bottom - y + GAP];
+  return [
+    { x: x + aside, y },
+    { x: x - aside, y },
+    { x, y: y + off },
+    { x, y: y - off },
+  ];
+}
+
+/** Away from links, on which messages fly and stop, and on nothing that says something. */
+function freest(middles: readonly Point[], { width, height }: Size, arrangement: Arrangement, taken: readonly Box[]) {
+  const { frame, positions, ring, texts, links } = arrangement;
+  const boxes = middles.map(({ x, y }) => ({
+    left: x - width / 2,
+    right: x + width / 2,
+    top: y - height / 2,
+    bottom: y + height / 2,
+  }));
+  const free = boxes.filter(
+    (box) =>
+      boxContains(frame, box) &&
+      [...texts, ...taken].every((other) => !boxesOverlap(box, other)) &&
+      links.every(({ stop }) => !stop || distanceToBox(stop, box) > STOP_RADIUS) &&
+      positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_REACH * 0.9),
+  );
+  return greatest(free, (box) => {
+    const room = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));
+    return room - 50 * links.filter(({ a, b }) => segmentMeetsBox(a, b, box, GAP)).length;
+  });
+}

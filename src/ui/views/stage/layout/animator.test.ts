@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import { createRoute } from '../../../geometry/stage/routes.ts';
+import { live } from '../../../store/index.ts';
+import { createStageAnimator, type AnimatedFlight } from './animator.ts';
+
+/** What is written to an element, by attribute. */
+function element() {
+  const written: Record<string, string> = {};
+  return { written, setAttribute: (name: string, value: string) => void (written[name] = value) };
+}
+const elements = () => ({ whole: element(), behind: element(), glyph: element(), words: element() });
+type Elements = Parameters<ReturnType<typeof createStageAnimator>['fly']>[2];
+
+test('on a bow the glyph leaves the straight line, and the line behind it ends at the glyph', () => {
+  const movers = createStageAnimator();
+  const way = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), bow: { height: 40, span: 400 } };
+  const drawn = elements();
+  const { playhead } = live;
+  live.playhead = 50;
+  movers.fly(
+    1,
+    { route: way, sentAt: 0, deliverAt: 100, stands: null, aside: null, width: 0 },
+    drawn as unknown as Elements,
+  );
+  expect(movers.place(1)).toEqual({ x: 200, y: 40 });
+  expect(drawn.glyph.written['transform']).toBe('translate(200.0 40.0)');
+  // It takes (1, 1) to (200, 80 - 40).
+  expect(drawn.behind.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
+  live.playhead = playhead;
+});
+
+test.each([
+  ['straight', null],
+  ['curved', { height: 4, span: 900 }],
+])('the trail of a %s flight never has a scale of 0, which WebKit does not recover from', (_, bow) => {
+  const way = { ...createRoute({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(bow && { bow }) };
+  const drawn = elements();
+  const flight = {
+    route: way,
+    sentAt: live.playhead,
+    deliverAt: live.playhead + 100,
+    stands: null,
+    aside: null,
+    width: 0,
+  };
+  createStageAnimator().fly(1, flight, drawn as unknown as Elements);
+  const numbers = drawn.behind.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
+  const scales = bow ? [numbers[0]!, numbers[3]!] : numbers;
+  expect(scales.map((scale) => Math.abs(scale) > 0)).toEqual([true, true]);
+});
+
+test('words wait while another message flies over them', () => {
+  const movers = createStageAnimator();
+  const at = (x: number, y: number) => ({ x, y });
+  const common = { sentAt: 0, deliverAt: 100, stands: null, width: 60 };
+  const told: AnimatedFlight = {
+    ...common,
+    route: createRoute(at(0, 100), at(400, 100), 0),
+    aside: { x: 0, y: -23, anchor: 'middle', first: 0, last: 400 },
+  };
+  // Comes down through the words when both are half-way.
+  const other: AnimatedFlight = { ...common, route: createRoute(at(200, -60), at(200, 220), 0), aside: null };
+  const drawn = elements();
+  movers.fly(1, told, drawn as unknown as Elements);
+  movers.fly(2, other, elements() as unknown as Elements);
+  const before = { playhead: live.playhead, playing: live.playing };
+  const wordsAt = (playhead: number, playing = true) => {
+    Object.assign(live, { playhead, playing });
+    movers.write();
+    return drawn.words.written['transform'];
+  };
+  expect(wordsAt(20)).toBe('translate(80.0 0)');
+  expect(wordsAt(50)).toBe('scale(0)');
+  expect(wordsAt(80)).toBe('translate(320.0 0)');
+  // At rest they have a place of their own.
+  expect(wordsAt(50, false)).toBe('translate(200.0 0)');
+  Object.assign(live, before);
+});

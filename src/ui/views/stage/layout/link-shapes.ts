@@ -1,0 +1,38 @@
+/** The links between servers as they are drawn. */
+import { isDirectionCut } from '../../../components/commands/available-commands.ts';
+import { type PartitionBand, placeStopSigns } from '../../../geometry/stage/partition.ts';
+import { pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
+import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import type { ArrangementInput, LinkShape } from './arrangement.ts';
+
+export function linkShapes(
+  { size, cuts, sides }: ArrangementInput,
+  positions: readonly Point[],
+  texts: readonly Box[],
+  band: PartitionBand | null,
+  radius: number,
+): LinkShape[] {
+  const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
+  const shapes: LinkShape[] = [];
+  for (let i = 1; i <= size; i++) {
+    for (let j = i + 1; j <= size; j++) {
+      const [there, back] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
+      const [from, to] = back && !there ? [j, i] : [i, j];
+      const state =
+        there && back ? (band && sideOf(i) !== sideOf(j) ? 'crossing' : 'cut') : there || back ? 'oneWay' : 'open';
+      shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stop: null });
+    }
+  }
+  const cut = shapes.filter(({ state }) => state === 'cut');
+  const shares = placeStopSigns(
+    cut.map(({ a, b }) => ({ from: a, to: b })),
+    positions.slice(1),
+    texts,
+    radius * TOKEN_REACH,
+  );
+  return shapes.map((shape) => {
+    const i = cut.indexOf(shape);
+    if (i >= 0) return { ...shape, stop: pointBetween(shape.a, shape.b, shares[i]!) };
+    return shape.state === 'oneWay' ? { ...shape, stop: pointBetween(shape.a, shape.b, 0.3) } : shape;
+  });
+}

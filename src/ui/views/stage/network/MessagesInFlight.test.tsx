@@ -1,0 +1,53 @@
+import { range } from 'd3';
+import { describe, expect, test } from 'vitest';
+import { distance, distanceToSegment, segmentMeetsBox } from '../../../geometry/plane.ts';
+import { routeSegments, pointOnRoute } from '../../../geometry/stage/routes.ts';
+import { arrangeStage, serverClearance } from '../layout/arrangement.ts';
+import { routeBetween } from './MessagesInFlight.tsx';
+
+const QUIET = { size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], numbered: true };
+const ARRIVES = { fate: 'arrive', duplicate: false } as const;
+const stages = {
+  'a desk': { width: 1020, height: 454 },
+  'a low laptop': { width: 946, height: 473 },
+  'a wall': { width: 960, height: 270, presentation: true },
+  'a phone': { width: 390, height: 336 },
+};
+
+describe.each(Object.entries(stages))('on %s', (_, stage) => {
+  test.each([2, 5, 20])('the ways of %i clients end at the server that they ask, and cross no other', (clients) => {
+    const arrangement = arrangeStage({ ...QUIET, ...stage, clients });
+    const { positions, ring } = arrangement;
+    for (const client of range(1, clients + 1))
+      for (const to of range(1, 6)) {
+        const way = routeBetween({ ...ARRIVES, from: 0, to, client }, arrangement)!;
+        expect(distance(pointOnRoute(way, way.length), positions[to]!)).toBeCloseTo(serverClearance(arrangement, to));
+        const crossed = range(1, 6).filter((id) =>
+          routeSegments(way).some(({ a, b }) => distanceToSegment(positions[id]!, a, b) < ring.radius),
+        );
+        expect(crossed, `C${client} to S${to}`).toEqual([]);
+      }
+  });
+});
+
+test('a free way is straight; an answer comes back along the bow, and what is lost ends on it', () => {
+  const arrangement = arrangeStage({ ...QUIET, ...stages['a desk'], clients: 5 });
+  const asks = { ...ARRIVES, from: 0, to: 5, client: 2 };
+  expect(routeBetween({ ...asks, to: 2 }, arrangement)!.bow).toBeUndefined();
+  const there = routeBetween(asks, arrangement)!;
+  const back = routeBetween({ ...asks, from: 5, to: 0 }, arrangement)!;
+  const lost = routeBetween({ ...asks, fate: 'lose' }, arrangement)!;
+  expect(there.bow).toBeDefined();
+  expect(distance(pointOnRoute(there, 100), pointOnRoute(back, back.length - 100))).toBeCloseTo(0);
+  expect(pointOnRoute(lost, lost.length)).toEqual(pointOnRoute(there, there.length / 2));
+});
+
+test('the lines of a second column of clients leave between the tokens of the first', () => {
+  const { clients } = arrangeStage({ ...QUIET, ...stages['a low laptop'], clients: 20 });
+  const behind = clients.filter(({ port, token }) => port!.x < token.left);
+  expect(behind).toHaveLength(10);
+  for (const { id, port, token } of behind) {
+    const met = clients.filter((other) => segmentMeetsBox(port!, { ...port!, x: token.left + 1 }, other.token, 2));
+    expect(met.map((other) => other.id)).toEqual([id]);
+  }
+});

@@ -1,0 +1,219 @@
+/** The network: its links, and the messages that it does not deliver. */
+import { memo, useEffect, useRef, useState } from 'react';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { FaultShape } from '../../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../../kit/term-colors.ts';
+import { BAND_WIDTH, STOP_RADIUS, type PartitionBand, bandShare } from '../../../geometry/stage/partition.ts';
+import { horizontalLinesPath, segmentsPath } from '../../../geometry/paths.ts';
+import { pointBetween, distance, type Point } from '../../../geometry/plane.ts';
+import { createRoute, pointOnRoute, flightProgress, shortenRoute } from '../../../geometry/stage/routes.ts';
+import type { Run } from '../../../../sim/state/types.ts';
+import {
+  actions,
+  live,
+  type MessageInFlight,
+  type ServerState,
+  type State,
+  type TimelineMessage,
+  useStore,
+} from '../../../store/index.ts';
+import { type Arrangement, serverClearance, type LinkShape } from '../layout/arrangement.ts';
+import { routeBetween } from './MessagesInFlight.tsx';
+import styles from './network.module.css';
+
+interface LinksProps {
+  readonly arrangement: Arrangement;
+  readonly selected: { readonly from: number; readonly to: number } | null;
+  /** Those that the stroke of the Cut tool crosses. */
+  readonly crossed: readonly LinkShape[];
+}
+
+const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
+
+/** Links as hairlines, cuts with their stop discs, the band of a partition (design §4.4). */
+export const NetworkLinks = memo(function Links({ arrangement, selected, crossed }: LinksProps) {
+  const { ring, links, band } = arrangement;
+  const { centre, rx, ry } = ring;
+  const those = (state: LinkShape['state']) => links.filter((link) => link.state === state);
+  const cuts = those('cut');
+  const many = cuts.length > 4;
+  const marked = links.filter(
+    (link) =>
+      crossed.includes(link) ||
+      (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
+  );
+  return (
+    <g fill="none">
+      {/* Where links are drawn it would look like more of them. */}
+      {ring.mode === 'tokens' && <ellipse className={styles.ring} cx={centre.x} cy={centre.y} rx={rx} ry={ry} />}
+      <path className={styles.open} d={segmentsPath(those('open'))} />
+      <path className={styles.crossing} d={segmentsPath(those('crossing'))} />
+      <path className={many ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
+      {those('oneWay').map((link) => (
+        <OneWay key={linkKey(link.from, link.to)} link={link} arrangement={arrangement} />
+      ))}
+      {marked.map((link) => (
+        <path key={linkKey(link.from, link.to)} className={styles.marked} d={segmentsPath([link])} />
+      ))}
+      {band && <Hatching band={band} />}
+      {cuts.map(({ from, to, stop }) => (
+        <g key={linkKey(from, to)} transform={`translate(${stop!.x} ${stop!.y})`}>
+          <FaultShape kind="stop" unit={many ? 7.2 : STOP_RADIUS} />
+        </g>
+      ))}
+    </g>
+  );
+});
+
+/** The way that works as an arrow, the one that does not as a stub with a stop disc, side by side. */
+function OneWay({ link, arrangement }: { link: LinkShape; arrangement: Arrangement }) {
+  const [there, here] = [serverClearance(arrangement, link.from), serverClearance(arrangement, link.to)];
+  const works = shortenRoute(createRoute(link.b, link.a, 0, 5), here, there);
+  const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), there, here);
+  const stub = Math.min(60, blocked.length * 0.25);
+  const turn = (angle: number) => (angle * 180) / Math.PI;
+  return (
+    <>
+      <path
+        className={styles.works}
+        d={`M0,0H${works.length}m-9,-5l9,5 -9,5`}
+        transform={`translate(${works.from.x} ${works.from.y}) rotate(${turn(works.angle)})`}
+      />
+      <g transform={`translate(${blocked.from.x} ${blocked.from.y}) rotate(${turn(blocked.angle)})`}>
+        <path className={styles.cut} d={`M0,0H${stub}`} />
+        <g transform={`translate(${stub + STOP_RADIUS} 0) rotate(${-turn(blocked.angle)})`}>
+          <FaultShape kind="stop" unit={STOP_RADIUS} />
+        </g>
+      </g>
+    </>
+  );
+}
+
+function Hatching({ band }: { band: PartitionBand }) {
+  const length = Math.hypot(band.b.x - band.a.x, band.b.y - band.a.y);
+  const angle = (Math.atan2(band.b.y - band.a.y, band.b.x - band.a.x) * 180) / Math.PI;
+  const half = BAND_WIDTH / 2;
+  return (
+    <g className={styles.band} transform={`translate(${band.a.x} ${band.a.y}) rotate(${angle})`}>
+      <rect fill="url(#hatch-danger)" y={-half} width={length} height={BAND_WIDTH} />
+      <path className={styles.keyline} d={horizontalLinesPath(0, length, -half, half)} />
+    </g>
+  );
+}
+
+/** A cut link stops a message the moment it is sent, so it never is in flight: it is shown for about a flight's time. */
+const selectFlightTime = ({ network: { dials } }: State) => Math.max(10_000, dials.latency + dials.jitter);
+const MOST_BLOCKED = 60;
+
+/** Messages that cut links have just stopped. */
+export function useBlockedMessages(): readonly TimelineMessage[] {
+  const cut = useStore((state) => state.network.cuts.length > 0);
+  const span = useStore(selectFlightTime);
+  const when = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
+  const { epoch } = useStoreFields('epoch');
+  const [strokes, setStrokes] = useState<readonly TimelineMessage[]>([]);
+
+  useEffect(() => {
+    let current = true;
+    if (cut && when >= 0)
+      void actions.fetchTimeline(Math.max(0, when - span), when, MOST_BLOCKED).then((timeline) => {
+        if (current) setStrokes(timeline.strokes.filter(({ end, endAt }) => end === 'cut' && endAt > when - span));
+      });
+    return () => {
+      current = false;
+    };
+  }, [cut, span, when, epoch]);
+  return cut && when >= 0 ? strokes : [];
+}
+
+interface BlockedProps {
+  readonly blocked: readonly TimelineMessage[];
+  readonly arrangement: Arrangement;
+}
+
+/**
+ * Dashed from the sender to where a message was stopped, a disc there. One for each way that is blocked: the rounds of a
+ * cut-off leader would else lie on top of each other.
+ */
+export function BlockedMessages({ blocked, arrangement }: BlockedProps) {
+  const { positions, band, links, ring } = arrangement;
+  if (ring.mode !== 'ring') return null;
+  const newest = new Map(blocked.map((stroke) => [`${stroke.from} ${stroke.to}`, stroke]));
+  return [...newest].map(([key, { from, to, term }]) => {
+    const [a, b] = [positions[from], positions[to]];
+    if (!a || !b) return null;
+    const stop = links.find((shape) => linkKey(shape.from, shape.to) === linkKey(from, to))?.stop;
+    const atBand = band && bandShare(a, b, band, STOP_RADIUS + 9);
+    const share = atBand ?? (stop ? distance(a, stop) / distance(a, b) : null);
+    if (share === null) return null;
+    const start = pointBetween(a, b, Math.min(share, serverClearance(arrangement, from) / distance(a, b)));
+    const end = pointBetween(a, b, share);
+    return (
+      <g key={key} data-term={termColorSlot(term)} fill="none">
+        <path className={styles.blocked} d={segmentsPath([{ a: start, b: end }])} />
+        <g transform={`translate(${end.x} ${end.y})`}>
+          <FaultShape kind="stop" unit={STOP_RADIUS} />
+        </g>
+      </g>
+    );
+  });
+}
+
+interface Loss {
+  readonly id: number;
+  readonly at: Point;
+}
+/** More crosses at once would be noise. */
+const MOST_LOST = 12;
+
+interface LossesProps {
+  readonly arrangement: Arrangement;
+  readonly messages: readonly MessageInFlight[];
+  /** Where messages are lines nobody could tell which was lost. */
+  readonly glyphs: boolean;
+}
+
+/** Where a message was lost a cross stands and fades, 600 ms of wall time. */
+export const LostMessages = memo(function Losses({ arrangement, messages, glyphs }: LossesProps) {
+  const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
+  const [losses, setLosses] = useState<readonly Loss[]>([]);
+  const [jumped, setJumped] = useState(jumps);
+  if (jumps !== jumped) {
+    setJumped(jumps);
+    setLosses([]);
+  }
+  const last = useRef({ messages, jumps, glyphs });
+
+  useEffect(() => {
+    const before = last.current;
+    last.current = { messages, jumps, glyphs };
+    // After a jump in time messages are others, and nothing was lost.
+    if (before.jumps !== jumps || !before.glyphs) return;
+    const there = new Set(messages.map(({ id }) => id));
+    const lost = before.messages.flatMap((message) => {
+      const { id, sentAt, deliverAt } = message;
+      const way = there.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, arrangement);
+      return way ? [{ id, at: pointOnRoute(way, way.length * flightProgress(sentAt, deliverAt, live.playhead)) }] : [];
+    });
+    if (lost.length > 0) setLosses((now) => [...now, ...lost].slice(-MOST_LOST));
+  }, [arrangement, messages, glyphs, servers, run, jumps]);
+
+  return losses.map(({ id, at }) => (
+    <g
+      key={id}
+      className={styles.loss}
+      transform={`translate(${at.x} ${at.y})`}
+      onAnimationEnd={() => setLosses((now) => now.filter((loss) => loss.id !== id))}
+    >
+      <FaultShape kind="lost" unit={10} />
+    </g>
+  ));
+});
+
+/** It was to be lost, or went before its time and nobody delivered it, or came to a server that is down. */
+function wasLost(message: MessageInFlight, servers: readonly ServerState[], run: Run | null): boolean {
+  const { id, fate, deliverAt, to } = message;
+  if (fate === 'lose' || servers[to]?.status === 'down') return true;
+  const delivered = run?.commands.some(({ name, args }) => name === 'deliver' && args['message'] === id);
+  return deliverAt > live.playhead && !delivered;
+}

@@ -1,0 +1,28 @@
+import { termColorSlot } from '../../../kit/term-colors.ts';
+import type { Point } from '../../../geometry/plane.ts';
+import { type ServerState, useStore } from '../../../store/index.ts';
+import styles from './servers.module.css';
+
+interface LeaseProps extends NonNullable<ServerState['lease']> {
+  readonly term: number;
+  /** Of the leader's token. */
+  readonly at: Point;
+  readonly radius: number;
+}
+
+/** A bar in the crown that runs out, and is filled again whenever a majority has answered (LL-1). */
+export function LeaseBar({ ends, lasts, term, at, radius }: LeaseProps) {
+  const share = useStore(({ clock }) => Math.max(0, Math.min(1, (ends - clock) / lasts)));
+  const size = { width: 1.1 * radius, height: 0.18 * radius };
+  return (
+    <g
+      className={styles.lease}
+      data-term={termColorSlot(term)}
+      data-judges=""
+      transform={`translate(${at.x - 0.72 * radius} ${at.y + 0.56 * radius})`}
+    >
+      <rect {...size} fill="none" />
+      <rect {...size} width={share * size.width} stroke="none" />
+    </g>
+  );
+}

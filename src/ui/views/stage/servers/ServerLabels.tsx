@@ -1,0 +1,65 @@
+/** What is said beside each server: of itself, or what the server through whose eyes we look believes. */
+import { type ServerState, useStore } from '../../../store/index.ts';
+import type { Arrangement } from '../layout/arrangement.ts';
+import { hasSecondLine, ServerLabel } from './ServerLabel.tsx';
+import { isElecting } from './tokens.tsx';
+import { quorumAt } from './membership-status.ts';
+import type { SnapshotNote } from './snapshot-notes.ts';
+import { type StageCluster, roleLabel, serverStatusLines, snapshotInFlightTo } from './status-lines.ts';
+import type { UnansweredNote } from './UnansweredRequests.tsx';
+import type { ServerPerspective } from './use-server-perspective.ts';
+
+interface Props {
+  readonly arrangement: Arrangement;
+  readonly cluster: StageCluster;
+  readonly eyes: ServerPerspective;
+  /** How many have answered each leader lately, by id. */
+  readonly heard: readonly (number | undefined)[];
+  /** Told beside their links. */
+  readonly snapshots: readonly SnapshotNote[];
+  readonly unanswered: readonly UnansweredNote[];
+  /** The leader at which the hint stands, which needs room; 0 for none. */
+  readonly hinted: number;
+}
+
+export function ServerLabels({ arrangement, cluster, eyes, heard, snapshots, unanswered, hinted }: Props) {
+  const { slots, scale } = arrangement;
+  const { viewAs, beliefs, elsewhere } = eyes;
+  const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
+
+  return cluster.servers.slice(1).map((server) => {
+    const { id, role, currentTerm } = server;
+    const slot = slots[id]!;
+    const there = elsewhere.get(id) ?? '';
+    const { voters, needed } = quorumAt(cluster, id);
+    const common = { slot, scale, needed, term: currentTerm, judges: role === 'leader', elsewhere: there };
+    if (viewAs !== 0 && viewAs !== id) {
+      const { role = [''], line = [] } = beliefs.get(id) ?? {};
+      return <ServerLabel key={id} {...common} role={role.join('\n')} line={line.join('\n')} />;
+    }
+    const ballots = ballotsOf(server, voters);
+    const lines = hasSecondLine(slot, ballots, there) ? 2 : 1;
+    const note = snapshots.find(({ to }) => to === id);
+    const ignores = unanswered.flatMap(({ from, to }) => (to === id ? [from] : []));
+    const [line, more] = serverStatusLines(server, cluster, { now, lines, heard: heard[id], ignores, note });
+    const gets = lines === 1 || note ? undefined : snapshotInFlightTo(server, cluster);
+    return (
+      <ServerLabel
+        key={id}
+        {...common}
+        role={roleLabel(server, cluster, slot.lines)}
+        line={line.join('\n')}
+        more={gets || id === hinted ? '' : more.join('\n')}
+        ballots={ballots}
+        areAsked={role === 'preCandidate'}
+        arrived={gets?.arrived}
+        of={gets?.of}
+      />
+    );
+  });
+}
+
+function ballotsOf({ role, status, votes }: ServerState, voters: readonly number[]): string {
+  if (!isElecting(role) || status !== 'up') return '';
+  return voters.map((id) => votes[id] ?? 0).join('');
+}

@@ -1,0 +1,317 @@
+/**
+ * One state has one judgement: what a label, the headline, a panel and the spoken text say of random moments is compared with
+ * a plain look at the whole world.
+ */
+import { expect, test } from 'vitest';
+import { speakState } from '../../narration/state/spoken-state.ts';
+import {
+  absenceText,
+  explanationTitle,
+  holdersOf,
+  hasWorkingLeader,
+  plainText,
+  reachOf,
+  headlineOf,
+} from '../../narration/index.ts';
+import { explain } from '../../history/explain/index.ts';
+import {
+  type Diagnosis,
+  eventsFrom,
+  type Explanation,
+  type History,
+  messagesInFlight,
+  type World,
+} from '../../history/index.ts';
+import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
+import { simulateLeaderChurn } from '../../sim/testing/fixtures.ts';
+import * as plainly from '../../history/testing/explanation-oracle.ts';
+import { cases } from '../../dev/testing/cases.ts';
+import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';
+import { serverStatusLines, partitionSideLine } from './stage/servers/status-lines.ts';
+
+type Of<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
+
+function expectCopies({ logs, ...view }: PageView, world: World): void {
+  for (const { id, status, durable, server } of world.nodes) {
+    const { entries, length } = (status === 'down' ? durable : server.persistent).log;
+    for (const entry of entries.slice(0, length)) {
+      const place = logs.rows[id]![entry.index - logs.first]!;
+      const holders = plainly.serversStoring(world, entry);
+      expect(holdersOf({ ...view, logs }, place)).toEqual(holders);
+      expect(logs.entries[place]!.majority).toBe(plainly.isMajority(plainly.clusterConfiguration(world), holders));
+    }
+  }
+}
+
+function expectLogs(view: PageView, world: World): void {
+  expectCopies(view, world);
+  const { logs } = view;
+  for (const { id } of world.nodes) {
+    const own = Array.from(logs.rows[id]!, (place) => logs.entries[place]).filter((entry) => entry !== undefined);
+    const conflict = own.find(({ index, term }) => ![0, term].includes(plainly.committedAt(world, index)));
+    for (const entry of own) expect(entry.doomed).toBe(conflict !== undefined && entry.index >= conflict.index);
+  }
+}
+
+const isQuiet = (world: World): boolean =>
+  messagesInFlight(world).length === 0 &&
+  world.nodes.every(({ inbox, writes, held }) => inbox.length + writes.length + held.length === 0);
+
+function expectReach(view: PageView, world: World): void {
+  const up = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
+  for (const { id } of world.nodes) {
+    const there = up.filter((other) => plainly.isLinkOpen(world, id, other));
+    expect(reachOf(view, id)).toEqual({ there, back: there.filter((other) => plainly.isLinkOpen(world, other, id)) });
+  }
+}
+
+function expectSides(view: PageView, world: World): void {
+  const { sides } = view.network;
+  for (const side of sides.length > 1 ? sides : []) {
+    const text = partitionSideLine(side, view);
+    const able = side.filter((id) => {
+      const talks = plainly.connectedServers(world, id).map((node) => node.id);
+      return plainly.isMajority(plainly.configurationAt(world, world.nodes[id - 1]!), talks);
+    });
+    if (/^can |and can commit$/.test(text)) expect(able, text).not.toEqual([]);
+  }
+}
+
+/** What a text says that a leader needs; '' where it speaks of something else. */
+function saidToNeed(text: string): string {
+  if (/needs an entry of its/.test(text)) return 'ownEntry';
+  if (/awaits answers|has not heard so/.test(text)) return 'answers';
+  return /entry \d+ on \d+|Entry \d+ is on|waits for entry/.test(text) ? 'copies' : '';
+}
+
+function expectLeaders(view: PageView, history: History): void {
+  const { world } = history;
+  const leaders = plainly.runningLeaders(world);
+  const able = leaders.filter((leader) => plainly.canCommit(world, leader));
+  const answer = explain(history, { about: 'leader' });
+  expect([hasWorkingLeader(view), answer.absence === null]).toEqual([able.length > 0, able.length > 0]);
+  const saysNobody = /Nobody leads/;
+  if (answer.absence !== null) expect(saysNobody.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
+  if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNobody);
+  for (const leader of leaders.filter(({ status }) => status === 'up')) {
+    const [[label = '']] = serverStatusLines(view.servers[leader.id]!, view);
+    const { needs, own, copies, needed } = plainly.commitRequirement(world, leader);
+    expect(/no new commits/.test(label), label).toBe(!able.includes(leader));
+    if (!able.includes(leader)) continue;
+    expect(saidToNeed(label), label).toBe(needs === 'nothing' ? '' : needs);
+    if (needs === 'copies') expect(label).toBe(`entry ${own} on ${copies}, needs ${needed}`);
+    // Whose the clock is changes the words, and nothing of what they say.
+    for (const manual of [false, true]) expectHeadline({ ...view, manual }, world, leader, needs);
+  }
+}
+
+function expectHeadline(view: PageView, world: World, leader: World['nodes'][number], needs: string): void {
+  const { text, support } = headlineOf(view);
+  const headline = `${text}. ${support}`;
+  if (!headline.includes(`S${leader.id} leads term ${plainly.termOf(leader)}`) || saidToNeed(headline) === '') return;
+  expect(saidToNeed(headline), headline).toBe(needs);
+  for (const [, index, , on] of headline.matchAll(/Entry (\d+)( of term \d+)? is on (?:the disks of )?(\d+) of/g)) {
+    const entry = plainly.allEntries(world, leader.server.persistent.log)[Number(index) - 1]!;
+    const { agreed } = plainly.countIn(plainly.configurationAt(world, leader), plainly.serversStoring(world, entry));
+    expect(agreed, headline).toBe(Number(on));
+  }
+}
+
+/** Who has what the leader has, where the headline speaks of it. */
+function expectFollowers(view: PageView, world: World, leader: World['nodes'][number]): void {
+  const { text, support } = headlineOf(view);
+  if (text !== `S${leader.id} leads term ${plainly.termOf(leader)}`) return;
+  const stands = world.nodes.map((node) => plainly.compareWithLeader(world, leader, node));
+  if (/Everyone has/.test(support)) expect(new Set(stands)).toEqual(new Set(['stored']));
+  const said = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(support);
+  if (said === null) return;
+  for (const [, id] of said[1]!.matchAll(/S(\d+)/g)) {
+    const stand = stands[Number(id) - 1]!;
+    if (said[4] !== undefined) expect(stand, support).toBe('writing');
+    else expect(stand, support).toMatch(said[2] === undefined ? /behind/ : `${said[2]} behind`);
+  }
+}
+
+/** Why an entry is not committed, or not known to be. */
+function expectWaiting(
+  absence: Of<'notCommitted' | 'notKnown'>,
+  world: World,
+  sent: readonly plainly.SentAppend[],
+  known: ReadonlySet<string>,
+): void {
+  const { index, term, leader: id, blocked, own, missing } = absence;
+  const entry = plainly.entryOf(world, index, term);
+  expect([0, term]).toContain(plainly.committedAt(world, index));
+  const leader = plainly.runningLeaders(world).find((node) => node.id === id);
+  const holds =
+    leader !== undefined && plainly.allEntries(world, leader.server.persistent.log)[index - 1]?.term === term;
+  if (absence.kind === 'notCommitted') {
+    const holders = plainly.serversStoring(world, entry).length;
+    expect(absence.copies).toBe(
+      plainly.countIn(plainly.clusterConfiguration(world), plainly.serversStoring(world, entry)).agreed,
+    );
+    // Where nothing is under way, nothing can take it away; elsewhere it may be so.
+    const { everywhere } = absence;
+    if (everywhere || isQuiet(world)) expect(everywhere).toBe(holders === world.nodes.length);
+  }
+  if (absence.kind === 'notKnown') {
+    const tellers = plainly.leadersKnowingCommit(world, absence.server, index);
+    expect(blocked === '' ? tellers : []).toEqual(tellers);
+    // What is on its way arrives, whether or not it can be answered.
+    if (blocked === '') expect(plainly.isLinkOpen(world, id, absence.server)).toBe(true);
+  }
+  expect(blocked === 'noLeader').toBe(leader === undefined);
+  expect(blocked === 'leaderLacksIt').toBe(leader !== undefined && !holds);
+  const waits = leader !== undefined && holds && leader.server.volatile.commitIndex < index;
+  if (waits && plainly.canCommit(world, leader)) {
+    expect(blocked === 'olderTerm', JSON.stringify(absence)).toBe(term < plainly.termOf(leader));
+    if (blocked === 'olderTerm') expect(own).toBe(plainly.commitRequirement(world, leader).own);
+  }
+  for (const { server, because } of missing) {
+    const coming = messagesInFlight(world).map((envelope) => ({ envelope, lost: false }));
+    const came = [...sent, ...coming].filter((one) => one.envelope.to === server && plainly.carries(one, index, term));
+    const said = `S${server} ${because} ${JSON.stringify(absence)}`;
+    if (leader !== undefined && holds) expect(plainly.reasonHolds(world, because, server, id), said).toBe(true);
+    else if (because === 'notSent') expect(came, said).toEqual([]);
+    else if (['lost', 'refused', 'gone'].includes(because)) expect(came, said).not.toEqual([]);
+    if (!['untold', 'newsLost', 'forgotten'].includes(because)) continue;
+    expect(plainly.serversStoring(world, entry), said).toContain(server);
+    expect(because === 'forgotten', said).toBe(known.has(`${server} ${index} ${term}`));
+  }
+}
+
+function expectVotes(absence: Of<'noLeader'>, view: PageView, world: World): void {
+  const { candidates, next, manual, most, up, slow } = absence;
+  const { diskLatency, latency, jitter, electionTimeoutMin } = world.dials;
+  // Two disks, two ways.
+  const isSlow = !manual && 2 * (diskLatency + latency + jitter) > electionTimeoutMin;
+  expect(slow !== null).toBe(isSlow && candidates.length > 0);
+  expect(up).toBe(world.nodes.filter(({ status }) => status === 'up').length);
+  expect(most).toBe(
+    Math.max(0, ...world.nodes.filter(({ status }) => status === 'up').map(({ id }) => reachOf(view, id).back.length)),
+  );
+  if (manual) expect(next).toBe(0);
+  if (next !== 0) expect(plainly.hearsLeader(world, next)).toBe(false);
+  for (const { server: candidate, missing } of candidates)
+    for (const { server, because, votedFor } of missing) {
+      expect(plainly.reasonHolds(world, because, server, candidate), `S${server} ${because}, S${candidate} asks`).toBe(
+        true,
+      );
+      if (because === 'votedFor') expect(votedFor).toBe(world.nodes[server - 1]!.server.persistent.votedFor);
+    }
+}
+
+/** The headline and the answer to why nobody leads agree on whether anybody can win. */
+function expectHope(view: PageView, absence: Of<'noLeader'>): void {
+  // Whoever has resumed at this very instant may be about to read a vote, so of the first one the headline claims nothing.
+  if (view.clock === 0) return;
+  const { text, support } = headlineOf({ ...view, manual: false });
+  const why = absenceText(absence, 0).sentences.map(plainText).join(' ');
+  const said = `${text}. ${support} ${why}`;
+  expect(text, said).not.toMatch(/Nobody can win/.test(why) ? /^Election: S. needs/ : /^No majority/);
+}
+
+function expectWords(explanation: Explanation, world: World): void {
+  const { absence, now } = explanation;
+  expect(now).toBe(world.now);
+  if (absence === null) return;
+  const { sentences, lines } = absenceText(absence, now);
+  const texts = lines.map(({ text }) => plainText(text));
+  expect(new Set(texts).size).toBe(texts.length);
+  for (const text of [plainText(explanationTitle(explanation)), ...sentences.map(plainText), ...texts])
+    expect(text).not.toMatch(/-\d|undefined|NaN|Infinity|S0/);
+}
+
+test('what is said of random moments is so, in every place', { timeout: 60_000 }, () => {
+  const met = new Set<string>();
+  for (let seed = 1; seed <= cases(12); seed++) {
+    let read = 0;
+    const sent: plainly.SentAppend[] = [];
+    const known = new Set<string>();
+    simulateLeaderChurn(seed, (history) => {
+      const { world } = history;
+      sent.push(...plainly.endedAppends(eventsFrom(history, read)));
+      for (const entry of plainly.knownCommits(eventsFrom(history, read))) known.add(entry);
+      read = world.events;
+      const view = pageViewOf(world);
+      expectLogs(view, world);
+      expectReach(view, world);
+      expectSides(view, world);
+      expectLeaders(view, history);
+      const leader = explain(history, { about: 'leader' });
+      expectWords(leader, world);
+      if (leader.absence?.kind === 'noLeader') {
+        expectVotes(leader.absence, view, world);
+        expectHope(view, leader.absence);
+        if (leader.absence.leader !== 0) met.add('leads in vain');
+        if (leader.absence.manual) met.add('by hand');
+        if (leader.absence.slow !== null) met.add('slow');
+        for (const { missing } of leader.absence.candidates) for (const { because } of missing) met.add(because);
+      }
+      for (const { id, server } of world.nodes) {
+        const { entries, length } = server.persistent.log;
+        const last = entries[length - 1];
+        if (last === undefined) continue;
+        const answer = explain(history, { about: 'entry', server: id, index: last.index, term: last.term });
+        expectWords(answer, world);
+        const isDoomed = view.logs.entries.some(
+          (one) => one.doomed && one.index === last.index && one.term === last.term,
+        );
+        expect(answer.absence?.kind === 'ousted').toBe(isDoomed);
+        if (answer.absence === null || !('blocked' in answer.absence)) continue;
+        expectWaiting(answer.absence, world, sent, known);
+        met.add(`${answer.absence.kind} ${answer.absence.blocked}`);
+        for (const { because } of answer.absence.missing) met.add(because);
+      }
+    });
+  }
+  // The lives are such that all that can be wrong comes up.
+  for (const what of [
+    'notCommitted olderTerm',
+    'notKnown olderTerm',
+    'notKnown noLeader',
+    'notKnown unreached',
+    'notKnown ',
+    'untold',
+    'lost',
+    'votedUnheard',
+    'votedFor',
+    'leads in vain',
+    'by hand',
+    'slow',
+    'snapshotFirst',
+    'loyal',
+    'unanswered',
+  ])
+    expect(met).toContain(what);
+});
+
+test('where a term has two leaders, copies of one entry are not taken for copies of another', () => {
+  let others = 0;
+  for (let seed = 1; seed <= cases(20); seed++)
+    simulateFaultRun(seed, {
+      servers: 3,
+      unsafe: ['votesTwice'],
+      watch: (world) => {
+        const view = pageViewOf(world);
+        expectCopies(view, world);
+        others +=
+          view.logs.entries.length - new Set(view.logs.entries.map(({ index, term }) => `${index} ${term}`)).size;
+      },
+    });
+  expect(others).toBeGreaterThan(0);
+});
+
+test('what the headline and the logs say is so where leaders commit much', { timeout: 60_000 }, () => {
+  for (let seed = 1; seed <= cases(30); seed++)
+    simulateFaultRun(seed, {
+      watch: (world) => {
+        const view = pageViewOf(world);
+        expectLogs(view, world);
+        for (const leader of plainly.runningLeaders(world).filter((one) => plainly.canCommit(world, one))) {
+          expectHeadline(view, world, leader, plainly.commitRequirement(world, leader).needs);
+          for (const seen of [view, pageViewOf(world, 8)]) expectFollowers(seen, world, leader);
+        }
+      },
+    });
+});

@@ -1,0 +1,161 @@
+import { memo, useCallback, useMemo, useRef } from 'react';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import type { RowLayout } from '../../geometry/row-layout.ts';
+import { overviewBands, type OverviewMarkKind, overviewMarks, overviewSpan } from '../../geometry/timeline/overview.ts';
+import { leaderPieces, pieceAt } from '../../geometry/timeline/role-bars.ts';
+import { leftEdge } from '../../geometry/timeline/viewport.ts';
+import type { TimeScale } from '../../geometry/timeline/window.ts';
+import {
+  actions,
+  isFault,
+  live,
+  type State,
+  type TimelineData,
+  type TimelineMark,
+  useStore,
+} from '../../store/index.ts';
+import { OVERVIEW_MOVING_PARTS, timeSliderProps, useSliderDrag } from '../../components/timeline/time-slider.ts';
+import {
+  getLeftEdgeTime,
+  getTimelineOrigin,
+  panTimeline,
+  useTranslateX,
+} from '../../components/timeline/timeline-viewport.ts';
+import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
+import { timelineText } from '../../components/timeline/text.ts';
+import { useBranchBookmarks } from './overlays.tsx';
+import lines from '../../components/timeline/shapes.module.css';
+import styles from './RunOverview.module.css';
+
+interface Props {
+  readonly layout: RowLayout;
+  readonly time: TimeScale;
+}
+
+/** By hand a run takes a millisecond for each choice. */
+const BY_HAND = 12_000;
+const selectSpan = ({ end, clock, manual }: State) =>
+  overviewSpan(Math.max(end.now, clock), manual ? BY_HAND : undefined);
+
+/**
+ * The whole run under the timeline: terms as bands, who led, elections, faults, writes, commits, violations, bookmarks, and what of
+ * it the timeline shows as a frame. It is the page's slider through time.
+ */
+export const RunOverview = memo(function WholeRun({ layout, time }: Props) {
+  const height = layout.overview;
+  const { width } = time;
+  const timeline = useWholeRunTimeline();
+  const span = useStore(selectSpan);
+  const scale = width / span;
+  const frameWidth = Math.max(6, Math.min(width, (width / time.scale) * scale));
+  const places = useCallback(
+    () => ({
+      frame: Math.round(leftEdge(getTimelineOrigin(time), time) * scale),
+      now: Math.round(live.playhead * scale) - 1,
+    }),
+    [time, scale],
+  );
+  const { frame, now } = useTranslateX(OVERVIEW_MOVING_PARTS, places);
+  const drag = useDrag(time, scale, frameWidth);
+  return (
+    <section className={styles.whole} style={{ height }} aria-label={timelineText.wholeRun}>
+      <span aria-hidden="true" className={styles.label} style={{ width: layout.gutter }}>
+        {layout.screen !== 'phone' && timelineText.wholeRun}
+      </span>
+      <div className={lines.run} style={{ width }} {...drag} {...useSlider(timeline)}>
+        <Line timeline={timeline} scale={scale} width={width} height={height} />
+        <i ref={frame} className={lines.frame} style={{ width: frameWidth }} />
+        <i ref={now} className={lines.present} data-now="" />
+      </div>
+    </section>
+  );
+});
+
+/** Says who led where it stands. */
+function useSlider(timeline: TimelineData | null) {
+  const clock = useStore((state) => state.clock);
+  const end = useStore((state) => state.end.now);
+  const leads = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
+  const piece = pieceAt(leads, clock) as (typeof leads)[number] | undefined;
+  const place = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
+  return timeSliderProps({ label: timelineText.time, clock, end, place });
+}
+
+/** A drag that begins in the frame moves the window, unless it holds all there is; any other goes to that time. */
+function useDrag(time: TimeScale, scale: number, frameWidth: number) {
+  const pans = useRef(false);
+  return useSliderDrag((x, before) => {
+    if (before === null) {
+      const from = getLeftEdgeTime(time) * scale;
+      pans.current = x >= from && x <= from + frameWidth && frameWidth < time.width * 0.8;
+    }
+    if (!pans.current) actions.seek(Math.max(0, Math.min(useStore.getState().end.now, x / scale)));
+    else if (before !== null) panTimeline(((x - before) / scale) * time.scale, time);
+  });
+}
+
+const Line = memo(function Line(props: {
+  timeline: TimelineData | null;
+  scale: number;
+  width: number;
+  height: number;
+}) {
+  const { timeline, scale, width, height } = props;
+  const bookmarks = useBranchBookmarks();
+  const { bands, marks } = useMemo(() => pictureOf(timeline, scale), [timeline, scale]);
+  const middle = height / 2;
+  const half = Math.min(5, height / 4);
+  return (
+    <svg width={width} height={height} aria-hidden="true">
+      <path className={lines.dotted} d={`M0,${middle}H${width}`} />
+      {bands.map(({ x, width, term, leads }) => (
+        <rect
+          key={x}
+          data-term={termColorSlot(term)}
+          className={leads ? styles.led : styles.term}
+          x={x}
+          width={width}
+          y={middle - (leads ? half : 1.5)}
+          height={leads ? 2 * half : 3}
+        />
+      ))}
+      {marks.map(({ x, kind }) => (
+        <path key={`${kind} ${x}`} className={styles[kind]} d={shapes[kind](x, middle, height)} />
+      ))}
+      {bookmarks.map(({ id, moment: { now } }) => (
+        <path key={id} className={styles.bookmark} d={`M${now * scale - 3.5},1h7v10l-3.5,-3.2l-3.5,3.2z`} />
+      ))}
+    </svg>
+  );
+});
+
+function pictureOf(timeline: TimelineData | null, scale: number) {
+  if (!timeline) return { bands: [], marks: [] };
+  const commits = timeline.commits.map(({ at }) => ({ at, kind: 'commit' as const }));
+  const marks = timeline.marks.flatMap((mark) => {
+    const kind = kindOf(mark);
+    return kind === null ? [] : [{ at: mark.at, kind }];
+  });
+  return {
+    bands: overviewBands(leaderPieces(timeline.tracks), timeline.to, scale),
+    marks: overviewMarks([...commits, ...marks], scale),
+  };
+}
+
+const KINDS = { timeout: 'election', leader: 'election', client: 'write', violation: 'violation' } as const;
+
+/** Null for snapshots that servers take by themselves: they are many, and change nothing. */
+function kindOf({ kind, name, args }: TimelineMark): OverviewMarkKind | null {
+  if (kind === 'snapshot') return null;
+  if (kind === 'command') return isFault(name, args) ? 'fault' : 'act';
+  return KINDS[kind];
+}
+
+const shapes = {
+  act: (x: number) => `M${x},2l2.5,2.5l-2.5,2.5l-2.5,-2.5z`,
+  election: (x: number, middle: number) => `M${x},${middle - 4}l4,4l-4,4l-4,-4z`,
+  fault: (x: number) => `M${x - 3},2l6,6m0,-6l-6,6`,
+  commit: (x: number, middle: number, height: number) => `M${x},${middle + Math.min(5, height / 4)}v3`,
+  write: (x: number, _: number, height: number) => `M${x},${height - 1}v-4`,
+  violation: (x: number, middle: number) => `M${x},${middle - 6}l6,6l-6,6l-6,-6z`,
+} as const;

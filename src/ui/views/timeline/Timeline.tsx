@@ -1,0 +1,287 @@
+import { max, range } from 'd3';
+import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { Button, useTooltip } from '../../kit/controls/index.ts';
+import { TermBullet } from '../../kit/glyphs/index.ts';
+import { branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
+import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
+import { leaderPieces } from '../../geometry/timeline/role-bars.ts';
+import { leftEdge } from '../../geometry/timeline/viewport.ts';
+import {
+  clampStep,
+  heartbeatWindowStep,
+  type TimeScale,
+  timeScale,
+  WINDOW_STEPS,
+} from '../../geometry/timeline/window.ts';
+import { leaderOf } from '../../../narration/index.ts';
+import { type State, useStore } from '../../store/index.ts';
+import { Deferred, later } from '../../components/loading/Deferred.tsx';
+import { setUnfolded, useCanFoldTimeline, useScreen } from '../../hooks/use-screen.ts';
+import { useWidth } from '../../hooks/use-size.ts';
+import { scrollRows, useServerRows } from '../../components/timeline/server-rows.tsx';
+import {
+  followPlayhead,
+  getTimelineOrigin,
+  panTimeline,
+  selectAway,
+  selectZoom,
+  useAutomaticStep,
+  useTimelineViewport,
+  zoomTimeline,
+} from '../../components/timeline/timeline-viewport.ts';
+import { commitsOf, marksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
+import { timelineText } from '../../components/timeline/text.ts';
+import { BranchStrip } from '../branches/BranchStrip.tsx';
+import { type TimelineRing, useSelectedEventChain } from './overlays.tsx';
+import { TimelinePlot } from './TimelinePlot.tsx';
+import { TimelineGrid } from './TimelineGrid.tsx';
+import { useRowDrag, useTimelineWheel } from './use-timeline-pointer.ts';
+import { useTiles } from './use-tiles.ts';
+import { RunOverview } from './RunOverview.tsx';
+import lines from '../../components/timeline/shapes.module.css';
+import styles from '../../components/timeline/Timeline.module.css';
+
+/** Room right of the future, so that nothing touches the logs. */
+const MARGIN = 20;
+/** In a presentation the timeline may be narrow beside the logs and a question: its flag stays whole. */
+const FLAG = 66;
+/** Below this width less time is shown, so that strokes stay apart. */
+const NARROW = 480;
+/** Width on the main screen, until it is measured. */
+const USUAL_WIDTH = 1020;
+
+/** History as a timetable: a row for each server, time to the right, messages between the rows (design §4.5). */
+export const Timeline = memo(function Timeline() {
+  const screen = useScreen();
+  if (screen !== 'low') return screen === 'short' ? <LeaderStrip /> : <FullTimeline />;
+  return (
+    <div className={styles.folded}>
+      <LeaderStrip screen="low" />
+      <Button look="quiet" onClick={() => setUnfolded(true)}>
+        {timelineText.unfold}
+      </Button>
+    </div>
+  );
+});
+
+function FullTimeline() {
+  const screen = useScreen();
+  const rows = useServerRows(screen);
+  const { layout, ids } = rows;
+  const element = useRef<HTMLElement>(null);
+  const width = useWidth(element, USUAL_WIDTH);
+  const zoom = useTimelineViewport(selectZoom);
+  const margin = screen === 'phone' ? 12 : MARGIN;
+  const plotWidth = Math.max(120, width - layout.gutter - margin);
+  const automatic = useAutomaticStep() - (plotWidth < NARROW ? 1 : 0);
+  const step = clampStep(automatic + zoom);
+  const ahead = screen === 'presentation' ? FLAG : 0;
+  const time = useMemo(() => timeScale(step, plotWidth, ahead), [step, plotWidth, ahead]);
+  const zoomBy = (by: number, x: number) => {
+    const next = clampStep(step + by);
+    zoomTimeline(next - automatic, x, time, timeScale(next, plotWidth, ahead));
+  };
+  const latest = useRef(zoomBy);
+  useEffect(() => {
+    latest.current = zoomBy;
+  });
+  const onZoom = useCallback((by: number, x: number) => latest.current(by, x), []);
+  // Twice on the same place leads there and back.
+  const onRound = useCallback(
+    (x: number) => {
+      const round = heartbeatWindowStep(useStore.getState().network.dials.heartbeatInterval);
+      latest.current(step > round ? round - step : automatic - step, x);
+    },
+    [step, automatic],
+  );
+  useTimelineWheel(element, layout.gutter, {
+    zoom: (by, x) => zoomBy(by, x - layout.gutter),
+    pan: (pixels) => panTimeline(pixels, time),
+    rows: (by) => scrollRows(by, rows),
+  });
+  const dragging = useRowDrag(layout.row, (by) => scrollRows(by, rows));
+  const tiles = useTiles(time);
+  const chain = useSelectedEventChain();
+  const foldable = useCanFoldTimeline();
+
+  const away = useTimelineViewport(selectAway);
+  const several = useStore((state) => state.branches.length > 1) && branchesHeight(2, screen) > 0;
+  const [focusRing, setFocusRing] = useState<TimelineRing | null>(null);
+  const selected = useSelectedRing(tiles, ids, chain);
+  const rings = useMemo(() => [selected, focusRing].filter((ring) => ring !== null), [selected, focusRing]);
+
+  // Hatching says it all where the sides are neighbours; else each row carries the letter of its side.
+  const sides = useStore((state) => state.network.sides);
+  const letters =
+    sides.length > 0 && partitionBandsOf([{ at: 0, until: Infinity, sides }], ids, layout.row).length === 0;
+
+  return (
+    <div className={styles.dock} data-picture="timeline">
+      {several && <BranchStrip layout={layout} time={time} />}
+      <section
+        ref={element}
+        className={styles.timeline}
+        style={{ height: layout.height }}
+        data-screen={screen}
+        aria-label={timelineText.timeline}
+        {...dragging}
+      >
+        <svg className={lines.still} aria-hidden="true" width="100%" height={layout.height}>
+          {range(1, layout.visible).map((place) => {
+            const y = layout.header + place * layout.row;
+            return <line key={place} className={styles.rules} x1={margin} x2="100%" y1={y} y2={y} />;
+          })}
+        </svg>
+        <TimelinePlot
+          rows={rows}
+          time={time}
+          tiles={tiles}
+          rings={rings}
+          chain={chain}
+          onZoom={onZoom}
+          onRound={onRound}
+        />
+        {away && (
+          <Button className={styles.back} onClick={followPlayhead}>
+            {timelineText.backToNow}
+          </Button>
+        )}
+        <TimelineGrid rows={rows} tiles={tiles} letters={letters} onRing={setFocusRing} />
+        <Clients layout={layout} time={time} />
+        {layout.axis >= 20 && (
+          <div className={styles.zoom}>
+            <ZoomButton
+              label={timelineText.widen}
+              sign="M4,8h8"
+              off={step >= WINDOW_STEPS.length - 1}
+              onClick={() => onZoom(1, time.nowX)}
+            />
+            <ZoomButton
+              label={timelineText.narrow}
+              sign="M4,8h8M8,4v8"
+              off={step <= 0}
+              onClick={() => onZoom(-1, time.nowX)}
+            />
+            {foldable && (
+              <ZoomButton
+                label={timelineText.fold}
+                sign="M4,6l4,4l4,-4"
+                off={false}
+                onClick={() => setUnfolded(false)}
+              />
+            )}
+          </div>
+        )}
+      </section>
+      {layout.overview > 0 && (
+        <div style={{ height: layout.overview }}>
+          <Deferred>
+            <RunOverview layout={layout} time={time} />
+          </Deferred>
+        </div>
+      )}
+    </div>
+  );
+}
+
+const ClientRows = later(async () => (await import('../../components/client-bars/ClientRows.tsx')).ClientRows);
+
+function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimeScale }) {
+  const { clients, clientRow, header, visible, row, gutter } = layout;
+  const left = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
+  if (clients === 0) return null;
+  const place = { top: header + visible * row, gutter, width: time.width };
+  return <ClientRows rows={clients} row={clientRow} {...place} scale={time.scale} left={left} />;
+}
+
+function ZoomButton(props: { label: string; sign: string; off: boolean; onClick: () => void }) {
+  const { label, sign, off, onClick } = props;
+  const { handlers, tip } = useTooltip(label);
+  return (
+    <>
+      <button type="button" aria-label={label} {...handlers} {...(off ? { 'aria-disabled': true } : { onClick })}>
+        <svg width="16" height="16" fill="none" aria-hidden="true">
+          <path d={sign} stroke="currentColor" strokeWidth="2" />
+        </svg>
+      </button>
+      {tip}
+    </>
+  );
+}
+
+/** The ring around the selected event, when its moment and server are known. */
+function useSelectedRing(
+  tiles: readonly TimelineTile[],
+  ids: readonly number[],
+  chain: ReturnType<typeof useSelectedEventChain>,
+) {
+  const selection = useStore((state) => state.selection);
+  const feed = useStore((state) => state.feed.rows);
+  const hasBars = useStore((state) => state.verdict.clients > 0);
+  return useMemo((): TimelineRing | null => {
+    if (selection.kind !== 'event') return null;
+    const row = feed.find(({ id }) => id === selection.event);
+    const mark = [...marksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
+    const found = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
+    // What a client hears has no mark above the rows: its bar gets the ring.
+    if (hasBars && !mark && found?.server === 0) return null;
+    return found ? { key: 'selected', row: ids.indexOf(found.server), at: found.at } : null;
+  }, [selection, feed, tiles, ids, chain, hasBars]);
+}
+
+const selectLeader = (state: State) => leaderOf(state)?.id ?? 0;
+const selectTerm = (state: State) =>
+  state.servers[selectLeader(state)]?.currentTerm ?? max(state.servers, (server) => server?.currentTerm) ?? 0;
+
+/** The row of leaders stands where a server's row would. */
+const ANYONE = 0;
+
+/** The timeline of short and low pages, one strip: the term and who led it. */
+export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { readonly screen?: 'short' | 'low' }) {
+  const { layout } = useServerRows(screen);
+  const element = useRef<HTMLElement>(null);
+  const width = useWidth(element, 800);
+  const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW ? 1 : 0);
+  const time = useMemo(() => timeScale(step, Math.max(120, width - layout.gutter - 12)), [step, width, layout]);
+  const tiles = useTiles(time);
+  const merged = useMemo(() => tiles.map(onlyLeaders), [tiles]);
+  const leader = useStore(selectLeader);
+  const term = useStore(selectTerm);
+  const rows = useMemo(() => ({ layout, ids: [ANYONE], hidden: 0, above: 0, pinned: 0 }), [layout]);
+  return (
+    <section
+      ref={element}
+      className={styles.timeline}
+      style={{ height: layout.height }}
+      data-screen={screen}
+      aria-label={timelineText.timeline}
+    >
+      <div className={styles.leads} style={{ width: layout.gutter, height: layout.row }}>
+        <TermBullet term={term} size={20} />
+        {leader === 0 ? timelineText.noLeader : timelineText.leads(leader)}
+      </div>
+      <TimelinePlot
+        rows={rows}
+        time={time}
+        tiles={merged}
+        rings={NO_RINGS}
+        chain={null}
+        onZoom={nothing}
+        onRound={nothing}
+      />
+      <Clients layout={layout} time={time} />
+    </section>
+  );
+});
+
+const NO_RINGS: readonly never[] = [];
+/** So low a strip does not zoom. */
+const nothing = () => undefined;
+
+function onlyLeaders(tile: TimelineTile): TimelineTile {
+  const pieces = leaderPieces(tile.timeline.tracks);
+  return {
+    ...tile,
+    timeline: { ...tile.timeline, tracks: [{ server: ANYONE, pieces }], strokes: [], cuts: [], members: [], marks: [] },
+  };
+}

@@ -1,0 +1,155 @@
+/** What is drawn on the strip over its tiles: commits, the story of what is selected, rings and the fork. */
+import { memo, useMemo } from 'react';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import { chooseLabeledFlags } from '../../geometry/timeline/commit-flags.ts';
+import { segmentsPath } from '../../geometry/paths.ts';
+import { textWidth } from '../../geometry/text-width.ts';
+import { layOutTileStrokes } from '../../geometry/timeline/strokes.ts';
+import type { EventRow, Micros } from '../../../sim/state/types.ts';
+import { actions, type Bookmark, type ExplanationQuery, type State, useStore } from '../../store/index.ts';
+import { leaderBarHalfHeight, timelineRowY } from '../../components/timeline/tile-layers.tsx';
+import { commitsOf, type TimelineTile } from '../../components/timeline/tiles.ts';
+import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import styles from '../../components/timeline/Timeline.module.css';
+
+export interface TimelineLayerProps {
+  readonly tiles: readonly TimelineTile[];
+  /** Time at x = 0. */
+  readonly base: Micros;
+  readonly scale: number;
+  readonly ids: readonly number[];
+  readonly row: number;
+}
+
+const FLAG = 6;
+const SIZE = 13;
+/** Lower rows have no room for words below a leader's bar. */
+const LEAST_ROW = 36;
+
+/** Under a leader's bar: where it committed, and up to which index while there is room. */
+export const TimelineCommitFlags = memo(function Commits({ tiles, base, scale, ids, row }: TimelineLayerProps) {
+  const { lines, words } = useMemo(() => {
+    const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
+      const y = timelineRowY(ids, row, server);
+      return y === undefined ? [] : [{ event, server, index, x: (at - base) * scale, y: y + leaderBarHalfHeight(row) }];
+    });
+    const widest = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, SIZE)));
+    const told = row < LEAST_ROW ? new Set<number>() : chooseLabeledFlags(flags, widest + 12);
+    return {
+      lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG } }))),
+      words: flags.filter((_, i) => told.has(i)),
+    };
+  }, [tiles, base, scale, ids, row]);
+  return (
+    <g className={styles.commits}>
+      <path d={lines} />
+      {words.map(({ event, x, y, index }) => (
+        <text key={event} x={x + 4} y={y + FLAG + 5}>
+          {index}
+        </text>
+      ))}
+    </g>
+  );
+});
+
+/** A ring around a moment of a row (`until` absent) or around a stretch of it; row -1 is the header. */
+export interface TimelineRing {
+  readonly key: string;
+  readonly row: number;
+  readonly at: Micros;
+  readonly until?: Micros;
+}
+
+interface RingsProps extends Pick<TimelineLayerProps, 'base' | 'scale' | 'row'> {
+  readonly rings: readonly TimelineRing[];
+}
+
+/** Focus and selection, drawn on the moving strip. */
+export const TimelineRings = memo(function Rings({ rings, base, scale, row }: RingsProps) {
+  return rings.map((ring) => {
+    const x = (ring.at - base) * scale;
+    const y = ring.row < 0 ? -13 : (ring.row + 0.5) * row;
+    if (ring.until === undefined)
+      return <circle key={ring.key} className={styles.ring} cx={x} cy={y} r={ring.row < 0 ? 11 : 13} />;
+    return (
+      <rect
+        key={ring.key}
+        className={styles.ring}
+        x={x}
+        y={y - row / 2 + 3}
+        width={Math.max(8, (ring.until - ring.at) * scale)}
+        height={row - 6}
+        rx="5"
+      />
+    );
+  });
+});
+
+/** Where the two branches that are compared part; -1 when none are, or neither forks from the other. */
+const selectFork = ({ branch, branches, comparing }: State): Micros => {
+  if (comparing === 0) return -1;
+  const [shown, other] = [branch, comparing].map((id) => branches.find((it) => it.id === id));
+  if (shown?.parent === comparing) return shown.fork.now;
+  return other?.parent === branch ? other.fork.now : -1;
+};
+
+/** Down through the rows from the fork above them; x = 0 lies at `base`. */
+export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: number; height: number }) {
+  const { base, scale, height } = props;
+  const fork = useStore(selectFork);
+  if (fork < 0) return null;
+  return <path className={styles.forkLine} d={`M${(fork - base) * scale},0V${height}`} />;
+});
+
+/** The story of the selected event: its causes and effects with a halo, and the messages between them in full. */
+export const CausalChainOverlay = memo(function Chain(
+  props: TimelineLayerProps & { readonly chain: readonly EventRow[] },
+) {
+  const { chain, tiles, base, scale, ids, row } = props;
+  const paths = useMemo(() => {
+    const events = new Set(chain.map(({ id }) => id));
+    const strokes = tiles.flatMap((tile) =>
+      tile.timeline.strokes.filter(
+        ({ sentAt, sentBy, endedBy }) =>
+          sentAt >= tile.from && sentAt < tile.to && events.has(sentBy) && (endedBy < 0 || events.has(endedBy)),
+      ),
+    );
+    // From the base on, as everything else of the strip.
+    const stretch = { from: base, to: tiles.at(-1)?.to ?? 0, scale };
+    return layOutTileStrokes(strokes, stretch, (server) => timelineRowY(ids, row, server)).paths;
+  }, [chain, tiles, base, scale, ids, row]);
+  return (
+    <>
+      {paths.map(({ key, look, term, lines }) => (
+        <g key={key} data-term={termColorSlot(term)} data-look={look} className={styles.chain}>
+          <path className={styles.halo} d={lines} />
+          <path d={lines} />
+        </g>
+      ))}
+      {chain.map(({ id, server, at }) => {
+        const y = timelineRowY(ids, row, server);
+        return y === undefined ? null : (
+          <circle key={id} className={styles.haloPoint} cx={(at - base) * scale} cy={y} r="12" />
+        );
+      })}
+    </>
+  );
+});
+
+/** The causes and the effects of the selected event; null when none is selected or its story is not known yet. */
+export function useSelectedEventChain(): readonly EventRow[] | null {
+  const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const question = useMemo((): ExplanationQuery | null => (event < 0 ? null : { about: 'event', event }), [event]);
+  const explanation = useWorkerQuery(actions.fetchExplanation, question);
+  return useMemo(
+    () => (explanation ? [...explanation.causes.map(({ row }) => row), ...explanation.effects] : null),
+    [explanation],
+  );
+}
+
+/** The reader's own marks in the branch that is shown. */
+export function useBranchBookmarks(): readonly Bookmark[] {
+  const all = useStore((state) => state.bookmarks);
+  const branch = useStore((state) => state.branch);
+  return useMemo(() => all.filter((it) => it.branch === branch), [all, branch]);
+}

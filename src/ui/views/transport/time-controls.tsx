@@ -1,0 +1,63 @@
+/** What time it is, how fast it goes, and single steps through it. */
+import { icons, IconButton } from '../../kit/controls/index.ts';
+import { formatClock } from '../../../narration/core/numbers.ts';
+import { actions, MANUAL_SPEEDS, SPEEDS, type State, useStore } from '../../store/index.ts';
+import styles from './Transport.module.css';
+import { transportText } from './text.ts';
+
+const selectSpeedNow = (state: State) => {
+  // What was chosen by hand has no speed.
+  if (!state.playing || state.manual) return '';
+  if (state.pace.kind === 'follow') return transportText.now(state.speed, null);
+  return state.tooSlow ? transportText.now(state.speed, state.pace.speed) : '';
+};
+
+/** Simulated time of the picture; below it, where that is not what the speed beside it says, how fast it goes. */
+export function ClockDisplay() {
+  return (
+    <span className={styles.clock}>
+      <span>{useStore((state) => `${formatClock(state.clock)} s`)}</span>
+      <output className={styles.now}>{useStore(selectSpeedNow)}</output>
+    </span>
+  );
+}
+
+const FOLLOW = 'follow';
+
+/** The speed in named steps; Follow, the first of them, finds its own. What was chosen by hand is slowed or hastened. */
+export function SpeedControl() {
+  const manual = useStore((state) => state.manual);
+  const pace = useStore((state) => state.pace);
+  const handPace = useStore((state) => state.handPace);
+  const fixed = pace.kind === 'follow' ? FOLLOW : pace.speed;
+  const byHand = handPace === 1 ? FOLLOW : handPace;
+  return (
+    <select
+      className={styles.speed}
+      aria-label={transportText.speed}
+      value={manual ? byHand : fixed}
+      onChange={({ currentTarget: { value } }) =>
+        value === FOLLOW ? actions.follow() : (manual ? actions.setHandPace : actions.setSpeed)(Number(value))
+      }
+    >
+      <option value={FOLLOW}>{transportText.follow}</option>
+      {(manual ? MANUAL_SPEEDS.filter((one) => one !== 1) : SPEEDS).map((speed) => (
+        <option key={speed} value={speed}>
+          {transportText.times(speed)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** One event back, one forward. */
+export const StepButtons = () => (
+  <>
+    <IconButton label={transportText.stepBack} onClick={actions.stepBack}>
+      <icons.StepBack />
+    </IconButton>
+    <IconButton label={transportText.step} onClick={actions.step}>
+      <icons.StepForward />
+    </IconButton>
+  </>
+);

@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import type { HistoryOperation } from '../../linearizability/types.ts';
+import { serializeHistory } from '../../linearizability/serialization.ts';
+import type { HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
+import { createHistoryCheckHandler, type HistoryCheckResponse } from './handler.ts';
+
+function check(operations: readonly HistoryOperation[]) {
+  const handle = createHistoryCheckHandler();
+  const response = handle({ type: 'check', bytes: Buffer.from(serializeHistory(operations)), initial: null });
+  if (response.type !== 'checked') throw new Error('The history was rejected.');
+  return { ...response, handle };
+}
+
+function excerptOf(response: HistoryCheckResponse): HistoryExcerpt {
+  if (response.type !== 'excerpt') throw new Error('The response is not an excerpt.');
+  return response.excerpt;
+}
+
+const put = (key: string, value: string, call: number): HistoryOperation => ({
+  client: 0,
+  op: 'put',
+  key,
+  value,
+  call,
+  return: call + 1,
+});
+
+test('pages through a linearizable history in linearization order', () => {
+  const operations = Array.from({ length: 250 }, (_, i) => put(`k${i % 2}`, String(i), 1000 - 2 * i));
+  const { excerpt: first, handle } = check(operations);
+  const parts = [first];
+  for (let start = first.next; start !== null; start = parts.at(-1)!.next) {
+    parts.push(excerptOf(handle({ type: 'excerpt', query: { scope: 'all', key: null, start } })));
+  }
+  expect(parts.map(({ previous, start, end }) => [previous, start, end])).toEqual([
+    [null, 0, 100],
+    [0, 100, 200],
+    [100, 200, 250],
+  ]);
+  expect(parts.flatMap((part) => part.operations.map(({ orderNumber, position }) => [orderNumber, position]))).toEqual(
+    operations.map((_, i) => [i + 1, String(250 - i)]),
+  );
+});
+
+test('opens with only the conflict, and finds it among all operations', () => {
+  const waiting = Array.from({ length: 300 }, (_, i): HistoryOperation => ({
+    client: 1,
+    op: 'get',
+    key: 'x',
+    call: 10 + i,
+  }));
+  const stale: HistoryOperation = { client: 2, op: 'get', key: 'x', result: 'old', call: 250.5, return: 251 };
+  const { summary, excerpt, handle } = check([
+    put('x', 'old', 0),
+    put('x', 'new', 2),
+    put('y', '1', 240),
+    ...waiting,
+    stale,
+  ]);
+  expect(summary).toMatchObject({ verdict: 'notLinearizable', conflictSize: 2, failedKey: 'x', keys: ['x', 'y'] });
+  expect(excerpt.operations).toMatchObject([
+    { label: 'put x = old', conflictNumber: 0 },
+    { label: 'put x = new', conflictNumber: 1 },
+    { label: 'get x: old', conflictNumber: 2, position: '304' },
+  ]);
+  const all = excerptOf(handle({ type: 'excerpt', query: { scope: 'all', key: 'x', start: null } }));
+  expect(all).toMatchObject({ total: 303, operations: { length: 100 } });
+  expect(all.operations).toContainEqual(excerpt.operations[2]);
+});
+
+test('reports the line of bytes that are not text', () =>
+  expect(createHistoryCheckHandler()({ type: 'check', bytes: Uint8Array.of(10, 0xc3), initial: null })).toMatchObject({
+    type: 'rejected',
+    problem: { line: 2, problem: expect.stringContaining('UTF-8') },
+  }));

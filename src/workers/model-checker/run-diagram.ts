@@ -1,0 +1,80 @@
+/** The picture of a found run is read off the simulator, so it shows what playing the run will show. */
+import { lastIndex } from '../../raft/index.ts';
+import {
+  CLIENT,
+  forkWorld,
+  entryHeldAt,
+  messageTerm,
+  type Moment,
+  type SimNode,
+  describeEvent,
+  type SimEvent,
+  takeEvent,
+  toArray,
+  mainViolation,
+  namedViolationSentence,
+  type World,
+} from '../../history/index.ts';
+import { logCell } from '../../sim/analysis/log-cell.ts';
+import { summarizeMessage } from '../../sim/network/message-kind.ts';
+import type { WitnessRun } from '../../model-checker/types.ts';
+import {
+  type RunDiagramCluster,
+  type RunDiagram,
+  type RunDiagramServer,
+  type RunDiagramStep,
+  MAX_DIAGRAM_ENTRIES,
+} from './protocol.ts';
+
+export function buildRunDiagram(from: World, { run, start, steps, decisive }: WitnessRun): RunDiagram {
+  const world = forkWorld(from);
+  world.run = run;
+  takeUntil(world, start);
+  const before = buildDiagramCluster(world);
+  const drawn = steps.map(({ choice, says, end }): RunDiagramStep => {
+    const events = takeUntil(world, end);
+    const violations = toArray(world.violations);
+    const rows = events
+      .map((event) =>
+        describeEvent(
+          event,
+          violations.filter((violation) => violation.event === event.id),
+        ),
+      )
+      .filter(({ fired }) => fired.length > 0);
+    return { choice, says, end, rows, messages: events.flatMap(arrivalIn), after: buildDiagramCluster(world) };
+  });
+  const violation = mainViolation(
+    toArray(world.violations)
+      .filter(({ event }) => event >= start.events)
+      .reverse(),
+  );
+  const broken = violation === undefined ? '' : namedViolationSentence(violation);
+  return { run, start, decisive, broken, added: run.commands.slice(from.nextCommand), before, steps: drawn };
+}
+
+function takeUntil(world: World, end: Moment): readonly SimEvent[] {
+  return Array.from({ length: end.events - world.events }, () => takeEvent(world)!);
+}
+
+function arrivalIn({ envelope, lost, after }: SimEvent): RunDiagramStep['messages'] {
+  if (envelope === null || lost !== null || after === null || envelope.from === CLIENT) return [];
+  return [{ ...summarizeMessage(envelope), term: messageTerm(envelope) }];
+}
+
+export function buildDiagramCluster(world: World): RunDiagramCluster {
+  const longest = Math.max(...world.nodes.map((node) => lastIndex(persistentOf(node).log)));
+  const length = Math.min(longest, MAX_DIAGRAM_ENTRIES);
+  const indices = Array.from({ length }, (_, i) => longest - length + 1 + i);
+  const servers = world.nodes.map((node): RunDiagramServer => {
+    const { id, status, server } = node;
+    const { currentTerm, log } = persistentOf(node);
+    const entries = indices
+      .flatMap((index) => entryHeldAt(world, log, index) ?? [])
+      .map((entry) => logCell(entry, log, world));
+    return { id, status, role: status === 'down' ? 'follower' : server.volatile.role.name, term: currentTerm, entries };
+  });
+  return { servers, longest };
+}
+
+const persistentOf = ({ status, durable, server }: SimNode) => (status === 'down' ? durable : server.persistent);

@@ -1,0 +1,31 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { defaultRun } from '../../../history/index.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
+
+// What the page is told of a leader that checks its quorum, or hands over.
+
+const SECOND = 1_000_000;
+let line: TestClient;
+beforeEach(() => (line = openTestClient()));
+afterEach(() => line.close());
+
+const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+const heardIn = ({ servers }: Awaited<ReturnType<typeof until>>) =>
+  servers.find(({ role }) => role === 'leader')?.heard ?? null;
+
+test('who has answered a leader is told as long as it checks that, and for nothing else', async () => {
+  await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+  const { servers } = await until(SECOND);
+  const { id } = servers.find(({ role }) => role === 'leader')!;
+  expect(servers.map(({ heard }) => heard)).toEqual(Array(5).fill(undefined));
+  expect(heardIn(await command('setOption', { option: 'checkQuorum', state: 'on' }))).toEqual([id]);
+  expect(heardIn(await until(1.1 * SECOND))).toHaveLength(5);
+  // Nothing else changes at the leader, and it is told all the same.
+  const after = await command('setOption', { option: 'checkQuorum', state: 'off' });
+  expect(after.servers.filter((server) => server.id === id).map(({ heard }) => heard)).toEqual([undefined]);
+  // Its election timer runs for the transfer alone.
+  const to = id === 1 ? 2 : 1;
+  await command('crash', { server: to === 1 ? 3 : 4 });
+  expect(heardIn(await command('transfer', { server: id, to }))).toBe(null);
+});

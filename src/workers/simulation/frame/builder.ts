@@ -1,0 +1,226 @@
+/** One bounded message about the state at one instant, without what the page has been told already. */
+import type { Log } from '../../../raft/index.ts';
+import {
+  type BranchId,
+  type BranchInfo,
+  describeRecordedEvent,
+  endMoment,
+  type EventFilter,
+  type EventId,
+  eventById,
+  type EventRow,
+  listEvents,
+  eventsFrom,
+  type History,
+  KEY_EVENT_MARKS,
+  type Micros,
+  nextEventTime,
+  type CommandRejection,
+  toArray,
+  type Undoable,
+  type World,
+} from '../../../history/index.ts';
+import { clientOperation, newestOperations } from './client-operations.ts';
+import { selectMessagesInFlight } from './messages-in-flight.ts';
+import { logWindow } from './log-window.ts';
+import { membershipDependencies, membershipState, displayedConfiguration } from './membership-state.ts';
+import { networkDependencies, networkState } from './network-state.ts';
+import type { Frame, FrameViewport } from './types.ts';
+import { persistentStateOf, serverState, inspectedSnapshot } from './server-state.ts';
+import { readsAndSessionsState, sessionsAt } from './reads-and-sessions.ts';
+import { createStoreSampler } from './key-value-stores.ts';
+import { takeChangedNodes, sameList, type SentState } from './sent-state.ts';
+
+interface FrameContext {
+  readonly epoch: number;
+  readonly branch: BranchId;
+  readonly view: FrameViewport;
+  /** Which events are news. */
+  readonly news: EventFilter;
+  readonly stoppedOn: number;
+  readonly refusal: CommandRejection | null;
+  readonly search: Frame['search'];
+  readonly came: boolean;
+  readonly verdict: Frame['verdict'];
+  readonly canUndo: Undoable | null;
+  readonly canRedo: Undoable | null;
+}
+
+/** Changes `told`, since the page knows what the frame says once it is sent. */
+export function buildFrame(
+  history: History,
+  branches: readonly BranchInfo[],
+  told: SentState,
+  occasion: FrameContext,
+): Frame {
+  const { world } = history;
+  const { view, news, ...rest } = occasion;
+  const { messages, leftOut } = selectMessagesInFlight(world, view);
+  const { keyframe } = told;
+  told.keyframe = false;
+  const revision = ++told.revision;
+  const misled = rest.verdict?.kind === 'notLinearizable' && rest.verdict.conflict.event >= told.events;
+  const broke = (misled || world.violations.length > told.violations) && !keyframe;
+  return {
+    ...rest,
+    ...newsOf(told, history, news, keyframe),
+    keyframe,
+    broke,
+    now: world.now,
+    events: world.events,
+    manual: world.manual,
+    nextAt: nextAt(history),
+    takenNow: world.takenNow,
+    end: endMoment(history),
+    hold: history.closed ? endMoment(history) : null,
+    branches: newBranches(told, branches),
+    run: null,
+    lost: [],
+    commands: newCommands(told, world),
+    servers: newServers(told, world, view, revision),
+    timers: timersOf(world),
+    messages,
+    messagesLeftOut: leftOut,
+    network: newNetwork(told, world, revision),
+    members: newMembers(told, world),
+    logs: newLogs(told, world, view, revision),
+    clients: newClients(told, world),
+    violations: newViolations(told, world),
+    unsafe: newUnsafe(told, world),
+  };
+}
+
+/** Of what may not be known yet, no more than that it does not come before the end. */
+function nextAt({ world, end, closed }: History): Micros {
+  if (!closed || world.events < end.events) return nextEventTime(world);
+  return world.now < end.now ? end.now : Infinity;
+}
+
+const MOST_NEWS = 4;
+
+/** What has happened since the page was told; of a moment that it comes to anew, the event that made it. */
+function newsOf(
+  told: SentState,
+  history: History,
+  filter: EventFilter,
+  keyframe: boolean,
+): Pick<Frame, 'news' | 'skipped'> {
+  const { events: now } = history.world;
+  const before = told.events;
+  told.events = now;
+  if (keyframe) return filter === 'all' ? { news: lastEvent(history), skipped: 0 } : NO_NEWS;
+  const happened = filter === 'all' ? now - before : keyEventsBetween(history, before, now);
+  if (happened === 0) return NO_NEWS;
+  const { rows } = listEvents(history, { filter, after: before - 1, limit: MOST_NEWS });
+  return { news: rows, skipped: Math.max(0, happened - rows.length) };
+}
+
+function lastEvent(history: History): readonly EventRow[] {
+  const event = eventById(history, history.world.events - 1);
+  return event === undefined ? [] : [describeRecordedEvent(history, event)];
+}
+
+/** Counted where they are: of a moment in the past the count since the start would take a replay. */
+function keyEventsBetween(history: History, from: EventId, before: EventId): number {
+  let count = 0;
+  if (from >= before) return count;
+  for (const { id, marks } of eventsFrom(history, from)) {
+    if (id >= before) break;
+    if ((marks & KEY_EVENT_MARKS) !== 0) count++;
+  }
+  return count;
+}
+const NO_NEWS: Pick<Frame, 'news' | 'skipped'> = { news: [], skipped: 0 };
+
+function newBranches(told: SentState, branches: readonly BranchInfo[]): Frame['branches'] {
+  if (told.branches === branches) return null;
+  told.branches = branches;
+  return branches;
+}
+
+function newServers(told: SentState, world: World, { inspected }: FrameViewport, revision: number): Frame['servers'] {
+  // Whoever is inspected now may have been told with a part of its store.
+  if (told.inspected !== inspected) told.servers[inspected] = [];
+  told.inspected = inspected;
+  const nodes = takeChangedNodes(told, world);
+  const store = createStoreSampler(nodes, inspected);
+  const members = displayedConfiguration(world);
+  return nodes.map((node) => {
+    const state = {
+      ...serverState(node, world.options, members, revision, store(node)),
+      ...readsAndSessionsState(world, node),
+    };
+    return node.id === inspected ? { ...state, ...inspectedSnapshot(node), ...sessionsAt(world, node) } : state;
+  });
+}
+
+function newCommands(told: SentState, { run: { commands } }: World): Frame['commands'] {
+  const before = told.commands;
+  if (commands === before) return null;
+  const parted = commands.findIndex((command, i) => command !== before[i]);
+  const keep = parted === -1 ? commands.length : parted;
+  told.commands = commands;
+  return keep === before.length && keep === commands.length ? null : { keep, added: commands.slice(keep) };
+}
+
+/** [setAt, deadline] of each server's election timer; one that a pause has frozen keeps its distance from now. */
+function timersOf({ nodes, now }: World): Float64Array {
+  const timers = new Float64Array(2 * nodes.length).fill(NaN);
+  nodes.forEach(({ status, since, election: { setAt, deadline, remaining } }, i) => {
+    const frozen = status === 'paused';
+    const left = frozen ? remaining : deadline - now;
+    if (status === 'down' || left === Infinity) return;
+    timers[2 * i] = frozen ? now - (since - setAt) : setAt;
+    timers[2 * i + 1] = now + left;
+  });
+  return timers;
+}
+
+function newNetwork(told: SentState, world: World, revision: number): Frame['network'] {
+  const parts = networkDependencies(world);
+  if (sameList(told.networkParts, parts)) return null;
+  told.networkParts = parts;
+  return networkState(world, revision);
+}
+
+function newMembers(told: SentState, world: World): Frame['members'] {
+  const parts = membershipDependencies(world);
+  if (sameList(told.membersParts, parts)) return null;
+  told.membersParts = parts;
+  return membershipState(world);
+}
+
+function newLogs(told: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
+  const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
+  // What is committed and on a majority may change without any of these logs.
+  const committed = [world.ghost?.ledger.length, world.violations.length > 0];
+  const truth = [...world.nodes.map(({ durable }) => durable.log), ...committed];
+  const parts = [...logs, ...truth, view.logEnd, view.logColumns];
+  if (sameList(told.logParts, parts)) return null;
+  told.logParts = parts;
+  return logWindow(logs, world, view, revision);
+}
+
+function newClients(told: SentState, world: World): Frame['clients'] {
+  const operations = newestOperations(world);
+  if (sameList(told.operations, operations)) return null;
+  told.operations = operations;
+  return operations.map((operation) => clientOperation(world, operation));
+}
+
+/** A world shares the list with its forks, and gets another one when a rule is switched. */
+function newUnsafe(told: SentState, { unsafe }: World): Frame['unsafe'] {
+  if (told.unsafe === unsafe) return null;
+  told.unsafe = unsafe;
+  return unsafe;
+}
+
+function newViolations(told: SentState, { violations }: World): Frame['violations'] {
+  if (told.violations === violations.length) return null;
+  told.violations = violations.length;
+  const all = toArray(violations);
+  return all.filter(({ check }, i) => i < MOST_VIOLATIONS || all.findIndex((other) => other.check === check) === i);
+}
+
+/** A broken rule may fail the same check at every event. Past this many, only each check's first violation is sent. */
+const MOST_VIOLATIONS = 8;

@@ -1,0 +1,86 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { defaultRun } from '../../../history/index.ts';
+import type { Frame } from './types.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
+
+// What the page is told of clients, and of the servers that serve them. With this seed S1 leads.
+
+const MS = 1000;
+const view = { ...TEST_VIEWPORT, inspected: 1 };
+let line: TestClient;
+const until = (ms: number) =>
+  line.frame({ type: 'frame', to: Math.round(ms * MS), budgetMs: 1e9, stopOnKey: false, view });
+const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view });
+const leaderIn = ({ servers }: Frame) => servers.find(({ id }) => id === 1)!;
+
+beforeEach(async () => {
+  line = openTestClient();
+  await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+  await until(500);
+  // Every message takes 5 ms.
+  await command('setDial', { dial: 'jitter', value: 0 });
+});
+afterEach(() => line.close());
+
+test('a read is told at each stop: on its way, waiting for its heartbeats, answered', async () => {
+  const { messages } = await command('read', { key: 'x', target: 1, client: 2 });
+  expect(messages.at(-1)).toMatchObject({ client: 2, asks: 'read' });
+  expect(await line.ask({ type: 'message', message: messages.at(-1)!.id })).toMatchObject({
+    fields: [
+      ['command', 'get x'],
+      ['way', 'ReadIndex'],
+    ],
+  });
+  const waiting = await until(506);
+  expect(leaderIn(waiting).reads).toMatchObject({ count: 1, waitsFor: 'round' });
+  expect(waiting.messages.filter(({ forRead }) => forRead)).toHaveLength(4);
+  const answered = await until(530);
+  expect(leaderIn(answered).reads).toBeUndefined();
+  expect(answered.clients).toMatchObject([{ client: 2, outcome: 'done', way: 'readIndex', remark: 'noValue' }]);
+});
+
+test('a busy client does not push out what a quiet one was told', async () => {
+  await command('write', { key: 'q', value: '1', target: 1, client: 2 });
+  await command('setClientDial', { dial: 'writeRate', value: 50 });
+  const { clients } = await until(2000);
+  expect(clients!.map(({ client }) => client)).toEqual([2, 1, 1, 1, 1, 1, 1, 1]);
+});
+
+test.each([
+  [-1, 'done'],
+  [1, 'pending'],
+])('a read %i ms from the told end of a slow clock’s lease is %s', async (offset, outcome) => {
+  await command('setReads', { way: 'lease' });
+  await until(700);
+  await command('partition', { sides: [[1]] });
+  const { lease, clockRate } = leaderIn(await command('drift', { server: 1, rate: 25 }));
+  expect(clockRate).toBe(25);
+  const sent = lease!.ends / MS + offset - 5;
+  await until(sent);
+  const asked = await command('read', { key: 'x', target: 1 });
+  expect((await until(sent + 11)).clients ?? asked.clients).toMatchObject([{ outcome }]);
+});
+
+test.each([
+  ['pause', false],
+  ['stall', true],
+])('after %s the lease runs on: %s', async (name, runsOn) => {
+  await command('setReads', { way: 'lease' });
+  await until(700);
+  expect(Number.isFinite(leaderIn(await command(name, { server: 1 })).lease!.ends)).toBe(runsOn);
+});
+
+test('a command that is in the log twice is marked there, and its session has one answer', async () => {
+  await command('setOption', { option: 'sessions', state: 'on' });
+  await command('write', { op: 'increment', key: 'n', target: 1 });
+  const { messages } = await until(521);
+  await command('duplicate', { message: messages.find(({ kind }) => kind === 'clientRequest')!.id });
+  const frame = await until(700);
+  expect(frame.logs!.entries.map(({ command, repeats }) => [command, repeats])).toEqual([
+    ['', undefined],
+    ['register', undefined],
+    ['n+1', undefined],
+    ['n+1', 3],
+  ]);
+  expect(leaderIn(frame).sessions?.newest).toEqual([{ clientId: 2, client: 1, sequenceNum: 1, response: '1' }]);
+});

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { holdersOf } from '../../../narration/index.ts';
+import { entryAt } from '../../../raft/index.ts';
+import { executeCommand, advanceTo, createWorld, defaultRun, isOnMajority } from '../../../history/index.ts';
+import { pageViewOf } from '../testing/page-view.ts';
+
+test('an entry that servers start with is one entry, at all of them', () => {
+  const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: id === 3 ? [1] : [1, 1] }));
+  const world = createWorld({ ...defaultRun(1, 3), clock: 'manual', initial });
+  advanceTo(world, 1000);
+  const view = pageViewOf(world);
+  expect(view.logs.entries).toMatchObject([
+    { index: 1, committed: false, majority: true },
+    { index: 2, committed: false, majority: true },
+  ]);
+  expect([0, 1].map((place) => holdersOf(view, place))).toEqual([
+    [1, 2, 3],
+    [1, 2],
+  ]);
+});
+
+test('an entry within a snapshot is still the entry that the others hold', () => {
+  const world = createWorld(defaultRun(1, 3));
+  advanceTo(world, 1_000_000);
+  for (const value of ['1', '2', '3']) executeCommand(world, 'write', { op: 'set', key: 'x', value, target: 0 });
+  advanceTo(world, 1_500_000);
+  const before = pageViewOf(world);
+  executeCommand(world, 'compact', { server: 1, upTo: 2 });
+  const after = pageViewOf(world);
+  expect(after.servers.map(({ snapshotIndex }) => snapshotIndex).slice(1)).toEqual([2, 0, 0]);
+  expect(after.logs.entries).toEqual(before.logs.entries);
+  expect(after.logs.rows).toEqual(before.logs.rows);
+  expect(holdersOf(after, 0)).toEqual([1, 2, 3]);
+  expect(isOnMajority(world, entryAt(world.nodes[1]!.durable.log, 1)!)).toBe(true);
+});

@@ -1,0 +1,72 @@
+/** Messages in flight as the page sees them, the most interesting ones when there are too many. */
+import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
+import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
+import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../../../history/index.ts';
+import type { MessageInFlight, FrameViewport } from './types.ts';
+
+export interface MessagesInFlight {
+  readonly messages: readonly MessageInFlight[];
+  readonly leftOut: number;
+}
+
+export function selectMessagesInFlight(world: World, { selected, maxMessages }: FrameViewport): MessagesInFlight {
+  const all = messagesInFlight(world);
+  const wanted = selected === 0 ? all : all.filter(({ from, to }) => from === selected || to === selected);
+  const shown = wanted.length <= maxMessages ? wanted : mostInteresting(wanted, maxMessages);
+  return { messages: shown.map((envelope) => messageState(world, envelope)), leftOut: all.length - shown.length };
+}
+
+function messageState(world: World, envelope: Envelope): MessageInFlight {
+  const { id, from, to, sentAt, deliverAt, fate, duplicateOf, body } = envelope;
+  return {
+    id,
+    from,
+    to,
+    kind: messageKind(envelope),
+    term: messageTerm(envelope),
+    sentAt,
+    deliverAt,
+    count: countOf(body),
+    fate,
+    duplicate: duplicateOf !== 0,
+    ...('client' in body && { client: body.client }),
+    ...(body.type === 'ClientRequest' && ASKS[String(body.command['op'])]),
+    ...(isForRead(world, envelope) && { forRead: true }),
+  };
+}
+
+const ASKS: Readonly<Record<string, Pick<MessageInFlight, 'asks'>>> = {
+  get: { asks: 'read' },
+  register: { asks: 'session' },
+};
+
+function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
+  if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
+  const { server } = nodes[from - 1]!;
+  const [answered = 0, sent] = [roundsOf(server).answered[to], body.round];
+  return waitingReadsOf(server).some(
+    ({ waitsFor, round }) => waitsFor === 'round' && answered < round && round <= sent,
+  );
+}
+
+/** Entries that it carries, or the index that it acknowledges. */
+function countOf(body: Envelope['body']): number {
+  if (body.type === 'AppendEntriesRequest') return body.entries.length;
+  return body.type === 'AppendEntriesResponse' ? body.matchIndex : 0;
+}
+
+/** Heartbeats and the answers to appends: what flows all the time. */
+export function isRoutineMessage(envelope: Envelope): boolean {
+  const kind = messageKind(envelope);
+  return kind === 'heartbeat' || kind === 'stored';
+}
+
+/** The routine gives way first, then what arrives last. */
+function mostInteresting(envelopes: readonly Envelope[], most: number): Envelope[] {
+  return [...envelopes]
+    .sort(
+      (a, b) => Number(isRoutineMessage(a)) - Number(isRoutineMessage(b)) || a.deliverAt - b.deliverAt || a.id - b.id,
+    )
+    .slice(0, most)
+    .sort((a, b) => a.id - b.id);
+}

@@ -1,0 +1,32 @@
+/** The network as the page sees it: which links are cut, whether that makes a partition, and what servers and clients follow. */
+import { linkIndex, partitionSides, optionValuesOf, type World } from '../../../history/index.ts';
+import type { ServerId } from '../../../raft/index.ts';
+import type { NetworkState } from './types.ts';
+
+export function networkState(world: World, revision: number): NetworkState {
+  const ids = world.nodes.map(({ id }) => id);
+  const isCut = (from: ServerId, to: ServerId) => world.cut[linkIndex(world, from, to)] === 1;
+  const cuts = ids.flatMap((from) =>
+    ids.filter((to) => to !== from && isCut(from, to)).map((to) => [from, to] as const),
+  );
+  const clients = world.clients.all.map(({ cutFrom, dials }) => ({
+    ...(cutFrom.length > 0 && { cutFrom }),
+    ...(Object.keys(dials).length > 0 && { dials }),
+  }));
+  return {
+    revision,
+    cuts,
+    sides: partitionSides(world),
+    dials: world.dials,
+    options: optionValuesOf(world),
+    poor: world.poorLinks,
+    reads: world.clients.reads,
+    clients,
+  };
+}
+
+/** What it is made from: two worlds that agree in all of it have the same. */
+export function networkDependencies({ dials, options, cut, poorLinks, clients }: World): readonly unknown[] {
+  const parts = [dials, options, poorLinks, clients.reads, ...cut];
+  return [...parts, ...clients.all.flatMap((client) => [client.cutFrom, client.dials])];
+}

@@ -1,0 +1,63 @@
+/** One event, and the server it happened at as it was before and after it. */
+import { lastIndex, type Log, type Term } from '../../../raft/index.ts';
+import {
+  CLIENT,
+  describeRecordedEvent,
+  type EventId,
+  eventById,
+  entryHeldAt,
+  type History,
+  type Micros,
+  momentAfter,
+  momentBefore,
+  nodeOf,
+  type SimNode,
+  type World,
+  worldAt,
+} from '../../../history/index.ts';
+import { displayedConfiguration } from '../frame/membership-state.ts';
+import type { EventDetail } from '../frame/types.ts';
+import { persistentStateOf, serverState } from '../frame/server-state.ts';
+import { createStoreSampler } from '../frame/key-value-stores.ts';
+
+/** Entries of the two logs that are told, the newest. */
+const MOST_ENTRIES = 24;
+const NOWHERE = { before: null, after: null, timerBefore: Infinity, timerAfter: Infinity };
+
+/** Null when there is no such event. */
+export function eventDetail(history: History, id: EventId): EventDetail | null {
+  const event = eventById(history, id);
+  if (event === undefined) return null;
+  const row = describeRecordedEvent(history, event);
+  if (event.server === CLIENT) return { row, ...NOWHERE, logFirst: 1, logBefore: [], logAfter: [] };
+  const before = worldAt(history, momentBefore(history, id));
+  const after = worldAt(history, momentAfter(history, id));
+  const [was, is] = [nodeOf(before, event.server), nodeOf(after, event.server)];
+  const logs = [persistentStateOf(was).log, persistentStateOf(is).log] as const;
+  const logFirst = Math.max(1, Math.max(...logs.map(lastIndex)) - MOST_ENTRIES + 1);
+  return {
+    row,
+    before: stateOf(before, was),
+    after: stateOf(after, is),
+    timerBefore: timerLeft(before, was),
+    timerAfter: timerLeft(after, is),
+    logFirst,
+    logBefore: termsFrom(before, logs[0], logFirst),
+    logAfter: termsFrom(after, logs[1], logFirst),
+  };
+}
+
+const stateOf = (world: World, node: SimNode) =>
+  serverState(node, world.options, displayedConfiguration(world), 0, createStoreSampler([node], node.id)(node));
+
+function timerLeft({ now }: World, { status, election: { remaining, deadline } }: SimNode): Micros {
+  if (status === 'down') return Infinity;
+  return Math.max(0, status === 'paused' ? remaining : deadline - now);
+}
+
+/** What a snapshot covers is still had. */
+function termsFrom(world: World, log: Log, first: number): readonly Term[] {
+  const terms: Term[] = [];
+  for (let index = first; index <= lastIndex(log); index++) terms.push(entryHeldAt(world, log, index)?.term ?? 0);
+  return terms;
+}

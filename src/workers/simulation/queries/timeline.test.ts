@@ -1,0 +1,42 @@
+import { describe, expect, test } from 'vitest';
+import type { TimelineData, TimelineMark } from '../../../history/index.ts';
+import { thinTimeline } from './timeline.ts';
+
+describe('a crowded timeline', () => {
+  const empty: TimelineData = {
+    from: 0,
+    to: 1000,
+    tracks: [],
+    marks: [],
+    commits: [],
+    strokes: [],
+    strokesLeftOut: false,
+    cuts: [],
+    members: [],
+    dots: [],
+    dotsLeftOut: false,
+  };
+
+  test('tells pieces that are too narrow to see by the last of them', () => {
+    const pieces = Array.from({ length: 100_000 }, (_, i) => ({
+      at: i / 100,
+      role: 'follower' as const,
+      term: i,
+      status: 'up' as const,
+    }));
+    const [track] = thinTimeline({ ...empty, tracks: [{ server: 1, pieces }] }).tracks;
+    expect(track!.pieces.length).toBeLessThan(1000);
+    expect(track!.pieces.at(-1)).toEqual(pieces.at(-1));
+  });
+
+  test('keeps the marks that tell most, in the order of time', () => {
+    const marks = Array.from({ length: 500 }, (_, event): TimelineMark => {
+      const kind = event === 3 ? 'violation' : event % 2 === 0 ? 'client' : 'timeout';
+      return { at: event, event, server: 1, kind, name: '', args: {} };
+    });
+    const kept = thinTimeline({ ...empty, marks }).marks;
+    expect(kept.length).toBeLessThan(100);
+    expect(kept[0]).toEqual(marks[3]);
+    expect(kept.map(({ event }) => event)).toEqual(kept.map(({ event }) => event).sort((a, b) => a - b));
+  });
+});

@@ -1,0 +1,76 @@
+/** What the page does to the run: commands, undo and redo, and the choice between its futures. */
+import {
+  issueOnBranch,
+  branchInfos,
+  canRedo,
+  canUndo,
+  type CommandArgs,
+  parseCommand,
+  redo,
+  commandRejection,
+  removeBranch,
+  renameBranch,
+  showBranch,
+  undo,
+} from '../../../history/index.ts';
+import type { BranchChange } from '../frame/types.ts';
+import { type MoveResult, currentHistory, problem, type SimulationSession, startNewEpoch } from './session.ts';
+
+export const TOO_MANY_BRANCHES = 'There are as many branches as fit. Remove one, then try again.';
+
+/** Acting where more is known already opens a branch. */
+export function runCommand(
+  showing: SimulationSession,
+  raw: { readonly name: string; readonly args: CommandArgs },
+): MoveResult {
+  const parsed = parseCommand(raw);
+  if (!parsed.ok) return problem('badRequest', parsed.problem);
+  const { name, args } = parsed.command;
+  const refusal = commandRejection(currentHistory(showing).world, name, args);
+  if (refusal !== null) return { news: 'all', refusal };
+  const before = currentHistory(showing);
+  if (!issueOnBranch(showing.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
+  if (currentHistory(showing) !== before) startNewEpoch(showing);
+  return { news: 'all' };
+}
+
+export function undoCommand(showing: SimulationSession): MoveResult {
+  const { branches } = showing;
+  if (!undo(branches))
+    return canUndo(branches) === null ? problem('nothingToUndo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
+  startNewEpoch(showing);
+  return { news: 'key' };
+}
+
+export function redoCommand(showing: SimulationSession): MoveResult {
+  const { branches } = showing;
+  if (!redo(branches))
+    return canRedo(branches) === null ? problem('nothingToRedo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
+  startNewEpoch(showing);
+  return { news: 'key' };
+}
+
+export function changeBranch(showing: SimulationSession, change: BranchChange): MoveResult {
+  const { branches } = showing;
+  const infos = branchInfos(branches);
+  if (!infos.some(({ id }) => id === change.branch)) {
+    const ids = infos.map(({ id }) => id).join(', ');
+    return problem('badRequest', `There is no branch ${change.branch}. There is ${ids}.`);
+  }
+  const before = currentHistory(showing);
+  switch (change.op) {
+    case 'show':
+      showBranch(branches, change.branch);
+      break;
+    case 'rename':
+      renameBranch(branches, change.branch, change.name);
+      break;
+    case 'remove':
+      if (!removeBranch(branches, change.branch)) return problem('badRequest', infos.length === 1 ? ONLY : ROOT);
+  }
+  if (currentHistory(showing) !== before) startNewEpoch(showing);
+  return { news: 'key' };
+}
+
+const ONLY = 'This is the only branch, so it stays.';
+const ROOT = 'The other branches grow from it, so it stays.';

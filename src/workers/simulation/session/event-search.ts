@@ -1,0 +1,152 @@
+/**
+ * Searches through time, in slices of wall time: what is known is searched by its marks, beyond it the run goes on. A
+ * search leaves the present where it has come to, or when it was in vain, where it began.
+ */
+import {
+  advance,
+  endMoment,
+  endsMessage,
+  type EventId,
+  eventsBackFrom,
+  findLastEvent,
+  findNextEvent,
+  type History,
+  momentAfter,
+  currentMoment,
+  type Micros,
+  seek,
+  type SimEvent,
+  stepEvent,
+  nextEventTime,
+  truncateHistory,
+} from '../../../history/index.ts';
+import type { EventSearchGoal } from '../frame/types.ts';
+import { type MoveResult, currentHistory, type SimulationSession, requestKeyframe, startNewEpoch } from './session.ts';
+import { currentVerdict } from './linearizability-verdict.ts';
+
+export interface EventSearchLimits {
+  /** Simulated time to which the run goes on beyond what is known. */
+  readonly until: Micros;
+  /** Asked now and then; true when the wall time for this is used up. */
+  readonly exhausted: () => boolean;
+}
+
+/** Events between two looks at the clock on the wall. */
+const PER_LOOK = 64;
+
+/** One slice. What a search in vain has seen beyond the end is forgotten, so that an act there still just goes on. */
+export function runSearchSlice(showing: SimulationSession, begins: boolean, slice: () => MoveResult): MoveResult {
+  const history = currentHistory(showing);
+  if (begins) {
+    const { violations } = history.end;
+    showing.search = { history, from: currentMoment(history), end: endMoment(history), violations: violations.length };
+  }
+  const done = slice();
+  if ('search' in done && done.search.over && !done.search.found) returnToSearchStart(showing);
+  return done;
+}
+
+function returnToSearchStart(showing: SimulationSession): void {
+  const { search } = showing;
+  const history = currentHistory(showing);
+  // What is held ends the way on, and there one waits.
+  if (history.closed && history.world === history.end) return;
+  // A property that broke on the way, or a wrong answer, is worth more than the way back.
+  if (search?.history !== history || history.end.violations.length > search.violations) return;
+  const verdict = currentVerdict(showing);
+  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= search.end.events) return;
+  const { events, now } = currentMoment(history);
+  const { from, end } = search;
+  const known = endMoment(history);
+  const isLonger = truncateHistory(history, end);
+  seek(history, from);
+  if (isLonger && known.events > end.events) startNewEpoch(showing);
+  else if (from.events !== events || from.now !== now) requestKeyframe(showing);
+}
+
+/** To the next event for which `meets` is true, taking every event on the way. */
+export function runUntilEvent(
+  history: History,
+  { until, exhausted }: EventSearchLimits,
+  meets: (event: SimEvent) => boolean,
+): MoveResult {
+  do {
+    for (let taken = 0; taken < PER_LOOK; taken++) {
+      if (nextEventTime(history.world) > until) return { news: 'key', search: { found: false, over: true } };
+      const event = stepEvent(history);
+      if (event === null) return { news: 'key', search: { found: false, over: true } };
+      if (meets(event)) return { news: 'all', search: { found: true, over: true } };
+    }
+  } while (!exhausted());
+  return { news: 'key', search: { found: false, over: false } };
+}
+
+export function findEvent(
+  showing: SimulationSession,
+  goal: EventSearchGoal,
+  back: boolean,
+  search: EventSearchLimits,
+): MoveResult {
+  return back ? findBefore(showing, goal, search) : findAfter(showing, goal, search);
+}
+
+function findAfter(showing: SimulationSession, goal: EventSearchGoal, search: EventSearchLimits): MoveResult {
+  const history = currentHistory(showing);
+  if (goal.kind === 'message') return runUntilEvent(history, search, endsMessage);
+  if (goal.kind === 'time') return runOn(showing, search);
+  const { marks } = goal;
+  const known = findNextEvent(history, history.world.events, marks);
+  if (known !== null) return stopAt(showing, known.id);
+  goToEnd(showing);
+  return runUntilEvent(history, search, (event) => (event.marks & marks) !== 0);
+}
+
+function goToEnd(showing: SimulationSession): void {
+  const history = currentHistory(showing);
+  const end = endMoment(history);
+  if (history.world.events >= end.events) return;
+  seek(history, end);
+  requestKeyframe(showing);
+}
+
+/** Past the end of what is known, to a time. */
+function runOn(showing: SimulationSession, { until, exhausted }: EventSearchLimits): MoveResult {
+  goToEnd(showing);
+  const history = currentHistory(showing);
+  do {
+    const { stopped } = advance(history, until, { maxEvents: PER_LOOK });
+    if (stopped === 'time') return { news: 'key', search: { found: history.world.now >= until, over: true } };
+  } while (!exhausted());
+  return { news: 'key', search: { found: false, over: false } };
+}
+
+/** The event that made the present does not count: it was found last time. */
+function findBefore(showing: SimulationSession, goal: EventSearchGoal, { exhausted }: EventSearchLimits): MoveResult {
+  const history = currentHistory(showing);
+  const before = history.world.events - 1;
+  if (goal.kind === 'message') return findArrivalBefore(showing, before, exhausted);
+  const known = goal.kind === 'marks' ? findLastEvent(history, before, goal.marks) : null;
+  return known === null ? { news: 'key', search: { found: false, over: true } } : stopAt(showing, known.id);
+}
+
+function stopAt(showing: SimulationSession, event: EventId): MoveResult {
+  const history = currentHistory(showing);
+  seek(history, momentAfter(history, event));
+  requestKeyframe(showing);
+  return { news: 'all', search: { found: true, over: true } };
+}
+
+/** No count tells where messages arrive, so every event is looked at: while all servers are down, that may take long. */
+function findArrivalBefore(showing: SimulationSession, before: EventId, exhausted: () => boolean): MoveResult {
+  const history = currentHistory(showing);
+  let looked = 0;
+  for (const event of eventsBackFrom(history, before - 1)) {
+    if (endsMessage(event)) return stopAt(showing, event.id);
+    if (++looked % PER_LOOK === 0 && exhausted()) {
+      seek(history, momentAfter(history, event.id));
+      requestKeyframe(showing);
+      return { news: 'key', search: { found: false, over: false } };
+    }
+  }
+  return { news: 'key', search: { found: false, over: true } };
+}

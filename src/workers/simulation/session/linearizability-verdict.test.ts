@@ -1,0 +1,79 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
+import { EventMark, momentAfter } from '../../../history/index.ts';
+import { scriptedHistory, readAtOldLeader, set } from '../../../history/testing/scripted-runs.ts';
+import type { Frame } from '../frame/types.ts';
+import { type TestClient, openTestClient, TEST_VIEWPORT as view } from '../testing/test-client.ts';
+
+const stale = scriptedHistory(readAtOldLeader('leader'));
+checkLinearizability(stale);
+const wrong = momentAfter(stale, stale.answers.conflict!.event);
+const justBefore = momentAfter(stale, wrong.events - 2);
+const LATER = 2_000_000;
+
+async function opened(at: number): Promise<TestClient> {
+  const line = openTestClient();
+  onTestFinished(line.close);
+  expect((await line.frame({ type: 'open', run: stale.end.run, at })).verdict).toEqual({
+    kind: 'checking',
+    clients: 2,
+  });
+  await line.ask({ type: 'verdict' });
+  return line;
+}
+const play = (line: TestClient): Promise<Frame> =>
+  line.frame({ type: 'frame', to: LATER, budgetMs: 1000, stopOnKey: false, view });
+
+test('playing stops at the first wrong answer, once each time that it is passed', async () => {
+  const line = await opened(0);
+  expect(await play(line)).toMatchObject({ ...wrong, end: wrong, broke: true, verdict: { kind: 'notLinearizable' } });
+  expect(await play(line)).toMatchObject({ now: LATER, broke: false, verdict: null });
+  const back = await line.frame({ type: 'seek', to: { kind: 'moment', moment: justBefore }, view });
+  expect(back.verdict?.kind).toBe('linearizable');
+  expect(await play(line)).toMatchObject({ ...wrong, end: { now: LATER }, broke: true });
+});
+
+test('a line that is held tells nothing of the wrong answer behind the hold', async () => {
+  const line = await opened(LATER);
+  expect((await line.frame({ type: 'hold', at: justBefore, view })).verdict?.kind).toBe('linearizable');
+  const waiting = [{ op: 'get', outcome: 'pending', value: null }];
+  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { length: 2, waiting, wrongAhead: null } });
+  const stretch = { from: justBefore.now, to: LATER };
+  expect(await line.ask({ type: 'bars', stretch, clients: [1] })).toMatchObject({ bars: waiting });
+  await line.frame({ type: 'hold', at: null, view });
+  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { wrongAhead: wrong.events - 1 } });
+});
+
+test('a replay with ReadIndex has a verdict of its own, and differs in the answer', async () => {
+  const line = await opened(wrong.now);
+  expect((await line.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
+  const compared = await line.ask({ type: 'compare', with: 1 });
+  expect(
+    compared.type === 'compare' && compared.comparison?.differences.find(({ what }) => what === 'answers'),
+  ).toMatchObject({
+    a: 'C1 get x: waits',
+    b: 'C1 get x: 1',
+  });
+  expect((await line.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
+});
+
+test('a search in vain keeps the wrong answer that it has passed', async () => {
+  const line = await opened(0);
+  const goal = { kind: 'marks', marks: EventMark.truncate } as const;
+  const frame = await line.frame({
+    type: 'find',
+    goal,
+    direction: 1,
+    begins: true,
+    until: LATER,
+    budgetMs: 1000,
+    view,
+  });
+  expect(frame).toMatchObject({ search: { found: false, over: true }, verdict: { kind: 'notLinearizable' } });
+});
+
+test('a lone writer stays unchecked after the checker has come', async () => {
+  const line = await opened(0);
+  const frame = await line.frame({ type: 'open', run: scriptedHistory([set('1', 1)]).end.run, at: LATER });
+  expect(frame.verdict).toEqual({ kind: 'unchecked', clients: 0 });
+});

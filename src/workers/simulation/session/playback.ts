@@ -1,0 +1,91 @@
+/** Moves the present of the branch that is shown: on, back, to a moment. What lies ahead of it stays known. */
+import {
+  endMoment,
+  type EventId,
+  eventById,
+  type History,
+  type Moment,
+  momentAfter,
+  momentBefore,
+  currentMoment,
+  seek,
+  seekTime,
+  stepBack,
+  stepEvent,
+  truncateHistory,
+} from '../../../history/index.ts';
+import type { SeekTarget } from '../frame/types.ts';
+import { type MoveResult, currentHistory, problem, type SimulationSession, requestKeyframe } from './session.ts';
+import { advanceUntilStop, type StopConditions } from './stop-conditions.ts';
+import { currentVerdict } from './linearizability-verdict.ts';
+
+export function advanceSession(showing: SimulationSession, travelling: StopConditions): MoveResult {
+  const history = currentHistory(showing);
+  const { events } = history.world;
+  const known = history.end.events;
+  advanceUntilStop(history, travelling);
+  // Answers are checked together, afterwards. What came after the first wrong one is taken back before anybody sees it.
+  const verdict = currentVerdict(showing);
+  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= events) {
+    const wrong = momentAfter(history, verdict.conflict.event);
+    if (wrong.events > known) truncateHistory(history, wrong);
+    else seek(history, wrong);
+  }
+  const { stopOnMarks = 0 } = travelling;
+  const last = stopOnMarks !== 0 && history.world.events > events && eventById(history, history.world.events - 1);
+  return { news: 'key', stoppedOn: last && (last.marks & stopOnMarks) !== 0 ? last.marks : 0 };
+}
+
+export function stepSession(showing: SimulationSession): MoveResult {
+  return stepEvent(currentHistory(showing)) === null ? problem('nothingHappensNext') : { news: 'all' };
+}
+
+export function stepSessionBack(showing: SimulationSession): MoveResult {
+  if (!stepBack(currentHistory(showing))) return problem('nothingBefore');
+  requestKeyframe(showing);
+  return { news: 'all' };
+}
+
+export function seekSession(showing: SimulationSession, to: SeekTarget): MoveResult {
+  const history = currentHistory(showing);
+  const wrong = problemOf(history, to);
+  if (wrong !== '') return problem('badRequest', wrong);
+  const before = currentMoment(history);
+  if (to.kind === 'time') seekTime(history, to.at);
+  else seek(history, momentOfTarget(history, to));
+  const now = currentMoment(history);
+  if (now.events !== before.events || now.now < before.now) requestKeyframe(showing);
+  // Who drags through time does not hear each event that passes by.
+  return { news: to.kind === 'time' ? 'key' : 'all' };
+}
+
+function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time' }>): Moment {
+  switch (to.kind) {
+    case 'before':
+      return momentBefore(history, to.event);
+    case 'after':
+      return momentAfter(history, to.event);
+    case 'moment':
+      return clamped(to.moment, endMoment(history));
+    case 'start':
+      return { events: 0, now: 0 };
+    case 'end':
+      return endMoment(history);
+  }
+}
+
+/** A branch may have become shorter since the moment was marked. */
+const clamped = (moment: Moment, end: Moment): Moment => (moment.events > end.events ? end : moment);
+
+function problemOf(history: History, to: SeekTarget): string {
+  if (to.kind === 'time') return isTime(to.at) ? '' : NO_TIME;
+  if (to.kind === 'moment') return isTime(to.moment.now) && isTime(to.moment.events) ? '' : NO_TIME;
+  if (to.kind === 'before' || to.kind === 'after') return isKnown(history, to.event) ? '' : noEvent(history);
+  return '';
+}
+
+const isTime = (time: number) => Number.isSafeInteger(time) && time >= 0;
+const isKnown = (history: History, event: EventId) => isTime(event) && event < endMoment(history).events;
+const NO_TIME = 'A time must be a whole number of microseconds, 0 or more.';
+const noEvent = (history: History) =>
+  `There is no such event. The last one known is number ${endMoment(history).events - 1}.`;

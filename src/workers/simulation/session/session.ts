@@ -1,0 +1,123 @@
+/** What one page is shown of a run: its branches, and what it has been told of the one that it looks at. */
+import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
+import {
+  type Branches,
+  branchInfos,
+  canRedo,
+  canUndo,
+  type EventFilter,
+  type History,
+  type Moment,
+  shownHistory,
+  type CommandRejection,
+} from '../../../history/index.ts';
+import { buildFrame } from '../frame/builder.ts';
+import type { Frame, SimulationProblem, SimulationResponse, FrameViewport } from '../frame/types.ts';
+import { resetSentState, type SentState } from '../frame/sent-state.ts';
+import { takeChangedVerdict } from './linearizability-verdict.ts';
+
+export interface SimulationSession {
+  /** Under a hold, as much of them as may be known. */
+  branches: Branches;
+  hold: BranchHold | null;
+  watch: ConditionWatch | null;
+  /** Judges the clients' answers. Loaded when the first run has any to judge. */
+  check: ((history: History) => LinearizabilityResult) | null;
+  told: SentState;
+  epoch: number;
+  /** The search under way, or the last one. */
+  search: EventSearchStart | null;
+}
+
+/** Lines that may not be known beyond a moment. Loaded when the first of them is held. */
+export interface BranchHold {
+  /** Every branch as it is. */
+  readonly all: Branches;
+  /** All may be known while something is done to them, and then no longer. */
+  lift(): void;
+  lay(): void;
+}
+
+/** A condition that somebody waits for. Loaded when the first one is watched. */
+export interface ConditionWatch {
+  /** Whether it has come true on the way to the present. */
+  came(history: History): boolean;
+}
+
+/** Where a search began, and what was known then. */
+interface EventSearchStart {
+  readonly history: History;
+  readonly from: Moment;
+  readonly end: Moment;
+  readonly violations: number;
+}
+
+/** What a request that moved the present, or acted, leaves to be told; or why it could not be carried out. */
+export type MoveResult = FrameCause | { readonly problem: SimulationProblem };
+export interface FrameCause {
+  /** Which events are news. */
+  readonly news: EventFilter;
+  readonly stoppedOn?: number;
+  readonly refusal?: CommandRejection;
+  readonly search?: NonNullable<Frame['search']>;
+}
+
+/** Tells whether so many wall milliseconds have passed since it was asked for. */
+export type StartDeadline = (budget: number) => () => boolean;
+
+export const currentHistory = ({ branches }: SimulationSession): History => shownHistory(branches);
+
+/** Does something to the branches, all that is known of them. */
+export function withoutHold<T>({ hold }: SimulationSession, act: () => T): T {
+  hold?.lift();
+  const done = act();
+  hold?.lay();
+  return done;
+}
+
+/** Another moment: the next frame tells the whole state. */
+export function requestKeyframe(showing: SimulationSession): void {
+  showing.told = resetSentState(showing.told);
+}
+
+/** Another line of events: what the page knows of events is void, and so are answers about them. */
+export function startNewEpoch(showing: SimulationSession): void {
+  showing.epoch++;
+  requestKeyframe(showing);
+}
+
+export function buildSessionFrame(
+  showing: SimulationSession,
+  view: FrameViewport,
+  { news, stoppedOn, refusal, search }: FrameCause,
+): Frame {
+  const { branches, told, epoch, watch } = showing;
+  const history = shownHistory(branches);
+  return buildFrame(history, branchInfos(branches), told, {
+    epoch,
+    branch: branches.shown,
+    view,
+    news,
+    stoppedOn: stoppedOn ?? 0,
+    refusal: refusal ?? null,
+    search: search ?? null,
+    came: watch?.came(history) ?? false,
+    verdict: takeChangedVerdict(showing),
+    canUndo: canUndo(branches),
+    canRedo: canRedo(branches),
+  });
+}
+
+/** A look at the run as it is now, or why there is none. */
+export function respond(
+  showing: SimulationSession,
+  { n, view }: { n: number; view: FrameViewport },
+  done: MoveResult,
+): SimulationResponse {
+  if ('problem' in done) return failed(n, done.problem);
+  return { type: 'frame', n, frame: buildSessionFrame(showing, view, done) };
+}
+export const failed = (n: number, problem: SimulationProblem): SimulationResponse => ({ type: 'failed', n, problem });
+export const problem = (kind: SimulationProblem['kind'], message = ''): { readonly problem: SimulationProblem } => ({
+  problem: { kind, message },
+});

@@ -1,0 +1,40 @@
+/** What a page sees of a world, without a worker between them. */
+import type { ClusterView } from '../../../narration/state/cluster-view.ts';
+import { currentConfiguration, type World } from '../../../history/index.ts';
+import { selectMessagesInFlight } from '../frame/messages-in-flight.ts';
+import { logWindow } from '../frame/log-window.ts';
+import { type MembershipState, membershipState } from '../frame/membership-state.ts';
+import { networkState } from '../frame/network-state.ts';
+import type { LogWindow, NetworkState, ServerState } from '../frame/types.ts';
+import { persistentStateOf, serverState } from '../frame/server-state.ts';
+
+const PORT = { logEnd: 0, logColumns: 500, selected: 0, inspected: 0, maxMessages: 500 };
+
+export interface PageView extends ClusterView {
+  readonly servers: readonly ServerState[];
+  readonly network: NetworkState;
+  readonly members: MembershipState;
+  readonly logs: LogWindow;
+  readonly unsafe: World['unsafe'];
+}
+
+/** `logColumns`: how many of the newest entries are shown. */
+export function pageViewOf(world: World, logColumns = PORT.logColumns): PageView {
+  const nodes = world.nodes.map((node) => serverState(node, world.options, currentConfiguration(world), 0, []));
+  const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
+  const { messages, leftOut } = selectMessagesInFlight(world, PORT);
+  return {
+    size: nodes.length,
+    servers: [nodes[0]!, ...nodes],
+    messages,
+    messagesLeftOut: leftOut,
+    network: networkState(world, 0),
+    members: membershipState(world),
+    logs: logWindow(logs, world, { ...PORT, logColumns }, 0),
+    violations: [],
+    unsafe: world.unsafe,
+    manual: world.manual,
+    clock: world.now,
+    playing: false,
+  };
+}
