@@ -16,7 +16,7 @@ const beginsWithOneFile: BuildEnvironmentOptions['rolldownOptions'] = {
     codeSplitting: {
       groups: [
         { name: 'first', tags: ['$initial'], priority: 1 },
-        { name: 'beside', test: /\/src\/views\/(timeline|logs)\// },
+        { name: 'beside', test: /\/src\/ui\/views\/(timeline|logs)\// },
       ],
     },
   },

@@ -7,33 +7,29 @@ import { missingPackages, requireNode, root } from './setup/install.mjs';
 requireNode();
 const cache = `${root}/node_modules/.cache/raftarium`;
 const bundle = `${cache}/main.js`;
-const rooms = [
+const layers = [
   'raft',
   'linearizability',
   'sim',
-  'address',
-  'scenarios',
-  'trace',
+  'history',
   'narration',
-  'explorer',
-  'questions',
-  'histories',
-  'tools/cli',
-].map((room) => `${root}/src/${room}`);
+  'formats',
+  'model-checker',
+  'content',
+  'cli',
+].map((layer) => `${root}/src/${layer}`);
 
 if (newest() > timeOf(bundle)) await make();
 await import(pathToFileURL(bundle).href);
 
 function newest() {
-  const sources = rooms.flatMap((room) =>
-    readdirSync(room, { recursive: true, encoding: 'utf8' })
-      .filter((path) => /\.(ts|json)$/.test(path) && !path.includes('.test.'))
-      .map((path) => `${room}/${path}`),
+  const sources = layers.flatMap((layer) =>
+    readdirSync(layer, { recursive: true, encoding: 'utf8' })
+      .filter((path) => /\.(ts|mjs|json)$/.test(path) && !path.includes('.test.'))
+      .map((path) => `${layer}/${path}`),
   );
   const here = fileURLToPath(import.meta.url);
-  return Math.max(
-    ...[here, `${root}/src/tools/escape-controls.mjs`, `${root}/package-lock.json`, ...sources].map(timeOf),
-  );
+  return Math.max(...[here, `${root}/package-lock.json`, ...sources].map(timeOf));
 }
 
 /** @param {string} path */
@@ -47,10 +43,10 @@ async function make() {
     console.error('Packages are missing. `npm ci` installs them; then run the same command again.');
     process.exit(2);
   }
-  const { bundleForNode: buildCode } = await import('./build/node-bundle.mjs');
+  const { bundleForNode } = await import('./build/node-bundle.mjs');
   const made = `${cache}.${process.pid}`;
   try {
-    await buildCode('../cli/main.ts', made, 'main.js');
+    await bundleForNode('src/cli/main.ts', made, 'main.js');
     mkdirSync(cache, { recursive: true });
     renameSync(`${made}/main.js`, bundle);
   } catch (error) {

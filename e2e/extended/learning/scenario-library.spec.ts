@@ -251,7 +251,7 @@ test('on a phone the opened scenario is a page of its own; all is accessible, an
   await expectAccessible(page);
 });
 
-const folder = join(import.meta.dirname, '../src/scenarios/library');
+const folder = join(import.meta.dirname, '../../../src/content/scenarios');
 const files = readdirSync(folder)
   .filter((name) => name.endsWith('.json'))
   .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));

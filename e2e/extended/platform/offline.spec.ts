@@ -11,7 +11,7 @@ import { Presentation } from '../../support/presentation.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-const build = new URL('../dist', import.meta.url).pathname;
+const build = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
 let host: Host;
 let complaints: string[];

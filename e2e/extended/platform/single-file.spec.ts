@@ -10,7 +10,7 @@ import { Cluster } from '../../support/cluster.ts';
 
 test.describe.configure({ mode: 'serial' });
 
-const root = new URL('..', import.meta.url).pathname;
+const root = new URL('../../..', import.meta.url).pathname;
 let folder: string;
 
 test.beforeAll(() => {

@@ -11,7 +11,7 @@ import { speedUpClock } from '../../support/fast-clock.ts';
 // What an embed must not do would show: start a service worker, keep anything, write an address.
 test.use({ serviceWorkers: 'allow' });
 
-const build = new URL('../dist', import.meta.url).pathname;
+const build = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
 let host: Host;
 let blog: Host;

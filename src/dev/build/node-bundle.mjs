@@ -1,10 +1,10 @@
 // The command line as a program: Node 20 does not strip types, so the sources are bundled with all that they need.
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { build } from 'vite';
 import { root } from '../setup/install.mjs';
 
 /**
- * @param {string} entry a source below this folder
+ * @param {string} entry a source file, relative to the repository
  * @param {string} folder is emptied
  * @param {string} name of the program in it
  */
@@ -14,7 +14,7 @@ export async function bundleForNode(entry, folder, name) {
     root,
     logLevel: 'warn',
     build: {
-      ssr: fileURLToPath(new URL(entry, import.meta.url)),
+      ssr: join(root, entry),
       outDir: folder,
       emptyOutDir: true,
       copyPublicDir: false,

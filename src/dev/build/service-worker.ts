@@ -1,4 +1,4 @@
-/** Makes the service worker of a build: `src/sw` with the hash of every file that the page may ask for. */
+/** Makes the service worker of a build: `src/workers/service-worker` with the hash of every file that the page may ask for. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

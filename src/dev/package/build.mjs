@@ -15,8 +15,9 @@ export async function buildPackage(folder) {
  * @param {string} folder is emptied
  */
 export async function buildPackageCode(folder) {
-  await bundleForNode('./package/entry.ts', folder, 'raftarium.js');
+  await bundleForNode('src/cli/bin.ts', folder, 'raftarium.js');
   const options = {
+    rootDir: `${root}/src`,
     outDir: folder,
     composite: false,
     incremental: false,

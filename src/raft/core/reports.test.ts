@@ -152,10 +152,11 @@ test('the verdicts that runs report', () => {
 });
 
 test('every rule has a test in `paper/` with its id in the title', () => {
-  const titles = readdirSync(`${import.meta.dirname}/paper`)
+  const titles = readdirSync(`${import.meta.dirname}/../paper`)
     .filter((name) => name.endsWith('.test.ts'))
     .flatMap(
-      (name) => readFileSync(`${import.meta.dirname}/paper/${name}`, 'utf8').match(/^ *(test\(|\[|\]\)\()'.*/gm) ?? [],
+      (name) =>
+        readFileSync(`${import.meta.dirname}/../paper/${name}`, 'utf8').match(/^ *(test\(|\[|\]\)\()'.*/gm) ?? [],
     )
     .join('\n');
   // EL-7 is a demand on the environment, which no server can meet.
@@ -163,9 +164,9 @@ test('every rule has a test in `paper/` with its id in the title', () => {
 });
 
 test('every rule stands in the code at the place where it is obeyed', () => {
-  const sources = readdirSync(import.meta.dirname)
-    .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && name !== 'rule-ids.ts')
-    .map((name) => readFileSync(`${import.meta.dirname}/${name}`, 'utf8'))
+  const sources = readdirSync(`${import.meta.dirname}/..`, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !/rule-ids|mutants|testing/.test(name))
+    .map((name) => readFileSync(`${import.meta.dirname}/../${name}`, 'utf8'))
     .join('\n');
   expect(ids.filter((id) => !new RegExp(`${id}(?!\\d)`).test(sources))).toEqual([]);
 });

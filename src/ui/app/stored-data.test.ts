@@ -81,7 +81,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   tourOffered: () => expect(readPreference('tourOffered')).toBe('answered'),
   async wall(_, text) {
     // The module remembers the first name that it reads, so each release needs a fresh copy of it.
-    const fresh = (await import(/* @vite-ignore */ `../store/presenting/environment.ts?${text}`)) as {
+    const fresh = (await import(/* @vite-ignore */ `../store/presentation/environment.ts?${text}`)) as {
       browser: typeof browserPresentationEnvironment;
     };
     expect(fresh.browser.presentationName()).toBe(text);

@@ -5,5 +5,5 @@ import { runInNode } from '../harness/node-runner.mjs';
 export const title = 'Engine, Node';
 
 export async function measure() {
-  return engineRows(await runInNode('engine'), false);
+  return engineRows(await runInNode('engine/engine'), false);
 }

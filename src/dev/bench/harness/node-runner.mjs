@@ -1,21 +1,23 @@
 // A benchmark in Node: bundled (Node 20 does not strip types), then run in a process of its own.
 import { spawnSync } from 'node:child_process';
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { root } from '../../setup/install.mjs';
 import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
 
 /**
- * What `./<name>.node.ts` printed, a line of JSON.
- * @param {string} name
+ * Runs `<path>.node.ts` and returns the line of JSON that it prints.
+ * @param {string} path relative to the `bench` folder
  * @returns {Promise<any>}
  */
-export async function runInNode(name) {
+export async function runInNode(path) {
+  const name = basename(path);
   const outDir = `${root}/node_modules/.cache/bench/${name}`;
   const built = build({
     configFile: false,
     logLevel: 'warn',
-    build: { ssr: fileURLToPath(new URL(`./${name}.node.ts`, import.meta.url)), outDir, emptyOutDir: true },
+    build: { ssr: fileURLToPath(new URL(`../${path}.node.ts`, import.meta.url)), outDir, emptyOutDir: true },
     ssr: { noExternal: true },
   });
   await withTimeout(LONG_WAIT_MS, `the build of the benchmark ${name}`, built);

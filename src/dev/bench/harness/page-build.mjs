@@ -8,7 +8,7 @@ export async function buildBench() {
   const outDir = `${root}/node_modules/.cache/bench/browser`;
   await build({
     configFile: false,
-    root: fileURLToPath(new URL('.', import.meta.url)),
+    root: fileURLToPath(new URL('..', import.meta.url)),
     logLevel: 'warn',
     base: './',
     worker: { format: 'es' },

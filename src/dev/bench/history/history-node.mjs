@@ -5,9 +5,9 @@ import { runInNode } from '../harness/node-runner.mjs';
 export const title = 'History, Node';
 
 export async function measure() {
-  const journeys = await runInNode('history');
-  const weight = await runInNode('weight');
-  const proof = await runInNode('proof');
+  const journeys = await runInNode('history/navigation');
+  const weight = await runInNode('history/memory');
+  const proof = await runInNode('history/consistency');
   return [
     ...navigationRows(journeys, 'in the handler'),
     heapRow(weight.hours, weight.heap),

@@ -19,7 +19,7 @@ const rate = (figure, timed) => ({
 });
 
 export async function measure() {
-  const { real, packed, five, complete, peakBytes } = await runInNode('search');
+  const { real, packed, five, complete, peakBytes } = await runInNode('model-checker/model-checker');
   return [
     { ...rate('3 servers, 4 terms, 2 entries, beside the packed model', real), reference: text(packed) },
     rate('5 servers of the page, can a committed entry be lost', five),

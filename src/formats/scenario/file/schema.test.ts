@@ -33,7 +33,7 @@ test('no command and verb share a name', () => {
   expect(new Set(STEP_KINDS.map(({ id }) => id)).size).toBe(STEP_KINDS.length);
 });
 
-const library = new URL('../library/', import.meta.url);
+const library = new URL('../../../content/scenarios/', import.meta.url);
 const files = readdirSync(library).filter((name) => name.endsWith('.json'));
 describe.skipIf(files.length === 0)('the library', () => {
   test.each(files)('%s is a valid file', (name) => {
