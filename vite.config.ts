@@ -80,6 +80,7 @@ export default defineConfig(({ mode }) => {
       maxWorkers: availableParallelism(),
       // No test measures time, so a slow machine must not fail one.
       testTimeout: 120_000,
+      tags: [{ name: 'slow', description: 'Deep searches and long random runs. `npm run test:extended` runs them.' }],
     },
   };
 });

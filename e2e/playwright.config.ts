@@ -1,36 +1,46 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'playwright/test';
-import { browserArguments, browserVariable } from '../src/dev/browser/chromium.mjs';
+import { CHROMIUM_ARGUMENTS, CHROMIUM_VARIABLE, ensureChromium } from '../src/dev/browser/chromium.mjs';
+import { freePort } from './support/free-port.ts';
 
-// Playwright loads this file again in each of its workers, so what must stay the same comes from the environment.
-const port = process.env['RAFTARIUM_PORT'] ?? '4173';
-const executablePath = process.env[browserVariable];
-const address = `http://127.0.0.1:${port}`;
+// Playwright loads this file again in each worker. The main process chooses, and workers inherit its environment.
+if (process.env['TEST_WORKER_INDEX'] === undefined) {
+  process.env[CHROMIUM_VARIABLE] = await ensureChromium();
+  process.env['RAFTARIUM_PORT'] ??= String(await freePort());
+}
+const port = process.env['RAFTARIUM_PORT'];
+const baseURL = `http://127.0.0.1:${port}`;
+const vite = 'node node_modules/vite/bin/vite.js';
 
 export default defineConfig({
-  testDir: '.',
   outputDir: '../test-results',
   fullyParallel: true,
   workers: availableParallelism(),
   forbidOnly: Boolean(process.env['CI']),
-  // A change is not held up by a test that fails once in a while; the run names each that needed it, to be mended.
+  // In CI, a flaky test doesn't block a change. The report lists it, and it still needs fixing.
   retries: process.env['CI'] ? 1 : 0,
   timeout: 60_000,
   expect: { timeout: 15_000 },
   use: {
-    baseURL: address,
-    // A trace draws every picture once more: `npx playwright test -c e2e --trace on` takes one of a test alone.
+    baseURL,
+    viewport: { width: 1440, height: 900 },
+    // Tracing doubles the time of a test. Pass `--trace on` when you need one.
     trace: 'off',
-    // Only where it is what is tested: a page that keeps its files asks for all of them.
+    // The service worker downloads every file of the build, so only the offline tests allow it.
     serviceWorkers: 'block',
-    launchOptions: { args: browserArguments, ...(executablePath && { executablePath }) },
+    launchOptions: { args: CHROMIUM_ARGUMENTS, executablePath: process.env[CHROMIUM_VARIABLE]! },
   },
-  projects: [{ name: 'chromium', use: { browserName: 'chromium', viewport: { width: 1440, height: 900 } } }],
-  // The build as it is published, with its Content-Security-Policy: `npm run build` comes first.
+  projects: [
+    { name: 'journeys', testDir: 'journeys' },
+    { name: 'extended', testDir: 'extended' },
+    { name: 'cross-browser', testDir: 'cross-browser' },
+  ],
+  // The tests run against the production build, with its Content Security Policy.
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
+    command: `${vite} build --logLevel warn && ${vite} preview --host 127.0.0.1 --port ${port} --strictPort`,
     cwd: '..',
-    url: address,
+    url: baseURL,
+    timeout: 300_000,
     reuseExistingServer: false,
   },
 });

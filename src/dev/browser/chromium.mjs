@@ -5,10 +5,10 @@ import { delimiter, join } from 'node:path';
 import { root } from '../setup/install.mjs';
 
 /** The environment variable that names a browser to use; the tests find the chosen one there. */
-export const browserVariable = 'RAFTARIUM_BROWSER';
+export const CHROMIUM_VARIABLE = 'RAFTARIUM_BROWSER';
 
 /** What every browser of ours starts with: a page that leans on the network fails instead of leaking. */
-export const browserArguments = [
+export const CHROMIUM_ARGUMENTS = [
   // Containers give /dev/shm 64 MB.
   '--disable-dev-shm-usage',
   '--disable-background-networking',
@@ -22,11 +22,11 @@ export const browserArguments = [
  * Throws with a sentence that says what to do.
  * @returns {Promise<string>}
  */
-export async function ensureBrowser() {
-  const chosen = process.env[browserVariable];
+export async function ensureChromium() {
+  const chosen = process.env[CHROMIUM_VARIABLE];
   if (chosen) {
     if (await starts(chosen)) return chosen;
-    throw new Error(`${browserVariable} names '${chosen}', which does not start as a Chromium.`);
+    throw new Error(`${CHROMIUM_VARIABLE} names '${chosen}', which does not start as a Chromium.`);
   }
   const found = await findBrowser();
   if (found) return found;
@@ -38,7 +38,7 @@ export async function ensureBrowser() {
   }
   throw new Error(
     'No Chromium starts on this machine and none could be installed. Install Chrome, Edge or Chromium, ' +
-      `or set ${browserVariable} to the path of one, and run the same command again.`,
+      `or set ${CHROMIUM_VARIABLE} to the path of one, and run the same command again.`,
   );
 }
 
@@ -57,7 +57,7 @@ async function findBrowser() {
 async function starts(executablePath) {
   try {
     const { chromium } = await import('playwright');
-    const browser = await chromium.launch({ executablePath, args: browserArguments, timeout: 30_000 });
+    const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGUMENTS, timeout: 30_000 });
     await browser.close();
     return true;
   } catch {

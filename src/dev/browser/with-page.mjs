@@ -1,7 +1,7 @@
 // A built folder served on a free port and a Chromium looking at it, both gone afterwards.
 import { chromium } from 'playwright';
 import { preview } from 'vite';
-import { browserArguments, ensureBrowser } from './chromium.mjs';
+import { CHROMIUM_ARGUMENTS, ensureChromium } from './chromium.mjs';
 
 /**
  * @template T
@@ -18,8 +18,8 @@ export async function withPage(folder, viewport, use) {
     preview: { host: '127.0.0.1', port: 0 },
   });
   const browser = await chromium.launch({
-    executablePath: await ensureBrowser(),
-    args: [...browserArguments, '--disable-gpu'],
+    executablePath: await ensureChromium(),
+    args: [...CHROMIUM_ARGUMENTS, '--disable-gpu'],
   });
   try {
     const page = await browser.newPage({ viewport });

@@ -1,5 +1,5 @@
 /**
- * So many random cases as fit into every day's run; `npm test -- --long` tries them many times over. Cases are numbered,
- * so the long run begins with those of every day, and one that fails has the same number in both.
+ * The number of cases for a randomized test: the usual number, times the environment variable `RAFTARIUM_TIMES`. Cases
+ * are numbered, so a longer run starts with the usual ones, and a failing case has the same number in both.
  */
-export const cases = (everyday: number): number => everyday * Number(process.env['RAFTARIUM_TIMES'] ?? 1);
+export const cases = (usual: number): number => usual * Number(process.env['RAFTARIUM_TIMES'] ?? 1);

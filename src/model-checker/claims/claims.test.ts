@@ -10,7 +10,7 @@ import { INVARIANT_CLAIMS, CLAIMS } from './index.ts';
 
 const start = { servers: 3 };
 
-describe('what always holds', () => {
+describe('what always holds', { tags: ['slow'] }, () => {
   const all = Object.entries(INVARIANT_CLAIMS);
   /** The first of them that a choice refutes. One that changes nothing refutes none. */
   const refuted = (taken: ModelStep<CommitGhost>): string | undefined =>

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { type Entry, type Message, NOBODY, type Server } from '../../raft/index.ts';
 import * as P from './testing/reference-model.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** A rule for changing the members is off: where the published one would have decided otherwise, that is told, and nowhere else. */
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';

@@ -99,7 +99,7 @@ function compare(
   return world;
 }
 
-describe('the checks say what the oracle says, after every event', () => {
+describe('the checks say what the oracle says, after every event', { tags: ['slow'] }, () => {
   test.each(Array.from({ length: cases(12) }, (_, i) => i + 1))(
     'seed %i, Raft as published: nothing is broken',
     { timeout: 60_000 },

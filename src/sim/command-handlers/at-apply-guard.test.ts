@@ -74,6 +74,7 @@ const seedsFrom = (first: number) => Array.from({ length: BATCH }, (_, i) => fir
 
 test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
   'every switch of membersAtApply that is accepted is safe: seeds from %i',
+  { tags: ['slow'] },
   (first) => expect(seedsFrom(first).filter((seed) => !isSafe(seed))).toEqual([]),
 );
 

@@ -52,29 +52,33 @@ function argsOf({ params }: ConditionDefinition): CommandArgs[] {
 /** Properties that this broken rule does not break, and what takes a client twenty refusals. */
 const ELSEWHERE = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'applyOrder', 'gaveUp'];
 
-test('each comes true in some life, with every choice that it offers, and asking changes nothing', () => {
-  const open = new Map<string, { definition: ConditionDefinition; args: CommandArgs }>();
-  for (const definition of CONDITIONS as readonly ConditionDefinition[]) {
-    for (const args of argsOf(definition)) {
-      if (Object.values(args).some((value) => ELSEWHERE.includes(String(value)))) continue;
-      open.set(`${definition.id} ${JSON.stringify(args)}`, { definition, args: Object.freeze(args) });
-    }
-  }
-  expect(open.size).toBeGreaterThan(CONDITIONS.length);
-  live(
-    (world, event) => {
-      const before = stateHash(world);
-      for (const [key, { definition, args }] of open) {
-        const holds = definition.holds(world, event, args);
-        expect(definition.holds(world, event, args)).toBe(holds);
-        if (holds) open.delete(key);
+test(
+  'each comes true in some life, with every choice that it offers, and asking changes nothing',
+  { tags: ['slow'] },
+  () => {
+    const open = new Map<string, { definition: ConditionDefinition; args: CommandArgs }>();
+    for (const definition of CONDITIONS as readonly ConditionDefinition[]) {
+      for (const args of argsOf(definition)) {
+        if (Object.values(args).some((value) => ELSEWHERE.includes(String(value)))) continue;
+        open.set(`${definition.id} ${JSON.stringify(args)}`, { definition, args: Object.freeze(args) });
       }
-      expect(stateHash(world)).toBe(before);
-    },
-    () => open.size === 0,
-  );
-  expect([...open.keys()]).toEqual([]);
-});
+    }
+    expect(open.size).toBeGreaterThan(CONDITIONS.length);
+    live(
+      (world, event) => {
+        const before = stateHash(world);
+        for (const [key, { definition, args }] of open) {
+          const holds = definition.holds(world, event, args);
+          expect(definition.holds(world, event, args)).toBe(holds);
+          if (holds) open.delete(key);
+        }
+        expect(stateHash(world)).toBe(before);
+      },
+      () => open.size === 0,
+    );
+    expect([...open.keys()]).toEqual([]);
+  },
+);
 
 describe.each<ConditionDefinition>(CONDITIONS)('the condition $id', (definition) => {
   test('has words that continue "Run until"', () => {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
 import { cases } from '../../dev/testing/cases.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../../raft/core/rules.ts';
 import { cases } from '../../dev/testing/cases.ts';

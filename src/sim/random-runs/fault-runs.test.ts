@@ -77,7 +77,7 @@ function caught(off: MutantId): boolean {
   return false;
 }
 
-describe('a broken rule is caught', () => {
+describe('a broken rule is caught', { tags: ['slow'] }, () => {
   // What only a client notices is for `client-swarm.test.ts`.
   test.each(MUTANT_IDS.filter((name) => !RARE.includes(name) && !(name in CLIENT_MUTANTS)))('%s', (name) => {
     expect(caught(name)).toBe(true);

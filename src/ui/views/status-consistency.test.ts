@@ -286,23 +286,27 @@ test('what is said of random moments is so, in every place', { timeout: 60_000 }
     expect(met).toContain(what);
 });
 
-test('where a term has two leaders, copies of one entry are not taken for copies of another', () => {
-  let others = 0;
-  for (let seed = 1; seed <= cases(20); seed++)
-    simulateFaultRun(seed, {
-      servers: 3,
-      unsafe: ['votesTwice'],
-      watch: (world) => {
-        const view = pageViewOf(world);
-        expectCopies(view, world);
-        others +=
-          view.logs.entries.length - new Set(view.logs.entries.map(({ index, term }) => `${index} ${term}`)).size;
-      },
-    });
-  expect(others).toBeGreaterThan(0);
-});
+test(
+  'where a term has two leaders, copies of one entry are not taken for copies of another',
+  { tags: ['slow'] },
+  () => {
+    let others = 0;
+    for (let seed = 1; seed <= cases(20); seed++)
+      simulateFaultRun(seed, {
+        servers: 3,
+        unsafe: ['votesTwice'],
+        watch: (world) => {
+          const view = pageViewOf(world);
+          expectCopies(view, world);
+          others +=
+            view.logs.entries.length - new Set(view.logs.entries.map(({ index, term }) => `${index} ${term}`)).size;
+        },
+      });
+    expect(others).toBeGreaterThan(0);
+  },
+);
 
-test('what the headline and the logs say is so where leaders commit much', { timeout: 60_000 }, () => {
+test('what the headline and the logs say is so where leaders commit much', { tags: ['slow'] }, () => {
   for (let seed = 1; seed <= cases(30); seed++)
     simulateFaultRun(seed, {
       watch: (world) => {

@@ -20,64 +20,72 @@ const cases = [
 /** Half of them: the next change has as many others as can be. */
 const evenOf = (servers: number) => Array.from({ length: servers >> 1 }, (_, i) => 2 * i + 2);
 
-describe.each(cases)('a frame of $servers servers is at most $bytes bytes', ({ servers, bytes, frames }) => {
-  test.each([
-    [1, 1],
-    [100, 1],
-    [3, 20],
-  ])('at %dx with %d clients, under writes and faults', (speed, clients) => {
-    let n = 0;
-    const handle = createSimulationService(() => 0);
-    let largest = { bytes: 0, what: '' };
-    const weigh = (what: string, response: SimulationResponse) => {
-      const size = weightOf(response);
-      if (size > largest.bytes) {
-        const parts = 'frame' in response ? response.frame : 'timeline' in response ? response.timeline : response;
-        const weights = Object.entries(parts).map(([name, part]) => `${name} ${weightOf(part)}`);
-        largest = { bytes: size, what: `${what}: ${weights.join(', ')}` };
+describe.each(cases)(
+  'a frame of $servers servers is at most $bytes bytes',
+  { tags: ['slow'] },
+  ({ servers, bytes, frames }) => {
+    test.each([
+      [1, 1],
+      [100, 1],
+      [3, 20],
+    ])('at %dx with %d clients, under writes and faults', (speed, clients) => {
+      let n = 0;
+      const handle = createSimulationService(() => 0);
+      let largest = { bytes: 0, what: '' };
+      const weigh = (what: string, response: SimulationResponse) => {
+        const size = weightOf(response);
+        if (size > largest.bytes) {
+          const parts = 'frame' in response ? response.frame : 'timeline' in response ? response.timeline : response;
+          const weights = Object.entries(parts).map(([name, part]) => `${name} ${weightOf(part)}`);
+          largest = { bytes: size, what: `${what}: ${weights.join(', ')}` };
+        }
+      };
+      handle({ type: 'open', n: n++, run: defaultRun(7, servers), at: 0 });
+      const command = (name: string, args: CommandArgs) =>
+        weigh(name, handle({ type: 'command', n: n++, name, args, view: TEST_VIEWPORT }));
+      if (clients > 1) {
+        for (const [dial, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
+          command('setDial', { dial, value });
+        command('setOption', { option: 'sessions', state: 'on' });
+        command('setReads', { way: 'follower' });
       }
-    };
-    handle({ type: 'open', n: n++, run: defaultRun(7, servers), at: 0 });
-    const command = (name: string, args: CommandArgs) =>
-      weigh(name, handle({ type: 'command', n: n++, name, args, view: TEST_VIEWPORT }));
-    if (clients > 1) {
-      for (const [dial, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
-        command('setDial', { dial, value });
-      command('setOption', { option: 'sessions', state: 'on' });
-      command('setReads', { way: 'follower' });
-    }
-    let now = 0;
-    const view = { ...TEST_VIEWPORT, inspected: 1 };
-    for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
-      now += Math.floor((speed * 1_000_000) / 60);
-      const frame = handle({ type: 'frame', n: n++, to: now, budgetMs: 1, stopOnKey: false, view });
-      weigh('frame', frame);
-      for (const write of [1, 2])
-        command('write', { op: 'set', key: `k${(i * write) % 40}`, value: 'v'.repeat(16), target: 0 });
-      if (i % 10 === 3) command('crash', { server: 1 + (i % servers) });
-      if (i % 10 === 7) command('restart', { server: 1 + ((i - 4) % servers) });
-      if (i % 30 === 5 && servers > 2) command('partition', { sides: [[1, 2], [3]] });
-      if (i % 30 === 19) command('healAll', {});
-      if (i % 10 === 1) command('addServer', {});
-      if (i % 10 === 4) command('removeServer', { server: 1 + (i % servers) });
-      if (i % 10 === 6) command('demote', { server: 1 + ((i + 1) % servers) });
-      if (i % 20 === 8) command('changeMembers', { voters: evenOf(servers), learners: [] });
-      if (i === 8) command('setDial', { dial: 'compactAfter', value: 4 });
-      if (i === 12) for (const id of ['loss', 'duplication']) command('setDial', { dial: id, value: 200 });
-      if (i === 22) command('setDial', { dial: 'latency', value: 50_000 });
-      if (i % 10 === 0) {
-        const query = { filter: 'all', server: 0, before: Infinity, limit: 1000 } as const;
-        weigh('events', handle({ type: 'events', n: n++, query }));
-        weigh(
-          'timeline',
-          handle({ type: 'timeline', n: n++, query: { from: now - 1_000_000, to: now, maxStrokes: 200, maxDots: 0 } }),
-        );
+      let now = 0;
+      const view = { ...TEST_VIEWPORT, inspected: 1 };
+      for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
+        now += Math.floor((speed * 1_000_000) / 60);
+        const frame = handle({ type: 'frame', n: n++, to: now, budgetMs: 1, stopOnKey: false, view });
+        weigh('frame', frame);
+        for (const write of [1, 2])
+          command('write', { op: 'set', key: `k${(i * write) % 40}`, value: 'v'.repeat(16), target: 0 });
+        if (i % 10 === 3) command('crash', { server: 1 + (i % servers) });
+        if (i % 10 === 7) command('restart', { server: 1 + ((i - 4) % servers) });
+        if (i % 30 === 5 && servers > 2) command('partition', { sides: [[1, 2], [3]] });
+        if (i % 30 === 19) command('healAll', {});
+        if (i % 10 === 1) command('addServer', {});
+        if (i % 10 === 4) command('removeServer', { server: 1 + (i % servers) });
+        if (i % 10 === 6) command('demote', { server: 1 + ((i + 1) % servers) });
+        if (i % 20 === 8) command('changeMembers', { voters: evenOf(servers), learners: [] });
+        if (i === 8) command('setDial', { dial: 'compactAfter', value: 4 });
+        if (i === 12) for (const id of ['loss', 'duplication']) command('setDial', { dial: id, value: 200 });
+        if (i === 22) command('setDial', { dial: 'latency', value: 50_000 });
+        if (i % 10 === 0) {
+          const query = { filter: 'all', server: 0, before: Infinity, limit: 1000 } as const;
+          weigh('events', handle({ type: 'events', n: n++, query }));
+          weigh(
+            'timeline',
+            handle({
+              type: 'timeline',
+              n: n++,
+              query: { from: now - 1_000_000, to: now, maxStrokes: 200, maxDots: 0 },
+            }),
+          );
+        }
       }
-    }
-    expect(largest.bytes, largest.what).toBeLessThanOrEqual(bytes);
-    expect(largest.bytes).toBeGreaterThan(1000);
-  });
-});
+      expect(largest.bytes, largest.what).toBeLessThanOrEqual(bytes);
+      expect(largest.bytes).toBeGreaterThan(1000);
+    });
+  },
+);
 
 test('a stretch of the space-time diagram is at most 220 kB, however much is asked for', () => {
   let n = 0;

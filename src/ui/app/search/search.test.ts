@@ -90,7 +90,7 @@ describe('the words of the textbook lead', () => {
     expect(topic?.says).toMatch(/\b(here|Here)\b/);
   });
 
-  test('each by one name alone', () => {
+  test('each by one name alone', { tags: ['slow'] }, () => {
     const names = TOPICS.flatMap(({ name, also }) => [name, ...also]).map((name) => name.toLowerCase());
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
     expect(TOPICS.filter((topic) => [topic.name, ...topic.also].some((name) => find(name).topic !== topic))).toEqual(

@@ -43,7 +43,7 @@ function nearestShare(
   return Math.min(...others.map((p) => distanceToBox(p, word))) / distanceToBox(positions[id]!, word);
 }
 
-describe.each(Object.entries(stages))('on a %s stage', (name, { frame, scale }) => {
+describe.each(Object.entries(stages))('on a %s stage', { tags: ['slow'] }, (name, { frame, scale }) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('labels of %i servers meet nothing', (servers) => {
     const ids = Array.from({ length: servers }, (_, i) => i + 1);
     const desk = name !== 'phone';

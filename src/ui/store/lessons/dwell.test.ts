@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
 import { rightAnswer, rightObservation } from '../../../content/lessons/testing/answers.ts';

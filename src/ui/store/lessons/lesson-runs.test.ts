@@ -83,7 +83,7 @@ test('a lesson of several runs changes between them, and none of them is an act 
   expect(standing(scene).step).toBe(other - 1);
 });
 
-test('every step of every lesson can be come to by its link', { timeout: 120_000 }, async () => {
+test('every step of every lesson can be come to by its link', { tags: ['slow'] }, async () => {
   const scene = await startTestStore();
   const { actions, state } = scene;
   for (const { id, steps } of LESSONS) {
