@@ -1,4 +1,4 @@
-import { defaultRun, type Run } from '../../src/history/index.ts';
+import { defaultRun, type Run } from '../../src/sim/index.ts';
 import { createSimulationService } from '../../src/workers/simulation/service.ts';
 import type { SimulationRequest, FrameViewport } from '../../src/workers/simulation/frame/types.ts';
 import { expect, test } from '../support/test.ts';

@@ -2,15 +2,8 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { writeRunLink } from '../formats/link/index.ts';
 import { SCENARIO_LIBRARY } from '../content/scenarios/index.ts';
-import {
-  advance,
-  createHistory,
-  defaultRun,
-  stateHash,
-  endMoment,
-  issueCommand,
-  currentMoment,
-} from '../history/index.ts';
+import { advance, createHistory, endMoment, issueCommand, currentMoment } from '../history/index.ts';
+import { defaultRun, stateHash } from '../sim/index.ts';
 import { simulateCombinedRun } from '../sim/random-runs/combined-runs.ts';
 import { simulateFaultRun } from '../sim/random-runs/fault-runs.ts';
 import { readTraceHeader, playTrace, traceLines } from '../formats/trace/index.ts';

@@ -4,7 +4,7 @@ import { clientHistory } from '../sim/clients/client-history.ts';
 import type { SimOperation } from '../sim/state/operation.ts';
 import { readModeOf } from '../sim/settings/read-modes.ts';
 import { pluralize } from '../sim/util/english.ts';
-import type { World } from '../history/index.ts';
+import type { World } from '../sim/index.ts';
 import { clientCommandText } from '../sim/state/state-machine.ts';
 import { timeText } from './summary.ts';
 

@@ -7,7 +7,8 @@ import { decodeText, type DecodedText } from '../formats/scenario/file/encoding.
 import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
 import { readScenario, type Scenario, type TextProblem } from '../formats/scenario/index.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY } from '../content/scenarios/index.ts';
-import { defaultRun, type Moment, parseRun, type Run } from '../history/index.ts';
+import type { Moment } from '../history/index.ts';
+import { defaultRun, parseRun, type Run } from '../sim/index.ts';
 import { looksLikeTrace, readTraceHeader } from '../formats/trace/index.ts';
 import { UsageError } from './options.ts';
 

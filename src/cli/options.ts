@@ -2,7 +2,7 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { isMutantId, MUTANT_IDS, type MutantId } from '../raft/mutants/index.ts';
 import { formatList } from '../sim/util/english.ts';
-import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, PRESETS, optionValuesOf } from '../history/index.ts';
+import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, optionValuesOf, PRESETS } from '../sim/index.ts';
 import { isOptionId } from '../sim/settings/options.ts';
 import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
 import type { Terminal } from './terminal.ts';

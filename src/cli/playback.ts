@@ -3,20 +3,17 @@ import { impossibleStartWarning } from '../narration/safety/impossible-logs.ts';
 import { isCoveredBy } from '../formats/scenario/check-names.ts';
 import { versionNotice } from '../formats/scenario/file/version.ts';
 import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../formats/scenario/index.ts';
+import { catchUp, createHistory, type History, type Moment } from '../history/index.ts';
 import {
-  catchUp,
   checkOf,
-  createHistory,
-  type History,
   type Micros,
-  type Moment,
   type OptionId,
   OPTIONS,
   type Run,
   SIMULATOR_VERSION,
   toArray,
   violationSentence,
-} from '../history/index.ts';
+} from '../sim/index.ts';
 import type { CliInput } from './input.ts';
 import { asWarning } from './starting-logs.ts';
 

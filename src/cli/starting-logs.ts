@@ -2,7 +2,7 @@
 import { MAX_SEARCH_SERVERS } from '../model-checker/limits.ts';
 import type { Term } from '../raft/index.ts';
 import type { Log } from '../raft/core/log.ts';
-import type { World } from '../history/index.ts';
+import type { World } from '../sim/index.ts';
 import {
   formatLog,
   missingRowText,

@@ -1,22 +1,21 @@
 /** What became of a run, in lines. */
 import { pluralize } from '../sim/util/english.ts';
+import { eventsFrom, type History } from '../history/index.ts';
 import {
   checkOf,
-  currentConfiguration,
   configurationText,
-  stateHash,
-  eventsFrom,
-  type History,
+  currentConfiguration,
   EventMark,
   type Micros,
   OPTIONS,
+  optionValuesOf,
   presetOf,
   type Run,
-  optionValuesOf,
+  stateHash,
   toArray,
   type Violation,
   violationSentence,
-} from '../history/index.ts';
+} from '../sim/index.ts';
 
 /** More leaders are counted, not named. */
 const MOST_LEADERS = 12;

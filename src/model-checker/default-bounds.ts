@@ -1,6 +1,6 @@
 /** Bounds that give a question its chance, and let a search end soon. */
 import { lastIndex } from '../raft/index.ts';
-import { messagesInFlight, type World } from '../history/index.ts';
+import { messagesInFlight, type World } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { boundsForLogs } from './log-planner/problem.ts';
 import type { ModelCheckBounds, ModelCheckQuery } from './types.ts';

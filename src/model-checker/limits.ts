@@ -1,5 +1,5 @@
 /** What is too large to be searched. */
-import { messagesInFlight, type World } from '../history/index.ts';
+import { messagesInFlight, type World } from '../sim/index.ts';
 
 /** By the search's own estimate. The rest of a gigabyte is for the program and its garbage. */
 export const MAX_SEARCH_BYTES = 800_000_000;

@@ -4,7 +4,7 @@ import { withoutRounds, withoutRound } from './engine/heartbeat-rounds.ts';
 import type { RaftModel, ModelNode } from './engine/types.ts';
 import { bootNewcomer, type Server } from '../raft/index.ts';
 import { findOpenOperation } from '../sim/clients/client.ts';
-import type { Envelope, World } from '../history/index.ts';
+import type { Envelope, World } from '../sim/index.ts';
 import { stateMachineAt, serializeStateMachine } from '../sim/state/state-machine.ts';
 import type { SearchTarget } from './search-target.ts';
 import type { ModelCheckBounds } from './types.ts';

@@ -4,7 +4,7 @@ import { NO_GHOST } from './engine/commit-ghost.ts';
 import { StateSpace, type StateRow } from './engine/state-space.ts';
 import type { ModelNode, ModelStep } from './engine/types.ts';
 import { bootServer } from '../raft/index.ts';
-import type { ParseResult, World } from '../history/index.ts';
+import type { ParseResult, World } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { prepareWorld } from './replay/manual-world.ts';
 import { type ServerDifference, serverDifferences } from './replay/server-changes.ts';

@@ -5,7 +5,7 @@ import { type ScriptedStep, followWholeScript } from './engine/scripted-steps.ts
 import { NO_GHOST } from './engine/commit-ghost.ts';
 import { StateSpace } from './engine/state-space.ts';
 import { createInitialCluster, initialOptions, type InitialCluster } from './engine/initial-cluster.ts';
-import { defaultRun, type Run } from '../history/index.ts';
+import { defaultRun, type Run } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { prepareWorld, worldAfter } from './replay/manual-world.ts';
 import { modelFromWorld } from './model.ts';

@@ -3,7 +3,7 @@ import { isUpToDate, isLeading } from './engine/predicates.ts';
 import { configurationOf, isMajority } from '../raft/core/configuration.ts';
 import type { Index, ServerId, Term } from '../raft/index.ts';
 import { formatList } from '../sim/util/english.ts';
-import { isCommitted, type World } from '../history/index.ts';
+import { isCommitted, type World } from '../sim/index.ts';
 import { defaultTermAt, entriesAt, termsAt } from './goals/entry-lookup.ts';
 import type { ElectionQuery, EntryQuery, ModelCheckQuery, ModelCheck, VoteQuery } from './types.ts';
 import { entryText } from './text.ts';

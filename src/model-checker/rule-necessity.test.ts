@@ -5,7 +5,7 @@ import { checkHistory } from '../linearizability/index.ts';
 import { MUTANT_IDS } from '../raft/mutants/index.ts';
 import { findLibraryScenario } from '../content/scenarios/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
-import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../history/index.ts';
+import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../sim/index.ts';
 import { BREAK_IT_LEVELS, getRuleNecessity, withAllRules, worldAfter } from './index.ts';
 import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 

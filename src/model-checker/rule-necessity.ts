@@ -3,7 +3,7 @@ import { campaign, clientWrite } from './claims/claim.ts';
 import type { ScriptedStep } from './engine/scripted-steps.ts';
 import type { InitialCluster } from './engine/initial-cluster.ts';
 import type { MutantId } from '../raft/index.ts';
-import { type CheckId, checkOf } from '../history/index.ts';
+import { type CheckId, checkOf } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { runFrom } from './problems.ts';
 import type { ModelCheckBounds, RuleNecessity, ModelCheckQuery } from './types.ts';

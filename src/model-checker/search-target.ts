@@ -2,7 +2,7 @@
 import { NO_GHOST } from './engine/commit-ghost.ts';
 import type { ModelBounds, SearchGoal, RaftModel } from './engine/types.ts';
 import type { ServerId } from '../raft/index.ts';
-import type { World } from '../history/index.ts';
+import type { World } from '../sim/index.ts';
 
 type Needs = 'observer' | 'named' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'way' | 'avoids';
 

@@ -8,19 +8,19 @@ import { findExpectation } from '../formats/scenario/expectations/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
 import { findCondition, type ConditionName } from '../sim/conditions/index.ts';
 import { parseCondition } from '../sim/conditions/parse.ts';
+import type { History } from '../history/index.ts';
 import {
-  executeCommand,
   advanceTo,
   type CheckId,
   type CommandArgs,
   createWorld,
   defaultRun,
-  type History,
+  executeCommand,
   newestLeader,
   type PresetId,
   toArray,
   type World,
-} from '../history/index.ts';
+} from '../sim/index.ts';
 import {
   type ModelCheckBounds,
   defaultBoundsFor,

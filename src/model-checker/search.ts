@@ -3,7 +3,7 @@ import { BreadthFirstSearch } from './engine/breadth-first-search.ts';
 import { followScript, type ScriptResult, reachesGoal, successors } from './engine/scripted-steps.ts';
 import { StateSpace } from './engine/state-space.ts';
 import type { SearchGoal, ModelStep } from './engine/types.ts';
-import type { ParseResult, World } from '../history/index.ts';
+import type { ParseResult, World } from '../sim/index.ts';
 import { boundsProblem } from './bounds.ts';
 import { prepareWorld, type PreparedWorld } from './replay/manual-world.ts';
 import { requireServer, UnsupportedQueryError } from './search-target.ts';

@@ -4,7 +4,8 @@ import type { ClaimId } from './claims/index.ts';
 import type { Index, RuleId, ServerId, Term } from '../raft/index.ts';
 import type { ReadModeId } from '../sim/settings/read-modes.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
-import type { CheckId, EventId, Moment, Run, RunCommand } from '../history/index.ts';
+import type { Moment } from '../history/index.ts';
+import type { CheckId, EventId, Run, RunCommand } from '../sim/index.ts';
 
 export type { ModelChoice };
 

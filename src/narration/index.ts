@@ -12,7 +12,7 @@ export { nameOfMessage, nameOfServer } from './state/accessible-names.ts';
 export { sentenceOf, sentencesOf, spokenSentence } from './events/event-sentence.ts';
 export type { Sentence, SentenceMark, SentenceRule } from './core/sentence.ts';
 export { headlineOf, type Headline } from './state/headline.ts';
-export { checkName, namedViolationSentence, NO_MAJORITY_TEXT } from '../history/index.ts';
+export { checkName, namedViolationSentence, NO_MAJORITY_TEXT } from '../sim/index.ts';
 export { violationAlert, violationHeadline } from './state/violation-alert.ts';
 export { announcementOf } from './events/announcements.ts';
 export { absenceText, type AbsenceText } from './explanations/absence.ts';

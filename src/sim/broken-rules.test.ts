@@ -3,27 +3,29 @@ import { describe, expect, test } from 'vitest';
 import { rulesWith } from '../raft/mutants/index.ts';
 import { rules } from '../raft/core/rules.ts';
 import {
-  executeCommand,
   issueOnBranch,
   advance,
-  advanceTo,
   createBranches,
   createHistory,
-  createWorld,
-  defaultRun,
-  stateHash,
   type History,
   issueCommand,
-  EventMark,
-  parseRun,
   shownHistory,
-  commandRejectionText,
-  type Run,
   seekTime,
   showBranch,
+} from '../history/index.ts';
+import {
+  advanceTo,
+  commandRejectionText,
+  createWorld,
+  defaultRun,
+  EventMark,
+  executeCommand,
+  parseRun,
+  type Run,
+  stateHash,
   toArray,
   type World,
-} from '../history/index.ts';
+} from './index.ts';
 import { MS, settledWorld } from './testing/fixtures.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
 

@@ -1,18 +1,19 @@
 import { describe, expect, test } from 'vitest';
+import { advance } from '../history/index.ts';
 import {
-  executeCommand,
-  advance,
   advanceTo,
   createWorld,
   defaultRun,
-  stateHash,
+  executeCommand,
   forkWorld,
   messagesInFlight,
   parseRun,
   type Run,
+  stateHash,
   takeEvent,
-} from '../history/index.ts';
-import { busyHistory, MS, runWith } from './testing/fixtures.ts';
+} from './index.ts';
+import { MS, runWith } from './testing/fixtures.ts';
+import { busyHistory } from '../history/testing/random-histories.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createWorld, defaultRun, parseRun, type Run, takeEvent } from '../history/index.ts';
+import { createWorld, defaultRun, parseRun, type Run, takeEvent } from './index.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
-import { busyHistory } from './testing/fixtures.ts';
+import { busyHistory } from '../history/testing/random-histories.ts';
 
 const plain = (run: Run): Record<string, unknown> => JSON.parse(JSON.stringify(run)) as Record<string, unknown>;
 const problem = (raw: unknown): string => {

@@ -4,7 +4,7 @@ import { MAX_SERVER_ID } from './commands/define.ts';
 import { isInteger, isRecord, parseCommand, type ParseResult, showValue } from './commands/parse.ts';
 import { sortMutants, isMutantId, MUTANT_IDS, type MutantId, conflictingMutant } from '../raft/mutants/index.ts';
 import { SETTINGS, settingProblem, settingsProblem, toRunSettings } from './settings/settings.ts';
-import { MAX_RUN_TIME } from '../history/record/moment.ts';
+import { MAX_RUN_TIME } from './util/time.ts';
 import { findLogMatchingViolation } from './starting-logs/validity.ts';
 import { OPTION_IDS } from './settings/options.ts';
 import { describeAllowed } from './util/spelling.ts';

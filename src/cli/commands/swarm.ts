@@ -17,11 +17,11 @@ import {
   createWorld,
   defaultRun,
   type EventId,
+  namedViolationSentence,
   parseRun,
   type Run,
   takeEvent,
-  namedViolationSentence,
-} from '../../history/index.ts';
+} from '../../sim/index.ts';
 import {
   simulateFaultRun as live,
   type RandomRunResult,

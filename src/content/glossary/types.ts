@@ -1,6 +1,6 @@
 /** Words of the textbook, whether or not our texts use them: what each means in Raft, and what here shows it. */
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { CommandName, SettingId, OptionId } from '../../history/index.ts';
+import type { CommandName, OptionId, SettingId } from '../../sim/index.ts';
 
 export interface GlossaryEntry {
   /** As our texts call it. */

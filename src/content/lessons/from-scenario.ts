@@ -3,7 +3,7 @@ import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { StoryStep, ScenarioResult } from '../../formats/scenario/index.ts';
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
 import { isBefore } from '../../history/record/moment.ts';
-import type { Run } from '../../history/index.ts';
+import type { Run } from '../../sim/index.ts';
 import type { Lesson, LessonStep, AnswerOption, RunMarker, LessonQuestion } from './types.ts';
 
 /** What a step's moment is called in such a lesson; `step` counts from 0. No label of a scenario has a space. */

@@ -5,7 +5,8 @@
  */
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
-import type { CommandArgs, SettingId, Moment, OptionId, Run } from '../../history/index.ts';
+import type { Moment } from '../../history/index.ts';
+import type { CommandArgs, OptionId, Run, SettingId } from '../../sim/index.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { MessageRef } from '../../formats/scenario/index.ts';
 

@@ -1,7 +1,7 @@
 /** What is said of the options of “Staying available”: their scenarios again, with every combination of them and with other seeds. */
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
-import { executeCommand, advanceTo, createWorld, type OptionId, type World } from '../../history/index.ts';
+import { advanceTo, createWorld, executeCommand, type OptionId, type World } from '../../sim/index.ts';
 import { runScenario } from '../../formats/scenario/runner/runner.ts';
 import { play, scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 import type { ScenarioFailure } from '../../formats/scenario/types.ts';

@@ -1,6 +1,6 @@
 /** Figure 8 breaks the commit rule at (c), and State Machine Safety only at (d). */
 import { describe, expect, test } from 'vitest';
-import { commitmentAt, mainViolation, toArray, violationSentence } from '../../history/index.ts';
+import { commitmentAt, mainViolation, toArray, violationSentence } from '../../sim/index.ts';
 import { findLibraryScenario } from './index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
 import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';

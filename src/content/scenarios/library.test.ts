@@ -1,6 +1,7 @@
 /** The contract of the library: what is said of each scenario, and that it plays without a failure, as its golden file has it. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, stateHash } from '../../history/index.ts';
+import { advance, createHistory } from '../../history/index.ts';
+import { stateHash } from '../../sim/index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
 import { generalSentences } from '../testing/general-statements.ts';
 import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';

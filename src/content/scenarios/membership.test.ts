@@ -1,7 +1,7 @@
 /** What is said of rules in “Changing the members”: their scenarios again, with the rules on and off. */
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
-import { toArray } from '../../history/index.ts';
+import { toArray } from '../../sim/index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
 import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 import { findLibraryScenario } from './index.ts';

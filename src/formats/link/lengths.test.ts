@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultRun } from '../../history/index.ts';
+import { defaultRun } from '../../sim/index.ts';
 import { readLink, writeRunLink } from './index.ts';
 import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { isBefore, parseRun, SIMULATOR_VERSION } from '../../history/index.ts';
+import { isBefore } from '../../history/index.ts';
+import { parseRun, SIMULATOR_VERSION } from '../../sim/index.ts';
 import { createRandomSource, type RandomSource } from '../../sim/random-runs/fault-runs.ts';
 import { fromBase64url } from './payload/base64url.ts';
 import { type ParsedLink, readLink, writeRunLink, writeScenarioLink } from './index.ts';

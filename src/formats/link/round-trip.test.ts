@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS, createWorld, defaultRun, parseRun, type Run, type RunCommand } from '../../history/index.ts';
+import { COMMANDS, createWorld, defaultRun, parseRun, type Run, type RunCommand } from '../../sim/index.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { readLink, writeRunLink } from './index.ts';
 import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';

@@ -1,5 +1,6 @@
 /** What an address says: which run to open, at which moment, and what to look at. */
-import type { StoredBranches, Micros, Moment, PresetId, Run } from '../../history/index.ts';
+import type { StoredBranches, Moment } from '../../history/index.ts';
+import type { Micros, PresetId, Run } from '../../sim/index.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 
 export type ParsedLink =

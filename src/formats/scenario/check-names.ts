@@ -1,5 +1,5 @@
 /** What the name of a check stands for in a scenario file. */
-import { type CheckId, isEarlyCheck } from '../../history/index.ts';
+import { type CheckId, isEarlyCheck } from '../../sim/index.ts';
 
 /**
  * Whether a violation of `check` counts for the name `named`. Released files write `stateMachineSafety` for the early checks

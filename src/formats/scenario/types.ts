@@ -3,7 +3,8 @@
  * are taken when their moment comes, and what must be true. Times are integer microseconds of simulated time.
  */
 import type { ScenarioMetadata } from './metadata.ts';
-import type { CommandArgs, EventId, Micros, Moment, Run } from '../../history/index.ts';
+import type { Moment } from '../../history/index.ts';
+import type { CommandArgs, EventId, Micros, Run } from '../../sim/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { ExpectationName } from './expectations/index.ts';
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { waitingReadsOf } from '../../raft/clients/read-index.ts';
 import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
-import { advance, createHistory, type History, issueCommand, toArray } from '../../history/index.ts';
+import { advance, createHistory, type History, issueCommand } from '../../history/index.ts';
+import { toArray } from '../../sim/index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
 import { MS, runWith } from '../../sim/testing/fixtures.ts';
 import { traceLines } from './index.ts';

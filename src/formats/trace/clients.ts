@@ -3,7 +3,7 @@ import { waitingReadsOf } from '../../raft/clients/read-index.ts';
 import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';
 import type { Command, Server } from '../../raft/core/types.ts';
-import { clientCommandText, type SimOperation, type SimEvent } from '../../history/index.ts';
+import { clientCommandText, type SimEvent, type SimOperation } from '../../sim/index.ts';
 import { deepEqual } from '../../sim/util/append-only-list.ts';
 import type { TraceCommand, TraceLine, TraceOperation, TraceServing } from './types.ts';
 

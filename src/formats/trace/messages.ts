@@ -1,5 +1,5 @@
 /** Messages as a trace tells them: who to whom, and the fields of Figure 2. */
-import { CLIENT, type Envelope, type LossReason } from '../../history/index.ts';
+import { CLIENT, type Envelope, type LossReason } from '../../sim/index.ts';
 import { toTraceCommand } from './clients.ts';
 import { toTraceEntries, toTraceConfiguration } from './servers.ts';
 

@@ -1,14 +1,6 @@
 /** Reads a trace back. Its first line alone says all: the others can be made again from it, and compared. */
-import {
-  catchUp,
-  createHistory,
-  type History,
-  type Moment,
-  type ParseResult,
-  parseMoment,
-  parseRun,
-  type Run,
-} from '../../history/index.ts';
+import { catchUp, createHistory, type History, type Moment, parseMoment } from '../../history/index.ts';
+import { type ParseResult, parseRun, type Run } from '../../sim/index.ts';
 import type { TraceHeader } from './types.ts';
 
 /** Whether a text is meant to be a trace: what is wrong with it is for `readTraceHead` to say. */

@@ -1,6 +1,6 @@
 /** Servers as a trace tells them: the state of Figure 2 that a reader can follow, and whether they run. */
 import { type Log, type Snapshot, snapshotOf } from '../../raft/core/log.ts';
-import type { SimNode, World } from '../../history/index.ts';
+import type { SimNode, World } from '../../sim/index.ts';
 import { restoreStateMachine, serializeStateMachine } from '../../sim/state/state-machine.ts';
 import { ACCURATE_CLOCK } from '../../sim/state/node.ts';
 import { toTraceCommand } from './clients.ts';

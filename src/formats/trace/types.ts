@@ -4,7 +4,8 @@
  */
 import type { Serial, Sessions } from '../../raft/clients/sessions.ts';
 import type { Configuration, Role, ServerId, WaitingRead } from '../../raft/core/types.ts';
-import type { EventKind, Micros, Moment, SimOperation, Run, ReadModeId } from '../../history/index.ts';
+import type { Moment } from '../../history/index.ts';
+import type { EventKind, Micros, ReadModeId, Run, SimOperation } from '../../sim/index.ts';
 
 export interface TraceHeader {
   readonly raftarium: 'trace';

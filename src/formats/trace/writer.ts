@@ -1,14 +1,6 @@
 /** A history as the lines of its trace, any stretch of it at a time. */
-import {
-  CLIENT,
-  endMoment,
-  type History,
-  momentAfter,
-  type SimEvent,
-  takeEvent,
-  worldAt,
-  type World,
-} from '../../history/index.ts';
+import { endMoment, type History, momentAfter, worldAt } from '../../history/index.ts';
+import { CLIENT, type SimEvent, takeEvent, type World } from '../../sim/index.ts';
 import { clientFields } from './clients.ts';
 import { toTraceMessage } from './messages.ts';
 import { changedServers, serverStatesOf } from './servers.ts';

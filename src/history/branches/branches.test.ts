@@ -8,13 +8,8 @@ import {
   branchById,
   canRedo,
   canUndo,
-  type CommandArgs,
   createBranches,
   createHistory,
-  createWorld,
-  advanceTo,
-  defaultRun,
-  stateHash,
   endMoment,
   listEvents,
   MAX_BRANCHES,
@@ -28,7 +23,9 @@ import {
   showBranch,
   undo,
 } from '../index.ts';
-import { busyHistory, MS } from '../../sim/testing/fixtures.ts';
+import { advanceTo, type CommandArgs, createWorld, defaultRun, stateHash } from '../../sim/index.ts';
+import { MS } from '../../sim/testing/fixtures.ts';
+import { busyHistory } from '../testing/random-histories.ts';
 import { compareBranches } from './comparison.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };

@@ -5,8 +5,6 @@ import {
   canUndo,
   createBranches,
   createHistory,
-  defaultRun,
-  stateHash,
   endMoment,
   serializeBranches,
   MAX_BRANCHES,
@@ -15,6 +13,7 @@ import {
   seek,
   undo,
 } from '../index.ts';
+import { defaultRun, stateHash } from '../../sim/index.ts';
 import { MS } from '../../sim/testing/fixtures.ts';
 import { openCounterexample } from './counterexample.ts';
 import { restoreBranches } from './restore.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { executeCommand, advanceTo, forkWorld, messagesInFlight, type World } from '../index.ts';
+import { advanceTo, executeCommand, forkWorld, messagesInFlight, type World } from '../../sim/index.ts';
 import { appendItem } from '../../sim/util/append-only-list.ts';
 import type { Violation } from '../../sim/state/types.ts';
 import { leaderOf, MS, settledWorld, write } from '../../sim/testing/fixtures.ts';

@@ -7,11 +7,9 @@ import {
   branchInfos,
   createBranches,
   createHistory,
-  defaultRun,
   endMoment,
   currentMoment,
   shownHistory,
-  randomChoice,
   redo,
   removeBranch,
   renameBranch,
@@ -23,6 +21,7 @@ import {
   undo,
   worldAt,
 } from '../index.ts';
+import { defaultRun, randomChoice } from '../../sim/index.ts';
 import { MS, runWith } from '../../sim/testing/fixtures.ts';
 import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { isBefore } from '../record/moment.ts';

@@ -3,14 +3,10 @@ import {
   issueOnBranch,
   type Branches,
   branchInfos,
-  COMMANDS,
   createBranches,
   createHistory,
-  stateHash,
   endMoment,
-  messagesInFlight,
   currentMoment,
-  nextEventTime,
   shownHistory,
   redo,
   seek,
@@ -18,10 +14,9 @@ import {
   showBranch,
   stepBack,
   stepEvent,
-  toArray,
   undo,
-  type World,
 } from '../index.ts';
+import { COMMANDS, messagesInFlight, nextEventTime, stateHash, toArray, type World } from '../../sim/index.ts';
 import { MS, runWith } from '../../sim/testing/fixtures.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';

@@ -7,20 +7,18 @@ import {
   canUndo,
   createBranches,
   createHistory,
-  defaultRun,
-  stateHash,
   endMoment,
   type StoredBranches,
   currentMoment,
   shownHistory,
   redo,
-  type Run,
   seek,
   seekTime,
   showBranch,
   stepEvent,
   undo,
 } from '../index.ts';
+import { defaultRun, type Run, stateHash } from '../../sim/index.ts';
 import { MS, runWith } from '../../sim/testing/fixtures.ts';
 import { randomCommand, createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { serializeBranches } from './serialization.ts';

@@ -5,12 +5,12 @@ import {
   listChoices,
   createBranches,
   createHistory,
-  defaultRun,
   currentMoment,
   shownHistory,
   seek,
   undo,
 } from '../index.ts';
+import { defaultRun } from '../../sim/index.ts';
 import { MS } from '../../sim/testing/fixtures.ts';
 
 // Servers start at time 0 by themselves. A manual clock that is taken before has nothing to choose from but them.

@@ -7,21 +7,18 @@ import {
   canUndo,
   createBranches,
   createHistory,
-  defaultRun,
-  stateHash,
   endMoment,
   type History,
   issueCommand,
   serializeBranches,
-  messagesInFlight,
   MAX_BRANCHES,
   shownHistory,
   redo,
-  type Run,
   seekTime,
   showBranch,
   undo,
 } from '../index.ts';
+import { defaultRun, messagesInFlight, type Run, stateHash } from '../../sim/index.ts';
 import { MS } from '../../sim/testing/fixtures.ts';
 import { replayWith } from './what-if.ts';
 import { restoreBranches } from './restore.ts';

@@ -8,7 +8,7 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import { rules } from '../../raft/core/rules.ts';
 import type { AppendEntriesRequest } from '../../raft/core/messages.ts';
 import type { Server } from '../../raft/core/types.ts';
-import type { RuleReport } from '../../sim/state/types.ts';
+import type { RuleReport } from './types.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { AGAINST_AVAILABILITY } from './availability/broken-rules.ts';
 import { AGAINST_CLIENTS } from './clients/broken-rules.ts';

@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
+import { type Happening, describeEvent } from '../index.ts';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
-  type Happening,
+  executeCommand,
   type MessageKind,
   messageKind,
   messagesInFlight,
-  describeEvent,
   type World,
-} from '../index.ts';
+} from '../../sim/index.ts';
 import { MS } from '../../sim/testing/fixtures.ts';
 
 /** A manual clock: every event here is chosen. */

@@ -2,7 +2,8 @@
 import { clientOfMessage, messageKind, summarizeMessage } from '../../sim/network/message-kind.ts';
 import type { Happening } from './happening.ts';
 import { bySeverity } from '../../sim/checks/index.ts';
-import { type EventRow, EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
+import { EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
+import type { EventRow } from './types.ts';
 import { responseHappenings } from './clients/responses.ts';
 import { consequences } from './consequences.ts';
 import { firedWithFacts } from './facts.ts';

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
+import { describeEvent } from '../index.ts';
 import {
-  executeCommand,
+  advanceTo,
   createWorld,
   defaultRun,
-  advanceTo,
+  executeCommand,
   messageKind,
   type MessageKind,
   messagesInFlight,
   nodeOf,
-  describeEvent,
   takeEvent,
   type World,
-} from '../index.ts';
+} from '../../sim/index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld } from '../../sim/testing/fixtures.ts';
 
 // The core reports next to nothing about what acts all the time; what is told of it is read off the event here.

@@ -1,6 +1,7 @@
 /** Why somebody is elected, resigns or is ignored, with PreVote, CheckQuorum, loyal voters and transfers. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, defaultRun, type History, issueCommand, type RunOptions } from '../index.ts';
+import { advance, createHistory, type History, issueCommand } from '../index.ts';
+import { defaultRun, type RunOptions } from '../../sim/index.ts';
 import { leaderOf, MS } from '../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../testing/explanations.ts';
 import { explain } from './index.ts';

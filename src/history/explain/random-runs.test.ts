@@ -1,7 +1,9 @@
 /** Whatever happens in random lives can be asked for, and every answer is a story: in order, with a beginning. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, DEFAULT_SETTINGS, type History, type SimEvent } from '../index.ts';
-import { busyHistory, MS } from '../../sim/testing/fixtures.ts';
+import { advance, createHistory, type History } from '../index.ts';
+import { DEFAULT_SETTINGS, type SimEvent } from '../../sim/index.ts';
+import { MS } from '../../sim/testing/fixtures.ts';
+import { busyHistory } from '../testing/random-histories.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { isChainStart } from './causes/chain.ts';
 import { explain, serverKnowledge } from './index.ts';

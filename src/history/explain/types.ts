@@ -1,10 +1,10 @@
 /** What can be asked about a history, and the answers as data. Words are made from them elsewhere. */
-import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
 import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
 import type { IsolationReason } from '../../sim/analysis/reachability.ts';
-import type { EventId, EventRow, MessageId, MessageKind, Micros, Violation } from '../../sim/state/types.ts';
+import type { EventId, MessageId, MessageKind, Micros, Violation } from '../../sim/state/types.ts';
+import type { EventRow } from '../describe/types.ts';
 import type { PendingOperationDiagnosis, StaleReadDiagnosis } from './client-types.ts';
 import type { Candidacy, MissingCopy } from './quorum-types.ts';
 
@@ -268,13 +268,6 @@ export interface MembershipChangeWait {
 
 /** Why a leader commits nothing, whatever it holds. */
 export type LeaderStuckReason = Exclude<IsolationReason, ''> | 'paused';
-
-/** How often a rule was tested and what came of it, up to the present. */
-export interface RuleCount {
-  readonly rule: RuleId;
-  readonly acted: number;
-  readonly refused: number;
-}
 
 /** What a server can know of another: the last it heard from it. */
 export interface LastHeard {

@@ -5,9 +5,9 @@ import type { History } from '../record/history.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
-import { checkTimeRange, checkLinearizability } from './verdict.ts';
-import { toOperationBar, endedOperations, isWrite } from '../../sim/linearization/checker-calls.ts';
-import { updateLinearization } from '../../sim/linearization/incremental-check.ts';
+import { checkLinearizability, checkTimeRange, updateLinearization } from './verdict.ts';
+import { endedOperations, isWrite } from '../../sim/linearization/checker-calls.ts';
+import { toOperationBar } from './operation-bar.ts';
 import { type LinearizedCall, countLinearizedBefore } from '../../sim/linearization/record.ts';
 import type { OperationBar, LinearizationTail, CheckedTimeRange } from '../client-verdict.ts';
 
@@ -33,7 +33,7 @@ export function operationBarsIn(
   const lastEvent = Math.max(...shown.map((one) => (one.outcome === 'done' ? one.returnedBy : world.events - 1)));
   const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
   const timeOf = clockOf(history, all);
-  const wrongAt = history.answers.conflict?.event ?? Infinity;
+  const wrongAt = history.conflict?.event ?? Infinity;
   return shown.map((operation): OperationBar => {
     if (operation.returnedBy > wrongAt && isStale(world, operation))
       return { ...toOperationBar(operation), stale: true };
@@ -56,12 +56,12 @@ function neededIn(order: readonly LinearizedCall[], { events, clients }: World):
 
 /** By the id of the operation. */
 function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
-  const { world, answers } = history;
+  const { world, linearization } = history;
   if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT) {
     const { verdict, calls } = checkTimeRange(world, { from: 0, to: world.now });
     return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
   }
-  const placed = [...answers.keys.values()].flatMap(({ order }) =>
+  const placed = [...linearization.keys.values()].flatMap(({ order }) =>
     order.slice(
       countLinearizedBefore(order, first),
       Math.min(countLinearizedBefore(order, before), neededIn(order, world)),
@@ -88,9 +88,9 @@ function clockOf({ world }: History, operations: readonly SimOperation[]): (poin
 
 export function linearizationTail(history: History): LinearizationTail {
   updateLinearization(history);
-  const { world, answers } = history;
+  const { world, linearization, conflict } = history;
   const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
-  const orders = [...answers.keys.values()].map(({ order }) => ({ order, end: neededIn(order, world) }));
+  const orders = [...linearization.keys.values()].map(({ order }) => ({ order, end: neededIn(order, world) }));
   const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MOST_LISTED - waiting.size), end));
   const listed = ends
     .sort((a, b) => a.point - b.point)
@@ -104,6 +104,6 @@ export function linearizationTail(history: History): LinearizationTail {
       .filter((one) => !listed.includes(one))
       .slice(0, MOST_WAITING)
       .map(toOperationBar),
-    wrongAhead: answers.conflict !== null && answers.conflict.event >= world.events ? answers.conflict.event : null,
+    wrongAhead: conflict !== null && conflict.event >= world.events ? conflict.event : null,
   };
 }

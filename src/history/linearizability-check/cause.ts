@@ -13,7 +13,8 @@ import type { History } from '../record/history.ts';
 import { clientCommandText } from '../../sim/state/state-machine.ts';
 import { itemAt, toArray } from '../../sim/util/append-only-list.ts';
 import type { SimEvent } from '../../sim/state/types.ts';
-import { toOperationBar, isWrite, operationKey } from '../../sim/linearization/checker-calls.ts';
+import { isWrite, operationKey } from '../../sim/linearization/checker-calls.ts';
+import { toOperationBar } from './operation-bar.ts';
 import { findStaleReadReason } from './stale-read-reason.ts';
 import type { AnomalyCause } from '../client-verdict.ts';
 

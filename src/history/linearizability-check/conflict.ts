@@ -1,29 +1,13 @@
 /** The checker's conflict in the terms of the run. */
-import type { HistoryConflict } from '../../linearizability/types.ts';
-import type { SimOperation } from '../../sim/state/operation.ts';
 import type { History } from '../record/history.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import { findDuplicateExecution, findStaleReadCause } from './cause.ts';
-import { toOperationBar } from '../../sim/linearization/checker-calls.ts';
-import type { CheckerCall } from '../../sim/linearization/record.ts';
+import { toOperationBar } from './operation-bar.ts';
 import type { LinearizabilityViolation } from '../client-verdict.ts';
-
-export interface Refutation extends Pick<HistoryConflict, 'kind' | 'minimal'> {
-  /** In the order of their answers. */
-  readonly operations: readonly SimOperation[];
-  readonly withInitial: boolean;
-}
+import type { Refutation } from '../../sim/linearization/incremental-check.ts';
 
 /** A frame stays small, and their numbers have one digit. */
 const MOST_TOLD = 9;
-
-export function toRefutation(
-  { kind, minimal, operations }: HistoryConflict,
-  calls: readonly CheckerCall[],
-): Refutation {
-  const ofClients = operations.flatMap((i) => calls[i]!.operation ?? []);
-  return { kind, minimal, operations: ofClients, withInitial: ofClients.length < operations.length };
-}
 
 export function explainRefutation(
   history: History,

@@ -12,7 +12,8 @@ import { toArray } from '../../sim/util/append-only-list.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
 import { checkLinearizability } from './verdict.ts';
-import { toOperationBar, isWrite, operationKey } from '../../sim/linearization/checker-calls.ts';
+import { isWrite, operationKey } from '../../sim/linearization/checker-calls.ts';
+import { toOperationBar } from './operation-bar.ts';
 import type { ReadModeComparison, ReadModeOutcome } from '../client-verdict.ts';
 
 /** Each line goes so far beyond the present: a safe read may take some elections. */

@@ -4,7 +4,8 @@ import { resultFits, valueAfter } from '../../linearizability/model.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import { forkHistory } from '../record/fork.ts';
-import { advance, createHistory, defaultRun, type History, momentAfter, seek, seekTime, toArray } from '../index.ts';
+import { advance, createHistory, type History, momentAfter, seek, seekTime } from '../index.ts';
+import { defaultRun, toArray } from '../../sim/index.ts';
 import { MS } from '../../sim/testing/fixtures.ts';
 import {
   busyClients,
@@ -19,17 +20,18 @@ import {
 } from '../testing/scripted-runs.ts';
 import { countClientsToCheck } from './client-count.ts';
 import { operationBarsIn, linearizationTail } from './bars.ts';
-import { checkLinearizabilityIn, checkLinearizability } from './verdict.ts';
+import { checkLinearizability, checkLinearizabilityIn, updateLinearization } from './verdict.ts';
 import { toCheckerCall, operationKey } from '../../sim/linearization/checker-calls.ts';
-import { updateLinearization } from '../../sim/linearization/incremental-check.ts';
 
 const wholeCheck = ({ world }: History): string => checkHistory(clientHistory(world).recorded).kind;
 const ALWAYS = { from: 0, to: Infinity };
 
 /** Each answered operation has one place, within its bar, at which a single store gives its answer. */
-function expectExplained({ end, answers }: History): void {
-  const done = toArray(end.clients.closed).filter((one) => one.outcome === 'done' && one.returnedBy < answers.events);
-  for (const [key, { order }] of answers.keys) {
+function expectExplained({ end, linearization }: History): void {
+  const done = toArray(end.clients.closed).filter(
+    (one) => one.outcome === 'done' && one.returnedBy < linearization.events,
+  );
+  for (const [key, { order }] of linearization.keys) {
     const unplaced = new Map(
       done.filter((one) => operationKey(one) === key).map((one) => [one.id, toCheckerCall(one).recorded]),
     );
@@ -64,7 +66,7 @@ test.each([
     for (const history of [atOnce, growing]) {
       expect(checkLinearizability(history).kind).toBe(wholeCheck(history));
       expectExplained(history);
-      const { conflict } = history.answers;
+      const { conflict } = history;
       if (conflict === null) continue;
       found.add(conflict.cause?.kind);
       seek(history, momentAfter(history, conflict.event));
@@ -82,7 +84,7 @@ test('a branch takes over the order of its past, and none of the answers that ca
   for (let at = 200 * MS; at < 800 * MS; at += 57 * MS) {
     seekTime(history, at);
     const branch = forkHistory(history);
-    expect(branch.answers.events).toBe(history.world.events);
+    expect(branch.linearization.events).toBe(history.world.events);
     expect(checkLinearizability(playScript(branch, [['crash', { server: 1 }], 500])).kind).toBe('linearizable');
     expectExplained(branch);
   }
@@ -91,9 +93,13 @@ test('a branch takes over the order of its past, and none of the answers that ca
 test('a new answer leaves the places of earlier ones alone', () => {
   const history = scriptedHistory([set('1', 1), 60, get('log', 1), 60]);
   checkLinearizability(history);
-  const before = [...history.answers.keys.get('x')!.order];
+  const before = [...history.linearization.keys.get('x')!.order];
   checkLinearizability(playScript(history, [set('2', 1), 60]));
-  expect(history.answers.keys.get('x')!.order.map((placed) => before.includes(placed))).toEqual([true, true, false]);
+  expect(history.linearization.keys.get('x')!.order.map((placed) => before.includes(placed))).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 test('what the budget does not suffice for is undecided', () => {
@@ -133,7 +139,7 @@ describe('the logs that a run began with excuse no stale read', () => {
       [...LEADS, AWAY, set('9', 1), 60, get('any', 3), 30],
     );
     expect(verdicts(history)).toEqual(WRONG);
-    expect(history.answers.conflict).toMatchObject({ wrong: { value: '2' }, missed: { value: '9' } });
+    expect(history.conflict).toMatchObject({ wrong: { value: '2' }, missed: { value: '9' } });
   });
 
   test('of a value that a replaced entry had too', () => {
@@ -152,7 +158,7 @@ describe('the logs that a run began with excuse no stale read', () => {
     );
     expect(checkLinearizability(history).kind).toBe('linearizable');
     expect(verdicts(playScript(history, [get('any', 3), 30]))).toEqual(WRONG);
-    expect(history.answers.conflict).toMatchObject({ size: 1, withInitial: true, cause: { kind: 'stale', lacked: 2 } });
+    expect(history.conflict).toMatchObject({ size: 1, withInitial: true, cause: { kind: 'stale', lacked: 2 } });
   });
 
   test.each(['log', 'follower', 'any'])('and busy clients that read by %s have one verdict', (way) => {

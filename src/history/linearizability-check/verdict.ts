@@ -6,17 +6,23 @@ import type { History } from '../record/history.ts';
 import { readKey } from '../../sim/state/state-machine.ts';
 import { toArray } from '../../sim/util/append-only-list.ts';
 import type { World } from '../../sim/state/world.ts';
-import { explainRefutation, toRefutation } from './conflict.ts';
+import { explainRefutation } from './conflict.ts';
 import { toCheckerCall, initialCheckerCalls, isWrite } from '../../sim/linearization/checker-calls.ts';
-import { updateLinearization } from '../../sim/linearization/incremental-check.ts';
+import { extendLinearization, toRefutation } from '../../sim/linearization/incremental-check.ts';
 import type { CheckerCall } from '../../sim/linearization/record.ts';
 import type { LinearizabilityViolation, LinearizabilityResult, CheckedTimeRange } from '../client-verdict.ts';
+
+/** Checks the history up to its end. `budget` limits the checker's steps in one attempt. */
+export function updateLinearization(history: History, budget?: number): void {
+  const refutation = history.conflict === null ? extendLinearization(history, budget) : null;
+  if (refutation !== null) history.conflict = explainRefutation(history, refutation);
+}
 
 /** Costs as much as the answers that have come since it was last asked. */
 export function checkLinearizability(history: History): LinearizabilityResult {
   updateLinearization(history);
-  const { world, answers } = history;
-  const { conflict, keys } = answers;
+  const { world, conflict } = history;
+  const { keys } = history.linearization;
   if (conflict !== null && conflict.event < world.events) {
     return { kind: 'notLinearizable', conflict: { ...conflict, newer: newerValue(world, conflict) } };
   }

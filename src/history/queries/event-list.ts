@@ -1,6 +1,7 @@
 /** The Events list: rows on demand, by filter, up to the present. */
 import type { ServerId } from '../../raft/core/types.ts';
-import type { EventId, EventRow, SimEvent } from '../../sim/state/types.ts';
+import type { EventId, SimEvent } from '../../sim/state/types.ts';
+import type { EventRow } from '../describe/types.ts';
 import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { cachedEventRow } from '../record/event-rows.ts';

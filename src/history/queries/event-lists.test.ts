@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
   advance,
-  CLIENT,
   createHistory,
   describeRecordedEvent,
   type EventFilter,
@@ -13,13 +12,11 @@ import {
   listRuleFirings,
   type History,
   issueCommand,
-  KEY_EVENT_MARKS,
-  EventMark,
   countRuleFirings,
   seek,
-  type SimEvent,
   stepEvent,
 } from '../index.ts';
+import { CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/index.ts';
 import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
 
 // Whatever is counted or skipped by the tallies of the stretches is compared with a look at every single event.

@@ -1,11 +1,18 @@
 /** How often each rule was tested, and where, up to the present. */
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { RuleCount } from '../explain/types.ts';
-import type { EventId, EventRow, SimEvent } from '../../sim/state/types.ts';
+import type { EventId, SimEvent } from '../../sim/state/types.ts';
+import type { EventRow } from '../describe/types.ts';
 import { listRowsNewestFirst } from './event-list.ts';
 import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { talliedFirings } from '../record/tally.ts';
+
+/** How often a rule was tested and what came of it, up to the present. */
+export interface RuleCount {
+  readonly rule: RuleId;
+  readonly acted: number;
+  readonly refused: number;
+}
 
 export interface RuleFiringsQuery {
   readonly rule: RuleId;

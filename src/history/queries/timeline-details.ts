@@ -6,7 +6,7 @@ import { messagesInFlight } from '../../sim/network/network.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { CLIENT, type EventId, type MessageId, type Micros, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
-import { endsMessage } from '../record/event-filter.ts';
+import { endsMessage } from '../../sim/network/message-end.ts';
 import type { History } from '../record/history.ts';
 import { eventsFrom, worldAtTime } from '../record/replay.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';

@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   advance,
-  CLIENT,
   createHistory,
-  defaultRun,
   listEvents,
   eventsFrom,
   forkHistory,
@@ -13,7 +11,9 @@ import {
   queryTimeline,
   type TimelineQuery,
 } from '../index.ts';
-import { busyHistory, leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { CLIENT, defaultRun } from '../../sim/index.ts';
+import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { busyHistory } from '../testing/random-histories.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
 const ALL = { maxStrokes: 1e6, maxDots: 1e6 };

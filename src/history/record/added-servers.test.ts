@@ -1,19 +1,15 @@
 /** A world that grows while it is remembered: before a server existed it does not exist. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
-  executeCommand,
   issueOnBranch,
   advance,
   isAtEnd,
   type Branches,
   createBranches,
   createHistory,
-  createWorld,
-  stateHash,
   type EventFilter,
   listEvents,
   eventsFrom,
-  forkWorld,
   type History,
   issueCommand,
   type Moment,
@@ -21,9 +17,9 @@ import {
   shownHistory,
   seek,
   showBranch,
-  takeEvent,
   queryTimeline,
 } from '../index.ts';
+import { createWorld, executeCommand, forkWorld, stateHash, takeEvent } from '../../sim/index.ts';
 import { compareBranches } from '../branches/comparison.ts';
 import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
 import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';

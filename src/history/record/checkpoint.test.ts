@@ -2,8 +2,6 @@ import { describe, expect, test } from 'vitest';
 import {
   advance,
   createHistory,
-  defaultRun,
-  stateHash,
   endMoment,
   listEvents,
   eventsFrom,
@@ -20,6 +18,7 @@ import {
   worldAt,
   worldAtTime,
 } from '../index.ts';
+import { defaultRun, stateHash } from '../../sim/index.ts';
 import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
 import { type Checkpoint, thinCheckpoints, thinSharedCheckpoints } from './checkpoint.ts';
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { issueOnBranch, createBranches, endMoment, eventById, shownHistory, seek, type SimEvent } from '../index.ts';
-import { busyHistory } from '../../sim/testing/fixtures.ts';
+import { issueOnBranch, createBranches, endMoment, eventById, shownHistory, seek } from '../index.ts';
+import type { SimEvent } from '../../sim/index.ts';
+import { busyHistory } from '../testing/random-histories.ts';
 import { forkHistory } from './fork.ts';
 import type { History } from './history.ts';
 import { firstDivergentEvent } from './divergence.ts';

@@ -1,6 +1,7 @@
 /** Which events a list is about: by what kind of interest they hold, and by whom they concern. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../../sim/state/types.ts';
+import { endsMessage } from '../../sim/network/message-end.ts';
 
 export type EventFilter = 'key' | 'all' | 'faults' | 'refused';
 
@@ -26,12 +27,4 @@ export function concernsServer(event: SimEvent, server: ServerId): boolean {
   const { envelope } = event;
   if (event.server !== CLIENT || envelope === null || !endsMessage(event)) return event.server === server;
   return envelope.from === server || envelope.to === server;
-}
-
-/**
- * Whether a message arrives here, at a paused server's door too, or is lost; by itself or by hand. A command that only
- * handles a message, such as a delay, is no end of it, nor is one that was refused.
- */
-export function endsMessage({ lost, kind, command, envelope }: SimEvent): boolean {
-  return lost !== null || kind === 'deliver' || (envelope !== null && command?.name === 'deliver');
 }

@@ -1,6 +1,7 @@
 /** Events as they are told, as plain data. */
 import { describeEvent } from '../describe/event-row.ts';
-import { type EventRow, EventMark, type SimEvent } from '../../sim/state/types.ts';
+import { EventMark, type SimEvent } from '../../sim/state/types.ts';
+import type { EventRow } from '../describe/types.ts';
 import type { History } from './history.ts';
 
 /** How many rows are kept ready: those of a list that somebody pages through. */

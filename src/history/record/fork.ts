@@ -33,7 +33,8 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
     stretches,
     rows: new Map(),
     timeline: forkTimeline(history.timeline, events, world.nodes.length),
-    answers: forkLinearizationRecord(history.answers, events),
+    linearization: forkLinearizationRecord(history.linearization, events),
+    conflict: history.conflict !== null && history.conflict.event < events ? history.conflict : null,
     commandEvents: history.commandEvents.slice(0, nextCommand),
   };
 }

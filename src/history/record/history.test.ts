@@ -2,20 +2,18 @@ import { describe, expect, test } from 'vitest';
 import {
   advance,
   createHistory,
-  defaultRun,
   describeRecordedEvent,
   eventById,
   listEvents,
   type EventRow,
   type History,
   issueCommand,
-  KEY_EVENT_MARKS,
-  EventMark,
-  messagesInFlight,
   stepEvent,
   queryTimeline,
 } from '../index.ts';
-import { busyHistory, leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { defaultRun, EventMark, KEY_EVENT_MARKS, messagesInFlight } from '../../sim/index.ts';
+import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { busyHistory } from '../testing/random-histories.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
 

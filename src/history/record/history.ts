@@ -6,12 +6,14 @@
 import { type LinearizationRecord, createLinearizationRecord } from '../../sim/linearization/record.ts';
 import { createWorld, type WorldOptions } from '../../sim/world-factory.ts';
 import { stateHash } from '../../sim/analysis/state-hash.ts';
-import { type EventId, type EventRow, EventMark, type Run, type SimEvent } from '../../sim/state/types.ts';
+import { type EventId, EventMark, type Run, type SimEvent } from '../../sim/state/types.ts';
+import type { EventRow } from '../describe/types.ts';
 import { forkWorld, type World } from '../../sim/state/world.ts';
 import { type Checkpoint, thinCheckpoints } from './checkpoint.ts';
 import { createSegmentCache, type SegmentCache } from './segment-cache.ts';
 import { emptyTally, type RuleNumbers, type Tally, extendTally } from './tally.ts';
 import { addToTimeline, createTimelineRecord, type TimelineRecord } from './timeline-record.ts';
+import type { LinearizabilityViolation } from '../client-verdict.ts';
 
 export interface History {
   /** The present: what is shown. The very object `end` where nothing known lies ahead. */
@@ -35,7 +37,9 @@ export interface History {
   readonly rows: Map<EventId, EventRow>;
   readonly timeline: TimelineRecord;
   /** Filled only when somebody asks whether the clients' history is linearizable. */
-  readonly answers: LinearizationRecord;
+  readonly linearization: LinearizationRecord;
+  /** The first linearizability violation. The check stops there, because no later response can undo it. */
+  conflict: LinearizabilityViolation | null;
   /** The event of each command of the run that has been taken, in the same order. */
   readonly commandEvents: EventId[];
 }
@@ -61,7 +65,8 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     stretches: createSegmentCache(),
     rows: new Map(),
     timeline: createTimelineRecord(world),
-    answers: createLinearizationRecord(),
+    linearization: createLinearizationRecord(),
+    conflict: null,
     commandEvents: [],
   };
   addCheckpoint(history);

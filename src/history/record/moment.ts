@@ -7,9 +7,6 @@ export interface Moment {
   readonly now: Micros;
 }
 
-/** A year: no run lasts longer. */
-export const MAX_RUN_TIME: Micros = 365 * 24 * 3600 * 1_000_000;
-
 /** Whether `a` comes before `b` on the same line. */
 export const isBefore = (a: Moment, b: Moment): boolean =>
   a.events < b.events || (a.events === b.events && a.now < b.now);

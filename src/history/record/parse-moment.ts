@@ -1,5 +1,6 @@
 import { isInteger, isRecord } from '../../sim/commands/parse.ts';
-import { MAX_RUN_TIME, type Moment } from './moment.ts';
+import type { Moment } from './moment.ts';
+import { MAX_RUN_TIME } from '../../sim/util/time.ts';
 
 /** A moment that was stored, from anywhere; null for what is none or lies beyond every run, which would play for ever. */
 export function parseMoment(raw: unknown): Moment | null {

@@ -5,7 +5,8 @@
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../../sim/state/types.ts';
-import { endsMessage, type EventFilter, FAULT_MARKS } from './event-filter.ts';
+import { type EventFilter, FAULT_MARKS } from './event-filter.ts';
+import { endsMessage } from '../../sim/network/message-end.ts';
 
 const FILTERS = ['all', 'key', 'faults', 'refused'] as const satisfies readonly EventFilter[];
 

@@ -2,20 +2,19 @@ import { describe, expect, test } from 'vitest';
 import {
   advance,
   createHistory,
-  defaultRun,
-  stateHash,
   endMoment,
   eventById,
   listEvents,
   findLastEvent,
   issueCommand,
-  KEY_EVENT_MARKS,
   type Moment,
   currentMoment,
   seek,
   queryTimeline,
 } from '../index.ts';
-import { busyHistory, MS } from '../../sim/testing/fixtures.ts';
+import { defaultRun, KEY_EVENT_MARKS, stateHash } from '../../sim/index.ts';
+import { MS } from '../../sim/testing/fixtures.ts';
+import { busyHistory } from '../testing/random-histories.ts';
 import { truncateHistory } from './truncate.ts';
 
 /** All that can be asked of a line, from its start to where it stands. */

@@ -1,5 +1,6 @@
 /** Stories as a teacher would tell them: where, what first, how it led on. */
-import { type EventRow, type Explanation, type History, describeEvent, type SimEvent, stepEvent } from '../index.ts';
+import { type EventRow, type Explanation, type History, describeEvent, stepEvent } from '../index.ts';
+import type { SimEvent } from '../../sim/index.ts';
 
 /** Steps until an event means this. */
 export function stepUntil(history: History, what: string, fits: (event: SimEvent) => boolean = () => true): SimEvent {

@@ -1,5 +1,6 @@
 /** Lines in which clients are told something wrong. S1 leads first in each of them. */
-import { advance, type CommandArgs, createHistory, defaultRun, type History, issueCommand } from '../index.ts';
+import { advance, createHistory, type History, issueCommand } from '../index.ts';
+import { type CommandArgs, defaultRun } from '../../sim/index.ts';
 import { MS } from '../../sim/testing/fixtures.ts';
 
 /** A command, or so many milliseconds. */

@@ -7,7 +7,7 @@ import type { ModelEvent, SearchGoal, ModelStep } from '../engine/types.ts';
 import { findCondition } from '../../sim/conditions/index.ts';
 import { haveAppliedSameLog } from '../../sim/conditions/logs-agree.ts';
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
-import { EventMark, type SimEvent, type World } from '../../history/index.ts';
+import { EventMark, type SimEvent, type World } from '../../sim/index.ts';
 import { SUPPORTED_CONDITIONS } from '../supported-checks.ts';
 import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';
 import { withServers, replayEvent, createProxyWorld } from './proxy-world.ts';

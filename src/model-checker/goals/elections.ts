@@ -2,7 +2,7 @@
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelEvent, ModelStep } from '../engine/types.ts';
-import type { World } from '../../history/index.ts';
+import type { World } from '../../sim/index.ts';
 import type { ElectionQuery, VoteQuery } from '../types.ts';
 import type { SearchTarget } from '../search-target.ts';
 import { holdsEntry } from './entries.ts';

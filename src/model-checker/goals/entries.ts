@@ -4,7 +4,7 @@ import { NO_GHOST } from '../engine/commit-ghost.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
 import { type Entry, entryAt, type Log, type Server } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
-import { entryHeldAt, isCommitted, toArray, type World } from '../../history/index.ts';
+import { entryHeldAt, isCommitted, toArray, type World } from '../../sim/index.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import type { EntryQuery } from '../types.ts';
 import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';

@@ -1,7 +1,7 @@
 /** Finds the entry that a question refers to. */
 import type { Entry, Index, ServerId, Term } from '../../raft/index.ts';
 import { formatList } from '../../sim/util/english.ts';
-import { entryHeldAt, newestLeader, type World } from '../../history/index.ts';
+import { entryHeldAt, newestLeader, type World } from '../../sim/index.ts';
 import { UnsupportedQueryError } from '../search-target.ts';
 
 /** One element for each server that holds an entry at `index`. */

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import type { ModelCluster } from '../engine/types.ts';
 import { findExpectation } from '../../formats/scenario/expectations/index.ts';
-import type { CheckId, History, World } from '../../history/index.ts';
+import type { History } from '../../history/index.ts';
+import type { CheckId, World } from '../../sim/index.ts';
 import { stateMachineAt } from '../../sim/state/state-machine.ts';
 import { newServersWithin } from '../model.ts';
 import type { ModelCheckBounds } from '../types.ts';

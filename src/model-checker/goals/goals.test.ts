@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { replicate, campaign, clientWrite } from '../claims/claim.ts';
 import { termAt } from '../../raft/index.ts';
-import { executeCommand, newestLeader, toArray, type World } from '../../history/index.ts';
+import { executeCommand, newestLeader, toArray, type World } from '../../sim/index.ts';
 import {
   type ModelCheckBounds,
   defaultBoundsFor,

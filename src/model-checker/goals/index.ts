@@ -6,7 +6,7 @@ import { clusterAfterScript } from '../engine/standalone-search.ts';
 import type { ReadWay, ServerId } from '../../raft/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import { pluralize, serverNames } from '../../sim/util/english.ts';
-import { type CheckId, CHECKS, type World } from '../../history/index.ts';
+import { type CheckId, CHECKS, type World } from '../../sim/index.ts';
 import { whyUnsupported } from '../supported-checks.ts';
 import { newServersWithin } from '../model.ts';
 import type { ModelCheckBounds, ModelCheckQuery, QueryGoal } from '../types.ts';

@@ -3,7 +3,7 @@ import { NO_GHOST } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelStep } from '../engine/types.ts';
 import { type Log, termAt } from '../../raft/index.ts';
 import { pluralize } from '../../sim/util/english.ts';
-import type { World } from '../../history/index.ts';
+import type { World } from '../../sim/index.ts';
 import { countDistinctEntries, type PlannedLog } from '../log-planner/plan.ts';
 import type { ModelCheckBounds } from '../types.ts';
 import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';

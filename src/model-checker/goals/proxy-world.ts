@@ -10,7 +10,7 @@ import { forkGhost, type Ghost } from '../../sim/state/ghost.ts';
 import { beginEvent, setEventServer } from '../../sim/state/event-draft.ts';
 import { finishEvent } from '../../sim/engine/event-completion.ts';
 import { stepServer } from '../../sim/engine/raft-driver.ts';
-import { forkWorld, NO_EVENT, nodeOf, type SimEvent, type World } from '../../history/index.ts';
+import { forkWorld, NO_EVENT, nodeOf, type SimEvent, type World } from '../../sim/index.ts';
 import { EMPTY_STATE_MACHINE } from '../../sim/state/state-machine.ts';
 import { emptyList } from '../../sim/util/append-only-list.ts';
 import { MAX_NEW_SERVERS } from '../model.ts';

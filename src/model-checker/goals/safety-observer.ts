@@ -13,7 +13,7 @@ import {
 import type { ModelEvent, GhostObserver } from '../engine/types.ts';
 import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
 import { allTerms, type Ghost, type LeaderGhost } from '../../sim/state/ghost.ts';
-import { type CheckId, toArray, type Violation, type World } from '../../history/index.ts';
+import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
 import type { AppendOnlyList } from '../../sim/util/append-only-list.ts';
 import { replayEvent, createProxyWorld } from './proxy-world.ts';
 

@@ -5,7 +5,7 @@ import { addValue } from '../engine/shape.ts';
 import type { ModelEvent } from '../engine/types.ts';
 import { type Entry, entryAt, type ReadWay, termAt } from '../../raft/index.ts';
 import { MAX_CLIENTS } from '../../sim/settings/settings.ts';
-import { toArray, type World } from '../../history/index.ts';
+import { toArray, type World } from '../../sim/index.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
 

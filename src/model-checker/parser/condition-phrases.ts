@@ -2,7 +2,7 @@
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
-import type { CommandArgs } from '../../history/index.ts';
+import type { CommandArgs } from '../../sim/index.ts';
 import { normalize } from './normalization.ts';
 
 export interface PhraseArguments {

@@ -1,7 +1,7 @@
 /** The sentences that the model checker understands, as patterns over normalized text. A pattern must match every word. */
 import { READ_MODES } from '../../sim/settings/read-modes.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
-import { CHECKS, type CommandArgs } from '../../history/index.ts';
+import { CHECKS, type CommandArgs } from '../../sim/index.ts';
 import type { EntryQuery, QueryGoal } from '../types.ts';
 import { normalize } from './normalization.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the supported questions that are closest to text that was not understood. */
-import { CHECKS } from '../../history/index.ts';
+import { CHECKS } from '../../sim/index.ts';
 import { editDistance } from '../../sim/util/spelling.ts';
 import { whyUnsupported } from '../supported-checks.ts';
 import type { ModelCheckQuery } from '../types.ts';

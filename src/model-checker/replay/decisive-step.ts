@@ -1,6 +1,7 @@
 /** Which step of a found run to look at first. */
 import { becomesLeader } from '../../sim/conditions/parts.ts';
-import { describeEvent, type SimEvent } from '../../history/index.ts';
+import { describeEvent } from '../../history/index.ts';
+import type { SimEvent } from '../../sim/index.ts';
 import type { WitnessRun } from '../types.ts';
 
 /** `steps`: by step, the events at servers. */

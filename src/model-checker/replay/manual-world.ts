@@ -2,22 +2,22 @@
 import type { ServerId } from '../../raft/index.ts';
 import { serverNames } from '../../sim/util/english.ts';
 import {
-  executeCommand,
   advanceTo,
-  MANUAL_STEP_TIME,
   CLIENT,
   type CommandArgs,
   type CommandName,
-  createWorld,
-  forkWorld,
-  nodeOf,
   commandRejection,
   commandRejectionText,
+  createWorld,
+  executeCommand,
+  forkWorld,
+  MANUAL_STEP_TIME,
+  nodeOf,
   type Run,
   type SimEvent,
   takeEvent,
   type World,
-} from '../../history/index.ts';
+} from '../../sim/index.ts';
 
 export interface PreparedWorld {
   readonly world: World;

@@ -5,7 +5,7 @@
 import type { ModelMessage } from '../engine/choice.ts';
 import { withoutRound } from '../engine/heartbeat-rounds.ts';
 import { waitingReadsOf } from '../../raft/clients/read-index.ts';
-import { type MessageId, nodeOf, type SimEvent, type World } from '../../history/index.ts';
+import { type MessageId, nodeOf, type SimEvent, type World } from '../../sim/index.ts';
 import { applyManualCommand } from './manual-world.ts';
 import { toEarlierMessage, toModelMessage } from '../model.ts';
 

@@ -6,7 +6,7 @@ import { StateSpace } from '../engine/state-space.ts';
 import type { ModelStep } from '../engine/types.ts';
 import { MUTANT_IDS } from '../../raft/mutants/index.ts';
 import { simulateClientRun } from '../../sim/random-runs/client-runs.ts';
-import { CHECKS, createWorld, stateHash, takeEvent, toArray, type World } from '../../history/index.ts';
+import { CHECKS, createWorld, stateHash, takeEvent, toArray, type World } from '../../sim/index.ts';
 import { createRandomSource, type RandomSource, simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { prepareWorld, worldAfter } from './manual-world.ts';

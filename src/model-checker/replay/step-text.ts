@@ -4,7 +4,7 @@ import { isResponseTo, stepServer } from '../engine/server-step.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
 import { lastIndex, type Options } from '../../raft/index.ts';
 import { serverNames } from '../../sim/util/english.ts';
-import { messageKind, messageName, shortMessageName } from '../../history/index.ts';
+import { messageKind, messageName, shortMessageName } from '../../sim/index.ts';
 import { serverDifferences, entriesText } from './server-changes.ts';
 import type { DescribedStep } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import { createWorld, parseRun, type SimEvent, takeEvent, type World } from '../../history/index.ts';
+import { createWorld, parseRun, type SimEvent, takeEvent, type World } from '../../sim/index.ts';
 import {
   type ModelCheckBounds,
   defaultBoundsFor,

@@ -4,7 +4,8 @@ import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts'
 import { RULES } from '../../raft/catalog/index.ts';
 import { diffWorlds } from '../../history/branches/differences.ts';
 import { explain } from '../../history/explain/index.ts';
-import { type History, type ExplanationQuery, describeEvent, type SimEvent } from '../../history/index.ts';
+import { type History, type ExplanationQuery, describeEvent } from '../../history/index.ts';
+import type { SimEvent } from '../../sim/index.ts';
 import { allEvents } from '../../history/testing/client-runs.ts';
 import {
   ISOLATE_LEADER,

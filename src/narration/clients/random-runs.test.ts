@@ -2,15 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { explain } from '../../history/explain/index.ts';
 import { isChainStart } from '../../history/explain/causes/chain.ts';
-import {
-  forkWorld,
-  type History,
-  EventMark,
-  describeEvent,
-  type SimEvent,
-  takeEvent,
-  toArray,
-} from '../../history/index.ts';
+import { type History, describeEvent } from '../../history/index.ts';
+import { EventMark, forkWorld, type SimEvent, takeEvent, toArray } from '../../sim/index.ts';
 import { allEvents, randomClientHistory } from '../../history/testing/client-runs.ts';
 import { absenceText } from '../explanations/absence.ts';
 import { ruleSentence } from '../events/rule-sentence.ts';

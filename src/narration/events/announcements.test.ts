@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type EventRow, EventMark } from '../../sim/state/types.ts';
+import { EventMark } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { violationAlert } from '../state/violation-alert.ts';
 import { nameOfMessage, nameOfServer } from '../state/accessible-names.ts';
 import { formatClock, formatCount, formatPerMille, formatSpan } from '../core/numbers.ts';

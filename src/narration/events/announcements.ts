@@ -1,5 +1,6 @@
 /** What is said aloud of its own accord: the newest events, politely. */
-import { type EventRow, EventMark } from '../../sim/state/types.ts';
+import { EventMark } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, spokenSentence } from './event-sentence.ts';
 import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';

@@ -10,14 +10,8 @@ import { type SafetyCounterexample, SAFETY_COUNTEREXAMPLES, write } from '../../
 import { termsOf } from '../../raft/testing/logs.ts';
 import { createEventDraft } from '../../sim/state/event-draft.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
-import {
-  executeCommand,
-  createWorld,
-  defaultRun,
-  type EventRow,
-  describeEvent,
-  takeEvent,
-} from '../../history/index.ts';
+import { type EventRow, describeEvent } from '../../history/index.ts';
+import { createWorld, defaultRun, executeCommand, takeEvent } from '../../sim/index.ts';
 import { randomCommand, createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import type { RunCommand } from '../../sim/state/types.ts';
 import { ruleSentence } from './rule-sentence.ts';

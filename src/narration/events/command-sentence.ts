@@ -1,5 +1,5 @@
 /** What the reader did, or could not do: a command speaks for itself, from its place in the registry. */
-import { findCommand, commandSentence, isFault, messageName, commandRejectionText } from '../../history/index.ts';
+import { commandRejectionText, commandSentence, findCommand, isFault, messageName } from '../../sim/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
 import type { Sentence } from '../core/sentence.ts';
 import { say } from '../core/parts.ts';

@@ -2,9 +2,10 @@
 import type { Fired } from '../../raft/core/reports.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
-import { type CommandName, violationSentence } from '../../history/index.ts';
+import { type CommandName, violationSentence } from '../../sim/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
-import type { EventRow, LossReason, RuleReport } from '../../sim/state/types.ts';
+import type { LossReason } from '../../sim/state/types.ts';
+import type { EventRow, RuleReport } from '../../history/describe/types.ts';
 import { clientSentence } from './client-sentence.ts';
 import { describeCommand } from './command-sentence.ts';
 import { hollow, type Sentence, type SentenceRule, solid } from '../core/sentence.ts';

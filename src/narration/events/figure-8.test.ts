@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
 import type { MutantId } from '../../raft/mutants/index.ts';
+import { type EventRow, describeEvent } from '../../history/index.ts';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
-  type EventRow,
+  executeCommand,
   messagesInFlight,
-  describeEvent,
   toArray,
   violationSentence,
-} from '../../history/index.ts';
+} from '../../sim/index.ts';
 import { ruleSentence } from './rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';

@@ -4,21 +4,18 @@ import { entryHeldAt } from '../../sim/analysis/commitment.ts';
 import { explain } from '../../history/explain/index.ts';
 import {
   advance,
-  findCommand,
   createHistory,
   type Explanation,
-  forkWorld,
   type History,
   issueCommand,
-  nodeOf,
   type ExplanationQuery,
   seekTime,
-  takeEvent,
-  type World,
 } from '../../history/index.ts';
+import { findCommand, forkWorld, nodeOf, takeEvent, type World } from '../../sim/index.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { countIn, clusterConfiguration } from '../../history/testing/explanation-oracle.ts';
-import { busyHistory, runWith } from '../../sim/testing/fixtures.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
+import { busyHistory } from '../../history/testing/random-histories.ts';
 import { absenceText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { explanationTitle, inFlightText, causalChainText } from '../explanations/causal-chain.ts';

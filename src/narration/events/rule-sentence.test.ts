@@ -1,19 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Facts, Fired } from '../../raft/core/reports.ts';
 import { type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';
-import {
-  executeCommand,
-  advance,
-  advanceTo,
-  createHistory,
-  createWorld,
-  defaultRun,
-  type EventRow,
-  issueCommand,
-  messagesInFlight,
-  describeEvent,
-  takeEvent,
-} from '../../history/index.ts';
+import { advance, createHistory, type EventRow, issueCommand, describeEvent } from '../../history/index.ts';
+import { advanceTo, createWorld, defaultRun, executeCommand, messagesInFlight, takeEvent } from '../../sim/index.ts';
 import { OPTION_IDS } from '../../sim/settings/options.ts';
 import { randomCommand, createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { allEvents, randomClientHistory } from '../../history/testing/client-runs.ts';

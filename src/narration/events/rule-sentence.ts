@@ -1,6 +1,6 @@
 /** A rule of Figure 2 with the values that it looked at filled in. */
 import { RULES } from '../../raft/catalog/index.ts';
-import type { EventRow, RuleReport } from '../../sim/state/types.ts';
+import type { EventRow, RuleReport } from '../../history/describe/types.ts';
 import { offWords } from './broken-rule-text.ts';
 import { type RichText, say } from '../core/parts.ts';
 import { englishRules, type RuleWords } from './rule-text.ts';

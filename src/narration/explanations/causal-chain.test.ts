@@ -9,7 +9,7 @@ import type {
   MissingVote,
 } from '../../history/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
-import type { EventRow } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { absenceText } from './absence.ts';
 import { plainText } from '../core/parts.ts';
 import { row } from '../testing/rows.ts';

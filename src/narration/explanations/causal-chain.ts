@@ -2,7 +2,8 @@
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Explanation, CausalLink, ExplanationQuery } from '../../history/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
-import type { EventRow, Micros } from '../../sim/state/types.ts';
+import type { Micros } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { absenceText } from './absence.ts';
 import type { Sentence, SentenceMark, SentenceRule } from '../core/sentence.ts';
 import { type RichText, say } from '../core/parts.ts';

@@ -1,6 +1,6 @@
 /** Why no order explains some answers, and what Raft did to bring them about. */
 import type { LinearizabilityViolation, AnomalyCause } from '../../history/client-verdict.ts';
-import { commandSentence } from '../../history/index.ts';
+import { commandSentence } from '../../sim/index.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { brokenRuleText } from '../rules/broken-rules.ts';

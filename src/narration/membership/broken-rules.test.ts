@@ -3,14 +3,8 @@
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
-import {
-  executeCommand,
-  findCommand,
-  createWorld,
-  describeEvent,
-  type SimEvent,
-  takeEvent,
-} from '../../history/index.ts';
+import { describeEvent } from '../../history/index.ts';
+import { createWorld, executeCommand, findCommand, type SimEvent, takeEvent } from '../../sim/index.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { isDisobeyed } from '../../history/testing/rule-violation-oracle.ts';

@@ -1,6 +1,6 @@
 /** The words for futures beside each other. Another language is another value. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
-import { findCommand, shortMessageName } from '../../history/index.ts';
+import { findCommand, shortMessageName } from '../../sim/index.ts';
 import type { CommandArgs, MessageSummary, Micros } from '../../sim/state/types.ts';
 import { formatClock } from '../core/numbers.ts';
 

@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  type BranchInfo,
-  type BranchComparison,
-  COMMANDS,
-  type BranchDifference,
-  createWorld,
-  defaultRun,
-} from '../../history/index.ts';
+import type { BranchInfo, BranchComparison, BranchDifference } from '../../history/index.ts';
+import { COMMANDS, createWorld, defaultRun } from '../../sim/index.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { branchesRemovedText, branchSummary, branchName, branchRemovalBlocker } from './branches.ts';
 import { differenceText, noDifferenceText, otherBranchText, sameInBothText } from './differences.ts';

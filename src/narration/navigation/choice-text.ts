@@ -1,6 +1,6 @@
 /** The words for what can happen next. Another language is another value. */
 import type { Index, ServerId } from '../../raft/core/types.ts';
-import { findCommand } from '../../history/index.ts';
+import { findCommand } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';
 import { lowercaseFirst, type RichText, S, say } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';

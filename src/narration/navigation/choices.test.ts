@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
+import { listChoices } from '../../history/index.ts';
 import {
-  executeCommand,
   advanceTo,
-  listChoices,
   createWorld,
   defaultRun,
+  executeCommand,
   messageInFlight,
   messageKind,
   messageTerm,
   randomChoice,
   type World,
-} from '../../history/index.ts';
+} from '../../sim/index.ts';
 import { choiceText, nameOfChoice } from './choices.ts';
 import { plainText } from '../core/parts.ts';
 import type { MessageView } from '../state/cluster-view.ts';

@@ -1,6 +1,7 @@
 /** What can happen next, in words: what it is, what would follow, and the verbs of its acts. */
-import type { NextEventChoice, ChoiceSubject } from '../../history/index.ts';
-import type { EventRow } from '../../sim/state/types.ts';
+import type { NextEventChoice } from '../../history/index.ts';
+import type { ChoiceSubject } from '../../sim/index.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { type ChoiceMessages, CHOICE_TEXT } from './choice-text.ts';
 import { plainText, type RichText } from '../core/parts.ts';
 import { sentencesOf } from '../events/event-sentence.ts';

@@ -1,7 +1,8 @@
 /** The words for what differs between two futures. Another language is another value. */
 import type { RoleName, ServerId } from '../../raft/core/types.ts';
 import { CHECKS } from '../../sim/checks/index.ts';
-import type { BranchDifference, Micros } from '../../history/index.ts';
+import type { BranchDifference } from '../../history/index.ts';
+import type { Micros } from '../../sim/index.ts';
 import { formatClock, formatUpTo } from '../core/numbers.ts';
 import { listOf, type RichText, plainText, S, say } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';

@@ -1,5 +1,6 @@
 /** What is announced when the reader moves in time: a live region says it once. */
-import type { EventRow, Micros } from '../../sim/state/types.ts';
+import type { Micros } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { formatClock } from '../core/numbers.ts';
 import { type RichText, plainText, say } from '../core/parts.ts';
 import { sentenceOf } from '../events/event-sentence.ts';

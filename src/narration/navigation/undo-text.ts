@@ -1,13 +1,8 @@
 /** What would be taken back, or be had again, on its button. */
 import { isMutantId, MUTANT_RULES } from '../../raft/mutants/index.ts';
 import { isReadModeId, readModeOf } from '../../sim/settings/read-modes.ts';
-import {
-  findCommand,
-  commandSentence,
-  shortMessageName,
-  type WhatIfSwitch,
-  type Undoable,
-} from '../../history/index.ts';
+import type { WhatIfSwitch, Undoable } from '../../history/index.ts';
+import { commandSentence, findCommand, shortMessageName } from '../../sim/index.ts';
 import { optionOf } from '../../sim/settings/options.ts';
 
 /** What fits a button, in letters. */

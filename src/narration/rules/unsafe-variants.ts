@@ -1,5 +1,5 @@
 /** What can be done in a way that Raft does not allow for, such as a restart of a server whose disk has lost its vote. */
-import { type CommandArgs, findCommand, commandSentence } from '../../history/index.ts';
+import { type CommandArgs, commandSentence, findCommand } from '../../sim/index.ts';
 
 export interface UnsafeVariant {
   readonly args: CommandArgs;

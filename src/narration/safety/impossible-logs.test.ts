@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultRun, type Run } from '../../history/index.ts';
+import { defaultRun, type Run } from '../../sim/index.ts';
 import { impossibleStartWarning } from './impossible-logs.ts';
 
 const WARNING = 'No run of Raft leads to these starting logs and terms. ';

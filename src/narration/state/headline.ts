@@ -7,7 +7,7 @@ import type { ServerId, Term } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import { type QuorumStatus } from '../../sim/analysis/quorum-status.ts';
 import type { MessageKind } from '../../sim/state/types.ts';
-import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../../history/index.ts';
+import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../../sim/index.ts';
 import { conflictHeadline, conflictDetail } from '../linearizability/conflict-headline.ts';
 import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';

@@ -1,5 +1,5 @@
 /** A broken property is said at once, so this needs none of the words that load later. */
-import { checkOf, violationSentence } from '../../history/index.ts';
+import { checkOf, violationSentence } from '../../sim/index.ts';
 import type { Violation } from '../../sim/state/types.ts';
 import { type RichText, plainText } from '../core/parts.ts';
 import { STATE_TEXT } from './state-text.ts';

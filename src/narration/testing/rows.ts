@@ -1,6 +1,6 @@
 /** Events to be told. */
 import type { Happening } from '../../history/describe/happening.ts';
-import type { EventRow } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 
 export const row = (happenings: readonly Happening[], changes: Partial<EventRow> = {}): EventRow => ({
   id: 1,

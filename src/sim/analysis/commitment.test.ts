@@ -1,19 +1,20 @@
 import { expect, test } from 'vitest';
 import {
-  executeCommand,
   advanceTo,
   commitmentAt,
   createWorld,
   defaultRun,
+  executeCommand,
   messagesInFlight,
   takeEvent,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { entryAt } from '../../raft/core/log.ts';
 import { willBeOverwritten } from './commitment.ts';
 import { simulateFaultRun } from '../random-runs/fault-runs.ts';
-import { followerOf, simulateLeaderChurn, leaderOf, MS, settledWorld, write } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, MS, settledWorld, write } from '../testing/fixtures.ts';
+import { simulateLeaderChurn } from '../../history/testing/random-histories.ts';
 
 test('the four facts come one after the other', () => {
   const world = settledWorld();

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { MutantId } from '../../raft/mutants/index.ts';
 import {
-  executeCommand,
   advanceTo,
   CHECKS,
   CLIENT,
   commitmentAt,
   createWorld,
   defaultRun,
+  executeCommand,
   messagesInFlight,
   toArray,
   violationSentence,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { MS, runWith, settledWorld } from '../testing/fixtures.ts';
 
 describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {

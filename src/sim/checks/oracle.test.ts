@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
 import {
-  executeCommand,
   COMMANDS,
   createWorld,
   defaultRun,
+  executeCommand,
   type InitialServer,
   type Run,
   takeEvent,
   toArray,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
 import { createSafetyOracle, logsMatch } from '../testing/safety-oracle.ts';

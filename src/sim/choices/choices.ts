@@ -2,36 +2,36 @@
  * What can happen next, as commands that make it happen. Of a clock that runs these are the events that the queue holds
  * and a client's patience, which no command ends; of a manual clock, all there is.
  */
-import { MANUAL_STEP_TIME } from '../util/time.ts';
-import { commandRejection, executeCommand } from '../command-handlers/execution.ts';
-import { describeEvent } from '../../history/describe/event-row.ts';
+import { commandRejection } from '../command-handlers/execution.ts';
 import { messagesInFlight } from '../network/network.ts';
 import type { Envelope } from '../state/envelope.ts';
-import type { TimerKind } from '../../raft/core/types.ts';
+import type { ServerId, TimerKind } from '../../raft/core/types.ts';
 import type { SimNode } from '../state/node.ts';
-import { advanceTo } from '../event-loop.ts';
 import { timerOf, TIMERS } from '../engine/timers.ts';
-import { toArray } from '../util/append-only-list.ts';
-import type { EventRow, Micros } from '../state/types.ts';
-import { forkWorld, type World } from '../state/world.ts';
-import type { NextEventChoice } from './types.ts';
+import type { CommandArgs, MessageId, Micros } from '../state/types.ts';
+import type { World } from '../state/world.ts';
 
 /** More are not told: nobody reads them. */
 export const MAX_CHOICES = 100;
 
-/** A choice before it has been tried. */
-export type EnabledChoice = Omit<NextEventChoice, 'then'>;
-
-/** Messages by arrival, or by number while they are held; then disk writes and timers, each by due time. */
-export function listChoices(world: World): readonly NextEventChoice[] {
-  const trial = forkWorld(world);
-  // What the run still holds is not to happen first, when its present lies in the past of what is known.
-  trial.run = { ...world.run, commands: [] };
-  trial.nextCommand = 0;
-  return enabledChoices(world).map((choice) => ({ ...choice, then: outcomeOf(trial, choice) }));
+/** Something that can happen next, with the commands that make it happen. */
+export interface EnabledChoice {
+  readonly what: ChoiceSubject;
+  /** The default command comes first: deliver, then drop; complete the write, then crash. */
+  readonly acts: readonly { readonly name: string; readonly args: CommandArgs }[];
+  /** When it would happen by itself; Infinity if it never will (the message is held, or the clock is manual). */
+  readonly dueAt: Micros;
 }
+export type ChoiceSubject =
+  | { readonly kind: 'message'; readonly message: MessageId }
+  | { readonly kind: 'write'; readonly server: ServerId; readonly lastIndex: number }
+  /** `share`: what is left of it, 0 to 1; timers of a manual clock keep the order of their due times. */
+  | { readonly kind: 'timer'; readonly server: ServerId; readonly timer: TimerKind; readonly share: number };
 
-/** At most `MOST_CHOICES`; where there are more, messages of late arrival give way. */
+/**
+ * Messages by arrival time (by id while they are held), then disk writes and timers by due time. If there are more than
+ * `MAX_CHOICES`, the messages that arrive last are omitted.
+ */
 export function enabledChoices(world: World): readonly EnabledChoice[] {
   const others = [...writes(world), ...timers(world)];
   const room = Math.max(MAX_CHOICES / 2, MAX_CHOICES - others.length);
@@ -95,14 +95,3 @@ function shareLeft(now: Micros, setAt: Micros, deadline: Micros): number {
 
 /** Infinity is as late as infinity, which a difference does not say. */
 const order = (a: Micros, b: Micros): number => (a < b ? -1 : a > b ? 1 : 0);
-
-/** What the usual act would bring about, tried on a copy. */
-function outcomeOf(trial: World, { acts: [usual] }: EnabledChoice): EventRow {
-  const world = forkWorld(trial);
-  if (world.manual) advanceTo(world, world.now + MANUAL_STEP_TIME);
-  const event = executeCommand(world, usual!.name, usual!.args);
-  return describeEvent(
-    event,
-    toArray(world.violations).filter((violation) => violation.event === event.id),
-  );
-}

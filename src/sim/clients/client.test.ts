@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import {
-  executeCommand,
   advanceTo,
   commandSentence,
   createWorld,
+  executeCommand,
   forkWorld,
   messagesInFlight,
   type SimOperation,
   toArray,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { itemAt } from '../util/append-only-list.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { DEFAULT_SETTINGS } from '../settings/settings.ts';

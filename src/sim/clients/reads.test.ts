@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import {
-  executeCommand,
   advanceTo,
   type CommandArgs,
   defaultRun,
+  executeCommand,
   messagesInFlight,
   newestLeader,
   takeEvent,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { clientHistory } from './client-history.ts';
 import { READ_MODE_IDS, READ_MODES } from '../settings/read-modes.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { executeCommand, advanceTo, messagesInFlight, takeEvent, type World } from '../../history/index.ts';
+import { advanceTo, executeCommand, messagesInFlight, takeEvent, type World } from '../index.ts';
 import { leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
 import { clientHistory } from './client-history.ts';
 

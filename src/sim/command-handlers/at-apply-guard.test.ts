@@ -6,14 +6,7 @@ import { expect, test, vi } from 'vitest';
 import type { Entry } from '../../raft/core/log.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { pickRandom } from '../random-runs/client-runs.ts';
-import {
-  executeCommand,
-  advanceTo,
-  createWorld,
-  defaultRun,
-  messagesInFlight,
-  type World,
-} from '../../history/index.ts';
+import { advanceTo, createWorld, defaultRun, executeCommand, messagesInFlight, type World } from '../index.ts';
 import { createRandomSource, type RandomSource } from '../random-runs/fault-runs.ts';
 import { setOption } from '../commands/set-option.ts';
 

@@ -1,14 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  executeCommand,
-  advanceTo,
-  isFault,
-  nodeOf,
-  type SimEvent,
-  takeEvent,
-  toArray,
-  type World,
-} from '../../history/index.ts';
+import { advanceTo, executeCommand, isFault, nodeOf, type SimEvent, takeEvent, toArray, type World } from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
 
 function during(world: World, millis: number): SimEvent[] {

@@ -1,23 +1,25 @@
 /** Changing the members, as people do it: what goes wrong says why, and what to do instead. */
 import { describe, expect, test } from 'vitest';
 import {
-  executeCommand,
   issueOnBranch,
   advance,
-  advanceTo,
-  type CommandArgs,
   createBranches,
   createHistory,
-  createWorld,
-  defaultRun,
-  stateHash,
-  parseCommand,
   shownHistory,
   redo,
-  commandRejectionText,
   undo,
-  type World,
 } from '../../history/index.ts';
+import {
+  advanceTo,
+  type CommandArgs,
+  commandRejectionText,
+  createWorld,
+  defaultRun,
+  executeCommand,
+  parseCommand,
+  stateHash,
+  type World,
+} from '../index.ts';
 import { currentConfiguration, configurationText } from '../analysis/configuration.ts';
 import { leaderOf, MS, settledWorld, write } from '../testing/fixtures.ts';
 

@@ -2,16 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../raft/core/log.ts';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
-  stateHash,
   EventMark,
+  executeCommand,
   type Run,
+  stateHash,
   toArray,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { followerOf, settledWorld, write } from '../testing/fixtures.ts';
 
 function restarted(lose: string): { world: World; server: number; log: number } {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { executeCommand, commandRejectionText } from '../../history/index.ts';
+import { commandRejectionText, executeCommand } from '../index.ts';
 import { followerOf, leaderOf, settledWorld } from '../testing/fixtures.ts';
 
 test('a transfer that comes to nothing is refused in a sentence that says why', () => {

@@ -1,23 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import {
-  executeCommand,
   advanceTo,
   type CommandArgs,
   type CommandDefinition,
+  commandRejection,
+  commandRejectionText,
   COMMANDS,
   commandSentence,
   createWorld,
   defaultRun,
   EventMark,
+  executeCommand,
   messageName,
   paramProblem,
   parseCommand,
-  commandRejection,
-  commandRejectionText,
   shortMessageName,
   takeEvent,
-} from '../../history/index.ts';
-import { busyHistory, followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+} from '../index.ts';
+import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { busyHistory } from '../../history/testing/random-histories.ts';
 import { createRandomSource, randomArgs } from '../random-runs/fault-runs.ts';
 
 describe.each<CommandDefinition>(COMMANDS)('the command $id', (definition) => {

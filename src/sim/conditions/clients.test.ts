@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../clients/client-history.ts';
-import { type CommandArgs, createWorld, type History, type SimEvent, takeEvent, worldAt } from '../../history/index.ts';
+import { type History, worldAt } from '../../history/index.ts';
+import { type CommandArgs, createWorld, type SimEvent, takeEvent } from '../index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
 import {
   changeSetting,

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { append, lastIndex, NOOP, truncate } from '../../raft/core/log.ts';
 import {
-  executeCommand,
   advanceTo,
   type CommandArgs,
   createWorld,
   defaultRun,
-  stateHash,
   EventMark,
+  executeCommand,
   messageKind,
   messagesInFlight,
   type SimEvent,
+  stateHash,
   takeEvent,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { createRandomSource, randomArgs, simulateFaultRun } from '../random-runs/fault-runs.ts';

@@ -1,4 +1,4 @@
-import { endsMessage } from '../../history/record/event-filter.ts';
+import { endsMessage } from '../network/message-end.ts';
 import { messageKind } from '../network/message-kind.ts';
 import type { MessageKind } from '../state/types.ts';
 import { defineCondition } from './define.ts';

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
+  executeCommand,
   messagesInFlight,
   type SimEvent,
   takeEvent,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { findCondition, type ConditionName } from './index.ts';
 
 /** Plays steps such as "timeout 1" and "deliver 1 2", and returns the steps in which the condition is true. */

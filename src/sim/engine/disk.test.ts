@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { executeCommand, advanceTo } from '../../history/index.ts';
+import { advanceTo, executeCommand } from '../index.ts';
 import { leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
 
 test('writes complete in order, each one latency after it was issued, also when the latency changes', () => {

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
-  stateHash,
+  executeCommand,
   messagesInFlight,
   parseRun,
-  takeEvent,
   type Run,
-} from '../../history/index.ts';
+  stateHash,
+  takeEvent,
+} from '../index.ts';
 import { followerOf, leaderOf, write } from '../testing/fixtures.ts';
 
 const MS = 1000;

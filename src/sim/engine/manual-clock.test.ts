@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '../settings/settings.ts';
 import {
-  executeCommand,
   advanceTo,
+  commandRejectionText,
   createWorld,
-  stateHash,
+  defaultRun,
+  executeCommand,
   forkWorld,
   messagesInFlight,
   nextEventTime,
+  stateHash,
   takeEvent,
-  defaultRun,
-  commandRejectionText,
   toArray,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
 
 const take = (world: World) => executeCommand(world, 'setClock', { clock: 'manual' });

@@ -6,20 +6,37 @@
 import { checkHistory } from '../../linearizability/check.ts';
 import { addToGroup } from '../../linearizability/collections.ts';
 import { valueAfter } from '../../linearizability/model.ts';
+import type { HistoryConflict } from '../../linearizability/types.ts';
 import type { SimOperation } from '../state/operation.ts';
-import type { History } from '../../history/record/history.ts';
 import { countWhile } from '../util/binary-search.ts';
 import type { EventId } from '../state/types.ts';
-import { explainRefutation, type Refutation, toRefutation } from '../../history/linearizability-check/conflict.ts';
 import { toCheckerCall, endedOperations, initialCheckerCalls, isWrite, operationKey } from './checker-calls.ts';
-import { type CheckerCall, type KeyLinearization, type LinearizedCall, countLinearizedBefore } from './record.ts';
+import {
+  type CheckerCall,
+  type KeyLinearization,
+  type LinearizationRecord,
+  type LinearizedCall,
+  countLinearizedBefore,
+} from './record.ts';
+import type { World } from '../state/world.ts';
 
 /** Operations that are checked together when many have ended since the last look. */
 const AT_ONCE = 400;
 /** So many more places of the order are opened again in each attempt. */
 const REOPENED = [0, 8, 128, Infinity];
 
-type Line = Pick<History, 'answers' | 'end'>;
+/** A world and the linearization that was found for it so far. */
+interface CheckedWorld {
+  readonly end: World;
+  readonly linearization: LinearizationRecord;
+}
+
+/** The checker's conflict, in terms of the run's operations. */
+export interface Refutation extends Pick<HistoryConflict, 'kind' | 'minimal'> {
+  /** In the order of their answers. */
+  readonly operations: readonly SimOperation[];
+  readonly withInitial: boolean;
+}
 
 /** What is new about one key. */
 interface News {
@@ -31,21 +48,18 @@ interface News {
 /** An order keeps its first `kept` places and goes on with `placed`. */
 type Extension = { readonly kept: number; readonly placed: readonly LinearizedCall[] } | Refutation | 'undecided';
 
-/** Brings `history.answers` up to the end of what is known. `budget`: the checker's steps for one attempt. */
-export function updateLinearization(history: History, budget?: number): void {
-  const refuted = history.answers.conflict === null ? extendLinearization(history, budget) : null;
-  if (refuted !== null) history.answers.conflict = explainRefutation(history, refuted);
-}
-
-/** Orders the answers that are new, up to the first that no order explains; null where there is no such. */
-export function extendLinearization(line: Line, budget?: number): Refutation | null {
-  const { answers, end } = line;
-  while (answers.events < end.events) {
-    const unchecked = endedOperations(end, ({ returnedBy }) => returnedBy < answers.events);
-    let refuted = checkBefore(line, unchecked, unchecked[AT_ONCE]?.returnedBy ?? end.events, budget);
+/**
+ * Linearizes the new responses up to the first one that no order explains; null if there is no such response.
+ * `budget` limits the checker's steps in one attempt.
+ */
+export function extendLinearization(checked: CheckedWorld, budget?: number): Refutation | null {
+  const { linearization, end } = checked;
+  while (linearization.events < end.events) {
+    const unchecked = endedOperations(end, ({ returnedBy }) => returnedBy < linearization.events);
+    let refuted = checkBefore(checked, unchecked, unchecked[AT_ONCE]?.returnedBy ?? end.events, budget);
     while (refuted !== null) {
       // Another key may have gone wrong earlier. If none has, the answers before this one get their order.
-      const earlier = checkBefore(line, unchecked, refuted.operations.at(-1)!.returnedBy, budget);
+      const earlier = checkBefore(checked, unchecked, refuted.operations.at(-1)!.returnedBy, budget);
       if (earlier === null) return refuted;
       refuted = earlier;
     }
@@ -54,12 +68,17 @@ export function extendLinearization(line: Line, budget?: number): Refutation | n
 }
 
 /** Records all answers before `event`, or none of them if they conflict. */
-function checkBefore(line: Line, unchecked: SimOperation[], event: EventId, budget?: number): Refutation | null {
-  const { answers } = line;
+function checkBefore(
+  checked: CheckedWorld,
+  unchecked: SimOperation[],
+  event: EventId,
+  budget?: number,
+): Refutation | null {
+  const { linearization } = checked;
   const extended: [KeyLinearization, News, Exclude<Extension, Refutation>][] = [];
-  for (const [key, news] of newsBefore(line, unchecked, event)) {
-    const record = answers.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
-    answers.keys.set(key, record);
+  for (const [key, news] of newsBefore(checked, unchecked, event)) {
+    const record = linearization.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
+    linearization.keys.set(key, record);
     if (record.undecidedFrom < event) continue;
     const extension = extend(record, news, budget);
     if (extension !== 'undecided' && 'operations' in extension) return extension;
@@ -73,11 +92,11 @@ function checkBefore(line: Line, unchecked: SimOperation[], event: EventId, budg
       for (const placed of extension.placed) record.order.push(placed);
     }
   }
-  answers.events = event;
+  linearization.events = event;
   return null;
 }
 
-function newsBefore({ end }: Line, unchecked: readonly SimOperation[], event: EventId): [string, News][] {
+function newsBefore({ end }: CheckedWorld, unchecked: readonly SimOperation[], event: EventId): [string, News][] {
   const count = countWhile(unchecked, ({ returnedBy }) => returnedBy < event);
   if (count === 0) return [];
   const byKey = new Map<string, SimOperation[]>();
@@ -128,4 +147,12 @@ function callsBehind(
   const earliest = all.reduce((least, { recorded }) => Math.min(least, recorded.call), Infinity);
   for (let place = countLinearizedBefore(order, earliest); place < kept; place++) calls.delete(order[place]!.id);
   return [...calls.values()].sort((a, b) => a.id - b.id);
+}
+
+export function toRefutation(
+  { kind, minimal, operations }: HistoryConflict,
+  calls: readonly CheckerCall[],
+): Refutation {
+  const ofClients = operations.flatMap((i) => calls[i]!.operation ?? []);
+  return { kind, minimal, operations: ofClients, withInitial: ofClients.length < operations.length };
 }

@@ -1,16 +1,13 @@
-/** What a line remembers of the check of its clients' answers, so that each answer is checked about once. */
-import type { HistoryOperation as Recorded, RegisterValue } from '../../linearizability/types.ts';
+/** The state of the incremental linearizability check, kept so that each response is checked about once. */
+import type { HistoryOperation, RegisterValue } from '../../linearizability/types.ts';
 import type { SimOperation } from '../state/operation.ts';
 import { countWhile } from '../util/binary-search.ts';
 import type { EventId } from '../state/types.ts';
-import type { LinearizabilityViolation } from '../../history/client-verdict.ts';
 
 export interface LinearizationRecord {
   /** The answers in so many events have been checked. */
   events: number;
   readonly keys: Map<string, KeyLinearization>;
-  /** The first one. Nothing after it is checked: no later answer can mend a history. */
-  conflict: LinearizabilityViolation | null;
 }
 
 export interface KeyLinearization {
@@ -25,7 +22,7 @@ export interface KeyLinearization {
 /** An operation for the checker. Its clock counts events, since many of them may share an instant. */
 export interface CheckerCall {
   readonly id: number;
-  readonly recorded: Recorded;
+  readonly recorded: HistoryOperation;
   /** Null for a write in the logs that the run began with. */
   readonly operation: SimOperation | null;
 }
@@ -35,17 +32,14 @@ export interface LinearizedCall extends CheckerCall {
   readonly valueAfter: RegisterValue;
 }
 
-export const createLinearizationRecord = (): LinearizationRecord => ({ events: 0, keys: new Map(), conflict: null });
+export const createLinearizationRecord = (): LinearizationRecord => ({ events: 0, keys: new Map() });
 
 /** The start of an order explains the start of its history. */
 export const countLinearizedBefore = (order: readonly LinearizedCall[], event: EventId): number =>
   countWhile(order, ({ point }) => point < event);
 
 /** What was recorded before the event `id`. */
-export function forkLinearizationRecord(
-  { events, keys, conflict }: LinearizationRecord,
-  id: EventId,
-): LinearizationRecord {
+export function forkLinearizationRecord({ events, keys }: LinearizationRecord, id: EventId): LinearizationRecord {
   const before = ({ order, unknown, undecidedFrom }: KeyLinearization): KeyLinearization => ({
     order: order.slice(0, countLinearizedBefore(order, id)),
     unknown: unknown.filter(({ returnedBy }) => returnedBy < id),
@@ -54,6 +48,5 @@ export function forkLinearizationRecord(
   return {
     events: Math.min(events, id),
     keys: new Map([...keys].map(([key, record]) => [key, before(record)])),
-    conflict: conflict !== null && conflict.event < id ? conflict : null,
   };
 }

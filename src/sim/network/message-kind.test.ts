@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
+  executeCommand,
   messageKind,
   messagesInFlight,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { MS } from '../testing/fixtures.ts';
 
 /** S1 leads term 1 and has spoken to S2 and S3. Every message waits. */

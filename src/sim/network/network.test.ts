@@ -1,19 +1,16 @@
 import { describe, expect, test } from 'vitest';
+import { createHistory, advance, listEvents, type EventRow } from '../../history/index.ts';
 import {
-  executeCommand,
   advanceTo,
-  createHistory,
-  advance,
   createWorld,
-  listEvents,
-  type EventRow,
+  executeCommand,
   linkIndex,
   messageInFlight,
   messagesInFlight,
   partitionSides,
   takeEvent,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { followerOf, leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
 
 /** A world with the four requests of an election under way. */

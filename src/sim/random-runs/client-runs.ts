@@ -8,17 +8,17 @@ import { clientHistory } from '../clients/client-history.ts';
 import type { SimOperation } from '../state/operation.ts';
 import { type ReadModeId, READ_MODES } from '../settings/read-modes.ts';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
+  executeCommand,
   messagesInFlight,
   newestLeader,
   parseRun,
   type Run,
-  toRunSettings,
   toArray,
+  toRunSettings,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { ACCURATE_CLOCK } from '../state/node.ts';
 import {
   executeWithRandomArgs,

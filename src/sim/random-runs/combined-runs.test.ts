@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../../raft/core/rules.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts';
-import { findCommand, createWorld, newestLeader, takeEvent } from '../../history/index.ts';
+import { createWorld, findCommand, newestLeader, takeEvent } from '../index.ts';
 import { findLogProblems } from '../starting-logs/validity.ts';
 
 const BATCH = 20;

@@ -19,16 +19,16 @@ import {
 import type { ReadModeId } from '../settings/read-modes.ts';
 import { plannedConfiguration } from '../command-handlers/membership.ts';
 import {
-  executeCommand,
   advanceTo,
   COMMANDS,
   createWorld,
   defaultRun,
+  executeCommand,
   newestLeader,
   type Run,
   toRunSettings,
   type World,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { OPTION_IDS, PRESETS } from '../settings/options.ts';
 import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
 import {

@@ -4,7 +4,7 @@ import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
 import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import type { CommittedRecord } from '../state/ghost.ts';
-import { toArray } from '../../history/index.ts';
+import { toArray } from '../index.ts';
 import { simulateFaultRun } from './fault-runs.ts';
 
 /** Seeds of one test: a failure names them together. */

@@ -6,29 +6,29 @@ import { membersIn } from '../../raft/core/configuration.ts';
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import {
-  executeCommand,
   advanceTo,
   type CommandArgs,
-  findCommand,
-  COMMANDS,
   type CommandDefinition,
+  type CommandParam,
+  COMMANDS,
   createWorld,
   DEFAULT_SETTINGS,
   defaultRun,
-  SETTINGS,
+  executeCommand,
+  findCommand,
   findSetting,
   FIRST_CLIENT,
+  messagesInFlight,
   type Micros,
   type OptionId,
-  type CommandParam,
+  randomChoice,
   type Run,
+  SETTINGS,
+  toArray,
+  toRunSettings,
   type Violation,
   type World,
-  messagesInFlight,
-  randomChoice,
-  toRunSettings,
-  toArray,
-} from '../../history/index.ts';
+} from '../index.ts';
 import { findElectionDeadlock } from '../analysis/election-deadlock.ts';
 import { currentConfiguration, newestLeader } from '../analysis/configuration.ts';
 import { ACCURATE_CLOCK } from '../state/node.ts';

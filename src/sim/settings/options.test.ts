@@ -1,6 +1,6 @@
 /** Options that are switched while a cluster runs. */
 import { describe, expect, test } from 'vitest';
-import { executeCommand, advanceTo, takeEvent, type World } from '../../history/index.ts';
+import { advanceTo, executeCommand, takeEvent, type World } from '../index.ts';
 import { followerOf, leaderOf, MS, settledWorld } from '../testing/fixtures.ts';
 
 const turn = (world: World, option: string, state: 'on' | 'off') =>

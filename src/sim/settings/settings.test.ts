@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_SETTINGS, findSetting, SETTINGS, formatSetting } from '../../history/index.ts';
+import { DEFAULT_SETTINGS, findSetting, formatSetting, SETTINGS } from '../index.ts';
 import { settingProblem, settingsProblem } from './settings.ts';
 
 describe.each(SETTINGS)('the dial $id', (dial) => {

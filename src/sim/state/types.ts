@@ -7,7 +7,6 @@ import type { ReadModeId } from '../settings/read-modes.ts';
 import type { CheckId } from '../checks/index.ts';
 import type { SettingId, OptionalSettingId } from '../settings/settings.ts';
 import type { Envelope, ServedRequest } from './envelope.ts';
-import type { Happening } from '../../history/describe/happening.ts';
 import type { Facts, Fired } from '../../raft/core/reports.ts';
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { Index, Options, Server, ServerId, Term, TimerKind } from '../../raft/core/types.ts';
@@ -236,23 +235,3 @@ export type MessageKind =
   | 'readIndexRefused'
   | 'clientRequest'
   | 'clientAnswer';
-
-/** A rule's report as it is told. */
-export interface RuleReport extends Fired {
-  /** The published rule would have decided otherwise: it is off, and the facts are those that speak against this. */
-  readonly off?: true;
-}
-
-/** One line of the Events list, as plain data. */
-export interface EventRow {
-  readonly id: EventId;
-  readonly at: Micros;
-  readonly kind: EventKind;
-  readonly server: ServerId;
-  readonly cause: EventId;
-  readonly previous: EventId;
-  readonly message: MessageId;
-  readonly marks: number;
-  readonly happenings: readonly Happening[];
-  readonly fired: readonly RuleReport[];
-}

@@ -1,3 +1,3 @@
 /** What tests look at behind the door. */
 export { DueKind } from '../state/event-queue.ts';
-export type { CheckId, Envelope, SimEvent, World } from '../../history/index.ts';
+export type { CheckId, Envelope, SimEvent, World } from '../index.ts';

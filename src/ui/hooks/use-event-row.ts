@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { EventRow } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { actions, useStore, type State } from '../store/index.ts';
 
 /** The row of an event: from the list if it is there, else asked for; null when it is not kept, undefined until known. */

@@ -2,17 +2,17 @@
 import {
   type CheckId,
   CHECKS,
-  COMMANDS,
   type CommandDefinition,
+  COMMANDS,
+  type OptionDefinition,
+  type OptionPreset,
+  OPTIONS,
+  PRESETS,
+  READ_MODES,
+  type ReadModeDefinition,
   type SettingDefinition,
   SETTINGS,
-  type OptionDefinition,
-  OPTIONS,
-  type OptionPreset,
-  PRESETS,
-  type ReadModeDefinition,
-  READ_MODES,
-} from '../../history/index.ts';
+} from '../../sim/index.ts';
 
 /** A command as the views need it. */
 export type CatalogCommand = Omit<CommandDefinition, 'possible' | 'apply' | 'problem'>;
@@ -39,7 +39,7 @@ export interface Catalog {
 
 export { MAX_SERVER_ID } from '../../sim/commands/define.ts';
 export { MAX_CLIENTS } from '../../sim/settings/settings.ts';
-export { isEarlyCheck, isFault, mainViolation, presetOf, protectsLeader } from '../../history/index.ts';
+export { isEarlyCheck, isFault, mainViolation, presetOf, protectsLeader } from '../../sim/index.ts';
 
 export const catalog: Catalog = {
   commands: COMMANDS,

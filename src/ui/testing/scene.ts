@@ -13,7 +13,8 @@ import type {
   State,
 } from '../store/index.ts';
 import { DEFAULT_OPTIONS } from '../../sim/settings/options.ts';
-import type { Settings, EventRow } from '../../sim/state/types.ts';
+import type { Settings } from '../../sim/state/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
 
 const MS = 1000;

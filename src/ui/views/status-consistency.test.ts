@@ -14,16 +14,10 @@ import {
   headlineOf,
 } from '../../narration/index.ts';
 import { explain } from '../../history/explain/index.ts';
-import {
-  type Diagnosis,
-  eventsFrom,
-  type Explanation,
-  type History,
-  messagesInFlight,
-  type World,
-} from '../../history/index.ts';
+import { type Diagnosis, eventsFrom, type Explanation, type History } from '../../history/index.ts';
+import { messagesInFlight, type World } from '../../sim/index.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
-import { simulateLeaderChurn } from '../../sim/testing/fixtures.ts';
+import { simulateLeaderChurn } from '../../history/testing/random-histories.ts';
 import * as plainly from '../../history/testing/explanation-oracle.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';

@@ -1,7 +1,8 @@
 /** What the page asks of a worker that searches, and what it is answered: one reply to each request, in their order. */
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, MutantId, RoleName, ServerId, Term } from '../../raft/index.ts';
-import type { EventRow, MessageSummary, Moment, Run, RunCommand, ServerStatus } from '../../history/index.ts';
+import type { EventRow, Moment } from '../../history/index.ts';
+import type { MessageSummary, Run, RunCommand, ServerStatus } from '../../sim/index.ts';
 import type { LogCell } from '../../sim/analysis/log-cell.ts';
 import type {
   ModelCheckBounds,

@@ -1,20 +1,19 @@
 /** The picture of a found run is read off the simulator, so it shows what playing the run will show. */
 import { lastIndex } from '../../raft/index.ts';
+import { type Moment, describeEvent } from '../../history/index.ts';
 import {
   CLIENT,
-  forkWorld,
   entryHeldAt,
+  forkWorld,
+  mainViolation,
   messageTerm,
-  type Moment,
-  type SimNode,
-  describeEvent,
+  namedViolationSentence,
   type SimEvent,
+  type SimNode,
   takeEvent,
   toArray,
-  mainViolation,
-  namedViolationSentence,
   type World,
-} from '../../history/index.ts';
+} from '../../sim/index.ts';
 import { logCell } from '../../sim/analysis/log-cell.ts';
 import { summarizeMessage } from '../../sim/network/message-kind.ts';
 import type { WitnessRun } from '../../model-checker/types.ts';

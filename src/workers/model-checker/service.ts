@@ -1,5 +1,5 @@
 /** Request in, reply out. What cannot be done is answered with a sentence, and the worker lives on. */
-import type { ParseResult } from '../../history/index.ts';
+import type { ParseResult } from '../../sim/index.ts';
 import {
   defaultBoundsFor,
   BREAK_IT_LEVELS,

@@ -1,5 +1,6 @@
 /** From a start as the page names it to the world that is searched. */
-import { executeCommand, catchUp, createHistory, forkWorld, type World } from '../../history/index.ts';
+import { catchUp, createHistory } from '../../history/index.ts';
+import { executeCommand, forkWorld, type World } from '../../sim/index.ts';
 import {
   problemForClaim,
   problemForLogs,

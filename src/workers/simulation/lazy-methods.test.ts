@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun } from '../../history/index.ts';
+import { defaultRun } from '../../sim/index.ts';
 import { createSimulationService } from './service.ts';
 import type { SimulationResponse } from './frame/types.ts';
 import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from './testing/test-client.ts';

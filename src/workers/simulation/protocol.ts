@@ -3,14 +3,8 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { ScenarioQuestion as Asked } from '../../formats/scenario/types.ts';
 import type { CheckedTimeRange } from '../../history/client-verdict.ts';
-import type {
-  BranchId,
-  Moment,
-  ExplanationQuery,
-  RunCommand,
-  WhatIfSwitch,
-  TimelineQuery,
-} from '../../history/index.ts';
+import type { BranchId, Moment, ExplanationQuery, WhatIfSwitch, TimelineQuery } from '../../history/index.ts';
+import type { RunCommand } from '../../sim/index.ts';
 import type { CommandArgs, EventId, MessageId, Micros } from '../../sim/state/types.ts';
 
 type RequestNumber = number;

@@ -1,6 +1,6 @@
 import { serialize } from 'node:v8';
 import { describe, expect, test } from 'vitest';
-import { type CommandArgs, defaultRun } from '../../history/index.ts';
+import { type CommandArgs, defaultRun } from '../../sim/index.ts';
 import { createSimulationService } from './service.ts';
 import type { SimulationResponse } from './frame/types.ts';
 import { TEST_VIEWPORT } from './testing/test-client.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun } from '../../history/index.ts';
+import { defaultRun } from '../../sim/index.ts';
 import { EventMark } from '../../sim/state/types.ts';
 import type { Frame, SimulationRequest } from './frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/test-client.ts';

@@ -2,15 +2,8 @@
  * Answers the page's requests: each with exactly one message. Knows no worker scope and reads no clock of its own, so
  * the tests drive it in Node, over a real channel, and get the same answers every time.
  */
-import {
-  type Branches,
-  createBranches,
-  serializeBranches,
-  type HistoryOptions,
-  type ParseResult,
-  parseRun,
-  type Run,
-} from '../../history/index.ts';
+import { type Branches, createBranches, serializeBranches, type HistoryOptions } from '../../history/index.ts';
+import { type ParseResult, parseRun, type Run } from '../../sim/index.ts';
 import { changeBranch, runCommand, redoCommand, undoCommand } from './session/commands.ts';
 import { queryEvents, queryMessageFields, queryEventRow } from './queries/events.ts';
 import { queryTimeline } from './queries/timeline.ts';

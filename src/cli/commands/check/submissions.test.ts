@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { writeRunLink } from '../../../formats/link/index.ts';
-import { advance, createHistory, defaultRun, endMoment, issueCommand, currentMoment } from '../../../history/index.ts';
+import { advance, createHistory, endMoment, issueCommand, currentMoment } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import { traceLines } from '../../../formats/trace/index.ts';
 import { callCli, createTempFolder, scenario } from '../../testing/session.ts';
 

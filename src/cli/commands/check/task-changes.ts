@@ -1,16 +1,15 @@
 /** Finds the actions by which a submission changes the conditions of its task instead of solving it. */
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import { optionsRequiredBy } from '../../../sim/settings/read-modes.ts';
+import { eventsFrom, type History } from '../../../history/index.ts';
 import {
   createWorld,
   findSetting,
-  eventsFrom,
-  type History,
   type OptionId,
-  type RunCommand,
   type ReadModeId,
+  type RunCommand,
   type World,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import {
   OPTIONS,
   PRESET_OPTIONS,

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { NOBODY } from '../../../raft/core/types.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
-import { SETTINGS, formatSetting, OPTIONS, type Run, type RunCommand, type World } from '../../../history/index.ts';
+import { formatSetting, OPTIONS, type Run, type RunCommand, SETTINGS, type World } from '../../../sim/index.ts';
 import { timeText } from '../../summary.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 

@@ -7,7 +7,7 @@ import {
   type ModelCheck,
 } from '../../../model-checker/index.ts';
 import { statesText } from '../../../model-checker/text.ts';
-import type { World } from '../../../history/index.ts';
+import type { World } from '../../../sim/index.ts';
 import { UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 

@@ -13,7 +13,7 @@ import {
 import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
 import { definitionFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
 import { MUTANTS } from '../../../raft/mutants/index.ts';
-import { toArray, namedViolationSentence, type World } from '../../../history/index.ts';
+import { namedViolationSentence, toArray, type World } from '../../../sim/index.ts';
 import { plural } from '../../../sim/util/english.ts';
 import {
   UsageError,

@@ -10,14 +10,8 @@ import { worldAfter } from '../../../model-checker/index.ts';
 import { MAX_SEARCH_SERVERS } from '../../../model-checker/limits.ts';
 import { runFrom } from '../../../model-checker/problems.ts';
 import type { Term } from '../../../raft/index.ts';
-import {
-  executeCommand,
-  forkWorld,
-  parseRun,
-  commandRejectionText,
-  seekTime,
-  type World,
-} from '../../../history/index.ts';
+import { seekTime } from '../../../history/index.ts';
+import { commandRejectionText, executeCommand, forkWorld, parseRun, type World } from '../../../sim/index.ts';
 import { readAsOpened } from '../check/submissions.ts';
 import { UsageError, type ParsedArguments, readDuration, readNumber, readRules } from '../../options.ts';
 import { playInput } from '../../playback.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readScenario, runScenarioWithHistory } from '../../../formats/scenario/index.ts';
-import { parseRun } from '../../../history/index.ts';
+import { parseRun } from '../../../sim/index.ts';
 import { TIMEOUT_RANGES } from './settings.ts';
 import { measureTrial, buildTrialScenario, createTrialRun } from './trial.ts';
 

@@ -4,14 +4,14 @@
  */
 import { recordScenario, writeScenario } from '../../../formats/scenario/index.ts';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
+  executeCommand,
   type Run,
   takeEvent,
   type World,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
 import type { TrialScenario } from '../types.ts';

@@ -1,6 +1,7 @@
 /** The runs of a lesson, really played, and what is true at their places. */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
-import { endMoment, messagesInFlight, type Moment, worldAt, type World } from '../../../history/index.ts';
+import { endMoment, type Moment, worldAt } from '../../../history/index.ts';
+import { messagesInFlight, type World } from '../../../sim/index.ts';
 import {
   type MessageRef,
   readScenario,

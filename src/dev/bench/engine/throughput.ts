@@ -3,7 +3,8 @@
  * steady leader, heartbeat 50 ms, election timeout 150-300 ms, one-way latency 10-15 ms, one client command every
  * 100 simulated ms. Only messages between servers count. Runs in Node and in a browser's worker alike.
  */
-import { advance, advanceTo, createHistory, createWorld, defaultRun } from '../../../history/index.ts';
+import { advance, createHistory } from '../../../history/index.ts';
+import { advanceTo, createWorld, defaultRun } from '../../../sim/index.ts';
 import type { Run, RunCommand } from '../../../sim/state/types.ts';
 import { MinimalLoop } from './minimal-loop.ts';
 

@@ -1,5 +1,5 @@
 /** The lives that the benchmarks of the history lead, and what they count with. */
-import { defaultRun, type Micros, type Run, type RunCommand } from '../../../history/index.ts';
+import { defaultRun, type Micros, type Run, type RunCommand } from '../../../sim/index.ts';
 
 export const SECOND = 1_000_000;
 /** A round of faults takes so long: a crash, a restart, a partition, the network whole again. */

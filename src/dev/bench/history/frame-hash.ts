@@ -1,5 +1,5 @@
 /** What a keyframe shows, as one number, and where it stands: the same place has the same picture, however come to. */
-import type { RunCommand } from '../../../history/index.ts';
+import type { RunCommand } from '../../../sim/index.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 
 /**

@@ -2,7 +2,7 @@
  * Moving through a run of a million events in which servers crash, the network parts and clients write: what the page
  * asks, and how long it waits for the frame. In Node, in a worker, and from the page through the worker's channel.
  */
-import { EventMark } from '../../../history/index.ts';
+import { EventMark } from '../../../sim/index.ts';
 import { type SendRequest, frameOf, BENCH_VIEWPORT } from './requests.ts';
 import { createBenchRandom, createFaultyRun, SECOND } from './faulty-run.ts';
 

@@ -11,7 +11,7 @@ import {
   SMALL_CLUSTER_PROBLEM,
   worldAfter,
 } from '../../../model-checker/index.ts';
-import { advanceTo, createWorld, defaultRun, type World } from '../../../history/index.ts';
+import { advanceTo, createWorld, defaultRun, type World } from '../../../sim/index.ts';
 
 export interface ModelCheckerTiming {
   readonly states: number;

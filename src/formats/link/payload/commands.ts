@@ -4,7 +4,7 @@
  * there, a client writes y = 42. Since every part tells where it ends, a command needs no brackets and few commas, and
  * compresses to half of what it takes as a list.
  */
-import { findCommand, FIRST_CLIENT, type CommandParam, type RunCommand } from '../../../history/index.ts';
+import { type CommandParam, findCommand, FIRST_CLIENT, type RunCommand } from '../../../sim/index.ts';
 import { COMMAND_LETTERS, OMITTED_ARGS, type CommandLayout, COMMAND_LAYOUTS, KEYWORDS } from './codes.ts';
 import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { createCommandTextReader, type CommandTextReader, encodeSmallNumber } from './command-text.ts';

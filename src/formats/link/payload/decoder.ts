@@ -1,15 +1,6 @@
 /** The text of a link becomes a shared run, if it is one: nothing in it is believed. */
-import {
-  isBefore,
-  type StoredBranches,
-  type Moment,
-  MAX_BRANCHES,
-  parseMoment,
-  parseRun,
-  type Run,
-  type RunCommand,
-  SIMULATOR_VERSION,
-} from '../../../history/index.ts';
+import { isBefore, type StoredBranches, type Moment, MAX_BRANCHES, parseMoment } from '../../../history/index.ts';
+import { parseRun, type Run, type RunCommand, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { parseBranches } from '../../../history/branches/parse.ts';
 import { BASE_SETTINGS, BASE_OPTIONS } from './codes.ts';
 import { decodeCommands } from './commands.ts';

@@ -1,5 +1,6 @@
 /** A shared run as the text that a link compresses: lists by position, differences instead of values. */
-import type { StoredBranch, StoredBranches, Run } from '../../../history/index.ts';
+import type { StoredBranch, StoredBranches } from '../../../history/index.ts';
+import type { Run } from '../../../sim/index.ts';
 import { BASE_SETTINGS, BASE_OPTIONS } from './codes.ts';
 import { encodeCommands } from './commands.ts';
 import { encodeDiff } from './settings-diff.ts';

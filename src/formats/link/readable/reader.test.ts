@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_RUN_TIME } from '../../../history/index.ts';
+import { MAX_RUN_TIME } from '../../../sim/index.ts';
 import {
   readLink,
   writeClusterLink,

@@ -5,18 +5,16 @@ import {
   type Branches,
   createBranches,
   createHistory,
-  defaultRun,
   endMoment,
   type History,
   issueCommand,
   serializeBranches,
-  messagesInFlight,
   currentMoment,
   shownHistory,
-  type Run,
   seekTime,
   stepEvent,
 } from '../../../history/index.ts';
+import { defaultRun, messagesInFlight, type Run } from '../../../sim/index.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
 import type { LinkViewState, SharedRun } from '../types.ts';
 

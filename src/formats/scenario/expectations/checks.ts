@@ -1,14 +1,7 @@
 /** Safety properties by whether they have held so far. */
 import * as v from 'valibot';
-import {
-  checkOf,
-  CHECKS,
-  isEarlyCheck,
-  toArray,
-  violationSentence,
-  type History,
-  type Violation,
-} from '../../../history/index.ts';
+import type { History } from '../../../history/index.ts';
+import { checkOf, CHECKS, isEarlyCheck, toArray, type Violation, violationSentence } from '../../../sim/index.ts';
 import { isCoveredBy } from '../check-names.ts';
 import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';

@@ -1,7 +1,7 @@
 /** What clients have been told. */
 import * as v from 'valibot';
 import type { SimOperation, OperationOutcome } from '../../../sim/state/operation.ts';
-import { toArray, type World } from '../../../history/index.ts';
+import { toArray, type World } from '../../../sim/index.ts';
 import { clientSchema, clientId, clientName, clientListSchema as someClients } from '../values/clients.ts';
 import { listSchema, recordSchema, textSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { toArray } from '../../../history/index.ts';
+import { toArray } from '../../../sim/index.ts';
 import { logSchema } from '../values/log-terms.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, quoted } from './helpers.ts';

@@ -1,5 +1,5 @@
 /** Numbers of Figures 2 and 13 that every server has. */
-import type { SimNode } from '../../../history/index.ts';
+import type { SimNode } from '../../../sim/index.ts';
 import { integerSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, serverLog, checkEachServer } from './helpers.ts';

@@ -1,7 +1,8 @@
 /** What kinds of expectation have in common: the servers they name, and the sentence where something differs. */
 import * as v from 'valibot';
 import type { Configuration, Log, ServerId } from '../../../raft/index.ts';
-import type { History, SimNode } from '../../../history/index.ts';
+import type { History } from '../../../history/index.ts';
+import type { SimNode } from '../../../sim/index.ts';
 import { serverSchema, serverId, recordSchema } from '../values/schemas.ts';
 
 /** Something of each server that is named. */

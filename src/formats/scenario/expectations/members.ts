@@ -1,6 +1,6 @@
 /** Who belongs to the cluster: as the leader has it, and while nobody leads, as the newest entry says. */
 import * as v from 'valibot';
-import { currentConfiguration } from '../../../history/index.ts';
+import { currentConfiguration } from '../../../sim/index.ts';
 import { configurationSchema as membersSchema, serverListSchema } from '../values/servers.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, configurationText, serverListText } from './helpers.ts';

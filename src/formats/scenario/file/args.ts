@@ -1,7 +1,7 @@
 /** Arguments of commands, verbs and conditions: what a file may say for a parameter, there and back. */
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/define.ts';
-import { findSetting, SETTINGS, FIRST_CLIENT, type Micros } from '../../../history/index.ts';
+import { findSetting, FIRST_CLIENT, type Micros, SETTINGS } from '../../../sim/index.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import type { StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';

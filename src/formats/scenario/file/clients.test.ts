@@ -1,6 +1,6 @@
 /** What files say of clients: read, played, and written again. */
 import { expect, test } from 'vitest';
-import { stateHash } from '../../../history/index.ts';
+import { stateHash } from '../../../sim/index.ts';
 import { recordScenario, runScenarioWithHistory, writeScenario } from '../index.ts';
 import { MANUAL_CLUSTER, play, problemsOf, scenarioOf, scenarioWith } from '../testing/scenarios.ts';
 

@@ -2,14 +2,14 @@
 import { DEFAULT_READ_MODE, optionsRequiredBy } from '../../../sim/settings/read-modes.ts';
 import {
   defaultRun,
-  SETTINGS,
   findSetting,
-  type Settings,
   type InitialServer,
   parseRun,
   type Run,
+  SETTINGS,
+  type Settings,
   toRunSettings,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import type { FileCluster, FileServer } from './types.ts';
 import { parseLogTerms } from '../values/log-terms.ts';
 import type { ProblemReporter } from './problem-reporter.ts';

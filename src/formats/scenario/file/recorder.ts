@@ -1,5 +1,5 @@
 /** A run that was made by hand as a scenario: its commands are the steps, each at its exact place. */
-import type { Micros, Run } from '../../../history/index.ts';
+import type { Micros, Run } from '../../../sim/index.ts';
 import type { Scenario, ScenarioStep } from '../types.ts';
 
 /** A time, after so many events taken at that very instant. */

@@ -4,7 +4,7 @@ import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { DEFAULT_READ_MODE, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
 import { showValue } from '../../../sim/commands/parse.ts';
 import { type ConditionName, findCondition, CONDITIONS } from '../../../sim/conditions/index.ts';
-import { COMMANDS, type SettingDefinition, SETTINGS, OPTIONS, PRESETS } from '../../../history/index.ts';
+import { COMMANDS, OPTIONS, PRESETS, type SettingDefinition, SETTINGS } from '../../../sim/index.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
 import type { ScenarioVerb } from '../verbs/define.ts';

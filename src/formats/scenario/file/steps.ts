@@ -1,6 +1,6 @@
 /** The steps of a file as those of a scenario. The final word has what carries them out: `sim` parses every argument. */
 import { MAX_SERVER_ID } from '../../../sim/commands/define.ts';
-import { findCommand, paramProblem, parseCommand } from '../../../history/index.ts';
+import { findCommand, paramProblem, parseCommand } from '../../../sim/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import type {

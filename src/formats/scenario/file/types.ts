@@ -1,6 +1,6 @@
 /** A file whose shape is right: what `schema.ts` has let pass, before the registries had their final word. */
 import type { ReadModeId } from '../../../sim/settings/read-modes.ts';
-import type { OptionId, PresetId } from '../../../history/index.ts';
+import type { OptionId, PresetId } from '../../../sim/index.ts';
 import type { FileMetadata } from '../metadata.ts';
 import type { FileArgs } from './args.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SIMULATOR_VERSION } from '../../../history/index.ts';
+import { SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { versionNoticeIn } from './version.ts';
 
 test('a text of another simulator is told from one of this', () => {

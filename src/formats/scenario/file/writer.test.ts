@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { advance, stateHash, currentMoment } from '../../../history/index.ts';
-import { busyHistory } from '../../../sim/testing/fixtures.ts';
+import { advance, currentMoment } from '../../../history/index.ts';
+import { stateHash } from '../../../sim/index.ts';
+import { busyHistory } from '../../../history/testing/random-histories.ts';
 import { readScenario, recordScenario, runScenarioWithHistory, type Scenario, writeScenario } from '../index.ts';
 
 const SECOND = 1_000_000;

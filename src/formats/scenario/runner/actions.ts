@@ -1,13 +1,13 @@
 /** What a step does: a command of the registry, or a verb that stands for several. */
+import { issueCommand } from '../../../history/index.ts';
 import {
   type ArgValue,
   CLIENT,
-  issueCommand,
+  commandRejectionText,
   messagesInFlight,
   parseCommand,
-  commandRejectionText,
   type World,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
 import type { StepAction, StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
 import type { VerbContext } from '../verbs/define.ts';

@@ -2,14 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { findElectionDeadlock } from '../../../sim/analysis/election-deadlock.ts';
 import { explain } from '../../../history/explain/index.ts';
-import {
-  advance,
-  type CommandArgs,
-  issueCommand,
-  newestLeader,
-  commandRejectionText,
-  toArray,
-} from '../../../history/index.ts';
+import { advance, issueCommand } from '../../../history/index.ts';
+import { type CommandArgs, commandRejectionText, newestLeader, toArray } from '../../../sim/index.ts';
 import { play, problemsOf } from '../testing/scenarios.ts';
 
 const MANUAL = { clock: 'manual', servers: 3 };

@@ -1,6 +1,7 @@
 /** Any steps at all: playing never throws, never hangs, and what comes of it is a run. */
 import { expect, test } from 'vitest';
-import { advance, COMMANDS, createHistory, stateHash, type CommandParam, parseRun } from '../../../history/index.ts';
+import { advance, createHistory } from '../../../history/index.ts';
+import { type CommandParam, COMMANDS, parseRun, stateHash } from '../../../sim/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
 import { scenarioWith } from '../testing/scenarios.ts';

@@ -1,12 +1,6 @@
 /** What a scenario that is being played has come to, and the bounds that nothing in it can pass. */
-import {
-  catchUp,
-  MANUAL_STEP_TIME,
-  createHistory,
-  type History,
-  type HistoryOptions,
-  type Micros,
-} from '../../../history/index.ts';
+import { catchUp, createHistory, type History, type HistoryOptions } from '../../../history/index.ts';
+import { MANUAL_STEP_TIME, type Micros } from '../../../sim/index.ts';
 import type { Scenario } from '../types.ts';
 
 export interface ScenarioRunOptions extends HistoryOptions {

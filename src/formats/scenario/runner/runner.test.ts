@@ -1,6 +1,7 @@
 /** Playing: when steps are taken, what they do, what is said of those that fail; and that nothing hangs. */
 import { describe, expect, test } from 'vitest';
-import { advance, createHistory, stateHash, eventsFrom, type SimEvent } from '../../../history/index.ts';
+import { advance, createHistory, eventsFrom } from '../../../history/index.ts';
+import { type SimEvent, stateHash } from '../../../sim/index.ts';
 import { MANUAL_CLUSTER, play, problemsOf, scenarioWith } from '../testing/scenarios.ts';
 import { type ScenarioWithHistory, runScenario } from './runner.ts';
 

@@ -1,5 +1,6 @@
 /** Plays a scenario: what comes of it is a run like any other, the very same each time. */
-import { endMoment, type EventId, type History, type Moment, currentMoment } from '../../../history/index.ts';
+import { endMoment, type History, type Moment, currentMoment } from '../../../history/index.ts';
+import type { EventId } from '../../../sim/index.ts';
 import { findExpectation } from '../expectations/index.ts';
 import type {
   StoryStep,

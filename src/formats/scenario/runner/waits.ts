@@ -1,15 +1,8 @@
 /** The moment at which a step is taken. */
 import { findCondition } from '../../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../../sim/conditions/parse.ts';
-import {
-  CHECKS,
-  type CommandArgs,
-  eventById,
-  type EventId,
-  type Micros,
-  type SimEvent,
-  type World,
-} from '../../../history/index.ts';
+import { eventById } from '../../../history/index.ts';
+import { CHECKS, type CommandArgs, type EventId, type Micros, type SimEvent, type World } from '../../../sim/index.ts';
 import { passTimeTo } from '../../../sim/event-loop.ts';
 import { isCoveredBy } from '../check-names.ts';
 import type { StepWait } from '../types.ts';

@@ -4,8 +4,8 @@
  */
 import * as v from 'valibot';
 import { serverLimitNote, showValue } from '../../../sim/commands/parse.ts';
-import { MAX_RUN_TIME } from '../../../history/record/moment.ts';
-import type { Micros } from '../../../history/index.ts';
+import { MAX_RUN_TIME } from '../../../sim/util/time.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { unknownNameMessage } from './suggestions.ts';
 import { codePointLabel } from './plain-text.ts';
 

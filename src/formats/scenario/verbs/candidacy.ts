@@ -1,7 +1,7 @@
 /** One try to be elected, by those that the script names. */
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
-import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../history/index.ts';
+import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, VerbParam } from './define.ts';
 import { deliverMessage, finishWrites, firstProblem, onTheWay, whyUnavailable } from './messages.ts';

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../../raft/core/types.ts';
 import { read } from '../../../sim/commands/read.ts';
 import { write } from '../../../sim/commands/write.ts';
-import { CLIENT, type CommandParam, type World } from '../../../history/index.ts';
+import { CLIENT, type CommandParam, type World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';

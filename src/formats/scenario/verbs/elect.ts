@@ -1,5 +1,5 @@
 import type { ServerId } from '../../../raft/core/types.ts';
-import type { World } from '../../../history/index.ts';
+import type { World } from '../../../sim/index.ts';
 import { requestVotes, CANDIDACY_PARAMS, runCandidacy, hearsFromLeader, roleOf, termOf } from './candidacy.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { listServerNames } from './messages.ts';

@@ -1,4 +1,4 @@
-import { messagesInFlight } from '../../../history/index.ts';
+import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
 import { firstProblem } from './messages.ts';
 

@@ -2,7 +2,7 @@
 import { formatList } from '../../../sim/util/english.ts';
 import { notRunning } from '../../../sim/command-handlers/preconditions.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import { messagesInFlight, type MessageId, nodeOf, commandRejectionText, type World } from '../../../history/index.ts';
+import { commandRejectionText, type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { VerbContext } from './define.ts';
 

@@ -1,6 +1,6 @@
 import { lastIndex } from '../../../raft/core/log.ts';
 import type { Index, Leader, ServerId, Term } from '../../../raft/core/types.ts';
-import { nodeOf, type World } from '../../../history/index.ts';
+import { nodeOf, type World } from '../../../sim/index.ts';
 import { termOf } from './candidacy.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, type InFlightMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';

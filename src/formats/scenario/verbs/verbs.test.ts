@@ -1,6 +1,7 @@
 /** What scripts say in a word: each verb does what the word means, by commands alone, or says why it cannot. */
 import { describe, expect, test } from 'vitest';
-import { eventsFrom, messagesInFlight } from '../../../history/index.ts';
+import { eventsFrom } from '../../../history/index.ts';
+import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioWithHistory } from '../runner/runner.ts';
 import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
 import { VERBS } from './index.ts';

@@ -1,17 +1,13 @@
 import { describe, expect, test } from 'vitest';
+import { advance, createHistory, type History, issueCommand, stepEvent } from '../../index.ts';
 import {
-  advance,
-  createHistory,
   defaultRun,
   type EventId,
-  type History,
-  issueCommand,
   messagesInFlight,
   nextEventTime,
   type Run,
   type SimEvent,
-  stepEvent,
-} from '../../index.ts';
+} from '../../../sim/index.ts';
 import { leaderOf, MS, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
 import { explain } from '../index.ts';

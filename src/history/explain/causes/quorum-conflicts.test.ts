@@ -4,17 +4,8 @@ import { majorityOf } from '../../../raft/core/configuration.ts';
 import { sameConfiguration } from '../../../raft/core/log.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { Configuration, ServerId } from '../../../raft/core/types.ts';
-import {
-  advance,
-  createHistory,
-  defaultRun,
-  eventsBackFrom,
-  type History,
-  issueCommand,
-  messagesInFlight,
-  toArray,
-  type Violation,
-} from '../../index.ts';
+import { advance, createHistory, eventsBackFrom, type History, issueCommand } from '../../index.ts';
+import { defaultRun, messagesInFlight, toArray, type Violation } from '../../../sim/index.ts';
 import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
 import { explain } from '../index.ts';
 import type { QuorumConflict } from '../types.ts';

@@ -2,17 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
-import {
-  advance,
-  createHistory,
-  defaultRun,
-  eventById,
-  type History,
-  issueCommand,
-  messagesInFlight,
-  type SimEvent,
-  toArray,
-} from '../../index.ts';
+import { advance, createHistory, eventById, type History, issueCommand } from '../../index.ts';
+import { defaultRun, messagesInFlight, type SimEvent, toArray } from '../../../sim/index.ts';
 import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
 import { explain } from '../index.ts';
 

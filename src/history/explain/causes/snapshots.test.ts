@@ -1,7 +1,8 @@
 /** Why an entry cannot be sent, and what is sent instead (§7). */
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../../raft/core/log.ts';
-import { advance, createHistory, type History, issueCommand, nodeOf } from '../../index.ts';
+import { advance, createHistory, type History, issueCommand } from '../../index.ts';
+import { nodeOf } from '../../../sim/index.ts';
 import { leaderOf, MS, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
 import { explain } from '../index.ts';

@@ -2,8 +2,16 @@ import { expect, test } from 'vitest';
 import { termAt } from '../../../raft/core/log.ts';
 import { entryHeldAt } from '../../../sim/analysis/commitment.ts';
 import { isOnEveryServer } from './full-replication.ts';
-import { executeCommand, advanceTo, createWorld, defaultRun, messagesInFlight, type World } from '../../index.ts';
-import { simulateLeaderChurn, leaderOf, MS } from '../../../sim/testing/fixtures.ts';
+import {
+  advanceTo,
+  createWorld,
+  defaultRun,
+  executeCommand,
+  messagesInFlight,
+  type World,
+} from '../../../sim/index.ts';
+import { leaderOf, MS } from '../../../sim/testing/fixtures.ts';
+import { simulateLeaderChurn } from '../../testing/random-histories.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 
 const claimed = (world: World) => {

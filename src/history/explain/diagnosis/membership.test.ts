@@ -1,15 +1,8 @@
 /** Why the members are as they are, asked at moments that are set up for it. */
 import { describe, expect, test } from 'vitest';
 import type { ServerId } from '../../../raft/core/types.ts';
-import {
-  advance,
-  createHistory,
-  defaultRun,
-  type History,
-  issueCommand,
-  messagesInFlight,
-  type RunOptions,
-} from '../../index.ts';
+import { advance, createHistory, type History, issueCommand } from '../../index.ts';
+import { defaultRun, messagesInFlight, type RunOptions } from '../../../sim/index.ts';
 import { leaderOf, MS } from '../../../sim/testing/fixtures.ts';
 import { explain } from '../index.ts';
 

@@ -1,15 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  advance,
-  createHistory,
-  defaultRun,
-  type History,
-  issueCommand,
-  messagesInFlight,
-  nodeOf,
-  type Run,
-  stepEvent,
-} from '../../index.ts';
+import { advance, createHistory, type History, issueCommand, stepEvent } from '../../index.ts';
+import { defaultRun, messagesInFlight, nodeOf, type Run } from '../../../sim/index.ts';
 import { leaderOf, MS, runWith } from '../../../sim/testing/fixtures.ts';
 import { explain } from '../index.ts';
 import type { Diagnosis, MissingCopy } from '../types.ts';

@@ -1,7 +1,7 @@
 /** What a client knows, in the words that stand beside it. */
 import { greatest } from 'd3';
 import type { LinearizabilityViolation } from '../../../history/client-verdict.ts';
-import type { ClientStatus } from '../../../history/index.ts';
+import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
 

@@ -2,7 +2,7 @@
  * Which commands make sense for a thing as it is: menus and cards leave out what would be refused at sight. What only
  * the simulation can know it refuses with its sentence.
  */
-import type { CommandParam } from '../../../history/index.ts';
+import type { CommandParam } from '../../../sim/index.ts';
 import type { CommandArgs, DegradedLink } from '../../../sim/state/types.ts';
 import {
   catalog,

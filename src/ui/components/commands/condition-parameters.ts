@@ -1,7 +1,7 @@
 /** The parameters of a condition, as forms offer them. */
 import type { OfferedCondition } from '../../../narration/navigation/run-until.ts';
 import type { NamedCondition } from '../../../sim/conditions/parse.ts';
-import type { CommandArgs, CommandParam } from '../../../history/index.ts';
+import type { CommandArgs, CommandParam } from '../../../sim/index.ts';
 import { catalog, MAX_CLIENTS } from '../../store/index.ts';
 
 const CHOICES: Readonly<Record<string, string>> = {

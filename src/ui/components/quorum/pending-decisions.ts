@@ -1,6 +1,6 @@
 /** What a majority decides next, who has to agree, and who has: for the panel, the stage and the presentation alike. */
 import { leaderOf, configurationKnownTo, progressOfLeader } from '../../../narration/index.ts';
-import type { QuorumDecision } from '../../../history/index.ts';
+import type { QuorumDecision } from '../../../sim/index.ts';
 import type { ServerState, State } from '../../store/index.ts';
 
 /** Not decided yet, so there is no event that did it. */

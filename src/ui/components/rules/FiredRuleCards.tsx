@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { ruleSentence, plural, rulesByBox, sentenceOf } from '../../../narration/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
-import type { EventRow } from '../../../sim/state/types.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 import { actions } from '../../store/index.ts';
 import { NarrationText } from '../text/NarrationText.tsx';
 import styles from './rules.module.css';

@@ -1,6 +1,7 @@
 /** Messages of the space-time diagram: where each runs, which routine is folded, what the pointer means. */
 import { least } from 'd3';
-import type { Micros, TimelineMessage } from '../../../history/index.ts';
+import type { TimelineMessage } from '../../../history/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { crossesPath } from '../paths.ts';
 import { distanceToSegment, type Point } from '../plane.ts';
 import { type FoldedRounds, foldRounds, roundsAreClose } from '../timeline/heartbeat-rounds.ts';

@@ -4,7 +4,8 @@
  */
 import { sort } from 'd3';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
-import type { Micros, TimelineMessage } from '../../../history/index.ts';
+import type { TimelineMessage } from '../../../history/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { segmentsPath } from '../paths.ts';
 import { textWidth } from '../text-width.ts';
 

@@ -1,6 +1,7 @@
 /** Which message of the timeline a pointer means. */
 import type { ServerId } from '../../../raft/core/types.ts';
-import type { Micros, TimelineMessage } from '../../../history/index.ts';
+import type { TimelineMessage } from '../../../history/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { distanceToSegment, nearestFraction, type Point } from '../plane.ts';
 import { roundsAreClose, type RowY } from './heartbeat-rounds.ts';
 import { isHeartbeatTraffic } from './strokes.ts';

@@ -2,7 +2,8 @@
 import { type Path, sort } from 'd3';
 import { colorTermOfMessage } from '../../kit/term-colors.ts';
 import type { Term } from '../../../raft/core/types.ts';
-import type { LossReason, MessageKind, Micros, TimelineMessage } from '../../../history/index.ts';
+import type { TimelineMessage } from '../../../history/index.ts';
+import type { LossReason, MessageKind, Micros } from '../../../sim/index.ts';
 import { addSegment, crossesPath, newPath } from '../paths.ts';
 import type { Point } from '../plane.ts';
 import { type FoldedRounds, foldRounds, roundsAreClose, type RowY } from './heartbeat-rounds.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { defaultRun } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 

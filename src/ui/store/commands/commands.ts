@@ -1,5 +1,5 @@
 /** Does something to the run: every act is a command of the registry. */
-import { commandRejectionText } from '../../../history/index.ts';
+import { commandRejectionText } from '../../../sim/index.ts';
 import type { CommandArgs, SettingId } from '../../../sim/state/types.ts';
 import { whyNoCommand } from '../lessons/restrictions.ts';
 import type { Parts } from '../parts.ts';

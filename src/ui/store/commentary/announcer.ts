@@ -1,8 +1,8 @@
 /** What the live regions say (design §5.4): politely and not too often while playing, each event whole when stepping. */
 import { conflictAlert } from '../../../narration/linearizability/conflict-headline.ts';
 import { violationAlert } from '../../../narration/index.ts';
-import { mainViolation } from '../../../history/index.ts';
-import type { EventRow } from '../../../sim/state/types.ts';
+import { mainViolation } from '../../../sim/index.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';

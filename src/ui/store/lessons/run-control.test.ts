@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import { defaultRun, type Moment } from '../../../history/index.ts';
+import type { Moment } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import { createRunControl } from './run-control.ts';
 import { toStoredRun } from '../lifecycle/runs.ts';
 import { startTestStore } from '../testing/test-store.ts';

@@ -2,7 +2,8 @@
  * Leads a run from place to place for a lesson: holds it where a question is asked, plays it up to a moment, and waits
  * for what the reader is to do.
  */
-import type { CommandArgs, Moment } from '../../../history/index.ts';
+import type { Moment } from '../../../history/index.ts';
+import type { CommandArgs } from '../../../sim/index.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
 import { hasReached } from '../playback/playback.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { defaultRun, type Violation } from '../../../history/index.ts';
+import { defaultRun, type Violation } from '../../../sim/index.ts';
 import { toStoredRun } from './runs.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultRun } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { toStoredRun } from './runs.ts';

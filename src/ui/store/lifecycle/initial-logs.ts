@@ -1,5 +1,6 @@
 /** A run that begins with logs of somebody's choice. */
-import { defaultRun, type Moment } from '../../../history/index.ts';
+import type { Moment } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import { inferVotedFor } from '../../../sim/starting-logs/votes.ts';
 import type { InitialServer, Run } from '../../../sim/state/types.ts';
 

@@ -2,7 +2,7 @@
 import type { ParsedLink, LinkViewState, SharedRun } from '../../../formats/link/index.ts';
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
-import { defaultRun, type Run, SIMULATOR_VERSION } from '../../../history/index.ts';
+import { defaultRun, type Run, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { FIRST_BRANCH } from '../commands/bookmarks.ts';
 import type { Parts } from '../parts.ts';
 import { toStoredRun } from '../lifecycle/runs.ts';

@@ -8,14 +8,8 @@ import {
   writeScenarioLink,
 } from '../../../formats/link/readable/writer.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
-import {
-  defaultRun,
-  type StoredBranches,
-  type Moment,
-  presetOf,
-  type Run,
-  optionValuesOf,
-} from '../../../history/index.ts';
+import type { StoredBranches, Moment } from '../../../history/index.ts';
+import { defaultRun, optionValuesOf, presetOf, type Run } from '../../../sim/index.ts';
 import type { Parts } from '../parts.ts';
 import type { LinkStart } from '../sharing/sharing.ts';
 import { getStoryUpToQuestion, getSharedStory } from './shared-story.ts';

@@ -1,6 +1,6 @@
 /** What is said of addresses that were opened. */
 import { formatClock } from '../../../narration/index.ts';
-import type { Micros } from '../../../history/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 
 /** "2.6": no more digits than say something. */
 const seconds = (at: Micros): string => formatClock(at).replace(/\.?0+$/, '');

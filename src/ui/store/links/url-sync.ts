@@ -5,7 +5,8 @@
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
 import type { LinkViewState } from '../../../formats/link/types.ts';
-import { defaultRun, type StoredBranches } from '../../../history/index.ts';
+import type { StoredBranches } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import type { Parts } from '../parts.ts';
 import { toStoredRun } from '../lifecycle/runs.ts';
 import type { State } from '../state.ts';

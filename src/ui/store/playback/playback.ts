@@ -1,5 +1,6 @@
 /** Lets time pass, and says how fast. */
-import type { Micros, Moment } from '../../../history/index.ts';
+import type { Moment } from '../../../history/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';
 import { storeText } from '../text.ts';

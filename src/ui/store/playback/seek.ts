@@ -3,7 +3,8 @@
  * answered only the latest counts, so that dragging never lags behind the hand.
  */
 import type { StoreApi } from 'zustand';
-import type { EventId, Micros, Moment } from '../../../history/index.ts';
+import type { Moment } from '../../../history/index.ts';
+import type { EventId, Micros } from '../../../sim/index.ts';
 import type { SeekTarget } from '../../../workers/simulation/frame/types.ts';
 import type { Parts } from '../parts.ts';
 import type { State } from '../state.ts';

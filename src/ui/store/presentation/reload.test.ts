@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { create } from 'zustand';
-import { defaultRun } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import { toStoredRun } from '../lifecycle/runs.ts';
 import type { Parts } from '../parts.ts';
 import { initialState, type State } from '../state.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type CommandArgs, COMMANDS, defaultRun } from '../../../history/index.ts';
+import { type CommandArgs, COMMANDS, defaultRun } from '../../../sim/index.ts';
 import { createSimulationService, type SimulationHandler } from '../../../workers/simulation/service.ts';
 import type { Frame, SimulationRequest, SimulationResponse } from '../../../workers/simulation/frame/types.ts';
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';

@@ -17,7 +17,8 @@ import type {
   RuleCount,
   TimelineData,
 } from '../../../history/index.ts';
-import type { EventId, EventRow, MessageId, Micros } from '../../../sim/state/types.ts';
+import type { EventId, MessageId, Micros } from '../../../sim/state/types.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 import type {
   EventDetail,
   FiringsQuery,

@@ -3,14 +3,10 @@ import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
-import {
-  type BranchId,
-  type BranchInfo,
-  DEFAULT_SETTINGS,
-  DEFAULT_OPTIONS,
-  type Moment,
-} from '../../../history/index.ts';
-import type { EventRow, Micros, Run, Violation } from '../../../sim/state/types.ts';
+import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
+import { DEFAULT_OPTIONS, DEFAULT_SETTINGS } from '../../../sim/index.ts';
+import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 import type {
   ClientOperationState,
   LogWindow,

@@ -1,7 +1,8 @@
 /** Reads what was stored of a run. */
 import { parseRun } from '../../../sim/run-parser.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
-import type { Moment, Run } from '../../../history/index.ts';
+import type { Moment } from '../../../history/index.ts';
+import type { Run } from '../../../sim/index.ts';
 import { FIRST_BRANCH, isNonNegativeInteger, readBookmarks } from '../commands/bookmarks.ts';
 import type { StoredRun } from '../lifecycle/run-capture.ts';
 import type { OpenScenario } from '../scenarios/state.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type BranchInfo, defaultRun, type RunCommand } from '../../../history/index.ts';
+import type { BranchInfo } from '../../../history/index.ts';
+import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import {
   type StoryStep,
   getRootBranch,

@@ -1,7 +1,8 @@
 /** The scenario that the run began as, and those of the library. */
 import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
-import type { BranchId, RunCommand } from '../../../history/index.ts';
+import type { BranchId } from '../../../history/index.ts';
+import type { RunCommand } from '../../../sim/index.ts';
 
 export interface ScenarioState {
   /** What the run began as; null for a fresh cluster. */

@@ -1,6 +1,7 @@
 /** All events as a table for spreadsheets (RFC 4180). */
 import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
-import { CLIENT, type EventRow } from '../../../history/index.ts';
+import type { EventRow } from '../../../history/index.ts';
+import { CLIENT } from '../../../sim/index.ts';
 import type { Parts } from '../parts.ts';
 import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
 

@@ -1,7 +1,7 @@
 /** Steps that ask nothing: one reads, or does something on the picture. */
 import { useEffect, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
-import type { SettingId } from '../../../history/index.ts';
+import type { SettingId } from '../../../sim/index.ts';
 import { actions, catalog, useStore } from '../../store/index.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';

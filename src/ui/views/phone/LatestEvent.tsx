@@ -1,6 +1,6 @@
 import { NarrationText } from '../../components/text/NarrationText.tsx';
 import { sentenceOf } from '../../../narration/index.ts';
-import type { EventRow } from '../../../sim/state/types.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 
 /** What happened, and why. It loads with the first key event, since the words of all events come along. */
 export function LatestEvent({ row }: { readonly row: EventRow }) {

@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { CLIENT_ROW_ID, diagramLayout } from '../../geometry/spacetime/rows.ts';
 import { placeStrokes } from '../../geometry/spacetime/strokes.ts';
-import type { ClientStatus } from '../../../history/index.ts';
+import type { ClientStatus } from '../../../sim/index.ts';
 import type { TimelineEvent, Explanation, TimelineMessage, TimelineData } from '../../store/index.ts';
 import { scene } from '../../testing/scene.ts';
 import { showScene } from '../../testing/show-scene.ts';

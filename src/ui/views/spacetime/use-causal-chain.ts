@@ -1,6 +1,6 @@
 /** Of what is selected: what brought it about and what came of it, as the diagram marks it. */
 import { useEffect, useMemo, useState } from 'react';
-import type { EventRow } from '../../../sim/state/types.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 import {
   actions,
   type Explanation,

@@ -6,20 +6,22 @@ import {
   describeRecordedEvent,
   endMoment,
   type EventFilter,
-  type EventId,
   eventById,
   type EventRow,
   listEvents,
   eventsFrom,
   type History,
+  type Undoable,
+} from '../../../history/index.ts';
+import {
+  type CommandRejection,
+  type EventId,
   KEY_EVENT_MARKS,
   type Micros,
   nextEventTime,
-  type CommandRejection,
   toArray,
-  type Undoable,
   type World,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import { clientOperation, newestOperations } from './client-operations.ts';
 import { selectMessagesInFlight } from './messages-in-flight.ts';
 import { logWindow } from './log-window.ts';

@@ -1,6 +1,6 @@
 /** The clients' operations as the page sees them: the newest, those without an outcome among them. */
 import { isStale } from '../../../sim/clients/staleness.ts';
-import { clientStatusOf, type SimOperation, type World } from '../../../history/index.ts';
+import { clientStatusOf, type SimOperation, type World } from '../../../sim/index.ts';
 import type { ClientOperationState } from './types.ts';
 
 const NEWEST = 8;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { defaultRun } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import type { Frame } from './types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 

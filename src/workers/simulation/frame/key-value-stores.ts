@@ -1,6 +1,6 @@
 /** How much of each key-value store fits into a frame: the inspected one nearly whole, of the others what room is left. */
 import type { ServerId } from '../../../raft/index.ts';
-import type { StateMachine, SimNode } from '../../../history/index.ts';
+import type { SimNode, StateMachine } from '../../../sim/index.ts';
 import type { KeyValues } from './types.ts';
 
 const KEYS_INSPECTED = 60;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { holdersOf } from '../../../narration/index.ts';
 import { entryAt } from '../../../raft/index.ts';
-import { executeCommand, advanceTo, createWorld, defaultRun, isOnMajority } from '../../../history/index.ts';
+import { advanceTo, createWorld, defaultRun, executeCommand, isOnMajority } from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
 
 test('an entry that servers start with is one entry, at all of them', () => {

@@ -4,7 +4,7 @@
  */
 import { type Entry, lastIndex, type Log } from '../../../raft/index.ts';
 import { sameEntry } from '../../../raft/core/log.ts';
-import { entryHeldAt, type World } from '../../../history/index.ts';
+import { entryHeldAt, type World } from '../../../sim/index.ts';
 import { logCell } from '../../../sim/analysis/log-cell.ts';
 import type { LogCell, LogWindow, FrameViewport } from './types.ts';
 

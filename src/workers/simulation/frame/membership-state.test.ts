@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { advance, createHistory, defaultRun, issueCommand, newestLeader, stepEvent } from '../../../history/index.ts';
+import { advance, createHistory, issueCommand, stepEvent } from '../../../history/index.ts';
+import { defaultRun, newestLeader } from '../../../sim/index.ts';
 import { membershipDependencies, membershipState, displayedConfiguration } from './membership-state.ts';
 
 /** A cluster of three that somebody leads, and the steps that a change of its members goes through. */

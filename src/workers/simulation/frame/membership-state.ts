@@ -11,7 +11,7 @@ import { sameConfiguration } from '../../../raft/core/log.ts';
 import { changeBlockerOf } from '../../../raft/membership/changes.ts';
 import { extrasIn } from '../../../raft/core/state.ts';
 import type { Configuration, Index, LeaderExtras, Server, ServerId } from '../../../raft/core/types.ts';
-import { currentConfiguration, newestLeader, memberStatusIn, type World } from '../../../history/index.ts';
+import { currentConfiguration, memberStatusIn, newestLeader, type World } from '../../../sim/index.ts';
 
 export interface MembershipState {
   /** Whom the leader of the newest term goes by. */

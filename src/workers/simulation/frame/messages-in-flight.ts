@@ -1,7 +1,7 @@
 /** Messages in flight as the page sees them, the most interesting ones when there are too many. */
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
-import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../../../history/index.ts';
+import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../../../sim/index.ts';
 import type { MessageInFlight, FrameViewport } from './types.ts';
 
 export interface MessagesInFlight {

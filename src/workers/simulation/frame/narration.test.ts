@@ -2,15 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { plainText } from '../../../narration/core/parts.ts';
 import { sentencesOf, spokenSentence } from '../../../narration/events/event-sentence.ts';
 import { headlineOf } from '../../../narration/state/headline.ts';
-import {
-  executeCommand,
-  createWorld,
-  defaultRun,
-  forkWorld,
-  describeEvent,
-  takeEvent,
-  type World,
-} from '../../../history/index.ts';
+import { describeEvent } from '../../../history/index.ts';
+import { createWorld, defaultRun, executeCommand, forkWorld, takeEvent, type World } from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
 
 // What narration says of what this room tells, in real runs with faults of all kinds: what the headline claims must be so, in

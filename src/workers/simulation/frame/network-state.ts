@@ -1,5 +1,5 @@
 /** The network as the page sees it: which links are cut, whether that makes a partition, and what servers and clients follow. */
-import { linkIndex, partitionSides, optionValuesOf, type World } from '../../../history/index.ts';
+import { linkIndex, optionValuesOf, partitionSides, type World } from '../../../sim/index.ts';
 import type { ServerId } from '../../../raft/index.ts';
 import type { NetworkState } from './types.ts';
 

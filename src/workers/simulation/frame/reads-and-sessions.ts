@@ -2,7 +2,7 @@
 import { knowsCommitIndex, waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { roundsOf, usesLeases } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { Index, WaitingRead } from '../../../raft/core/types.ts';
-import type { Micros, SimNode, World } from '../../../history/index.ts';
+import type { Micros, SimNode, World } from '../../../sim/index.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { leaseDuration, serverTime, realDuration } from '../../../sim/engine/server-clock.ts';
 

@@ -1,7 +1,8 @@
 /** What the page has been told on this channel, so that a frame can leave out what has not changed. */
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
-import { type BranchInfo, type SimNode, type RunCommand, type World } from '../../../history/index.ts';
+import type { BranchInfo } from '../../../history/index.ts';
+import type { RunCommand, SimNode, World } from '../../../sim/index.ts';
 import { displayedConfiguration } from './membership-state.ts';
 import { serverDependencies } from './server-state.ts';
 

@@ -14,7 +14,7 @@ import {
   snapshotOf,
   termAt,
 } from '../../../raft/index.ts';
-import { restoreStateMachine, type SimNode, memberStatusIn } from '../../../history/index.ts';
+import { memberStatusIn, restoreStateMachine, type SimNode } from '../../../sim/index.ts';
 import type { KeyValues, SnapshotTransferState, ServerState } from './types.ts';
 
 const NONE: readonly number[] = [];

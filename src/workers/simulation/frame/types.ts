@@ -17,18 +17,16 @@ import type {
   BranchId,
   BranchInfo,
   NextEventChoice,
-  ClientStatus,
   BranchComparison,
   Explanation,
   StoredBranches,
   ServerKnowledge,
   Moment,
   RuleCount,
-  MemberStatus,
   TimelineData,
   Undoable,
-  ReadModeId,
 } from '../../../history/index.ts';
+import type { ClientStatus, MemberStatus, ReadModeId } from '../../../sim/index.ts';
 import type { MembershipState } from './membership-state.ts';
 import type { ResultRemark } from '../../../sim/state/state-machine.ts';
 import type { ReadsAndSessionsState } from './reads-and-sessions.ts';
@@ -38,7 +36,6 @@ import type {
   Settings,
   OptionValues,
   EventId,
-  EventRow,
   MessageId,
   MessageKind,
   Micros,
@@ -48,6 +45,7 @@ import type {
   RunCommand,
   Violation,
 } from '../../../sim/state/types.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 
 export type { MembershipChangeState, KnownConfiguration, MembershipState } from './membership-state.ts';
 export type * from '../protocol.ts';

@@ -1,20 +1,22 @@
 /** One event, and the server it happened at as it was before and after it. */
 import { lastIndex, type Log, type Term } from '../../../raft/index.ts';
 import {
-  CLIENT,
   describeRecordedEvent,
-  type EventId,
   eventById,
-  entryHeldAt,
   type History,
-  type Micros,
   momentAfter,
   momentBefore,
+  worldAt,
+} from '../../../history/index.ts';
+import {
+  CLIENT,
+  entryHeldAt,
+  type EventId,
+  type Micros,
   nodeOf,
   type SimNode,
   type World,
-  worldAt,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import { displayedConfiguration } from '../frame/membership-state.ts';
 import type { EventDetail } from '../frame/types.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';

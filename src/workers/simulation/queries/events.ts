@@ -6,8 +6,8 @@ import {
   eventById,
   listEvents,
   type History,
-  messageInFlight,
 } from '../../../history/index.ts';
+import { messageInFlight } from '../../../sim/index.ts';
 import { messageFields } from './message-fields.ts';
 import type { MessageField, SimulationRequest } from '../frame/types.ts';
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import {
-  executeCommand,
   advanceTo,
   createWorld,
   defaultRun,
+  executeCommand,
   messagesInFlight,
   type World,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import { messageFields } from './message-fields.ts';
 
 const way = { id: 1, from: 1, to: 2, sentAt: 0, deliverAt: 9, sentBy: 0, fate: 'arrive', duplicateOf: 0 } as const;

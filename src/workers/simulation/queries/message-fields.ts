@@ -2,7 +2,7 @@
 import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { readModeOf } from '../../../sim/settings/read-modes.ts';
-import { clientCommandText, configurationText, entryText, type Envelope } from '../../../history/index.ts';
+import { clientCommandText, configurationText, entryText, type Envelope } from '../../../sim/index.ts';
 import type { MessageField } from '../frame/types.ts';
 
 /** Of a long AppendEntries so many entries are told; the page says how many more there are. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
-import { defaultRun } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // What is asked about scenarios, over a real channel: nothing of it touches the run that is shown.

@@ -7,7 +7,8 @@ import {
   type ScenarioWithHistory as Rehearsed,
 } from '../../../formats/scenario/runner/runner.ts';
 import type { ScenarioRunOptions } from '../../../formats/scenario/runner/run-state.ts';
-import { createBranches, type History, type Micros, type TimelineData } from '../../../history/index.ts';
+import { createBranches, type History, type TimelineData } from '../../../history/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import type { ScenarioPreview, ScenarioRequest, SimulationResponse, FrameViewport } from '../frame/types.ts';
 import { buildSessionFrame } from '../session/session.ts';
 import { createSurpriseRun } from './surprise.ts';

@@ -1,15 +1,15 @@
 /** A run in which something goes wrong: drawn from a seed, and the very same for the same seed. */
 import type { ScenarioResult } from '../../../formats/scenario/index.ts';
 import {
-  executeCommand,
   advanceTo,
   type CommandArgs,
+  commandRejection,
   createWorld,
   defaultRun,
+  executeCommand,
   type Micros,
-  commandRejection,
   type World,
-} from '../../../history/index.ts';
+} from '../../../sim/index.ts';
 import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun, type Run } from '../../../history/index.ts';
+import { defaultRun, type Run } from '../../../sim/index.ts';
 import type { BranchChange, Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 

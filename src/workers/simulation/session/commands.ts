@@ -4,15 +4,13 @@ import {
   branchInfos,
   canRedo,
   canUndo,
-  type CommandArgs,
-  parseCommand,
   redo,
-  commandRejection,
   removeBranch,
   renameBranch,
   showBranch,
   undo,
 } from '../../../history/index.ts';
+import { type CommandArgs, commandRejection, parseCommand } from '../../../sim/index.ts';
 import type { BranchChange } from '../frame/types.ts';
 import { type MoveResult, currentHistory, problem, type SimulationSession, startNewEpoch } from './session.ts';
 

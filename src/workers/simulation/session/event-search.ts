@@ -5,21 +5,17 @@
 import {
   advance,
   endMoment,
-  endsMessage,
-  type EventId,
   eventsBackFrom,
   findLastEvent,
   findNextEvent,
   type History,
   momentAfter,
   currentMoment,
-  type Micros,
   seek,
-  type SimEvent,
   stepEvent,
-  nextEventTime,
   truncateHistory,
 } from '../../../history/index.ts';
+import { endsMessage, type EventId, type Micros, nextEventTime, type SimEvent } from '../../../sim/index.ts';
 import type { EventSearchGoal } from '../frame/types.ts';
 import { type MoveResult, currentHistory, type SimulationSession, requestKeyframe, startNewEpoch } from './session.ts';
 import { currentVerdict } from './linearizability-verdict.ts';

@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun, endMoment, EventMark, type Moment } from '../../../history/index.ts';
+import { endMoment, type Moment } from '../../../history/index.ts';
+import { defaultRun, EventMark } from '../../../sim/index.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
-import { busyHistory } from '../../../sim/testing/fixtures.ts';
+import { busyHistory } from '../../../history/testing/random-histories.ts';
 import type { Frame, SeekTarget } from '../frame/types.ts';
 import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from '../testing/test-client.ts';
 import { cases } from '../../../dev/testing/cases.ts';

@@ -1,13 +1,14 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
-import { EventMark, momentAfter } from '../../../history/index.ts';
+import { momentAfter } from '../../../history/index.ts';
+import { EventMark } from '../../../sim/index.ts';
 import { scriptedHistory, readAtOldLeader, set } from '../../../history/testing/scripted-runs.ts';
 import type { Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT as view } from '../testing/test-client.ts';
 
 const stale = scriptedHistory(readAtOldLeader('leader'));
 checkLinearizability(stale);
-const wrong = momentAfter(stale, stale.answers.conflict!.event);
+const wrong = momentAfter(stale, stale.conflict!.event);
 const justBefore = momentAfter(stale, wrong.events - 2);
 const LATER = 2_000_000;
 

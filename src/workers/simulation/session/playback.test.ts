@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { type CommandArgs, defaultRun, EventMark } from '../../../history/index.ts';
+import { type CommandArgs, defaultRun, EventMark } from '../../../sim/index.ts';
 import type { Frame, EventSearchGoal, SeekTarget } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 

@@ -1,7 +1,6 @@
 /** Moves the present of the branch that is shown: on, back, to a moment. What lies ahead of it stays known. */
 import {
   endMoment,
-  type EventId,
   eventById,
   type History,
   type Moment,
@@ -14,6 +13,7 @@ import {
   stepEvent,
   truncateHistory,
 } from '../../../history/index.ts';
+import type { EventId } from '../../../sim/index.ts';
 import type { SeekTarget } from '../frame/types.ts';
 import { type MoveResult, currentHistory, problem, type SimulationSession, requestKeyframe } from './session.ts';
 import { advanceUntilStop, type StopConditions } from './stop-conditions.ts';

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun, type StoredBranches } from '../../../history/index.ts';
+import type { StoredBranches } from '../../../history/index.ts';
+import { defaultRun } from '../../../sim/index.ts';
 import type { Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 

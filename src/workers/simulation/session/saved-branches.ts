@@ -1,7 +1,8 @@
 /** Opens a run with all its branches, as the page has kept them. Loaded when there are any. */
 import { parseBranches } from '../../../history/branches/parse.ts';
 import { type RestoredBranches, restoreBranches } from '../../../history/branches/restore.ts';
-import { type Branches, createBranches, type HistoryOptions, shownHistory, type Run } from '../../../history/index.ts';
+import { type Branches, createBranches, type HistoryOptions, shownHistory } from '../../../history/index.ts';
+import type { Run } from '../../../sim/index.ts';
 import type { StartDeadline } from './session.ts';
 import { openHistoryAt, seekToOpenPosition, type OpenPosition } from './stop-conditions.ts';
 

@@ -9,8 +9,8 @@ import {
   type History,
   type Moment,
   shownHistory,
-  type CommandRejection,
 } from '../../../history/index.ts';
+import type { CommandRejection } from '../../../sim/index.ts';
 import { buildFrame } from '../frame/builder.ts';
 import type { Frame, SimulationProblem, SimulationResponse, FrameViewport } from '../frame/types.ts';
 import { resetSentState, type SentState } from '../frame/sent-state.ts';

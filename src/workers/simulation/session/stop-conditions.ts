@@ -6,16 +6,12 @@ import {
   endMoment,
   type History,
   type HistoryOptions,
-  messagesInFlight,
   type Moment,
-  nextEventTime,
-  type Micros,
-  type Run,
-  type SimEvent,
   seek,
   seekTime,
   stepEvent,
 } from '../../../history/index.ts';
+import { messagesInFlight, type Micros, nextEventTime, type Run, type SimEvent } from '../../../sim/index.ts';
 import { isRoutineMessage } from '../frame/messages-in-flight.ts';
 import type { OpenRunOptions } from '../frame/types.ts';
 

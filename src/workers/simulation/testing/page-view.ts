@@ -1,6 +1,6 @@
 /** What a page sees of a world, without a worker between them. */
 import type { ClusterView } from '../../../narration/state/cluster-view.ts';
-import { currentConfiguration, type World } from '../../../history/index.ts';
+import { currentConfiguration, type World } from '../../../sim/index.ts';
 import { selectMessagesInFlight } from '../frame/messages-in-flight.ts';
 import { logWindow } from '../frame/log-window.ts';
 import { type MembershipState, membershipState } from '../frame/membership-state.ts';

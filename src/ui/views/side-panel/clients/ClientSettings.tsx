@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { ToggleGroup } from '../../../kit/controls/index.ts';
-import type { SettingDefinition } from '../../../../history/index.ts';
+import type { SettingDefinition } from '../../../../sim/index.ts';
 import { catalog, useStore } from '../../../store/index.ts';
 import { SettingRow } from '../shared/SettingRow.tsx';
 import { PanelSection } from '../shared/parts.tsx';

@@ -4,7 +4,7 @@ import { clientStatusLine, selectClient } from '../../../components/clients/clie
 import { toggleClientLinkArgs } from '../../../components/clients/client-settings.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button } from '../../../kit/controls/index.ts';
-import type { ReadModeId } from '../../../../history/index.ts';
+import type { ReadModeId } from '../../../../sim/index.ts';
 import { actions, catalog, useStore } from '../../../store/index.ts';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { MissingSelection, RejectionMessage, PanelSection, SelectionTitle } from '../shared/parts.tsx';

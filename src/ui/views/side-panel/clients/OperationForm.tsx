@@ -4,7 +4,7 @@ import { findCommand } from '../../../components/commands/available-commands.ts'
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button, ToggleGroup } from '../../../kit/controls/index.ts';
 import { leaderOf } from '../../../../narration/index.ts';
-import type { ReadModeId } from '../../../../history/index.ts';
+import type { ReadModeId } from '../../../../sim/index.ts';
 import { actions, MAX_CLIENTS, useStore, type State } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';

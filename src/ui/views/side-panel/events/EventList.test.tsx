@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Happening } from '../../../../history/describe/happening.ts';
-import type { EventRow } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import { groupRepeatedEvents } from './EventList.tsx';
 
 const row = (id: number, server: number, happening: Happening): EventRow => ({

@@ -9,7 +9,8 @@ import {
   type SentenceRule,
 } from '../../../../narration/index.ts';
 import type { RuleId } from '../../../../raft/catalog/index.ts';
-import type { EventId, EventRow } from '../../../../sim/state/types.ts';
+import type { EventId } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type EventListState } from '../../../store/index.ts';
 import { MomentButton, TabScrollArea } from '../shared/parts.tsx';
 import styles from './EventsTab.module.css';

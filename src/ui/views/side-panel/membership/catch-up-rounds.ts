@@ -1,5 +1,6 @@
 /** MC-7: the rounds in which future voters come level with the log, read from the events in which the rule fired. */
-import type { EventRow, Micros } from '../../../../sim/state/types.ts';
+import type { Micros } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 
 export interface CatchUpRoundSummary {
   readonly number: number;

@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { scene, makeServer } from '../../../testing/scene.ts';
 import { showScene } from '../../../testing/show-scene.ts';
-import type { EventRow } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import type { State } from '../../../store/index.ts';
 import { pendingCommit } from '../../../components/quorum/pending-decisions.ts';
 import { CatchUpRounds } from './PendingChange.tsx';

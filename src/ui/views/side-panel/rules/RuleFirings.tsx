@@ -3,7 +3,7 @@ import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button, moveRovingFocus, ToggleGroup } from '../../../kit/controls/index.ts';
 import { ruleSentence, formatClock, plainText, type RuleRow } from '../../../../narration/index.ts';
-import type { EventRow } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type FiringsQuery } from '../../../store/index.ts';
 import { MomentButton, PanelNote } from '../shared/parts.tsx';
 import styles from './RulesTab.module.css';

@@ -5,7 +5,7 @@ import { LazyMenu } from '../../../kit/controls/lazy-popups.tsx';
 import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
 import { mutantsOfRule, type BrokenRuleText } from '../../../../narration/rules/broken-rules.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
-import type { EventRow } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type RuleCount } from '../../../store/index.ts';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { LineButton, RejectionMessage } from '../shared/parts.tsx';

@@ -6,7 +6,7 @@ import { Button, icons } from '../../../kit/controls/index.ts';
 import { formatClock, rulesByBox, type RuleRow } from '../../../../narration/index.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 import type { RuleBox } from '../../../../raft/catalog/index.ts';
-import type { EventRow } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type RuleCount } from '../../../store/index.ts';
 import { TabScrollArea } from '../shared/parts.tsx';
 import { ProtocolOptions } from './ProtocolOptions.tsx';

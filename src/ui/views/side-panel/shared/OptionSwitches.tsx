@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import type { OptionDefinition } from '../../../../history/index.ts';
+import type { OptionDefinition } from '../../../../sim/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { useCommand } from './CommandButtons.tsx';
 import { RejectionMessage } from './parts.tsx';

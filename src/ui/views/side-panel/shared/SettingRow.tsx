@@ -3,7 +3,7 @@ import { useRequestedSetting } from '../../../components/asked-dial.ts';
 import { NumberField, Slider } from '../../../kit/controls/index.ts';
 import { valueAfterSliderMove, sliderPositionOf, SLIDER_STEPS } from '../../../geometry/slider-scale.ts';
 import { formatPerMille, formatSpan } from '../../../../narration/index.ts';
-import type { SettingDefinition } from '../../../../history/index.ts';
+import type { SettingDefinition } from '../../../../sim/index.ts';
 import type { SettingId, Settings } from '../../../../sim/state/types.ts';
 import { actions } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';

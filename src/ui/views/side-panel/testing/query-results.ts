@@ -1,6 +1,6 @@
 /** Answers about the scene's moment, as the worker would give them. */
 import type { Happening } from '../../../../history/describe/happening.ts';
-import type { EventRow } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import type {
   NextEventChoice,
   BranchComparison,

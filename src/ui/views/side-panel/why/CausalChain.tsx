@@ -8,7 +8,8 @@ import {
   causalChainText,
   type SentenceMark,
 } from '../../../../narration/index.ts';
-import type { EventId, EventRow, Micros } from '../../../../sim/state/types.ts';
+import type { EventId, Micros } from '../../../../sim/state/types.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type Explanation, type CausalLink } from '../../../store/index.ts';
 import { LineButton, MomentButton, PanelSection } from '../shared/parts.tsx';
 import styles from './WhyTab.module.css';

@@ -1,24 +1,23 @@
 /** Going through Raft without a clock: every event is one of the choices, as the reader of the page makes them. */
 import { describe, expect, test } from 'vitest';
+import { type NextEventChoice, listChoices } from '../index.ts';
 import {
-  executeCommand,
   advanceTo,
-  type NextEventChoice,
-  listChoices,
   createWorld,
   defaultRun,
-  stateHash,
+  executeCommand,
+  MANUAL_STEP_TIME,
   messageInFlight,
   messageKind,
   type MessageKind,
   type OptionId,
+  stateHash,
   takeEvent,
   type World,
-} from '../../history/index.ts';
+} from '../../sim/index.ts';
 import type { TimerKind } from '../../raft/core/types.ts';
-import { toRunOptions } from '../settings/options.ts';
-import { leaderOf } from '../testing/fixtures.ts';
-import { MANUAL_STEP_TIME } from './index.ts';
+import { toRunOptions } from '../../sim/settings/options.ts';
+import { leaderOf } from '../../sim/testing/fixtures.ts';
 
 function byHand(servers: number, diskLatency = 0, on: readonly OptionId[] = ['noop', 'fastBacktrack']): World {
   const run = defaultRun(1, servers);

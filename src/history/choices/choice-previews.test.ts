@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
+import { type NextEventChoice, listChoices, describeEvent } from '../index.ts';
 import {
-  executeCommand,
   advanceTo,
-  type NextEventChoice,
-  listChoices,
+  commandRejection,
   createWorld,
   defaultRun,
-  stateHash,
+  executeCommand,
   forkWorld,
+  MANUAL_STEP_TIME,
   messagesInFlight,
-  commandRejection,
   randomChoice,
-  describeEvent,
+  stateHash,
   takeEvent,
-} from '../../history/index.ts';
-import { busyHistory, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
-import { MANUAL_STEP_TIME, MAX_CHOICES } from './index.ts';
+} from '../../sim/index.ts';
+import { leaderOf, MS, runWith, settledWorld, write } from '../../sim/testing/fixtures.ts';
+import { busyHistory } from '../testing/random-histories.ts';
+import { MAX_CHOICES } from '../../sim/choices/choices.ts';
 
 const named = ({ what }: NextEventChoice): string =>
   what.kind === 'message'

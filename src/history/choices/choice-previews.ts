@@ -1,0 +1,33 @@
+/** The choices for the next event, each with a description of what it would do. */
+import { type EnabledChoice, enabledChoices } from '../../sim/choices/choices.ts';
+import { executeCommand } from '../../sim/command-handlers/execution.ts';
+import { advanceTo } from '../../sim/event-loop.ts';
+import { forkWorld, type World } from '../../sim/state/world.ts';
+import { toArray } from '../../sim/util/append-only-list.ts';
+import { MANUAL_STEP_TIME } from '../../sim/util/time.ts';
+import { describeEvent } from '../describe/event-row.ts';
+import type { EventRow } from '../describe/types.ts';
+
+export interface NextEventChoice extends EnabledChoice {
+  /** The event that the default command would produce. It has the id of the next event. */
+  readonly then: EventRow;
+}
+
+export function listChoices(world: World): readonly NextEventChoice[] {
+  const trial = forkWorld(world);
+  // After seeking back, the run's later commands must not execute before the choice does.
+  trial.run = { ...world.run, commands: [] };
+  trial.nextCommand = 0;
+  return enabledChoices(world).map((choice) => ({ ...choice, then: outcomeOf(trial, choice) }));
+}
+
+/** Executes the default command on a copy of the world. */
+function outcomeOf(trial: World, { acts: [usual] }: EnabledChoice): EventRow {
+  const world = forkWorld(trial);
+  if (world.manual) advanceTo(world, world.now + MANUAL_STEP_TIME);
+  const event = executeCommand(world, usual!.name, usual!.args);
+  return describeEvent(
+    event,
+    toArray(world.violations).filter((violation) => violation.event === event.id),
+  );
+}

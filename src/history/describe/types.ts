@@ -1,0 +1,25 @@
+/** The description of an event, as plain data. */
+import type { Fired } from '../../raft/core/reports.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import type { EventId, EventKind, MessageId, Micros } from '../../sim/state/types.ts';
+import type { Happening } from './happening.ts';
+
+/** A rule that fired in an event, as it is shown to the user. */
+export interface RuleReport extends Fired {
+  /** The published rule would have decided otherwise: it is off, and the facts are those that speak against this. */
+  readonly off?: true;
+}
+
+/** One line of the Events list, as plain data. */
+export interface EventRow {
+  readonly id: EventId;
+  readonly at: Micros;
+  readonly kind: EventKind;
+  readonly server: ServerId;
+  readonly cause: EventId;
+  readonly previous: EventId;
+  readonly message: MessageId;
+  readonly marks: number;
+  readonly happenings: readonly Happening[];
+  readonly fired: readonly RuleReport[];
+}

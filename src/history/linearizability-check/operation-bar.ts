@@ -1,0 +1,15 @@
+/** Converts a client operation to the form that the page draws. */
+import { operationKey } from '../../sim/linearization/checker-calls.ts';
+import type { SimOperation } from '../../sim/state/operation.ts';
+import type { OperationBar } from '../client-verdict.ts';
+
+export function toOperationBar(operation: SimOperation): OperationBar {
+  const { id, client, command, outcome, result, remark, invokedAt, invokedBy, returnedAt, returnedBy } = operation;
+  const op = command['op'] as OperationBar['op'];
+  const hasValue = outcome === 'done' && (op === 'get' ? remark !== 'noValue' : result !== '');
+  const value = op === 'set' ? String(command['value']) : hasValue ? result : null;
+  const end = outcome === 'pending' ? { to: Infinity, event: invokedBy } : { to: returnedAt, event: returnedBy };
+  const { retries } = operation;
+  const trouble = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { expired: true as const }) };
+  return { id, client, op, key: operationKey(operation), value, outcome, from: invokedAt, ...end, ...trouble };
+}

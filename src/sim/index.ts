@@ -1,0 +1,77 @@
+/** The entry point of the simulator: the world, its event loop, commands, settings and safety checks. */
+export * from './state/types.ts';
+export type { ClientResponse, ClientRequest, Envelope, MessageFate } from './state/envelope.ts';
+export type { World } from './state/world.ts';
+export { forkWorld, linkIndex, nodeOf } from './state/world.ts';
+export type { DiskWrite, SimNode, ServerStatus, ServerTimer } from './state/node.ts';
+export { createWorld, defaultRun, type WorldOptions } from './world-factory.ts';
+export { advanceTo, nextEventTime, takeEvent } from './event-loop.ts';
+export { executeCommand, commandRejection } from './command-handlers/execution.ts';
+export { COMMANDS, findCommand, type CommandName, commandSentence, isFault } from './commands/index.ts';
+export type { CommandDefinition, CommandParam, CommandSubject } from './commands/define.ts';
+export { type NamedCommand, paramProblem, parseCommand, type ParseResult } from './commands/parse.ts';
+export { messageName, shortMessageName } from './network/message-name.ts';
+export { NO_MAJORITY_TEXT, commandRejectionText } from './commands/rejection-text.ts';
+export { type QuorumDecision, quorumDecisionIn } from './analysis/quorum-decisions.ts';
+export {
+  DEFAULT_SETTINGS,
+  type SettingDefinition,
+  findSetting,
+  SETTINGS,
+  formatSetting,
+  toRunSettings,
+} from './settings/settings.ts';
+export {
+  DEFAULT_OPTIONS,
+  type OptionDefinition,
+  type OptionId,
+  OPTIONS,
+  type OptionPreset,
+  type PresetId,
+  presetNamed,
+  presetOf,
+  protectsLeader,
+  PRESETS,
+  type OptionValues,
+  optionValuesOf,
+} from './settings/options.ts';
+export { messageInFlight, messagesInFlight, partitionSides } from './network/network.ts';
+export { type ClientStatus, clientStatusOf } from './clients/knowledge.ts';
+export type { SimOperation, OperationOutcome } from './state/operation.ts';
+export { type ReadModeDefinition, type ReadModeId, READ_MODES } from './settings/read-modes.ts';
+export { clientCommandText, type StateMachine, restoreStateMachine } from './state/state-machine.ts';
+export {
+  currentConfiguration,
+  configurationText,
+  entryText,
+  newestLeader,
+  serversText,
+  type MemberStatus,
+  memberStatusIn,
+} from './analysis/configuration.ts';
+export { toArray } from './util/append-only-list.ts';
+export { stateHash } from './analysis/state-hash.ts';
+export { messageKind, messageTerm } from './network/message-kind.ts';
+export { parseRun } from './run-parser.ts';
+export {
+  checkName,
+  checkOf,
+  CHECKS,
+  isEarlyCheck,
+  mainViolation,
+  namedViolationSentence,
+  violationSentence,
+} from './checks/index.ts';
+export type { CheckDefinition } from './checks/define.ts';
+export {
+  type Commitment,
+  commitmentAt,
+  entryHeldAt,
+  isCommitted,
+  willBeOverwritten,
+  isOnMajority,
+} from './analysis/commitment.ts';
+export { MANUAL_STEP_TIME, MAX_RUN_TIME } from './util/time.ts';
+export type { ChoiceSubject } from './choices/choices.ts';
+export { randomChoice } from './choices/random-choice.ts';
+export { endsMessage } from './network/message-end.ts';
