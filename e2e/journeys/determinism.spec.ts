@@ -1,9 +1,9 @@
 import { defaultRun, type Run } from '../../src/sim/index.ts';
+import { SECOND } from '../../src/sim/util/time.ts';
 import { createSimulationService } from '../../src/workers/simulation/service.ts';
 import type { SimulationRequest, FrameViewport } from '../../src/workers/simulation/frame/types.ts';
 import { expect, test } from '../support/test.ts';
 
-const SECOND = 1_000_000;
 const view: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
 
 /** A troubled life: loss, duplicates, a slow disk, a partition, crashes, writes on both sides. */

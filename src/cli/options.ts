@@ -5,6 +5,7 @@ import { formatList } from '../sim/util/english.ts';
 import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, optionValuesOf, PRESETS } from '../sim/index.ts';
 import { isOptionId } from '../sim/settings/options.ts';
 import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
+import { HOUR, MINUTE, MS, SECOND } from '../sim/util/time.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Something in what was typed or read is wrong: the program says the message and ends with 2. */
@@ -97,7 +98,7 @@ export function readNumber(option: string, text: string, min: number, max: numbe
   throw new UsageError(`${option} wants a whole number from ${min} to ${max}, not “${text}”.`);
 }
 
-const UNITS: Readonly<Record<string, Micros>> = { ms: 1000, s: 1_000_000, min: 60_000_000, h: 3_600_000_000 };
+const UNITS: Readonly<Record<string, Micros>> = { ms: MS, s: SECOND, min: MINUTE, h: HOUR };
 
 /** `60s`, `1500ms`, `2.5min`, `1h`: simulated time. */
 export function readDuration(option: string, text: string): Micros {

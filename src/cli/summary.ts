@@ -16,6 +16,7 @@ import {
   type Violation,
   violationSentence,
 } from '../sim/index.ts';
+import { SECOND } from '../sim/util/time.ts';
 
 /** More leaders are counted, not named. */
 const MOST_LEADERS = 12;
@@ -67,7 +68,7 @@ function snapshotsOf({ end }: History): string[] {
 export const stateHashText = ({ end }: History): string => stateHash(end).toString(16).padStart(8, '0');
 
 /** Simulated seconds. */
-export const timeText = (time: Micros): string => `${(time / 1_000_000).toFixed(3)} s`;
+export const timeText = (time: Micros): string => `${(time / SECOND).toFixed(3)} s`;
 
 export function violationText(history: History, { event, check, ...rest }: Violation): string {
   const [found] = eventsFrom(history, event);

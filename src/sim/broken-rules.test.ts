@@ -26,8 +26,9 @@ import {
   toArray,
   type World,
 } from './index.ts';
-import { MS, settledWorld } from './testing/fixtures.ts';
+import { settledWorld } from './testing/fixtures.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
+import { MS } from './util/time.ts';
 
 const withUnsafe = (unsafe: unknown): unknown => ({
   ...defaultRun(1),

@@ -12,8 +12,9 @@ import {
   stateHash,
   takeEvent,
 } from './index.ts';
-import { MS, runWith } from './testing/fixtures.ts';
+import { runWith } from './testing/fixtures.ts';
 import { busyHistory } from '../history/testing/random-histories.ts';
+import { MS } from './util/time.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 

@@ -4,7 +4,7 @@ import { MAX_SERVER_ID } from './commands/define.ts';
 import { isInteger, isRecord, parseCommand, type ParseResult, showValue } from './commands/parse.ts';
 import { sortMutants, isMutantId, MUTANT_IDS, type MutantId, conflictingMutant } from '../raft/mutants/index.ts';
 import { SETTINGS, settingProblem, settingsProblem, toRunSettings } from './settings/settings.ts';
-import { MAX_RUN_TIME } from './util/time.ts';
+import { MAX_RUN_TIME, SECOND } from './util/time.ts';
 import { findLogMatchingViolation } from './starting-logs/validity.ts';
 import { OPTION_IDS } from './settings/options.ts';
 import { describeAllowed } from './util/spelling.ts';
@@ -25,8 +25,8 @@ const HIGHEST_TERM = 1_000_000;
 
 /** Options that may be absent, each from its lowest value to its highest. */
 const NUMBERS = [
-  ['writeJitter', 0, 1_000_000],
-  ['askWithin', 0, 1_000_000],
+  ['writeJitter', 0, SECOND],
+  ['askWithin', 0, SECOND],
   ['snapshotParts', 1, 100],
 ] as const;
 

@@ -67,7 +67,7 @@ Exit code: 0; 1 if something failed, five times at most; 2 for bad input.`;
 
 const LAST_SEED = 0xffff_ffff;
 const MOST_FAILURES = 5;
-const MINUTE = 60_000;
+const MILLISECONDS_PER_MINUTE = 60_000;
 const KINDS = ['basic', 'combined'] as const;
 /** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
 const SEEDS_PER_COMBINED_RUN = 10;
@@ -97,7 +97,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   const start = performance.now();
   let [runs, events, failures] = [0, 0, 0];
   for (let seed = from; seed <= to && failures < MOST_FAILURES; seed++) {
-    if (performance.now() - start > minutes * MINUTE) break;
+    if (performance.now() - start > minutes * MILLISECONDS_PER_MINUTE) break;
     const kinds = only === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [only ?? 'basic'];
     for (const kind of kinds) {
       const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : live;

@@ -5,9 +5,9 @@ import { advanceTo, createWorld, executeCommand, type OptionId, type World } fro
 import { runScenario } from '../../formats/scenario/runner/runner.ts';
 import { play, scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 import type { ScenarioFailure } from '../../formats/scenario/types.ts';
+import { SECOND } from '../../sim/util/time.ts';
 import { findLibraryScenario } from './index.ts';
 
-const SECOND = 1_000_000;
 /** With each of these S1 is elected first, whatever is on. */
 const SEEDS = [24, 28, 40];
 

@@ -11,9 +11,9 @@ import { leaseDuration, serverTime } from '../../sim/engine/server-clock.ts';
 import { runScenario } from '../../formats/scenario/runner/runner.ts';
 import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 import type { ScenarioResult } from '../../formats/scenario/types.ts';
+import { MS } from '../../sim/util/time.ts';
 import { findLibraryScenario } from './index.ts';
 
-const MS = 1000;
 const played = (name: string): ScenarioResult => runScenario(scenarioOf(findLibraryScenario(name)!.text));
 
 /** What is wrong with the answers, and the last of them: to say nothing at all would be linearizable too. */

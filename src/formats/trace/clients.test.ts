@@ -4,7 +4,8 @@ import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { advance, createHistory, type History, issueCommand } from '../../history/index.ts';
 import { toArray } from '../../sim/index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
-import { MS, runWith } from '../../sim/testing/fixtures.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
+import { MS } from '../../sim/util/time.ts';
 import { traceLines } from './index.ts';
 import type { TraceLine } from './types.ts';
 

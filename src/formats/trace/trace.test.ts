@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../raft/index.ts';
 import { advance, createHistory, type History, issueCommand, currentMoment, seekTime } from '../../history/index.ts';
 import { defaultRun, stateHash } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../../history/testing/random-histories.ts';
+import { MS } from '../../sim/util/time.ts';
 import { looksLikeTrace, playTrace, readTraceHeader, traceLines, traceSlice } from './index.ts';
 import type { TraceHeader, TraceLine, TraceServer } from './types.ts';
 

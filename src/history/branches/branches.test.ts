@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
@@ -24,7 +25,6 @@ import {
   undo,
 } from '../index.ts';
 import { advanceTo, type CommandArgs, createWorld, defaultRun, stateHash } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 import { compareBranches } from './comparison.ts';
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
@@ -14,7 +15,6 @@ import {
   undo,
 } from '../index.ts';
 import { defaultRun, stateHash } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 import { openCounterexample } from './counterexample.ts';
 import { restoreBranches } from './restore.ts';
 

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { advanceTo, executeCommand, forkWorld, messagesInFlight, type World } from '../../sim/index.ts';
 import { appendItem } from '../../sim/util/append-only-list.ts';
 import type { Violation } from '../../sim/state/types.ts';
-import { leaderOf, MS, settledWorld, write } from '../../sim/testing/fixtures.ts';
+import { leaderOf, settledWorld, write } from '../../sim/testing/fixtures.ts';
+import { MS } from '../../sim/util/time.ts';
 import { diffWorlds } from '../explain/index.ts';
 
 function two(): { a: World; b: World; leader: number; others: number[] } {

@@ -1,5 +1,6 @@
 /** However branches are made, taken back and exchanged, each comes from one that is listed and that has its past. */
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
@@ -22,7 +23,7 @@ import {
   worldAt,
 } from '../index.ts';
 import { defaultRun, randomChoice } from '../../sim/index.ts';
-import { MS, runWith } from '../../sim/testing/fixtures.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
 import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { isBefore } from '../record/moment.ts';
 import { branchById } from './branch.ts';

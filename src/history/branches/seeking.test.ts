@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   type Branches,
@@ -17,7 +18,7 @@ import {
   undo,
 } from '../index.ts';
 import { COMMANDS, messagesInFlight, nextEventTime, stateHash, toArray, type World } from '../../sim/index.ts';
-import { MS, runWith } from '../../sim/testing/fixtures.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
@@ -19,7 +20,7 @@ import {
   undo,
 } from '../index.ts';
 import { defaultRun, type Run, stateHash } from '../../sim/index.ts';
-import { MS, runWith } from '../../sim/testing/fixtures.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
 import { randomCommand, createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { serializeBranches } from './serialization.ts';
 import { parseBranches } from './parse.ts';

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
@@ -11,7 +12,6 @@ import {
   undo,
 } from '../index.ts';
 import { defaultRun } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 
 // Servers start at time 0 by themselves. A manual clock that is taken before has nothing to choose from but them.
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
@@ -19,7 +20,6 @@ import {
   undo,
 } from '../index.ts';
 import { defaultRun, messagesInFlight, type Run, stateHash } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 import { replayWith } from './what-if.ts';
 import { restoreBranches } from './restore.ts';
 

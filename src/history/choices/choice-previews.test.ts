@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import { type NextEventChoice, listChoices, describeEvent } from '../index.ts';
 import {
   advanceTo,
@@ -13,7 +14,7 @@ import {
   stateHash,
   takeEvent,
 } from '../../sim/index.ts';
-import { leaderOf, MS, runWith, settledWorld, write } from '../../sim/testing/fixtures.ts';
+import { leaderOf, runWith, settledWorld, write } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 import { MAX_CHOICES } from '../../sim/choices/choices.ts';
 

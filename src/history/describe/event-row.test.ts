@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import { type Happening, describeEvent } from '../index.ts';
 import {
   advanceTo,
@@ -10,7 +11,6 @@ import {
   messagesInFlight,
   type World,
 } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 
 /** A manual clock: every event here is chosen. */
 function chosen(initial: { id: number; currentTerm: number; votedFor: number; log: number[] }[] = []): World {

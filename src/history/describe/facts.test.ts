@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import { describeEvent } from '../index.ts';
 import {
   advanceTo,
@@ -12,7 +13,7 @@ import {
   takeEvent,
   type World,
 } from '../../sim/index.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld } from '../../sim/testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld } from '../../sim/testing/fixtures.ts';
 
 // The core reports next to nothing about what acts all the time; what is told of it is read off the event here.
 

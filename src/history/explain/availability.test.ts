@@ -1,8 +1,9 @@
 /** Why somebody is elected, resigns or is ignored, with PreVote, CheckQuorum, loyal voters and transfers. */
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import { defaultRun, type RunOptions } from '../../sim/index.ts';
-import { leaderOf, MS } from '../../sim/testing/fixtures.ts';
+import { leaderOf } from '../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../testing/explanations.ts';
 import { explain } from './index.ts';
 import type { Diagnosis } from './types.ts';

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, eventById, issueCommand, stepBack } from '../index.ts';
 import { defaultRun } from '../../sim/index.ts';
-import { leaderOf, MS } from '../../sim/testing/fixtures.ts';
+import { leaderOf } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 import { serverKnowledge } from './index.ts';
 import type { LastHeard } from './types.ts';

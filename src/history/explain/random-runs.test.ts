@@ -1,8 +1,8 @@
 /** Whatever happens in random lives can be asked for, and every answer is a story: in order, with a beginning. */
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History } from '../index.ts';
 import { DEFAULT_SETTINGS, type SimEvent } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { isChainStart } from './causes/chain.ts';

@@ -1,5 +1,6 @@
 /** The same line with each way of reading: the same start, the same acts, and what the clients are told. */
 import { checkHistory } from '../../linearizability/check.ts';
+import { SECOND } from '../../sim/util/time.ts';
 import { forkWithSwitch } from '../branches/what-if.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
@@ -17,7 +18,7 @@ import { toOperationBar } from './operation-bar.ts';
 import type { ReadModeComparison, ReadModeOutcome } from '../client-verdict.ts';
 
 /** Each line goes so far beyond the present: a safe read may take some elections. */
-const BEYOND: Micros = 1_000_000;
+const BEYOND: Micros = SECOND;
 
 /** Null if it is `exhausted` before all six are lived. */
 export function compareReadModes(history: History, exhausted: () => boolean): ReadModeComparison | null {

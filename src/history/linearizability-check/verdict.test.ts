@@ -3,10 +3,10 @@ import { checkHistory } from '../../linearizability/index.ts';
 import { resultFits, valueAfter } from '../../linearizability/model.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
+import { MS } from '../../sim/util/time.ts';
 import { forkHistory } from '../record/fork.ts';
 import { advance, createHistory, type History, momentAfter, seek, seekTime } from '../index.ts';
 import { defaultRun, toArray } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 import {
   busyClients,
   changeSetting,

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   advance,
   createHistory,
@@ -17,7 +18,7 @@ import {
   stepEvent,
 } from '../index.ts';
 import { CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/index.ts';
-import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
 // Whatever is counted or skipped by the tallies of the stretches is compared with a look at every single event.
 

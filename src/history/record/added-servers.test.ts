@@ -1,5 +1,6 @@
 /** A world that grows while it is remembered: before a server existed it does not exist. */
 import { beforeAll, describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
@@ -22,7 +23,7 @@ import {
 import { createWorld, executeCommand, forkWorld, stateHash, takeEvent } from '../../sim/index.ts';
 import { compareBranches } from '../branches/comparison.ts';
 import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
-import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
 interface Seen {
   readonly moment: Moment;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   advance,
   createHistory,
@@ -19,7 +20,7 @@ import {
   worldAtTime,
 } from '../index.ts';
 import { defaultRun, stateHash } from '../../sim/index.ts';
-import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { type Checkpoint, thinCheckpoints, thinSharedCheckpoints } from './checkpoint.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };

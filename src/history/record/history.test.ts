@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   advance,
   createHistory,
@@ -12,7 +13,7 @@ import {
   queryTimeline,
 } from '../index.ts';
 import { defaultRun, EventMark, KEY_EVENT_MARKS, messagesInFlight } from '../../sim/index.ts';
-import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../sim/util/time.ts';
 import {
   advance,
   createHistory,
@@ -13,7 +14,6 @@ import {
   queryTimeline,
 } from '../index.ts';
 import { defaultRun, KEY_EVENT_MARKS, stateHash } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 import { truncateHistory } from './truncate.ts';
 

@@ -1,10 +1,11 @@
 /** Lives in which several clients read, write and retry among faults. */
 import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
+import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import { findCommand, type SimEvent } from '../../sim/index.ts';
 import { eventById } from '../record/replay.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
-import { leaderOf, MS, runWith } from '../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
 const ACTS = [
   ...['read', 'read', 'write', 'crash', 'restart', 'restart', 'stall', 'resume', 'resume', 'drift', 'duplicate'],

@@ -1,4 +1,5 @@
 /** Recorded runs with random commands. */
+import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import { type CommandArgs, messagesInFlight, randomChoice, type RunOptions } from '../../sim/index.ts';
 import {
@@ -9,7 +10,7 @@ import {
   randomArgs,
 } from '../../sim/random-runs/fault-runs.ts';
 
-import { MS, runWith } from '../../sim/testing/fixtures.ts';
+import { runWith } from '../../sim/testing/fixtures.ts';
 
 /** A history in which the user has done `acts` random things, and has healed everything in the end. */
 export function busyHistory(seed: number, acts = 60, options: Partial<RunOptions> = {}): History {

@@ -1,7 +1,7 @@
 /** Lines in which clients are told something wrong. S1 leads first in each of them. */
+import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import { type CommandArgs, defaultRun } from '../../sim/index.ts';
-import { MS } from '../../sim/testing/fixtures.ts';
 
 /** A command, or so many milliseconds. */
 export type ScriptStep = readonly [name: string, args: CommandArgs] | number;

@@ -11,9 +11,10 @@ import {
 } from '../index.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { entryAt } from '../../raft/core/log.ts';
+import { MS } from '../util/time.ts';
 import { willBeOverwritten } from './commitment.ts';
 import { simulateFaultRun } from '../random-runs/fault-runs.ts';
-import { followerOf, leaderOf, MS, settledWorld, write } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, settledWorld, write } from '../testing/fixtures.ts';
 import { simulateLeaderChurn } from '../../history/testing/random-histories.ts';
 
 test('the four facts come one after the other', () => {

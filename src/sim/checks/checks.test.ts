@@ -12,7 +12,8 @@ import {
   toArray,
   violationSentence,
 } from '../index.ts';
-import { MS, runWith, settledWorld } from '../testing/fixtures.ts';
+import { runWith, settledWorld } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
   test('has words', () => {

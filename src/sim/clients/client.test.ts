@@ -11,8 +11,9 @@ import {
   type World,
 } from '../index.ts';
 import { itemAt } from '../util/append-only-list.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { DEFAULT_SETTINGS } from '../settings/settings.ts';
+import { MS } from '../util/time.ts';
 import { MAX_ATTEMPTS } from './client.ts';
 import { clientStatusOf } from './knowledge.ts';
 

@@ -11,7 +11,8 @@ import {
   takeEvent,
   type World,
 } from '../index.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 import { clientHistory } from './client-history.ts';
 import { READ_MODE_IDS, READ_MODES } from '../settings/read-modes.ts';
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { advanceTo, executeCommand, messagesInFlight, takeEvent, type World } from '../index.ts';
-import { leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
+import { leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 import { clientHistory } from './client-history.ts';
 
 /** An increment is executed and its answer lost. Returns what the client is told in the end, and what x is everywhere. */

@@ -4,10 +4,10 @@ import type { ClientSettingId, SettingId } from '../settings/settings.ts';
 import { DueKind, enqueue } from '../state/event-queue.ts';
 import type { EventId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
+import { SECOND } from '../util/time.ts';
 import { drawForClient } from './server-selection.ts';
 import { type SimClient, clientOf, createClient, clientSetting } from '../state/clients.ts';
 
-const SECOND: Micros = 1_000_000;
 /** A store that grew with every write would soon be all that a snapshot is made of. */
 const KEYS = ['x', 'y', 'z'];
 /** Where writes are sent again, this key is counted up: an increment shows whether it was executed twice. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { advanceTo, executeCommand, isFault, nodeOf, type SimEvent, takeEvent, toArray, type World } from '../index.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 function during(world: World, millis: number): SimEvent[] {
   const [events, end] = [[] as SimEvent[], world.now + millis * MS];

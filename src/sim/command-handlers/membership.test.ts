@@ -21,7 +21,8 @@ import {
   type World,
 } from '../index.ts';
 import { currentConfiguration, configurationText } from '../analysis/configuration.ts';
-import { leaderOf, MS, settledWorld, write } from '../testing/fixtures.ts';
+import { leaderOf, settledWorld, write } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 const members = (world: World): string => configurationText(currentConfiguration(world));
 const pass = (world: World, ms: number): void => void advanceTo(world, world.now + ms * MS);

@@ -17,9 +17,10 @@ import {
   shortMessageName,
   takeEvent,
 } from '../index.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { busyHistory } from '../../history/testing/random-histories.ts';
 import { createRandomSource, randomArgs } from '../random-runs/fault-runs.ts';
+import { MS } from '../util/time.ts';
 
 describe.each<CommandDefinition>(COMMANDS)('the command $id', (definition) => {
   const dice = createRandomSource(7);

@@ -15,9 +15,10 @@ import {
   type World,
 } from '../index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { createRandomSource, randomArgs, simulateFaultRun } from '../random-runs/fault-runs.ts';
 import { currentConfiguration, configurationText } from '../analysis/configuration.ts';
+import { MS } from '../util/time.ts';
 import type { ConditionDefinition } from './define.ts';
 import { CONDITIONS } from './index.ts';
 import { parseCondition } from './parse.ts';

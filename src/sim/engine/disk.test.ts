@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { advanceTo, executeCommand } from '../index.ts';
-import { leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
+import { leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 test('writes complete in order, each one latency after it was issued, also when the latency changes', () => {
   const world = settledWorld(runWith({}, 1));

@@ -11,8 +11,7 @@ import {
   takeEvent,
 } from '../index.ts';
 import { followerOf, leaderOf, write } from '../testing/fixtures.ts';
-
-const MS = 1000;
+import { MS } from '../util/time.ts';
 
 function slow(seed: number, options: Partial<Run['options']>): Run {
   const run = defaultRun(seed);

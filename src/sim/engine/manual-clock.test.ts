@@ -14,7 +14,8 @@ import {
   toArray,
   type World,
 } from '../index.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 const take = (world: World) => executeCommand(world, 'setClock', { clock: 'manual' });
 const letRun = (world: World) => executeCommand(world, 'setClock', { clock: 'auto' });

@@ -5,7 +5,7 @@
 import type { TimerKind } from '../../raft/core/types.ts';
 import type { SimNode, ServerTimer } from '../state/node.ts';
 import { realDuration } from './server-clock.ts';
-import { DueKind, enqueue as push } from '../state/event-queue.ts';
+import { DueKind, enqueue } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -113,7 +113,7 @@ function start(world: World, node: SimNode, kind: TimerKind, deadline: Micros): 
 function enqueue(world: World, node: SimNode, kind: TimerKind, timer: ServerTimer): void {
   timer.queuedSeq = timer.seq;
   timer.queuedTime = timer.deadline;
-  push(world.queue, timer.deadline, timer.seq, DUE[kind], node.id, null);
+  enqueue(world.queue, timer.deadline, timer.seq, DUE[kind], node.id, null);
 }
 
 /** EL-2 asks the rule table, so that a broken rule can draw badly. */

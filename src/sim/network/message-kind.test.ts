@@ -8,7 +8,7 @@ import {
   messagesInFlight,
   type World,
 } from '../index.ts';
-import { MS } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 /** S1 leads term 1 and has spoken to S2 and S3. Every message waits. */
 function led(logs: readonly number[][], diskLatency = 0): World {

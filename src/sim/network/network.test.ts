@@ -11,7 +11,8 @@ import {
   takeEvent,
   type World,
 } from '../index.ts';
-import { followerOf, leaderOf, MS, runWith, settledWorld } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 /** A world with the four requests of an election under way. */
 function election(): World {

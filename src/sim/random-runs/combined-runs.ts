@@ -5,6 +5,7 @@
  */
 import { entriesFrom } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
+import { SECOND } from '../util/time.ts';
 import {
   type ClientRunResult,
   type ClientRunOptions,
@@ -42,7 +43,6 @@ import {
   checkLiveness,
   MAX_RANDOM_SERVERS,
   randomArgs,
-  SECOND,
 } from './fault-runs.ts';
 import type { InitialServer } from '../state/types.ts';
 

@@ -34,6 +34,7 @@ import { currentConfiguration, newestLeader } from '../analysis/configuration.ts
 import { ACCURATE_CLOCK } from '../state/node.ts';
 import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
 import { drawRandom, scaleRandom } from '../util/random.ts';
+import { SECOND } from '../util/time.ts';
 import { requiredServers, hasDisruptiveServer, isMembershipSettled, dispensableServers } from './liveness.ts';
 import { nodeOf } from '../state/world.ts';
 
@@ -75,7 +76,6 @@ export function createRandomSource(seed: number): RandomSource {
 
 /** L1 allows twenty election timeouts. */
 export const TIME_TO_ELECT = 20 * DEFAULT_SETTINGS.electionTimeoutMax;
-export const SECOND = 1_000_000;
 const TIME_TO_COMMIT = 5 * SECOND;
 /** Long enough to probe and then send a log of thousands of entries, one per round trip. */
 const TIME_TO_REPLICATE = 120 * SECOND;

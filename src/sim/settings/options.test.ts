@@ -1,7 +1,8 @@
 /** Options that are switched while a cluster runs. */
 import { describe, expect, test } from 'vitest';
 import { advanceTo, executeCommand, takeEvent, type World } from '../index.ts';
-import { followerOf, leaderOf, MS, settledWorld } from '../testing/fixtures.ts';
+import { followerOf, leaderOf, settledWorld } from '../testing/fixtures.ts';
+import { MS } from '../util/time.ts';
 
 const turn = (world: World, option: string, state: 'on' | 'off') =>
   executeCommand(world, 'setOption', { option, state });

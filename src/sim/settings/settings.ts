@@ -1,5 +1,6 @@
 /** The dials: ranges, units and words of everything about the world that can be turned while it runs. */
 import type { Settings, RunSettings } from '../state/types.ts';
+import { MS } from '../util/time.ts';
 
 interface Definition {
   readonly id: string;
@@ -24,8 +25,6 @@ interface Definition {
 type DialUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';
 
 export const MAX_CLIENTS = 20;
-
-const MS = 1000;
 
 /** In the order in which they are shown. */
 export const SETTINGS = [

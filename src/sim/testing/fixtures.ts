@@ -1,7 +1,6 @@
 /** Small runs and worlds that many tests need. */
 import { advanceTo, createWorld, defaultRun, executeCommand, type Run, type Settings, type World } from '../index.ts';
-
-export const MS = 1000;
+import { MS } from '../util/time.ts';
 
 export function runWith(dials: Partial<Settings>, servers = 5, seed = 1): Run {
   const run = defaultRun(seed, servers);

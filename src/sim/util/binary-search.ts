@@ -1,5 +1,4 @@
 /** Lists in the order of time. */
-import type { Micros } from '../state/types.ts';
 
 /** Of a list that is sorted by what `holds` asks, how many items at its start it holds for. */
 export function countWhile<T>(items: readonly T[], holds: (item: T) => boolean): number {
@@ -12,10 +11,10 @@ export function countWhile<T>(items: readonly T[], holds: (item: T) => boolean):
  * some halvings for each it finds.
  */
 export function sampleEvenly(
-  at: (place: number) => Micros,
+  at: (place: number) => number,
   length: number,
-  from: Micros,
-  to: Micros,
+  from: number,
+  to: number,
   most: number,
 ): number[] {
   const first = partitionPoint(0, length, (place) => at(place) < from);

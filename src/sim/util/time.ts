@@ -1,8 +1,8 @@
-/** Fixed durations of simulated time. */
-import type { Micros } from '../state/types.ts';
+/** Units of simulated time, which is counted in whole microseconds: write `150 * MS` or `2 * SECOND`. */
+export const MS = 1000;
+export const SECOND = 1_000_000;
+export const MINUTE = 60_000_000;
+export const HOUR = 3_600_000_000;
 
-/** What every choice takes: choices then stand apart on the timeline. */
-export const MANUAL_STEP_TIME: Micros = 1000;
-
-/** One year: no run lasts longer. */
-export const MAX_RUN_TIME: Micros = 365 * 24 * 3600 * 1_000_000;
+/** The time that each step takes under the manual clock, so that the steps appear apart on the timeline. */
+export const MANUAL_STEP_TIME = MS;

@@ -3,6 +3,7 @@
  * way to it. Tests and sketches start here and change what they are about.
  */
 import { DEFAULT_SETTINGS } from '../../sim/settings/settings.ts';
+import { MS } from '../../sim/util/time.ts';
 import type {
   ClientOperationState,
   LiveState,
@@ -17,7 +18,6 @@ import type { Settings } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
 
-const MS = 1000;
 const SCENE_NOW = 1288 * MS;
 
 export const sceneSettings: Settings = {

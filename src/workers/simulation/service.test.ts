@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { defaultRun } from '../../sim/index.ts';
 import { EventMark } from '../../sim/state/types.ts';
+import { SECOND } from '../../sim/util/time.ts';
 import type { Frame, SimulationRequest } from './frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/test-client.ts';
 import { createSimulationService } from './service.ts';
 
-const SECOND = 1_000_000;
 let line: TestClient;
 beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());

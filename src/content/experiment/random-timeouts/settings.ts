@@ -2,9 +2,8 @@
  * Figure 16 of the paper, upper graph: how long a cluster has no leader, by the range of its election timeouts. The
  * published shares and means are read from the curves of the dissertation (§9.4 there, exact to about 1 %).
  */
+import { MS } from '../../../sim/util/time.ts';
 import type { PublishedPoint, ExperimentSetting } from '../types.ts';
-
-const MS = 1000;
 
 /** Of what a published curve has been read: min, p5, p25, p50, p75, p90, p95, p99, max. */
 const SHARES = [0, 0.05, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 1];

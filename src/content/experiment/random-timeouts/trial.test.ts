@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { readScenario, runScenarioWithHistory } from '../../../formats/scenario/index.ts';
 import { parseRun } from '../../../sim/index.ts';
+import { MS } from '../../../sim/util/time.ts';
 import { TIMEOUT_RANGES } from './settings.ts';
 import { measureTrial, buildTrialScenario, createTrialRun } from './trial.ts';
 
-const MS = 1000;
 const settingOf = (id: string) => TIMEOUT_RANGES.find((setting) => setting.id === id)!;
 
 /** Milliseconds; what was given up counts as longest. */

@@ -14,13 +14,13 @@ import {
 } from '../../../sim/index.ts';
 import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
+import { MS } from '../../../sim/util/time.ts';
 import type { TrialScenario } from '../types.ts';
 import type { TimeoutRangeSetting } from './settings.ts';
 import { trialText } from './text.ts';
 
 const SERVERS = 5;
 const LEADER = 1;
-const MS = 1000;
 /** Half the shortest election timeout. */
 const HEARTBEAT = 75 * MS;
 /** A stream that the simulator does not have: at which moment between two heartbeats the leader crashes. */

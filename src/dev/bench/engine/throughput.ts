@@ -6,10 +6,10 @@
 import { advance, createHistory } from '../../../history/index.ts';
 import { advanceTo, createWorld, defaultRun } from '../../../sim/index.ts';
 import type { Run, RunCommand } from '../../../sim/state/types.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { MinimalLoop } from './minimal-loop.ts';
 
 const COMMAND_EVERY = 100_000;
-const SECOND = 1_000_000;
 
 export type EngineVariant = 'reference' | 'bare' | 'full';
 

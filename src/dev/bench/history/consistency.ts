@@ -4,10 +4,11 @@
  * back, does again, changes branches, and each keyframe is compared with the one that was first seen at its place.
  */
 import type { BranchId, Moment } from '../../../history/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import type { Frame, SimulationRequest } from '../../../workers/simulation/frame/types.ts';
 import { frameOf, UNLIMITED_BUDGET_MS, BENCH_VIEWPORT } from './requests.ts';
-import { createBenchRandom, createFaultyRun, SECOND } from './faulty-run.ts';
+import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 
 export interface ConsistencyResult {

@@ -1,7 +1,7 @@
 /** The lives that the benchmarks of the history lead, and what they count with. */
 import { defaultRun, type Micros, type Run, type RunCommand } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 
-export const SECOND = 1_000_000;
 /** A round of faults takes so long: a crash, a restart, a partition, the network whole again. */
 const ROUND = 20 * SECOND;
 

@@ -3,6 +3,7 @@
  * every event of it can still be reached.
  */
 import { createBranches, createHistory, eventById, shownHistory } from '../../../history/index.ts';
+import { HOUR, SECOND } from '../../../sim/util/time.ts';
 import { advanceSession, seekSession } from '../../../workers/simulation/session/playback.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import {
@@ -12,7 +13,7 @@ import {
 } from '../../../workers/simulation/session/session.ts';
 import { createSentState } from '../../../workers/simulation/frame/sent-state.ts';
 import { BENCH_VIEWPORT } from './requests.ts';
-import { createBenchRandom, createFaultyRun, SECOND } from './faulty-run.ts';
+import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 
 /** All that the handler keeps. A page could not have opened a run with so many commands: they were given as it went. */
@@ -31,7 +32,7 @@ const FAULTS = 30;
 const NEVER = () => false;
 
 export function simulateHours(servers: number, hours: number): LongSession {
-  const until = hours * 3600 * SECOND;
+  const until = hours * HOUR;
   const history = createHistory(createFaultyRun(servers, until, FAULTS));
   const branches = createBranches(history);
   const showing: SimulationSession = {

@@ -3,8 +3,9 @@
  * asks, and how long it waits for the frame. In Node, in a worker, and from the page through the worker's channel.
  */
 import { EventMark } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { type SendRequest, frameOf, BENCH_VIEWPORT } from './requests.ts';
-import { createBenchRandom, createFaultyRun, SECOND } from './faulty-run.ts';
+import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 
 export interface LatencyPercentiles {
   readonly p50: number;

@@ -1,8 +1,6 @@
 /** A moment in a readable link: seconds, and after how many events of that very instant; `1.288.2`. */
-import { MAX_RUN_TIME } from '../../../sim/util/time.ts';
+import { MAX_RUN_TIME, SECOND } from '../../../sim/util/time.ts';
 import type { LinkPosition } from '../types.ts';
-
-const SECOND = 1_000_000;
 
 /** Milliseconds where those are enough, else microseconds. */
 export function formatPosition({ at, taken }: LinkPosition): string {

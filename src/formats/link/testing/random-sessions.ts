@@ -16,9 +16,8 @@ import {
 } from '../../../history/index.ts';
 import { defaultRun, messagesInFlight, type Run } from '../../../sim/index.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import type { LinkViewState, SharedRun } from '../types.ts';
-
-const SECOND = 1_000_000;
 
 /** One press of a key or a button: some while the run plays, most while it is paused, a few right after one another. */
 export function randomSession(seed: number, interventions: number, run: Run = defaultRun(seed)): History {

@@ -2,9 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { advance, currentMoment } from '../../../history/index.ts';
 import { stateHash } from '../../../sim/index.ts';
 import { busyHistory } from '../../../history/testing/random-histories.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { readScenario, recordScenario, runScenarioWithHistory, type Scenario, writeScenario } from '../index.ts';
-
-const SECOND = 1_000_000;
 
 function read(text: string): Scenario {
   const read = readScenario(text);

@@ -1,6 +1,7 @@
 /** What a scenario that is being played has come to, and the bounds that nothing in it can pass. */
 import { catchUp, createHistory, type History, type HistoryOptions } from '../../../history/index.ts';
 import { MANUAL_STEP_TIME, type Micros } from '../../../sim/index.ts';
+import { HOUR } from '../../../sim/util/time.ts';
 import type { Scenario } from '../types.ts';
 
 export interface ScenarioRunOptions extends HistoryOptions {
@@ -24,7 +25,7 @@ export interface ScenarioRunState {
 
 /** No scenario that a class goes through comes near. */
 const MOST_EVENTS = 2_000_000;
-const LONGEST: Micros = 3600 * 1_000_000;
+const LONGEST: Micros = HOUR;
 
 export function createRunState(
   { start, steps }: Scenario,

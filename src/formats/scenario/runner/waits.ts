@@ -4,11 +4,10 @@ import { type NamedCondition, parseCondition } from '../../../sim/conditions/par
 import { eventById } from '../../../history/index.ts';
 import { CHECKS, type CommandArgs, type EventId, type Micros, type SimEvent, type World } from '../../../sim/index.ts';
 import { passTimeTo } from '../../../sim/event-loop.ts';
+import { MS } from '../../../sim/util/time.ts';
 import { isCoveredBy } from '../check-names.ts';
 import type { StepWait } from '../types.ts';
 import { awaitStart, advanceTo, type ScenarioRunState } from './run-state.ts';
-
-const MS = 1000;
 
 /** Waits as a step says; `done`: the first event that the step before it has done. '' or what it waited for in vain. */
 export function waitForStep(play: ScenarioRunState, wait: StepWait | null, done: EventId): string {

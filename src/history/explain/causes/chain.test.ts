@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand, stepEvent } from '../../index.ts';
 import {
   defaultRun,
@@ -8,7 +9,7 @@ import {
   type Run,
   type SimEvent,
 } from '../../../sim/index.ts';
-import { leaderOf, MS, runWith } from '../../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
 import { explain } from '../index.ts';
 

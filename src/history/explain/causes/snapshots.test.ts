@@ -1,9 +1,10 @@
 /** Why an entry cannot be sent, and what is sent instead (§7). */
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../../raft/core/log.ts';
+import { MS } from '../../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../../index.ts';
 import { nodeOf } from '../../../sim/index.ts';
-import { leaderOf, MS, runWith } from '../../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
 import { explain } from '../index.ts';
 

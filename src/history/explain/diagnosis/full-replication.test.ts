@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { termAt } from '../../../raft/core/log.ts';
 import { entryHeldAt } from '../../../sim/analysis/commitment.ts';
+import { MS } from '../../../sim/util/time.ts';
 import { isOnEveryServer } from './full-replication.ts';
 import {
   advanceTo,
@@ -10,7 +11,7 @@ import {
   messagesInFlight,
   type World,
 } from '../../../sim/index.ts';
-import { leaderOf, MS } from '../../../sim/testing/fixtures.ts';
+import { leaderOf } from '../../../sim/testing/fixtures.ts';
 import { simulateLeaderChurn } from '../../testing/random-histories.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 

@@ -1,9 +1,10 @@
 /** Why the members are as they are, asked at moments that are set up for it. */
 import { describe, expect, test } from 'vitest';
 import type { ServerId } from '../../../raft/core/types.ts';
+import { MS } from '../../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../../index.ts';
 import { defaultRun, messagesInFlight, type RunOptions } from '../../../sim/index.ts';
-import { leaderOf, MS } from '../../../sim/testing/fixtures.ts';
+import { leaderOf } from '../../../sim/testing/fixtures.ts';
 import { explain } from '../index.ts';
 
 /** S1 leads three servers, and everybody knows. */

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand, stepEvent } from '../../index.ts';
 import { defaultRun, messagesInFlight, nodeOf, type Run } from '../../../sim/index.ts';
-import { leaderOf, MS, runWith } from '../../../sim/testing/fixtures.ts';
+import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { explain } from '../index.ts';
 import type { Diagnosis, MissingCopy } from '../types.ts';
 

@@ -1,6 +1,7 @@
 /** Every key of the page, once: the keyboard acts by this table, and the list of keys shows it. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { CommandArgs, MessageId } from '../../../sim/state/types.ts';
+import { MS } from '../../../sim/util/time.ts';
 import { actions, catalog, type CatalogCommand, type State } from '../../store/index.ts';
 import {
   previousCause,
@@ -44,7 +45,6 @@ export interface Shortcut {
 }
 
 /** In microseconds. */
-const MILLISECOND = 1000;
 
 /** Rows of the list of keys that stand under one heading. */
 export const shortcutsInGroup = (group: ShortcutGroup, some: readonly Omit<Shortcut, 'group'>[]): readonly Shortcut[] =>
@@ -59,8 +59,8 @@ const own: readonly Shortcut[] = [
     { chords: ['Shift+ArrowLeft'], does: 'previousKey', repeats: true, run: actions.previousKey },
     { chords: ['Alt+Shift+ArrowRight'], does: 'nextArrival', repeats: true, run: actions.nextMessage },
     { chords: ['Alt+Shift+ArrowLeft'], does: 'previousArrival', repeats: true, run: actions.previousMessage },
-    { chords: ['Alt+ArrowRight'], does: 'forth', repeats: true, run: () => actions.nudge(MILLISECOND) },
-    { chords: ['Alt+ArrowLeft'], does: 'back', repeats: true, run: () => actions.nudge(-MILLISECOND) },
+    { chords: ['Alt+ArrowRight'], does: 'forth', repeats: true, run: () => actions.nudge(MS) },
+    { chords: ['Alt+ArrowLeft'], does: 'back', repeats: true, run: () => actions.nudge(-MS) },
     { chords: ['Home'], does: 'start', run: actions.goToStart },
     { chords: ['End'], does: 'end', run: actions.goToEnd },
     { chords: ['G'], does: 'goTo', run: () => actions.openDialog('goTo') },

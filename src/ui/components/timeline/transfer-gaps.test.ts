@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import type { TimelineMark } from '../../store/index.ts';
 import { transferGaps } from './transfer-gaps.ts';
 
-const MS = 1000;
 const mark = (at: number, changes: Partial<TimelineMark>): TimelineMark => ({
   ...{ at: at * MS, event: at, server: 1, kind: 'command', name: '', args: {} },
   ...changes,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import { curvePlane, curveTicks, nearestTrial, spreadLabels, stepCurve, straightCurve } from './cumulative-curves.ts';
 
-const MS = 1000;
 const plane = curvePlane(700, 400, 100 * MS, 100_000 * MS);
 
 test('each tenfold time is equally far, each share as high as it is large', () => {

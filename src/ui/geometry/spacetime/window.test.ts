@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import { fitWindow, windowFollowing, NOW_SHARE, panWindow, tilingOf, zoomWindow } from './window.ts';
 
-const MS = 1000;
 const window = { from: 1000 * MS, span: 100 * MS };
 
 test('the window that follows has the present at its place', () => {

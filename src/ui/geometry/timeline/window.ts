@@ -1,6 +1,7 @@
 /** How much time the timeline shows, cut into tiles that are asked for, drawn and kept one by one. */
 import { bisector, nice, range } from 'd3';
 import type { Micros } from '../../../sim/state/types.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 
 /** Widths of the window from edge to edge, in microseconds: 7 ms to about twelve minutes. */
 export const WINDOW_STEPS: readonly Micros[] = [
@@ -75,8 +76,6 @@ export function tilesAround(
   // One more on the left, because strokes and labels of a tile reach beyond its right end.
   return [Math.max(0, Math.floor(from / tile) - 1), Math.max(0, Math.floor((now + (width - nowX) / scale) / tile))];
 }
-
-const SECOND = 1_000_000;
 
 export interface TimeTick {
   readonly at: Micros;

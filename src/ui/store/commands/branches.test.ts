@@ -1,11 +1,10 @@
 import { describe, expect, test, vi } from 'vitest';
 import { defaultRun } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // Several futures of one run on the page: none is lost, and what belongs to one does not show in another.
-
-const SECOND = 1_000_000;
 
 /** Branches are made again by code that is loaded first. */
 const made = ({ state }: TestStore, branches: number) =>

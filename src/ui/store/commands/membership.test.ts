@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { SECOND } from '../../../sim/util/time.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // A cluster that grows while it runs: before a server was added there is nothing of it, whatever one looked at.
-
-const SECOND = 1_000_000;
 
 /** Five servers; S6 is added after a second, and selected when it has become a member. */
 async function grown(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {

@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Moment } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { createRunControl } from './run-control.ts';
 import { toStoredRun } from '../lifecycle/runs.ts';
 import { startTestStore } from '../testing/test-store.ts';
@@ -9,7 +10,6 @@ import { storeText } from '../text.ts';
 
 // A lesson leads the run: up to a moment and no further, whatever the reader presses.
 
-const SECOND = 1_000_000;
 const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
 
 /** Two seconds are known; the present stands at the start. */

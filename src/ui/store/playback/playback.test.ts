@@ -1,10 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
+import { SECOND } from '../../../sim/util/time.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 
 // The page's moves through time, with the real handler behind it: what is asked, and where it leaves the reader.
-
-const SECOND = 1_000_000;
 
 /** A few seconds are known, and the clock stands at their end. */
 async function paused(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {

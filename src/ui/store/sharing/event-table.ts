@@ -2,6 +2,7 @@
 import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
 import type { EventRow } from '../../../history/index.ts';
 import { CLIENT } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import type { Parts } from '../parts.ts';
 import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
 
@@ -22,7 +23,7 @@ export async function fetchEventTable({ session }: Parts): Promise<string | null
 function lineOf(row: EventRow): string {
   const { at, id, kind, server, message, fired } = row;
   const rules = [...new Set(fired.map(({ rule }) => rule))].join(' ');
-  const time = `${Math.floor(at / 1_000_000)}.${String(at % 1_000_000).padStart(6, '0')}`;
+  const time = `${Math.floor(at / SECOND)}.${String(at % SECOND).padStart(6, '0')}`;
   const who = server === CLIENT ? 'client' : `S${server}`;
   return [time, id + 1, kind, who, message === 0 ? '' : `m${message}`, rules, plainly(row)]
     .map(formatCsvCell)

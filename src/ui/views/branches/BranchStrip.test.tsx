@@ -1,12 +1,12 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import { branchesHeight, rowLayout } from '../../geometry/row-layout.ts';
 import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline/window.ts';
 import type { BranchInfo } from '../../store/index.ts';
 import { showScene } from '../../testing/show-scene.ts';
 import { BranchStrip, branchStripText } from './BranchStrip.tsx';
 
-const MS = 1000;
 const moment = (now: number) => ({ events: now, now });
 const asItWas: BranchInfo = {
   id: 1,

@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import { CLIENT_ROW_ID, diagramLayout } from '../../geometry/spacetime/rows.ts';
 import { placeStrokes } from '../../geometry/spacetime/strokes.ts';
 import type { ClientStatus } from '../../../sim/index.ts';
@@ -14,7 +15,6 @@ import { SpaceTimeToolbar } from './SpaceTimeToolbar.tsx';
 import { isInChain, highlightedChainOf } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
-const MS = 1000;
 const IDS = [1, 2, 3, 4, 5];
 const life = { at: 0, role: 'follower', term: 3, status: 'up' } as const;
 const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({

@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { MS } from '../../../sim/util/time.ts';
 import { rowLayout } from '../../geometry/row-layout.ts';
 import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline/window.ts';
 import type { TimelineData, TimelineMark } from '../../store/index.ts';
@@ -12,7 +13,6 @@ import { TileFuture, TileLines, TileMarks } from '../../components/timeline/tile
 import type { TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 
-const MS = 1000;
 const events = { sentBy: 1, endedBy: 2 };
 const IDS = [1, 2, 3, 4, 5];
 const follower = { at: 0, role: 'follower', term: 3, status: 'up' } as const;

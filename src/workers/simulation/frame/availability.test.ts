@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { defaultRun } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // What the page is told of a leader that checks its quorum, or hands over.
 
-const SECOND = 1_000_000;
 let line: TestClient;
 beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());

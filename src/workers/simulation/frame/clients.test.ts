@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { defaultRun } from '../../../sim/index.ts';
+import { MS } from '../../../sim/util/time.ts';
 import type { Frame } from './types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // What the page is told of clients, and of the servers that serve them. With this seed S1 leads.
 
-const MS = 1000;
 const view = { ...TEST_VIEWPORT, inspected: 1 };
 let line: TestClient;
 const until = (ms: number) =>

@@ -7,13 +7,12 @@ import {
   createWorld,
   defaultRun,
   executeCommand,
-  type Micros,
   type World,
 } from '../../../sim/index.ts';
 import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
+import { MS } from '../../../sim/util/time.ts';
 
-const MS: Micros = 1000;
 const SIZES = [3, 5, 5, 7] as const;
 /** Until then somebody leads. */
 const CALM = 800 * MS;

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { defaultRun, type Run } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import type { BranchChange, Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // Several futures of one run, and what the page is told of them.
 
-const SECOND = 1_000_000;
 let line: TestClient;
 beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());

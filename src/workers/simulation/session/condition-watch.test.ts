@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { defaultRun } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // A lesson waits for what the reader does: frames say when it has come true since, whatever led to the present.
 
-const SECOND = 1_000_000;
 let line: TestClient;
 beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());

@@ -3,13 +3,13 @@ import { endMoment, type Moment } from '../../../history/index.ts';
 import { defaultRun, EventMark } from '../../../sim/index.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
 import { busyHistory } from '../../../history/testing/random-histories.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import type { Frame, SeekTarget } from '../frame/types.ts';
 import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from '../testing/test-client.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 
 // While a question waits for its answer, nobody is told what comes of it, however it is asked for.
 
-const SECOND = 1_000_000;
 let line: TestClient;
 beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());

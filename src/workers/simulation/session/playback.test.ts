@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type CommandArgs, defaultRun, EventMark } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import type { Frame, EventSearchGoal, SeekTarget } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // Moves of the present: whatever way leads to a moment, the page is told the same of it.
 
-const SECOND = 1_000_000;
 let line: TestClient;
 beforeEach(() => (line = openTestClient()));
 afterEach(() => line.close());

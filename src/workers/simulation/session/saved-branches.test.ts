@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { StoredBranches } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
 import type { Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // What one worker has told of its branches is all that the next one needs.
 
-const SECOND = 1_000_000;
 const run = defaultRun(1);
 let line: TestClient;
 let next: TestClient;

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { MS } from '../../../../sim/util/time.ts';
 import { sceneSettings } from '../../../testing/scene.ts';
 import { settingVerdicts } from './SettingRow.tsx';
-
-const MS = 1000;
 
 describe('the verdicts on the dials', () => {
   const calm = { ...sceneSettings, latency: 5 * MS, jitter: 5 * MS };

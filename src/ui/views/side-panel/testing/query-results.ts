@@ -1,6 +1,7 @@
 /** Answers about the scene's moment, as the worker would give them. */
 import type { Happening } from '../../../../history/describe/happening.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
+import { MS } from '../../../../sim/util/time.ts';
 import type {
   NextEventChoice,
   BranchComparison,
@@ -11,8 +12,6 @@ import type {
   RuleCount,
 } from '../../../store/index.ts';
 import { scene, makeServer } from '../../../testing/scene.ts';
-
-const MS = 1000;
 
 export const makeEventRow = (
   id: number,
