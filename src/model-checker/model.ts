@@ -2,7 +2,7 @@
 import type { ModelMessage } from './engine/choice.ts';
 import { withoutRounds, withoutRound } from './engine/heartbeat-rounds.ts';
 import type { RaftModel, ModelNode } from './engine/types.ts';
-import { bootNewcomer, type Server } from '../raft/index.ts';
+import { bootNewServer, type Server } from '../raft/index.ts';
 import { findOpenOperation } from '../sim/clients/client.ts';
 import type { Envelope, World } from '../sim/index.ts';
 import { stateMachineAt, serializeStateMachine } from '../sim/state/state-machine.ts';
@@ -24,7 +24,7 @@ export function modelFromWorld(
     const kept = down ? { ...server, persistent: durable } : withWaitingClients(server, world);
     return { server: withoutRounds(kept), down, outbox: [], disk: durable === kept.persistent ? undefined : durable };
   });
-  for (let i = 0; i < newcomers; i++) nodes.push({ server: bootNewcomer(nodes.length + 1), down: false, outbox: [] });
+  for (let i = 0; i < newcomers; i++) nodes.push({ server: bootNewServer(nodes.length + 1), down: false, outbox: [] });
   return {
     ...needs,
     options: world.options,

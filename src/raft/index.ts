@@ -2,7 +2,7 @@
 export { configurationOf, majorityOf, nextConfiguration, votersOf } from './core/configuration.ts';
 export { committedIndex, type VoteResult, voteResult } from './decisions.ts';
 export type { Facts, Fired } from './core/reports.ts';
-export { type Given, type GivenChange, type Members, serverGiven } from './server-spec.ts';
+export { type ServerSpec, type ConfigurationEntrySpec, type ConfigurationSpec, serverFromSpec } from './server-spec.ts';
 export {
   append,
   compacted,
@@ -21,7 +21,7 @@ export {
 export type * from './core/messages.ts';
 export { MUTANT_RULES, type MutantId, rulesWith } from './mutants/index.ts';
 export { defaultOptions } from './options.ts';
-export { bootNewcomer, bootServer } from './persistence/recovery.ts';
+export { bootNewServer, bootServer } from './persistence/recovery.ts';
 export { RULES, type RuleBox, type RuleEntry, type RuleId } from './catalog/index.ts';
 export { type Rules, rules } from './core/rules.ts';
 export {
@@ -35,3 +35,4 @@ export {
 } from './clients/sessions.ts';
 export { step } from './step.ts';
 export * from './core/types.ts';
+export * from './deprecated.ts';

@@ -1,20 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import * as clients from './testing/clients.ts';
+import * as clients from './testing/clients-example.ts';
 import * as example from './testing/example.ts';
-import * as extensions from './testing/extensions.ts';
+import * as extensions from './testing/extensions-example.ts';
 import * as members from './testing/membership-example.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-test.each(['testing/example.ts', 'testing/extensions.ts', 'testing/members.ts', 'testing/clients.ts'])(
-  'the README shows %s as it runs',
-  (path) => {
-    const [, after] = read('README.md').split(`<!-- ${path} -->\n\n\`\`\`ts\n`);
-    const [code] = after!.split('```');
-    expect(code).toBe(read(path).replace("'../index.ts'", "'./index.ts'"));
-  },
-);
+test.each([
+  'testing/example.ts',
+  'testing/extensions-example.ts',
+  'testing/membership-example.ts',
+  'testing/clients-example.ts',
+])('the README shows %s as it runs', (path) => {
+  const [, after] = read('README.md').split(`<!-- ${path} -->\n\n\`\`\`ts\n`);
+  const [code] = after!.split('```');
+  expect(code).toBe(read(path).replace("'../index.ts'", "'./index.ts'"));
+});
 
 test('and says what they come to', () => {
   expect(example).toMatchObject({ commitIndex: 1, reasons: ['LR-4 acted', 'CM-1 refused'], answers: 0, claimed: 2 });

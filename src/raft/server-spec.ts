@@ -25,17 +25,17 @@ import {
 } from './core/types.ts';
 
 /** Who belongs to the cluster; a list that is not said is empty. */
-export type Members = Pick<Configuration, 'voters'> & Partial<Configuration>;
+export type ConfigurationSpec = Pick<Configuration, 'voters'> & Partial<Configuration>;
 
 /** Figure 2's state; what is not said is as on a fresh server. All of it is on disk. */
-export interface Given {
+export interface ServerSpec {
   readonly id: ServerId;
   /** Who the members are before the first entry; those of the options unless said. A log that is given whole says it itself. */
-  readonly members?: Members;
+  readonly members?: ConfigurationSpec;
   readonly currentTerm?: Term;
   readonly votedFor?: ServerId;
   /** Its entries from index 1 on, each by its term, or by term and members; or a log, such as that of another server. */
-  readonly log?: readonly (Term | GivenChange)[] | Log;
+  readonly log?: readonly (Term | ConfigurationEntrySpec)[] | Log;
   readonly commitIndex?: Index;
   /** As far as commitIndex unless said. */
   readonly lastApplied?: Index;
@@ -52,12 +52,12 @@ export interface Given {
 }
 
 /** An entry that changes the members. */
-export interface GivenChange extends Members {
+export interface ConfigurationEntrySpec extends ConfigurationSpec {
   readonly term: Term;
 }
 
 /** `options` say who the other servers are. Nothing is checked: states that Raft never comes to can be given as well. */
-export function serverGiven(given: Given, options: Options): Server {
+export function serverFromSpec(given: ServerSpec, options: Options): Server {
   const { id, currentTerm = 0, votedFor = NOBODY, log = [], leaderId = NOBODY } = given;
   const held = 'base' in log ? log : logFromSpec(log, given.members);
   const { commitIndex = held.base.index } = given;
@@ -67,13 +67,13 @@ export function serverGiven(given: Given, options: Options): Server {
     commitIndex,
     given.lastApplied ?? commitIndex,
     leaderId,
-    roleGiven(given, lastIndex(held), members),
+    roleFromSpec(given, lastIndex(held), members),
     boot.volatile.writes,
   );
   return serverOf(id, boot.persistent, volatile);
 }
 
-function roleGiven(given: Given, last: Index, members: readonly ServerId[]): Role {
+function roleFromSpec(given: ServerSpec, last: Index, members: readonly ServerId[]): Role {
   const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = given;
   const ballots = slotsFor(members, 0).map((none, voter) => (votes.includes(voter) ? 1 : none));
   if (role === 'candidate') return candidateOf(ballots);
@@ -85,7 +85,7 @@ function roleGiven(given: Given, last: Index, members: readonly ServerId[]): Rol
 }
 
 /** Entries of the same index and term are the same entry, in whichever log they stand. */
-export function logFromSpec(entries: readonly (Term | GivenChange)[], members?: Members): Log {
+export function logFromSpec(entries: readonly (Term | ConfigurationEntrySpec)[], members?: ConfigurationSpec): Log {
   return entries.reduce<Log>(
     (log, entry, i) => {
       if (typeof entry !== 'number') {
@@ -97,7 +97,7 @@ export function logFromSpec(entries: readonly (Term | GivenChange)[], members?: 
   );
 }
 
-export const configurationFromSpec = ({ voters, outgoing = [], learners = [] }: Members): Configuration => ({
+export const configurationFromSpec = ({ voters, outgoing = [], learners = [] }: ConfigurationSpec): Configuration => ({
   voters: union([], voters),
   outgoing: union([], outgoing),
   learners: union([], learners),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultOptions, type Given, type MutantId, serverGiven } from '../../raft/index.ts';
+import { defaultOptions, type ServerSpec, type MutantId, serverFromSpec } from '../../raft/index.ts';
 import type { CommitGhost } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';
 import { createInitialCluster } from '../engine/initial-cluster.ts';
@@ -60,9 +60,9 @@ describe('what always holds', { tags: ['slow'] }, () => {
   });
 
   /** One server before and after a step that no rule takes. */
-  const changes = (before: Omit<Given, 'id'>, after: Omit<Given, 'id'>): ModelStep<CommitGhost> => {
-    const clusterWith = (given: Omit<Given, 'id'>) => {
-      return { ...createInitialCluster(start), servers: [serverGiven({ id: 1, ...given }, defaultOptions(3))] };
+  const changes = (before: Omit<ServerSpec, 'id'>, after: Omit<ServerSpec, 'id'>): ModelStep<CommitGhost> => {
+    const clusterWith = (given: Omit<ServerSpec, 'id'>) => {
+      return { ...createInitialCluster(start), servers: [serverFromSpec({ id: 1, ...given }, defaultOptions(3))] };
     };
     return { before: clusterWith(before), choice: { do: 'timeout', server: 1 }, events: [], after: clusterWith(after) };
   };

@@ -6,7 +6,7 @@ import {
   NOBODY,
   type Options,
   rulesWith,
-  serverGiven,
+  serverFromSpec,
   type Term,
   truncate,
 } from '../../raft/index.ts';
@@ -59,7 +59,7 @@ export function createInitialCluster(start: InitialCluster): ModelCluster<Commit
     const currentTerm = start.terms?.[i] ?? latest;
     const commitIndex = Math.min(start.committed ?? 0, log.length);
     if (currentTerm === 0) return bootServer(i + 1);
-    return serverGiven({ id: i + 1, currentTerm, log, commitIndex }, options);
+    return serverFromSpec({ id: i + 1, currentTerm, log, commitIndex }, options);
   });
   const first = servers.reduce((a, b) => (b.volatile.commitIndex > a.volatile.commitIndex ? b : a));
   const committed = truncate(first.persistent.log, first.volatile.commitIndex);

@@ -1,5 +1,5 @@
 /** The words of a search: a cluster without time, how far to go, and what to look for. */
-import type { Index, Input, Log, Options, Persistent, ReadWay, Server, ServerId, Term } from '../../raft/index.ts';
+import type { Index, Input, Log, Options, Persistent, ReadMode, Server, ServerId, Term } from '../../raft/index.ts';
 import type { ModelChoice, ModelMessage } from './choice.ts';
 import type { HashShape } from './shape.ts';
 
@@ -93,7 +93,7 @@ export interface RaftModel<Ghost> {
   /** The question sees messages arrive, even those that change nothing. */
   readonly seesMessages?: boolean;
   /** How a client reads. */
-  readonly way?: ReadWay;
+  readonly way?: ReadMode;
   /** The question sees what clients are told, so leaders keep who waits. */
   readonly seesClients?: boolean;
   /** The state machine after entry `index`, for a snapshot. */

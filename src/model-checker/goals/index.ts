@@ -3,7 +3,7 @@ import { commitObserver } from '../engine/commit-ghost.ts';
 import type { Claim } from '../claims/claim.ts';
 import { getClaim } from '../claims/index.ts';
 import { clusterAfterScript } from '../engine/standalone-search.ts';
-import type { ReadWay, ServerId } from '../../raft/index.ts';
+import type { ReadMode, ServerId } from '../../raft/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import { pluralize, serverNames } from '../../sim/util/english.ts';
 import { type CheckId, CHECKS, type World } from '../../sim/index.ts';
@@ -74,7 +74,7 @@ function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): Searc
     case 'staleRead':
       if (bounds.reads === 0)
         throw new UnsupportedQueryError('It takes a read to see an old value, and the bounds allow none.');
-      return staleReadTarget(world, sought.way as ReadWay);
+      return staleReadTarget(world, sought.way as ReadMode);
     case 'condition': {
       const condition = valid(world, sought.condition, bounds);
       return condition.name === 'violation'

@@ -3,7 +3,7 @@ import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
 import { stepServer } from '../engine/server-step.ts';
 import { addValue } from '../engine/shape.ts';
 import type { ModelEvent } from '../engine/types.ts';
-import { type Entry, entryAt, type ReadWay, termAt } from '../../raft/index.ts';
+import { type Entry, entryAt, type ReadMode, termAt } from '../../raft/index.ts';
 import { MAX_CLIENTS } from '../../sim/settings/settings.ts';
 import { toArray, type World } from '../../sim/index.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
@@ -17,7 +17,7 @@ interface Reading {
   readonly read: 'toCome' | 'begun' | 'stale';
 }
 
-export function staleReadTarget(world: World, way: ReadWay): SearchTarget<Reading> {
+export function staleReadTarget(world: World, way: ReadMode): SearchTarget<Reading> {
   if (world.options.monotonicReads === true && world.clients.all.length === MAX_CLIENTS) {
     throw new UnsupportedQueryError(`The search reads as a new client, and this run has all ${MAX_CLIENTS} already.`);
   }

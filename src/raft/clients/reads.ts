@@ -5,10 +5,10 @@ import { requestReadIndex } from './follower-reads.ts';
 import { enqueueRead, beginReadIndex, knowsCommitIndex } from './read-index.ts';
 import { roundsOf, usesLeases } from '../replication/heartbeat-rounds.ts';
 import { report, type Turn } from '../core/turn.ts';
-import { type Index, NOBODY, type Options, type ReadWay, type RequestId, type WaitingRead } from '../core/types.ts';
+import { type Index, NOBODY, type Options, type ReadMode, type RequestId, type WaitingRead } from '../core/types.ts';
 
 /** RI-6: whatever the way, no answer comes from a state older than `seen`. */
-export function handleRead(turn: Turn, request: RequestId, way: ReadWay, seen: Index, options: Options): void {
+export function handleRead(turn: Turn, request: RequestId, way: ReadMode, seen: Index, options: Options): void {
   const { role, leaderId, lastApplied } = turn.server.volatile;
   const asked: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: seen, round: 0 };
   if (role.name !== 'leader' && way !== 'any') {

@@ -57,7 +57,7 @@ export interface Volatile {
  * How a read gets by without an entry (diss. §6.4). `any` and `leader` are answered at once from the server's own state,
  * by any server or by one that thinks it leads: both can be stale. `follower` is ReadIndex on behalf of any server.
  */
-export type ReadWay = 'any' | 'leader' | 'readIndex' | 'lease' | 'follower';
+export type ReadMode = 'any' | 'leader' | 'readIndex' | 'lease' | 'follower';
 
 export interface WaitingRead {
   readonly request: RequestId;
@@ -216,7 +216,7 @@ export type Input =
   | { readonly type: 'timeout'; readonly timer: TimerKind }
   | { readonly type: 'clientRequest'; readonly request: RequestId; readonly command: Command }
   /** A client wants to read without an entry. `seen`: the highest index that an answer has shown it (RI-6). */
-  | { readonly type: 'read'; readonly request: RequestId; readonly way: ReadWay; readonly seen?: Index }
+  | { readonly type: 'read'; readonly request: RequestId; readonly way: ReadMode; readonly seen?: Index }
   /** The state machine gives what it was after entry `index`, for the entries up to there to be dropped (SN-1). */
   | { readonly type: 'compact'; readonly index: Index; readonly data: string }
   /** The leader is to hand over to server `to` (LT-1). */

@@ -1,20 +1,20 @@
 /** Joint consensus (§6, diss. §4.3): old and new members both decide until they have agreed that the new ones do. */
 import { describe, expect, test } from 'vitest';
-import { configurationOf, defaultOptions, type Given, type Input, serverGiven, step } from '../index.ts';
+import { configurationOf, defaultOptions, type ServerSpec, type Input, serverFromSpec, step } from '../index.ts';
 import { appendEntriesResponse, preVoteResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { ELECTION_TIMEOUT, factsOf, from, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 const joint = { term: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] };
-const given: Given = { id: 1, currentTerm: 1, log: [1, joint], commitIndex: 1 };
+const given: ServerSpec = { id: 1, currentTerm: 1, log: [1, joint], commitIndex: 1 };
 const acknowledges = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
-const roleAfter = (server: ReturnType<typeof serverGiven>, ...inputs: Input[]) =>
+const roleAfter = (server: ReturnType<typeof serverFromSpec>, ...inputs: Input[]) =>
   inputs.reduce((now, input) => step(now, input, options).server, server).volatile.role.name;
 
 describe('while old and new members both decide', () => {
   test('JC-1: it takes a majority of each to commit, and nobody counts for two', () => {
-    const s1 = serverGiven({ ...given, role: 'leader', matchIndex: { 2: 1, 3: 1, 4: 1, 5: 1 } }, options);
+    const s1 = serverFromSpec({ ...given, role: 'leader', matchIndex: { 2: 1, 3: 1, 4: 1, 5: 1 } }, options);
     const commits = (...ids: number[]) => {
       const inputs = ids.map((id) => acknowledges(id, 2));
       return inputs.reduce((now, input) => step(now, input, options).server, s1).volatile.commitIndex === 2;
@@ -29,7 +29,7 @@ describe('while old and new members both decide', () => {
     ]);
     expect(factsOf(step(s1, acknowledges(4, 2), options), 'CM-1')).toMatchObject({ copies: 1, needed: 2, outgoing: 0 });
     const onlyNew = step(
-      serverGiven({ ...given, role: 'leader', matchIndex: { 1: 1, 4: 2 } }, options),
+      serverFromSpec({ ...given, role: 'leader', matchIndex: { 1: 1, 4: 2 } }, options),
       acknowledges(5, 2),
       options,
     );
@@ -37,7 +37,7 @@ describe('while old and new members both decide', () => {
   });
 
   test('JC-1, EL-3: and to win an election', () => {
-    const s1 = serverGiven({ ...given, role: 'candidate' }, options);
+    const s1 = serverFromSpec({ ...given, role: 'candidate' }, options);
     const votes = (...ids: number[]) => ids.map((id) => from(id, requestVoteResponse(1, true)));
     expect(roleAfter(s1, ...votes(4, 5))).toBe('candidate');
     expect(roleAfter(s1, ...votes(2, 4))).toBe('candidate');
@@ -46,14 +46,14 @@ describe('while old and new members both decide', () => {
 
   test('JC-1, PV-4, CQ-1: a pre-vote and the check of a leader ask both as well', () => {
     const asking = { ...options, preVote: true, checkQuorum: true };
-    const preCandidate = step(serverGiven(given, options), ELECTION_TIMEOUT, asking).server;
+    const preCandidate = step(serverFromSpec(given, options), ELECTION_TIMEOUT, asking).server;
     const asked = [4, 5].reduce(
       (now, id) => step(now, from(id, preVoteResponse(2, true)), asking).server,
       preCandidate,
     );
     expect(asked.volatile.role.name).toBe('preCandidate');
     expect(step(asked, from(2, preVoteResponse(2, true)), asking).server.volatile.role.name).toBe('candidate');
-    const s1 = serverGiven({ ...given, role: 'leader' }, options);
+    const s1 = serverFromSpec({ ...given, role: 'leader' }, options);
     const leadsOn = (...ids: number[]) => {
       const heard = ids.reduce((now, id) => step(now, acknowledges(id, 1), asking).server, s1);
       return step(heard, ELECTION_TIMEOUT, asking).server.volatile.role.name === 'leader';
@@ -63,7 +63,7 @@ describe('while old and new members both decide', () => {
 
   test('JC-3: all of them are asked for their vote and sent entries, and any of them may lead', () => {
     for (const id of [1, 3, 5]) {
-      const { server, effects } = step(serverGiven({ ...given, id }, options), ELECTION_TIMEOUT, options);
+      const { server, effects } = step(serverFromSpec({ ...given, id }, options), ELECTION_TIMEOUT, options);
       const others = [1, 2, 3, 4, 5].filter((other) => other !== id);
       const asked = effects.flatMap((effect) => (effect.type === 'send' ? [effect.to] : []));
       expect(asked).toEqual(others);
@@ -174,10 +174,10 @@ test('JC-4: whenever the leader crashes, the members are the old ones or the new
 });
 
 test('JC-4, SN-1: a snapshot taken on the way says that both decide, and who leads with it finishes the change', () => {
-  const s2 = serverGiven({ ...given, id: 2, commitIndex: 2 }, options);
+  const s2 = serverFromSpec({ ...given, id: 2, commitIndex: 2 }, options);
   const { log } = step(s2, { type: 'compact', index: 2, data: 'x' }, options).server.persistent;
   expect(log.base.lastConfig).toEqual({ voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] });
-  const leader = serverGiven({ id: 2, role: 'leader', currentTerm: 1, log }, options);
+  const leader = serverFromSpec({ id: 2, role: 'leader', currentTerm: 1, log }, options);
   const { server } = step(leader, HEARTBEAT_TIMEOUT, options);
   expect(configurationOf(server, options)).toEqual({ voters: [3, 4, 5], outgoing: [], learners: [] });
 });

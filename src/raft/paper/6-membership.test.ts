@@ -1,6 +1,6 @@
 /** Changing the members one at a time (diss. §4.1 to §4.4), with the rule that was found missing in 2015. */
 import { describe, expect, test } from 'vitest';
-import { configurationOf, defaultOptions, type Input, type Server, serverGiven, step } from '../index.ts';
+import { configurationOf, defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
 import { appendEntriesResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { membersText } from '../testing/logs.ts';
@@ -47,7 +47,7 @@ describe('a change', () => {
   });
 
   test('MC-2: counts before it is committed, and no more when its entry is taken back', () => {
-    const s2 = serverGiven({ id: 2, currentTerm: 1, log: [1, { term: 1, voters: [1, 2] }] }, options);
+    const s2 = serverFromSpec({ id: 2, currentTerm: 1, log: [1, { term: 1, voters: [1, 2] }] }, options);
     expect(members(s2)).toBe('1 2');
     const replaced = step(s2, sends(3, 2, '1 2', { first: 2 }), options);
     expect(firedOf(replaced)).toContain('AE-3');
@@ -56,7 +56,7 @@ describe('a change', () => {
 
   test('MC-2: falls back to the change before, and to the snapshot when that has it', () => {
     const log = [1, { term: 1, voters: [1, 2, 3, 4] }, 1, { term: 1, voters: [1, 2, 3] }];
-    const s2 = serverGiven({ id: 2, currentTerm: 1, log, commitIndex: 3 }, options);
+    const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 3 }, options);
     const without4 = sends(3, 2, '1 1 1 2', { first: 4 });
     expect([s2, step(s2, without4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
     const compacted = step(s2, { type: 'compact', index: 3, data: '' }, options).server;
@@ -65,7 +65,7 @@ describe('a change', () => {
 
   test('MC-3: is committed by the new members: of four, three must have it', () => {
     const given = { id: 1, role: 'leader', currentTerm: 1, log: [1, { term: 1, voters: [1, 2, 3, 4] }] } as const;
-    const s1 = serverGiven({ ...given, commitIndex: 1, matchIndex: { 2: 1, 3: 1, 4: 1 } }, options);
+    const s1 = serverFromSpec({ ...given, commitIndex: 1, matchIndex: { 2: 1, 3: 1, 4: 1 } }, options);
     const two = step(s1, acknowledges(4, 2), options);
     expect(factsOf(two, 'CM-1')).toEqual({ index: 2, copies: 2, needed: 3 });
     expect(step(two.server, acknowledges(2, 2), options).server.volatile.commitIndex).toBe(2);
@@ -129,7 +129,7 @@ describe('a change', () => {
 
   test('MC-11: servers answer every request, whether or not its sender is a member', () => {
     const log = [1, { term: 1, voters: [1, 2] }];
-    const s2 = serverGiven({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
+    const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
     expect(messagesOf(step(s2, asksVote(3, 2, '1 1'), options))).toMatchObject([{ voteGranted: true }]);
     expect(messagesOf(step(s2, sends(3, 2, '1 1', { first: 3 }), options))).toMatchObject([{ success: true }]);
   });

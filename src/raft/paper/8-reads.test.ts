@@ -4,7 +4,7 @@ import { type MutantId, rulesWith } from '../mutants/index.ts';
 import { MAX_WAITING_READS } from '../clients/read-index.ts';
 import { Cluster, LEASE } from '../testing/cluster.ts';
 import { bounce, tryElect, write } from '../testing/safety-counterexamples.ts';
-import type { Options, ReadWay } from '../core/types.ts';
+import type { Options, ReadMode } from '../core/types.ts';
 
 /** S1 leads, and all three have applied entry 1. */
 function settled(options: Partial<Options> = {}, ...off: MutantId[]) {
@@ -26,7 +26,7 @@ function depose(cluster: Cluster) {
 }
 
 const from = (index: number) => ({ status: 'read', index });
-const atOnce = (cluster: Cluster, id: number, way: ReadWay) => cluster.answers.get(cluster.read(id, way));
+const atOnce = (cluster: Cluster, id: number, way: ReadMode) => cluster.answers.get(cluster.read(id, way));
 
 describe('from a server’s own state', () => {
   test('a deposed leader and a follower that lags both answer with what is stale', () => {

@@ -1,6 +1,6 @@
 /** Learners, and how a server catches up before it votes (diss. §4.2.1). */
 import { describe, expect, test } from 'vitest';
-import { defaultOptions, emptyLog, type MutantId, rulesWith, serverGiven, step } from '../index.ts';
+import { defaultOptions, emptyLog, type MutantId, rulesWith, serverFromSpec, step } from '../index.ts';
 import { timeoutNowRequest } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { asksVote, ELECTION_TIMEOUT, firedOf, from, messagesOf, setsTimer } from '../testing/servers.ts';
@@ -34,19 +34,22 @@ describe('a learner', () => {
   });
 
   test('LN-1: does not start an election when its configuration shares the voter array of the options', () => {
-    const s4 = serverGiven({ id: 4, log: emptyLog({ voters: options.voters, outgoing: [], learners: [4] }) }, options);
+    const s4 = serverFromSpec(
+      { id: 4, log: emptyLog({ voters: options.voters, outgoing: [], learners: [4] }) },
+      options,
+    );
     expect(step(s4, ELECTION_TIMEOUT, options)).toMatchObject({ server: s4, effects: [] });
   });
 
   test('LN-1: receives heartbeats from a leader whose configuration shares the voter array of the options', () => {
     const log = emptyLog({ voters: options.voters, outgoing: [], learners: [4] });
-    const s1 = serverGiven({ id: 1, currentTerm: 1, role: 'leader', log }, options);
+    const s1 = serverFromSpec({ id: 1, currentTerm: 1, role: 'leader', log }, options);
     const { effects } = step(s1, { type: 'timeout', timer: 'heartbeat' }, options);
     expect(effects.flatMap((effect) => (effect.type === 'send' ? effect.to : []))).toEqual([2, 3, 4]);
   });
 
   test('LN-1, LT-1, LT-3: never stands for election, not even when it is told to', () => {
-    const s4 = serverGiven({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
+    const s4 = serverFromSpec({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
     for (const input of [ELECTION_TIMEOUT, from(1, timeoutNowRequest(1))]) {
       expect(step(s4, input, options)).toMatchObject({ server: s4, effects: [] });
     }
@@ -58,7 +61,7 @@ describe('a learner', () => {
   });
 
   test('LN-2: answers whoever asks for its vote: it may be a voter already and not know', () => {
-    const s4 = serverGiven({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
+    const s4 = serverFromSpec({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
     expect(messagesOf(step(s4, asksVote(2, 2), options))).toMatchObject([{ voteGranted: true }]);
   });
 
@@ -91,7 +94,7 @@ describe('a learner', () => {
 
   test('LN-3, JC-1: of the new members, it still decides among the old ones until they have agreed', () => {
     const log = [1, { term: 1, voters: [1, 4, 5], outgoing: [1, 2, 3], learners: [2, 3] }];
-    const s2 = serverGiven({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
+    const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
     expect(step(s2, ELECTION_TIMEOUT, options).server.volatile.role.name).toBe('candidate');
   });
 });

@@ -3,7 +3,15 @@
  * in the situation that shows it, with the rule and without it.
  */
 import { expect, test } from 'vitest';
-import { configurationOf, defaultOptions, type MutantId, rulesWith, type Server, serverGiven, step } from '../index.ts';
+import {
+  configurationOf,
+  defaultOptions,
+  type MutantId,
+  rulesWith,
+  type Server,
+  serverFromSpec,
+  step,
+} from '../index.ts';
 import { appendEntriesResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { membersText, termsOf } from '../testing/logs.ts';
@@ -43,7 +51,7 @@ test('trap 38: a snapshot does not take entries behind it that match, for they m
 
 test('trap 39: a snapshot names the members as of its last entry, not those of a later one that may be taken back', () => {
   const log = [1, 1, { term: 1, voters: [1, 2] }];
-  const s2 = serverGiven({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
+  const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
   const { base } = step(s2, { type: 'compact', index: 2, data: '' }, options).server.persistent.log;
   expect(base.lastConfig).toMatchObject({ voters: [1, 2, 3] });
 });
@@ -111,7 +119,7 @@ const acknowledges = (id: number, index: number) => from(id, appendEntriesRespon
 
 test('trap 45: the members are those of the log, committed or not, and those before when the entry goes', () => {
   const log = [1, { term: 1, voters: [1, 2] }];
-  const s2 = serverGiven({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
+  const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
   // It needs the vote of S1 now, and S3 is not asked.
   expect(messagesOf(step(s2, ELECTION_TIMEOUT, options))).toHaveLength(1);
   const { server } = step(s2, sends(3, 2, '1 2', { first: 2 }), options);
@@ -120,34 +128,34 @@ test('trap 45: the members are those of the log, committed or not, and those bef
 
 test('trap 46: another change waits while the last one is not committed', () => {
   const log = [2, { term: 2, voters: [1, 2, 3] }];
-  const s1 = serverGiven({ ...four, log, commitIndex: 1 }, options);
+  const s1 = serverFromSpec({ ...four, log, commitIndex: 1 }, options);
   const after = (given: typeof options) => members(step(s1, removes(1, 2), given).server);
   expect([after(options), after(without('changesAgainAtOnce'))]).toEqual(['1 2 3', '1 2']);
 });
 
 test('trap 47: a new leader waits until it has committed an entry of its own term', () => {
-  const s1 = serverGiven({ ...four, log: [1, 2], commitIndex: 1 }, options);
+  const s1 = serverFromSpec({ ...four, log: [1, 2], commitIndex: 1 }, options);
   const after = (given: typeof options) => members(step(s1, removes(1, 2, 3), given).server);
   expect([after(options), after(without('changesBeforeCommit'))]).toEqual(['1 2 3 4', '1 2 3']);
 });
 
 test('trap 48: a leader that is removed does not count its own copy', () => {
   const log = [2, { term: 2, voters: [2, 3, 4] }];
-  const s1 = serverGiven({ ...four, log, commitIndex: 1 }, options);
+  const s1 = serverFromSpec({ ...four, log, commitIndex: 1 }, options);
   const after = (given: typeof options) => step(s1, acknowledges(2, 2), given).server.volatile.commitIndex;
   expect([after(options), after(without('countsRemovedLeader'))]).toEqual([1, 2]);
 });
 
 test('trap 49: and leads on until its removal is committed', () => {
   const log = [2, { term: 2, voters: [2, 3, 4] }];
-  const s1 = serverGiven({ ...four, log, commitIndex: 1 }, options);
+  const s1 = serverFromSpec({ ...four, log, commitIndex: 1 }, options);
   const after = (given: typeof options) => step(s1, acknowledges(2, 2), given).server.volatile.role.name;
   expect([after(options), after(without('resignsEarly'))]).toEqual(['leader', 'follower']);
 });
 
 test('trap 50: old and new members need a majority each, not one of all together', () => {
   const log = [2, { term: 2, voters: [1, 4, 5], outgoing: [1, 2, 3] }];
-  const s1 = serverGiven({ ...four, log, commitIndex: 1, matchIndex: { 4: 2 } }, options);
+  const s1 = serverFromSpec({ ...four, log, commitIndex: 1, matchIndex: { 4: 2 } }, options);
   const after = (given: typeof options) => step(s1, acknowledges(5, 2), given).server.volatile.commitIndex;
   expect([after(options), after(without('countsUnion'))]).toEqual([1, 2]);
 });

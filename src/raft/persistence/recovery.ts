@@ -17,7 +17,7 @@ export function bootServer(id: ServerId, persistent: Persistent = freshPersisten
 }
 
 /** MC-13: one that comes later, to be added. It belongs to no cluster before a leader has told it of one. */
-export const bootNewcomer = (id: ServerId): Server => bootServer(id, persistentOf(0, NOBODY, newServerLog()));
+export const bootNewServer = (id: ServerId): Server => bootServer(id, persistentOf(0, NOBODY, newServerLog()));
 
 /**
  * PS-4: nothing else of the life before than its disk is left: the environment has dropped its timers, its writes

@@ -4,7 +4,7 @@
  */
 import { configurationOf } from '../core/configuration.ts';
 import { defaultOptions } from '../options.ts';
-import { bootNewcomer, bootServer } from '../persistence/recovery.ts';
+import { bootNewServer, bootServer } from '../persistence/recovery.ts';
 import { persistentOf } from '../core/state.ts';
 import { step } from '../step.ts';
 import type { Entry } from '../core/log.ts';
@@ -17,7 +17,7 @@ import type {
   Input,
   Options,
   Persistent,
-  ReadWay,
+  ReadMode,
   RequestId,
   Server,
   ServerId,
@@ -96,7 +96,7 @@ export class Cluster {
 
   /** One that comes later, with an empty disk. */
   join(id: ServerId): void {
-    this.insert(id, bootNewcomer(id).persistent);
+    this.insert(id, bootNewServer(id).persistent);
   }
 
   private insert(id: ServerId, durable: Persistent): void {
@@ -155,7 +155,7 @@ export class Cluster {
     return this.lastRequest;
   }
 
-  read(id: ServerId, way: ReadWay, seen = 0): RequestId {
+  read(id: ServerId, way: ReadMode, seen = 0): RequestId {
     this.feed(id, { type: 'read', request: ++this.lastRequest, way, seen });
     return this.lastRequest;
   }

@@ -1,9 +1,9 @@
-import { defaultOptions, type Input, rulesWith, serverGiven, step } from '../index.ts';
+import { defaultOptions, type Input, rulesWith, serverFromSpec, step } from '../index.ts';
 
 const options = defaultOptions(5);
 
 // Figure 8 (c): S1 leads term 4. Its entry 2 is of term 2, and S2 has acknowledged it.
-const s1 = serverGiven(
+const s1 = serverFromSpec(
   {
     id: 1,
     role: 'leader',

@@ -5,7 +5,7 @@ import {
   type Input,
   nextConfiguration,
   rules,
-  serverGiven,
+  serverFromSpec,
   step,
   voteResult,
 } from '../index.ts';
@@ -13,7 +13,7 @@ import {
 const options = defaultOptions(3);
 
 // S1 leads S1 to S3, and S4 is to join them. It catches up first, so the members are who they were.
-let s1 = serverGiven({ id: 1, role: 'leader', currentTerm: 1, log: [1, 1], commitIndex: 2 }, options);
+let s1 = serverFromSpec({ id: 1, role: 'leader', currentTerm: 1, log: [1, 1], commitIndex: 2 }, options);
 s1 = step(s1, { type: 'changeMembers', voters: [1, 2, 3, 4], learners: [] }, options).server;
 export const meanwhile = configurationOf(s1, options).voters; // S1 to S3
 
@@ -25,7 +25,7 @@ export const then = configurationOf(s1, options).voters; // S1 to S4
 
 // S3 wants to lead while S1 to S3 give way to S3 to S5. Entry 2 of its log says so: both must agree.
 const both = { voters: [3, 4, 5], outgoing: [1, 2, 3] };
-const s3 = serverGiven({ id: 3, role: 'candidate', currentTerm: 2, log: [1, { term: 1, ...both }] }, options);
+const s3 = serverFromSpec({ id: 3, role: 'candidate', currentTerm: 2, log: [1, { term: 1, ...both }] }, options);
 const yes = { type: 'RequestVoteResponse', term: 2, voteGranted: true } as const;
 const vote = (from: number): Input => ({ type: 'message', from, message: yes });
 const withS4 = step(s3, vote(4), options).server;

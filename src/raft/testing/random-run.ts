@@ -3,7 +3,7 @@
  * transfers of leadership, changes of the members.
  */
 import * as fc from 'fast-check';
-import type { Options, ReadWay } from '../core/types.ts';
+import type { Options, ReadMode } from '../core/types.ts';
 import { Cluster } from './cluster.ts';
 
 export interface RandomStep {
@@ -55,7 +55,7 @@ export function randomRunWithReads(steps: readonly RandomStep[], options: Partia
   });
   return cluster;
 }
-const WAYS: readonly ReadWay[] = ['any', 'leader', 'readIndex', 'lease', 'follower'];
+const WAYS: readonly ReadMode[] = ['any', 'leader', 'readIndex', 'lease', 'follower'];
 
 function happen(cluster: Cluster, { what, who }: RandomStep): void {
   const { ids } = cluster;

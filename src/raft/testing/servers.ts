@@ -1,5 +1,5 @@
 /** Servers drawn in the middle of a run, and what one step did to them. */
-import { type Given, serverGiven } from '../server-spec.ts';
+import { type ServerSpec, serverFromSpec } from '../server-spec.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import {
   appendEntriesRequest,
@@ -24,13 +24,13 @@ export interface TestServerSpec {
 
 /** A follower, S1 unless said, all of whose state is on disk and applied up to commitIndex. */
 export function follower(drawn: TestServerSpec = {}): Server {
-  return serverGiven(givenBy(drawn), defaultOptions(1));
+  return serverFromSpec(givenBy(drawn), defaultOptions(1));
 }
 
 /** A candidate of its term with its own vote counted. */
 export function candidate(options: Options, drawn: TestServerSpec = {}): Server {
   const { id = 1 } = drawn;
-  return serverGiven({ ...givenBy({ votedFor: id, ...drawn }), role: 'candidate' }, options);
+  return serverFromSpec({ ...givenBy({ votedFor: id, ...drawn }), role: 'candidate' }, options);
 }
 
 /** A leader that knows the copies given in `matchIndex` by server id, and its own log to be on disk. */
@@ -39,10 +39,10 @@ export function leader(
   drawn: TestServerSpec & { readonly matchIndex?: Record<ServerId, Index> } = {},
 ): Server {
   const { id = 1, matchIndex = {} } = drawn;
-  return serverGiven({ ...givenBy({ votedFor: id, leaderId: id, ...drawn }), role: 'leader', matchIndex }, options);
+  return serverFromSpec({ ...givenBy({ votedFor: id, leaderId: id, ...drawn }), role: 'leader', matchIndex }, options);
 }
 
-function givenBy({ id = 1, term: currentTerm = 1, log = '', ...rest }: TestServerSpec): Given {
+function givenBy({ id = 1, term: currentTerm = 1, log = '', ...rest }: TestServerSpec): ServerSpec {
   return { id, currentTerm, log: logOf(log), ...rest };
 }
 

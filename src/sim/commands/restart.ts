@@ -1,5 +1,5 @@
 import { lastIndex, truncate } from '../../raft/core/log.ts';
-import { bootNewcomer } from '../../raft/persistence/recovery.ts';
+import { bootNewServer } from '../../raft/persistence/recovery.ts';
 import { freshPersistent, persistentOf } from '../../raft/core/state.ts';
 import { NOBODY, type Persistent, type ServerId } from '../../raft/core/types.ts';
 import { setEventServer } from '../state/event-draft.ts';
@@ -62,7 +62,7 @@ const WITHOUT: Readonly<Record<string, string>> = {
  * of nobody.
  */
 const emptyDisk = ({ run }: World, server: ServerId): Persistent =>
-  server > run.options.servers ? bootNewcomer(server).persistent : freshPersistent();
+  server > run.options.servers ? bootNewServer(server).persistent : freshPersistent();
 
 /** PS-6: what a disk that has lost something still holds; a server that comes back with it was to get a new name. */
 function remains(durable: Persistent, lose: string): Persistent {

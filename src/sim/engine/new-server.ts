@@ -1,5 +1,5 @@
 /** A server that comes later: it starts with an empty disk, and belongs to no cluster before a leader adds it (MC-13). */
-import { bootNewcomer } from '../../raft/persistence/recovery.ts';
+import { bootNewServer } from '../../raft/persistence/recovery.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { addServerToGhost } from '../state/ghost.ts';
 import { createNode } from '../state/node.ts';
@@ -10,7 +10,7 @@ import { linkIndex, type World } from '../state/world.ts';
 export function addServerNode(world: World, beside: ServerId): ServerId {
   const before = { ...world, nodes: world.nodes.slice() };
   const id = before.nodes.length + 1;
-  const node = createNode(bootNewcomer(id));
+  const node = createNode(bootNewServer(id));
   node.since = world.now;
   world.nodes.push(node);
   world.cut = new Uint8Array((id + 1) * (id + 1));

@@ -1,8 +1,8 @@
 /** The six ways in which a client can read, with their words (§8, diss. §6.4). */
-import type { ReadWay } from '../../raft/core/types.ts';
+import type { ReadMode } from '../../raft/core/types.ts';
 
 /** A read through the log is a command like any other, so Raft needs no name for it. */
-export type ReadModeId = ReadWay | 'log';
+export type ReadModeId = ReadMode | 'log';
 
 export interface ReadModeDefinition {
   readonly id: ReadModeId;

@@ -1,6 +1,6 @@
 /** A message on its way: Raft's message with both ends and the fate that was drawn when it was sent. */
 import type { Message } from '../../raft/core/messages.ts';
-import type { Command, Index, ReadWay, RequestId, ServerId, Answer } from '../../raft/core/types.ts';
+import type { Command, Index, ReadMode, RequestId, ServerId, Answer } from '../../raft/core/types.ts';
 import type { ResultRemark } from './state-machine.ts';
 import type { EventId, MessageId, Micros } from './types.ts';
 
@@ -27,7 +27,7 @@ export interface ClientRequest {
   readonly request: RequestId;
   readonly command: Command;
   /** Of a read that is to get by without an entry. */
-  readonly way?: ReadWay;
+  readonly way?: ReadMode;
   /** RI-6: the highest index that the client has seen; only with monotonic reads. */
   readonly seen?: Index;
 }

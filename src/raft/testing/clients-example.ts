@@ -1,14 +1,14 @@
-import { defaultOptions, executeOnce, registerClient, serverGiven, step } from '../index.ts';
+import { defaultOptions, executeOnce, registerClient, serverFromSpec, step } from '../index.ts';
 
 const options = defaultOptions(3);
 
 // S1 leads and has committed an entry of its term. A read sets off round 1 of heartbeats, and waits.
-const s1 = serverGiven({ id: 1, role: 'leader', currentTerm: 1, log: [1], commitIndex: 1 }, options);
+const s1 = serverFromSpec({ id: 1, role: 'leader', currentTerm: 1, log: [1], commitIndex: 1 }, options);
 const asked = step(s1, { type: 'read', request: 7, way: 'readIndex' }, options);
 export const waitsFor = asked.server.volatile.reads![0]!.waitsFor; // 'round'
 
 // S2 answers that round, which makes a majority.
-const s2 = serverGiven({ id: 2, currentTerm: 1, log: [1] }, options);
+const s2 = serverFromSpec({ id: 2, currentTerm: 1, log: [1] }, options);
 const heartbeat = asked.effects.find((effect) => effect.type === 'send')!.message;
 const heard = step(s2, { type: 'message', from: 1, message: heartbeat }, options);
 const reply = heard.effects.find((effect) => effect.type === 'send')!.message;

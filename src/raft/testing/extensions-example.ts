@@ -1,11 +1,11 @@
-import { defaultOptions, type Effect, type Input, lastIndex, type Message, serverGiven, step } from '../index.ts';
+import { defaultOptions, type Effect, type Input, lastIndex, type Message, serverFromSpec, step } from '../index.ts';
 
 const options = { ...defaultOptions(3), snapshotParts: 1 };
 
 // S1 leads. S2 has all three entries, S3 only the first.
 const log = [1, 1, 1];
 const matchIndex = { 2: 3, 3: 1 };
-let s1 = serverGiven({ id: 1, role: 'leader', currentTerm: 1, log, commitIndex: 3, matchIndex }, options);
+let s1 = serverFromSpec({ id: 1, role: 'leader', currentTerm: 1, log, commitIndex: 3, matchIndex }, options);
 
 function feed(input: Input): readonly Effect[] {
   const { server, effects } = step(s1, input, options);
@@ -21,7 +21,7 @@ export const kept = [s1.persistent.log.length, lastIndex(s1.persistent.log)]; //
 
 // Entry 2 is gone, so the next heartbeat brings S3 the snapshot. The driver there is told what its state machine becomes.
 const part = messageTo(3, feed({ type: 'timeout', timer: 'heartbeat' }))!;
-const s3 = serverGiven({ id: 3, currentTerm: 1, log: [1] }, options);
+const s3 = serverFromSpec({ id: 3, currentTerm: 1, log: [1] }, options);
 const received = step(s3, { type: 'message', from: 1, message: part }, options);
 const restore = received.effects.find((effect) => effect.type === 'restore')!;
 export const restored = restore.snapshot.data; // 'x=1 y=2'
