@@ -1,6 +1,5 @@
 /** A place in a history. Time alone does not name one: many events share an instant, and time also stands between two. */
 import type { Micros } from '../../sim/state/types.ts';
-import { HOUR } from '../../sim/util/time.ts';
 
 /** After the first `events` events, at the time `now`: not before the last of them and not after the next one. */
 export interface Moment {

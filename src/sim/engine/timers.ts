@@ -96,7 +96,7 @@ export function requeueTimer(world: World, node: SimNode, kind: TimerKind, seq: 
   const timer = timerOf(node, kind);
   if (timer.queuedSeq !== seq) return;
   timer.queuedSeq = -1;
-  if (timer.deadline !== Infinity) enqueue(world, node, kind, timer);
+  if (timer.deadline !== Infinity) queueTimer(world, node, kind, timer);
 }
 
 function start(world: World, node: SimNode, kind: TimerKind, deadline: Micros): void {
@@ -107,10 +107,10 @@ function start(world: World, node: SimNode, kind: TimerKind, deadline: Micros): 
   }
   timer.deadline = deadline;
   timer.seq = world.seq++;
-  if (!world.manual && (timer.queuedSeq < 0 || deadline < timer.queuedTime)) enqueue(world, node, kind, timer);
+  if (!world.manual && (timer.queuedSeq < 0 || deadline < timer.queuedTime)) queueTimer(world, node, kind, timer);
 }
 
-function enqueue(world: World, node: SimNode, kind: TimerKind, timer: ServerTimer): void {
+function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerTimer): void {
   timer.queuedSeq = timer.seq;
   timer.queuedTime = timer.deadline;
   enqueue(world.queue, timer.deadline, timer.seq, DUE[kind], node.id, null);
