@@ -3,13 +3,13 @@ import { sort } from 'd3';
 
 const MOST_LABELS = 6;
 
-interface Told {
+interface LabelCandidate {
   readonly kind: string;
   readonly deliverAt: number;
 }
 
 /** Most telling first. */
-export const byLabelPriority = <M extends Told>(messages: readonly M[]): readonly M[] =>
+export const byLabelPriority = <M extends LabelCandidate>(messages: readonly M[]): readonly M[] =>
   sort(messages, labelPriorityOf, ({ deliverAt }) => deliverAt);
 
 /** Lower is more telling. */

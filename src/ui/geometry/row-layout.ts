@@ -40,9 +40,9 @@ const TOUCHED = 44;
 const STRIP = 28;
 const LOW_STRIP = 40;
 /** Of the 540 px that a presentation is high before it is enlarged; nine rows are as low as their terms stay legible. */
-const WALL_TIMELINE = 156;
-const MOST_WALL_TIMELINE = 216;
-const SMALLEST_WALL_ROW = 21;
+const PROJECTOR_TIMELINE = 156;
+const MAX_PROJECTOR_TIMELINE = 216;
+const SMALLEST_PROJECTOR_ROW = 21;
 
 /** From 560 px on a page that is wide enough has the same parts as a higher one; below, they take turns. */
 const LOWEST_LAPTOP = 560;
@@ -53,9 +53,9 @@ const STAGE = 470;
 const LEAST_STAGE = 320;
 /** Transport, and the sign with one line or with two. */
 const TRANSPORT = 52;
-const SIGN = 56;
-const WHOLE_SIGN = 80;
-const WHOLE_SIGN_FROM = 800;
+const HEADLINE = 56;
+const FULL_HEADLINE = 80;
+const FULL_HEADLINE_FROM = 800;
 /** More than any timeline takes. */
 const PLENTY = 320;
 
@@ -70,7 +70,7 @@ export function screenClassOf(width: number, height: number, unfolded = false): 
 
 /** Pixels that the cluster leaves to timeline and whole run on a page so high. */
 export function availableTimelineHeight(height: number): number {
-  const sign = height < WHOLE_SIGN_FROM ? SIGN : WHOLE_SIGN;
+  const sign = height < FULL_HEADLINE_FROM ? HEADLINE : FULL_HEADLINE;
   return Math.min(PLENTY, height - sign - TRANSPORT - (height < LOW ? LEAST_STAGE : STAGE));
 }
 
@@ -98,9 +98,9 @@ const SMALL_CLIENT_ROW = 27;
 /** Pixels of all rows, of servers and clients. */
 export const allRowsHeight = ({ height, header, axis }: RowLayout): number => height - header - axis;
 
-type ServerRows = Omit<RowLayout, 'clients' | 'clientRow'>;
+type ServerRowSizes = Omit<RowLayout, 'clients' | 'clientRow'>;
 
-function serverRows(servers: number, screen: ScreenClass, room: number): ServerRows {
+function serverRows(servers: number, screen: ScreenClass, room: number): ServerRowSizes {
   const count = Math.max(1, servers);
   switch (screen) {
     case 'short':
@@ -124,9 +124,9 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
         screen,
         count,
         count <= 5 ? 34 : 26,
-        SMALLEST_WALL_ROW,
+        SMALLEST_PROJECTOR_ROW,
         { header: 26, axis: 0, gutter: 92, overview: 0 },
-        count <= 5 ? WALL_TIMELINE : MOST_WALL_TIMELINE,
+        count <= 5 ? PROJECTOR_TIMELINE : MAX_PROJECTOR_TIMELINE,
       );
     case 'desktop':
     case 'wide': {
@@ -148,7 +148,7 @@ function fitted(
   least: number,
   around: Pick<RowLayout, 'header' | 'axis' | 'gutter' | 'overview'>,
   budget: number,
-): ServerRows {
+): ServerRowSizes {
   const room = budget - around.header - around.axis;
   const row = Math.max(least, Math.min(most, Math.floor(room / count)));
   const visible = Math.min(count, Math.floor(Math.max(room, row) / row));

@@ -16,7 +16,7 @@ import { useClientBars } from './use-client-bars.ts';
 import lines from '../timeline/shapes.module.css';
 import styles from './bars.module.css';
 
-const words = {
+const clientRowsText = {
   grid: 'What the clients asked and were told',
   more: (count: number) => `+${count}: show the next clients`,
   tooMany: 'Too many operations to draw. Zoom in.',
@@ -112,8 +112,14 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
           </div>
         ))}
       </div>
-      {bars === null && <p className={styles.tooMany}>{words.tooMany}</p>}
-      <div {...gridProps} role="grid" aria-label={words.grid} className={styles.grid} style={{ width: gutter }}>
+      {bars === null && <p className={styles.tooMany}>{clientRowsText.tooMany}</p>}
+      <div
+        {...gridProps}
+        role="grid"
+        aria-label={clientRowsText.grid}
+        className={styles.grid}
+        style={{ width: gutter }}
+      >
         {clients.map((client, i) => (
           <div key={client} role="row" className={lines.row} style={{ height: row }}>
             <span
@@ -147,7 +153,7 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
 /** While the wrong answer is in sight, what it conflicts with stays at the left edge. */
 const earlierOf = (conflicting: readonly OperationBar[], client: number, base: Micros): readonly OperationBar[] =>
   conflicting.some(({ to }) => to >= base) ? conflicting.filter((bar) => bar.client === client && bar.to < base) : [];
-const earlierLabel = (bar: OperationBar): string => words.earlier(barLabels(bar)[0]!);
+const earlierLabel = (bar: OperationBar): string => clientRowsText.earlier(barLabels(bar)[0]!);
 
 function Earlier({ client, base }: { readonly client: number; readonly base: Micros }) {
   const conflicting = useStore(selectConflictingOperations);
@@ -165,7 +171,7 @@ function Folded({ shown }: { readonly shown: readonly number[] }) {
   const folded = range(1, count + 1).filter((id) => !shown.includes(id));
   const client = folded.find((id) => id > selected) ?? folded[0];
   if (client === undefined) return null;
-  const label = words.more(folded.length);
+  const label = clientRowsText.more(folded.length);
   return (
     <button
       type="button"

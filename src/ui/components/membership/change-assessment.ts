@@ -2,7 +2,7 @@
 import { serverNames, serversText } from '../../../narration/index.ts';
 import type { PlannedConfiguration } from './planned-configuration.ts';
 
-const words = {
+const assessmentText = {
   same: 'These are the members already.',
   nobody: 'Nobody would decide: choose at least one voter.',
   gap: (later: string, missing: string) =>
@@ -30,18 +30,21 @@ export function assessMembershipChange(
   const refused = (text: string): MembershipChangeAssessment => ({ isPossible: false, text });
   const strangers = [...wanted.voters, ...wanted.learners].filter((id) => id > size).sort((a, b) => a - b);
   const gap = strangers.findIndex((id, i) => id !== size + 1 + i);
-  if (wanted.voters.length === 0) return refused(words.nobody);
-  if (gap >= 0) return refused(words.gap(serverNames([strangers[gap]!]), serverNames([size + 1 + gap])));
+  if (wanted.voters.length === 0) return refused(assessmentText.nobody);
+  if (gap >= 0) return refused(assessmentText.gap(serverNames([strangers[gap]!]), serverNames([size + 1 + gap])));
   const come = wanted.voters.filter((id) => !before.voters.includes(id));
   const changing = come.length + before.voters.filter((id) => !wanted.voters.includes(id)).length;
-  if (changing === 0 && String(before.learners) === String(wanted.learners)) return refused(words.same);
+  if (changing === 0 && String(before.learners) === String(wanted.learners)) return refused(assessmentText.same);
   const steps =
     changing === 0
-      ? words.learners
+      ? assessmentText.learners
       : changing === 1
-        ? words.one
+        ? assessmentText.one
         : atOnce
-          ? words.unsafe
-          : words.both(serversText(before.voters), serversText(wanted.voters));
-  return { isPossible: true, text: steps + (come.length > 0 ? words.catchUp(serverNames(come), come.length > 1) : '') };
+          ? assessmentText.unsafe
+          : assessmentText.both(serversText(before.voters), serversText(wanted.voters));
+  return {
+    isPossible: true,
+    text: steps + (come.length > 0 ? assessmentText.catchUp(serverNames(come), come.length > 1) : ''),
+  };
 }

@@ -4,7 +4,7 @@ import type { State } from '../../store/index.ts';
 
 type Change = NonNullable<State['members']['change']>;
 
-const words: Readonly<Record<NonNullable<Change['waitsFor']>, (change: Change) => string>> = {
+const waitText: Readonly<Record<NonNullable<Change['waitsFor']>, (change: Change) => string>> = {
   'MC-4': () => 'It waits until the leader knows that the previous change is committed (MC-4).',
   'MC-5': ({ leader }) => `It waits until S${leader}'s commitIndex reaches an entry from its own term (MC-5).`,
   'MC-7': ({ catchUp }) => {
@@ -15,4 +15,4 @@ const words: Readonly<Record<NonNullable<Change['waitsFor']>, (change: Change) =
 };
 
 export const membershipWaitText = (change: Change): string =>
-  change.waitsFor === null ? '' : words[change.waitsFor](change);
+  change.waitsFor === null ? '' : waitText[change.waitsFor](change);

@@ -3,10 +3,10 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import type { Configuration } from '../../../raft/core/types.ts';
 import { QuorumGrid } from './QuorumGrid.tsx';
-import { groupRows } from './rows.ts';
+import { quorumGridRows } from './rows.ts';
 
 const draw = (configuration: Configuration, agreed: readonly number[]) =>
-  renderToStaticMarkup(<QuorumGrid label="Who has agreed" rows={groupRows(configuration, agreed, 2)} />);
+  renderToStaticMarkup(<QuorumGrid label="Who has agreed" rows={quorumGridRows(configuration, agreed, 2)} />);
 const count = (html: string, part: string) => html.split(part).length - 1;
 
 test('old and new members are a row each, with a box for who belongs and a dot for who does not', () => {

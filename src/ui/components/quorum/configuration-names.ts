@@ -4,7 +4,7 @@ import { configurationText, serversText } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { State } from '../../store/index.ts';
 
-const words = { old: 'old', both: 'both', new: 'new', none: 'none yet' } as const;
+const configurationLabels = { old: 'old', both: 'both', new: 'new', none: 'none yet' } as const;
 
 type Members = State['members'];
 
@@ -13,12 +13,12 @@ export function configurationName(members: Members, id: number): string {
   const own = members.known[members.goesBy[id] ?? -1]?.configuration;
   if (own === undefined) return '';
   const { voters, outgoing } = own;
-  if (outgoing.length > 0) return words.both;
-  if (voters.length === 0) return words.none;
+  if (outgoing.length > 0) return configurationLabels.both;
+  if (voters.length === 0) return configurationLabels.none;
   const joint = jointIn(members);
   const isSame = (ids: readonly number[]) => String(ids) === String(voters);
-  if (joint && isSame(joint.outgoing)) return words.old;
-  return joint && isSame(joint.voters) ? words.new : serversText(voters);
+  if (joint && isSame(joint.outgoing)) return configurationLabels.old;
+  return joint && isSame(joint.voters) ? configurationLabels.new : serversText(voters);
 }
 
 /** A server that has been removed may go by it for ever, and changes nothing any more. */

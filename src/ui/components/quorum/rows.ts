@@ -3,7 +3,7 @@ import { type QuorumRow, quorumRows, quorumSentence, serversText } from '../../.
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumGridRow } from './QuorumGrid.tsx';
 
-const words = {
+const quorumRowText = {
   groups: { all: 'Members', old: 'Old', new: 'New' },
   of: (agreed: number, members: number) => `${agreed} of ${members}`,
   agreed: 'agreed',
@@ -11,7 +11,7 @@ const words = {
 } as const;
 
 /** One group, or while the members change the old and the new ones, each with its own majority (JC-1). */
-export const groupRows = (
+export const quorumGridRows = (
   configuration: Configuration,
   agreed: readonly number[],
   term: number,
@@ -21,12 +21,12 @@ function rowOf(row: QuorumRow): Omit<QuorumGridRow, 'term'> {
   const { group, members, agreed, needed } = row;
   const isEnough = agreed.length >= needed;
   return {
-    name: words.groups[group],
+    name: quorumRowText.groups[group],
     note: serversText(members),
     members,
     agreed,
-    count: words.of(agreed.length, members.length),
-    verdict: isEnough ? words.agreed : words.needs(needed),
+    count: quorumRowText.of(agreed.length, members.length),
+    verdict: isEnough ? quorumRowText.agreed : quorumRowText.needs(needed),
     ...(isEnough && { tone: 'safe' }),
     sentence: quorumSentence(row),
   };

@@ -35,7 +35,7 @@ interface Props {
 }
 
 /** Faults and key events above the rows, each with a fine line down through them. */
-export const TimelineHeader = memo(function Header({
+export const TimelineHeader = memo(function TimelineHeader({
   tiles,
   bookmarks,
   scale,
@@ -46,7 +46,7 @@ export const TimelineHeader = memo(function Header({
   flag,
 }: Props) {
   const marks = useMemo(() => {
-    const told = [...toldOfMarks(tiles, scale), ...toldOfMembers(tiles), ...bookmarks.map(toldOfBookmark)];
+    const told = [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles), ...bookmarks.map(itemOfBookmark)];
     const all = told.map(({ at, label, interest, shape, small }, key) => {
       const text = silent ? '' : label;
       return {
@@ -71,7 +71,7 @@ export const TimelineHeader = memo(function Header({
     return placed.filter(({ x, small }) => !small || isFree(x));
   }, [tiles, bookmarks, scale, base, silent, flag]);
 
-  const toldUntil = useStore(useMemo(() => selectToldUntil(marks), [marks]));
+  const toldUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
 
   const middle = height / 2 - 1;
   return (
@@ -101,7 +101,7 @@ export const TimelineHeader = memo(function Header({
 const SMALL = 3.5;
 
 /** While time goes on, words come when the present has passed them whole: its flag covers none, and no edge cuts them. */
-const selectToldUntil =
+const selectLabeledUntil =
   (marks: readonly { readonly toldFrom: number }[]) =>
   ({ playing, clock }: State): number =>
     playing ? Math.max(-Infinity, ...marks.map(({ toldFrom }) => toldFrom).filter((at) => at <= clock)) : Infinity;
@@ -114,7 +114,7 @@ interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'base' | 'height'> 
 export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
   const { tiles, scale, base, height, until } = props;
   const marks = useMemo(
-    () => [...toldOfMarks(tiles, scale), ...toldOfMembers(tiles)].filter(({ at }) => at <= until),
+    () => [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles)].filter(({ at }) => at <= until),
     [tiles, scale, until],
   );
   return marks.map(({ at, shape }, key) => (
@@ -125,7 +125,7 @@ export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
 });
 
 /** What stands in the header. */
-interface Told {
+interface HeaderItem {
   readonly at: number;
   readonly label: string;
   readonly interest: number;
@@ -135,7 +135,7 @@ interface Told {
 }
 
 /** In a run by hand nearly everything is an act: where they crowd they are small, so that faults and elections stand out. */
-function toldOfMarks(tiles: readonly TimelineTile[], scale: number): readonly Told[] {
+function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly HeaderItem[] {
   const marks = marksOf(tiles);
   const gaps = transferGaps(marks, (server) => rowPieces(tiles, server));
   const crowd = findCrowdedMarks(
@@ -166,7 +166,7 @@ const isPlain = ({ kind, name, args }: TimelineMark): boolean =>
   kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'act' && !isFault(name, args);
 
 /** Who decides from here on. */
-const toldOfMembers = (tiles: readonly TimelineTile[]): readonly Told[] =>
+const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderItem[] =>
   configurationSpansOf(tiles).flatMap(({ at, configuration }) => {
     if (at === 0) return [];
     const label = configuration.outgoing.length > 0 ? timelineText.both : configurationText(configuration);
@@ -199,7 +199,7 @@ function Deciders({
 const GAP = 5;
 
 /** The reader's own marks are told before anything but a broken property. */
-const toldOfBookmark = ({ note, moment: { now } }: Bookmark): Told => ({
+const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({
   at: now,
   label: note,
   interest: 8,

@@ -74,7 +74,7 @@ const headOf = (id: number) => (state: State) => {
 export const useRowHeader = (id: number) => useStore(useShallow(headOf(id)));
 
 /** Head of a row: the server's role and id, and its side when a partition cannot be hatched. */
-export const RowHeader = memo(function RowHead({
+export const RowHeader = memo(function RowHeader({
   id,
   small,
   letters,

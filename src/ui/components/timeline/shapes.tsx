@@ -30,7 +30,7 @@ export function SlidingStrip(props: {
 }
 
 /** How high the lives of servers are drawn. */
-interface LifeHeights {
+interface LifelineHeights {
   readonly follower: number;
   /** Of pre-candidates too. */
   readonly candidate: number;
@@ -40,7 +40,7 @@ interface LifeHeights {
 }
 
 /** A stretch of a server's life about `y`: role as thickness, term as colour, crash as a gap (design §4.5). */
-export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights: LifeHeights }) {
+export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights: LifelineHeights }) {
   const { x, width, look, term, role } = bar;
   const slot = termColorSlot(term);
   if (look === 'down') return <path className={styles.down} d={horizontalLinesPath(x, width, y)} />;
@@ -110,7 +110,7 @@ export function IgnoredRequestMarks({ at, radius }: { at: readonly Point[]; radi
 }
 
 /** On its row, whoever asks how the others would vote: no term begins there, so its bullet has no number. */
-export const PreVoteMarks = memo(function Asks({ asks, radius }: { asks: readonly RowSign[]; radius: number }) {
+export const PreVoteMarks = memo(function PreVoteMarks({ asks, radius }: { asks: readonly RowSign[]; radius: number }) {
   const size = radius * 1.35;
   return asks.map(({ x, y, term }) => (
     <g key={`${x} ${y}`} className={styles.ask} data-term={termColorSlot(term)} transform={`translate(${x} ${y})`}>
@@ -129,11 +129,17 @@ export const LostMessageMarks = ({ path }: { path: string }) =>
 const FOOT = 4;
 
 /** Signs of snapshots stand so many pixels apart: a server may take many. */
-const PACKS_APART = 16;
+const COMPACTION_MARK_SPACING = 16;
 
 /** On its row, whenever a server has put the beginning of its log into a snapshot. */
-export const CompactionMarks = memo(function Packs({ packs, unit }: { packs: readonly RowSign[]; unit: number }) {
-  return dropOverlappingSigns(packs, PACKS_APART).map(({ x, y, term }) => (
+export const CompactionMarks = memo(function CompactionMarks({
+  packs,
+  unit,
+}: {
+  packs: readonly RowSign[];
+  unit: number;
+}) {
+  return dropOverlappingSigns(packs, COMPACTION_MARK_SPACING).map(({ x, y, term }) => (
     <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
       <MessageShape kind="snapshot" term={term} unit={unit} />
     </g>
@@ -141,7 +147,7 @@ export const CompactionMarks = memo(function Packs({ packs, unit }: { packs: rea
 });
 
 /** Folded heartbeat rounds: a tick each, or a bracket over so many; `rise` pixels above the middle of the row. */
-export const HeartbeatRounds = memo(function Rounds({ rounds, rise }: { rounds: FoldedRounds; rise: number }) {
+export const HeartbeatRounds = memo(function HeartbeatRounds({ rounds, rise }: { rounds: FoldedRounds; rise: number }) {
   return (
     <>
       {rounds.ticks.map(({ term, lines }) => (
@@ -163,7 +169,7 @@ export const HeartbeatRounds = memo(function Rounds({ rounds, rise }: { rounds: 
 });
 
 /** Round times below the rows; or above them, with a fine line through `rows` pixels and a finer one between two of them. */
-export const TimeTicks = memo(function Axis(props: ScaledTimeRange & { base: Micros; y?: number; rows?: number }) {
+export const TimeTicks = memo(function TimeTicks(props: ScaledTimeRange & { base: Micros; y?: number; rows?: number }) {
   const { base, from, to, scale, y = 0, rows = 0 } = props;
   const half = (niceStep(110 / scale) * scale) / 2;
   return timeTicks(from, to, scale).map(({ at, text }) => (
@@ -178,7 +184,7 @@ export const TimeTicks = memo(function Axis(props: ScaledTimeRange & { base: Mic
 });
 
 /** The hatching of partitions between rows, from `from` to `to`; x = 0 is at `from`. */
-export const PartitionBands = memo(function Bands(
+export const PartitionBands = memo(function PartitionBands(
   props: ScaledTimeRange & { bands: readonly TimelineBand[]; row: number },
 ) {
   const { bands, from, to, scale, row } = props;

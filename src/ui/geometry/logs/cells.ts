@@ -1,7 +1,7 @@
 /** The logs as columns of cells: how many fit, which are seen, and what each cell says (design §4.3). */
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 
-interface CellFacts {
+interface LogEntryData {
   readonly index: Index;
   readonly term: Term;
   readonly command: string;
@@ -19,7 +19,7 @@ export interface LogWindowData {
   readonly first: Index;
   readonly last: Index;
   readonly longest: Index;
-  readonly entries: readonly CellFacts[];
+  readonly entries: readonly LogEntryData[];
   readonly rows: readonly ArrayLike<number>[];
 }
 export interface LogColumnLayout {
@@ -45,7 +45,7 @@ export function cellWidth(term: Term, letters: number): number {
 }
 
 /** All columns are equally wide: 44 to 88 px by the widest content, then stretched a little to fill the room. */
-export function columnLayout(room: number, entries: readonly CellFacts[], termsOnly: boolean): LogColumnLayout {
+export function columnLayout(room: number, entries: readonly LogEntryData[], termsOnly: boolean): LogColumnLayout {
   let wanted = termsOnly ? TERM_ONLY : NARROWEST;
   for (const entry of entries)
     wanted = Math.max(wanted, cellWidth(entry.term, termsOnly ? 0 : shortEntryText(entry).length));
@@ -88,29 +88,29 @@ export function shortConfiguration(members: string): string {
   return members.replace(/, learner.*$/, '+').replaceAll(', S', ',');
 }
 
-type Said = Pick<CellFacts, 'command' | 'kind' | 'repeats'>;
+type EntryContent = Pick<LogEntryData, 'command' | 'kind' | 'repeats'>;
 /** A copy has a star. One long word would make every cell short, so `register` never stands whole. */
-const marked = (text: string, { repeats }: Said): string =>
+const withDuplicateMark = (text: string, { repeats }: EntryContent): string =>
   text === 'register' ? 'reg' : repeats === undefined ? text : `${text}*`;
 /** What an entry says, where there is room for commands as they are written; members are written in short everywhere. */
-export const fullEntryText = (entry: Said): string =>
-  entry.kind === 'configuration' ? shortConfiguration(entry.command) : marked(entry.command, entry);
-export const shortEntryText = (entry: Said): string =>
-  entry.kind === 'configuration' ? fullEntryText(entry) : marked(shortCommand(entry.command), entry);
+export const fullEntryText = (entry: EntryContent): string =>
+  entry.kind === 'configuration' ? shortConfiguration(entry.command) : withDuplicateMark(entry.command, entry);
+export const shortEntryText = (entry: EntryContent): string =>
+  entry.kind === 'configuration' ? fullEntryText(entry) : withDuplicateMark(shortCommand(entry.command), entry);
 
 export type EntryState = 'committed' | 'removed' | 'majority' | 'open';
 /** How safe an entry is. `judges`: it may be told that another one is committed in its place. */
-export function entryState({ committed, majority, doomed }: CellFacts, judges = true): EntryState {
+export function entryState({ committed, majority, doomed }: LogEntryData, judges = true): EntryState {
   if (committed) return 'committed';
   if (doomed && judges) return 'removed';
   return majority ? 'majority' : 'open';
 }
 
 /** The state to put in words. An entry from the starting logs is not called uncommitted, unless it will be removed. */
-export const spokenEntryState = ({ historyUnknown }: CellFacts, state: EntryState): EntryState | 'starting' =>
+export const spokenEntryState = ({ historyUnknown }: LogEntryData, state: EntryState): EntryState | 'starting' =>
   historyUnknown && state !== 'removed' ? 'starting' : state;
 
-export function entryAt(window: LogWindowData, server: ServerId, index: Index): CellFacts | undefined {
+export function entryAt(window: LogWindowData, server: ServerId, index: Index): LogEntryData | undefined {
   if (index < window.first || index > window.last) return undefined;
   return window.entries[window.rows[server]?.[index - window.first] ?? -1];
 }

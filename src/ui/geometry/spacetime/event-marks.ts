@@ -7,5 +7,5 @@ interface Marked {
 
 /** commitIndex grew in it. */
 export const isCommitEvent = ({ marks }: Marked): boolean => (marks & EventMark.commit) !== 0;
-/** Worth a stop: see `KEY_MARKS`. */
+/** Worth a stop: see `KEY_EVENT_MARKS`. */
 export const isKeyEvent = ({ marks }: Marked): boolean => (marks & KEY_EVENT_MARKS) !== 0;

@@ -13,12 +13,12 @@ const MARGIN = 6;
 /** The least that one of them takes: its token alone. */
 const CELL = { width: 37, height: 24 };
 const TOKEN = 40;
-const WITH_WORDS = 172;
-const LEAST_WITH_WORDS = 120;
+const WITH_LABEL = 172;
+const MIN_WITH_LABEL = 120;
 const HIGHEST_ROW = 48;
 const TWO_LINES = 40;
 const NARROW_ROW = 28;
-const MOST_WORDY_ROWS = 2;
+const MAX_LABELED_ROWS = 2;
 
 /** Above and below a short list, for the caption of a side. */
 const CORNER = 80;
@@ -30,7 +30,7 @@ export const layOutClientList = (count: number, frame: Box, compact: boolean): C
 function atFoot(count: number, frame: Box): ClientListLayout {
   const room = frame.right - frame.left - 2 * MARGIN;
   const rowsOf = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(room / cell)));
-  const rows = rowsOf(rowsOf(LEAST_WITH_WORDS) <= MOST_WORDY_ROWS ? LEAST_WITH_WORDS : CELL.width);
+  const rows = rowsOf(rowsOf(MIN_WITH_LABEL) <= MAX_LABELED_ROWS ? MIN_WITH_LABEL : CELL.width);
   const columns = Math.ceil(count / rows);
   // From the corner, a single one's lines would run through the nearest server.
   const indent = count === 1 ? Math.floor((room - TOKEN) / 2) : 0;
@@ -56,7 +56,7 @@ function atRight(count: number, frame: Box): ClientListLayout {
   const rows = Math.ceil(count / columns);
   // The second of two columns stands half a row lower: its lines leave between the tokens of the first.
   const lower = columns === 2 ? 0.5 : 0;
-  const width = columns === 1 ? WITH_WORDS : CELL.width + MARGIN;
+  const width = columns === 1 ? WITH_LABEL : CELL.width + MARGIN;
   const height = Math.min(HIGHEST_ROW, Math.floor(room / (rows + lower)));
   const corner = Math.min(CORNER, Math.floor((room - (rows + lower) * height) / 2));
   const pitch = Math.floor((room - 2 * corner - height) / Math.max(1, rows - 1 + lower));
@@ -75,7 +75,7 @@ function atRight(count: number, frame: Box): ClientListLayout {
 }
 
 function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
-  const lines = width < LEAST_WITH_WORDS ? 0 : height < TWO_LINES ? 1 : 2;
+  const lines = width < MIN_WITH_LABEL ? 0 : height < TWO_LINES ? 1 : 2;
   const inset = Math.max(2, (height - 30) / 2);
   const token = { left, right: left + Math.min(TOKEN, width - 4), top: top + inset, bottom: top + height - inset };
   return { id, left, top, right: left + width, bottom: top + height, token, lines };

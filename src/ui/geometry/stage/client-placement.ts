@@ -46,7 +46,7 @@ const STEP = 12;
 const MESSAGE = 17;
 /** What a server and what words in the way of its messages are worth in pixels. */
 const SERVER = 200;
-const WORDS = 60;
+const LABEL = 60;
 
 /** Null where nothing is free. */
 export function placeClient(problem: ClientProblem): ClientPlacement | null {
@@ -83,7 +83,7 @@ function cheaper(
         const met = tokens.filter(
           (other) => other !== to && distanceToSegment(other, middle, to) < radius * TOKEN_REACH,
         );
-        cost += SERVER * met.length + WORDS * texts.filter((text) => segmentMeetsBox(middle, to, text)).length;
+        cost += SERVER * met.length + LABEL * texts.filter((text) => segmentMeetsBox(middle, to, text)).length;
       }
       if (best && best.cost <= cost) continue;
       const edge = middle.x - token.width / 2;

@@ -69,7 +69,7 @@ const LINE_GAP = 5;
 /** The same where the words are beside the way of each message. */
 const MESSAGE_GAP = 12;
 /** Pixels that the word of a role takes at least. */
-const SHORT_WORDS = 60;
+const SHORT_LABEL = 60;
 /** Beyond this share of the ring (squared) words are out of the way of messages. */
 const OUTSIDE = 0.8;
 /** Enough to find a way for nine servers, few enough never to be felt. */
@@ -179,7 +179,7 @@ function belongs(positions: readonly Point[], id: number, slot: LabelSlot): bool
 
 /** The part of a slot in which even short words stand. */
 function surelyFilled({ left, right, top, bottom, anchor }: LabelSlot): Box {
-  const spare = Math.max(0, right - left - SHORT_WORDS);
+  const spare = Math.max(0, right - left - SHORT_LABEL);
   const before = anchor === 'start' ? 0 : anchor === 'end' ? spare : spare / 2;
   return { left: left + before, right: right - spare + before, top, bottom };
 }

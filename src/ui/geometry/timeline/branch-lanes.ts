@@ -19,7 +19,7 @@ export interface BranchLane {
 
 /** How far right of the fork the line has come down to its own height, and where its act is marked. */
 const BEND = 22;
-const ACT = 30;
+const COMMAND_OFFSET = 30;
 
 /** Lines of branches, `height` pixels each; x = 0 lies at `base`, and nothing is drawn left of `least` or right of `most`. */
 export function layOutBranchLanes(
@@ -34,7 +34,7 @@ export function layOutBranchLanes(
     const place = branches.findIndex((other) => other.id === parent);
     const start = (forkAt - base) * scale;
     const parentY = place < 0 ? null : middle(place);
-    const stop = Math.max((end.now - base) * scale, parentY === null ? start : start + ACT);
+    const stop = Math.max((end.now - base) * scale, parentY === null ? start : start + COMMAND_OFFSET);
     const isBent = parentY !== null && start >= least;
     const [from, to] = [Math.max(start, least), Math.min(stop, most)];
     return {
@@ -42,7 +42,7 @@ export function layOutBranchLanes(
       y,
       line: to <= from ? '' : isBent ? bent(from, parentY, y, to) : straight(from, to, y),
       fork: isBent && start <= most ? { x: start, y: parentY } : null,
-      actX: parentY === null ? null : seen(start + ACT),
+      actX: parentY === null ? null : seen(start + COMMAND_OFFSET),
       leaderX: leader && seen((leader.at - base) * scale),
       endX: seen(stop),
     };

@@ -32,8 +32,8 @@ const PAUSE = 1.5;
 /** Fewer are as easily counted. */
 const LEAST_RUN = 3;
 /** Of a bracket's words, and the room on either side of them. */
-const WORDS_SIZE = 13;
-const WORDS_MARGIN = 6;
+const LABEL_SIZE = 13;
+const LABEL_MARGIN = 6;
 
 /** True when half of the heartbeat rounds follow the one before at less than four pixels. */
 export function roundsAreClose(strokes: readonly TimelineMessage[], scale: number): boolean {
@@ -86,7 +86,7 @@ export const bracketPath = ({ from, to }: Bracket, y: number, foot: number): str
 
 /** What a bracket says. */
 export const bracketText = (count: number): string => `× ${count}`;
-const roomOf = (count: number): number => textWidth(bracketText(count), WORDS_SIZE) + 2 * WORDS_MARGIN;
+const roomOf = (count: number): number => textWidth(bracketText(count), LABEL_SIZE) + 2 * LABEL_MARGIN;
 
 interface Round {
   readonly x: number;

@@ -46,7 +46,7 @@ interface OverviewMark {
 
 /** Marks of one kind stand at least so many pixels apart; acts that break nothing leave room for what does. */
 const APART = 3;
-const ACTS_APART = 7;
+const COMMANDS_APART = 7;
 
 export function overviewMarks(
   marks: readonly { readonly at: Micros; readonly kind: OverviewMarkKind }[],
@@ -57,7 +57,7 @@ export function overviewMarks(
   for (const { at, kind } of marks) {
     const x = at * scale;
     const before = last.get(kind);
-    if (before !== undefined && x - before < (kind === 'act' ? ACTS_APART : APART)) continue;
+    if (before !== undefined && x - before < (kind === 'act' ? COMMANDS_APART : APART)) continue;
     last.set(kind, x);
     shown.push({ x, kind });
   }

@@ -24,7 +24,7 @@ interface Props {
 const WINDOWS = 4;
 
 /** A line for each future, moving with the timeline below it; thick for the one that is shown, as far as it is known. */
-export const BranchLanes = memo(function Lanes({ branches, shown, time, gutter }: Props) {
+export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gutter }: Props) {
   const { known, knownStrip, strip, now, base } = useLaneMoves(time);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {

@@ -15,7 +15,7 @@ export interface LogSideColumnProps {
 }
 
 /** MC-2: which members each server goes by: the latest in its log, committed or not. The rows of the grid say it too. */
-export const ConfigurationColumn = memo(function GoesBy({ ids, header, row }: LogSideColumnProps) {
+export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, header, row }: LogSideColumnProps) {
   const members = useStore((state) => state.members);
   const newest = Math.max(...members.known.map(({ index }) => index));
   const isNewest = (id: number) => {

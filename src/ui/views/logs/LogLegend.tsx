@@ -43,7 +43,7 @@ interface LegendType {
   readonly between: number;
   readonly lines: number;
 }
-const ON_A_DESK: LegendType = { size: 12.5, between: 9, lines: 1 };
+const DESKTOP_LEGEND: LegendType = { size: 12.5, between: 9, lines: 1 };
 
 const POINTERS = ['match', 'next'] as const;
 
@@ -59,13 +59,13 @@ interface LegendProps {
 }
 
 /** What the cells mean, in one line at the foot. */
-export const LogLegend = memo(function Legend(props: LegendProps) {
-  const { ids, leader, width, height, type = ON_A_DESK } = props;
+export const LogLegend = memo(function LogLegend(props: LegendProps) {
+  const { ids, leader, width, height, type = DESKTOP_LEGEND } = props;
   const judges = useStore(selectShowsVerdicts);
   const known = useStore(reaches(props, 'commitIndex'));
   const applied = useStore(reaches(props, 'lastApplied'));
   const arriving = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
-  const met = metIn(props, judges);
+  const met = findLegendItems(props, judges);
   const others: Partial<Record<Item, boolean>> = { known, applied, arriving };
   const drawn = ORDER.filter((item) => others[item] ?? met.has(item));
   return (
@@ -83,7 +83,7 @@ export const LogLegend = memo(function Legend(props: LegendProps) {
                 <i data-item={item} data-term={termColorSlot(met.get(item) ?? 0)}>
                   {item === 'removed' && <FaultGlyph kind="stop" size={11} />}
                   {item === 'snapshot' && <Hatching />}
-                  {item === 'members' && <MembersSwatch />}
+                  {item === 'members' && <ConfigurationSwatch />}
                 </i>
               )}
               {logsText.legend[item]}
@@ -94,7 +94,7 @@ export const LogLegend = memo(function Legend(props: LegendProps) {
 });
 
 const SWATCH_BOX = { x: 0.7, y: 0.7, width: 18, height: 13 };
-const MembersSwatch = () => (
+const ConfigurationSwatch = () => (
   <svg width="20" height="15">
     <path d={cutCornersPath(SWATCH_BOX)} />
   </svg>
@@ -113,7 +113,7 @@ const reaches =
     ids.some((id) => (servers[id]?.[upTo] ?? 0) >= seen.first);
 
 /** What a reader meets among the seen cells, with the highest term that is drawn so. */
-function metIn({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, number> {
+function findLegendItems({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, number> {
   const { window, snapshots, first, last } = seen;
   const met = new Map<Item, number>();
   const meet = (item: Item, term: number) => met.set(item, Math.max(term, met.get(item) ?? 0));

@@ -33,7 +33,7 @@ const look = (id: number) => (state: State) => {
 };
 
 /** The logs in front of a class: large enough for the last row. */
-export const ProjectorLogs = memo(function WallLogs() {
+export const ProjectorLogs = memo(function ProjectorLogs() {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, UNMEASURED);
   const { size, logs: window } = useStoreFields('size', 'logs');

@@ -32,7 +32,7 @@ export function storedValueText(state: State, id: number): string {
 }
 
 /** What each server would answer from its own store. The rows of the grid say it too. */
-export const StateMachineColumn = memo(function Stores({ ids, header, row }: LogSideColumnProps) {
+export const StateMachineColumn = memo(function StateMachineColumn({ ids, header, row }: LogSideColumnProps) {
   const texts = useStore(useShallow((state) => ids.map((id) => storedValueText(state, id))));
   return (
     <div className={styles.goesBy} style={{ width: STATE_MACHINE_COLUMN_WIDTH }} aria-hidden="true">

@@ -40,7 +40,7 @@ interface CellProps extends GridCellProps {
 }
 
 /** One entry of one log. How it is drawn says how safe it is; nothing lies on or behind half of its text. */
-export const EntryCell = memo(function Cell(props: CellProps) {
+export const EntryCell = memo(function EntryCell(props: CellProps) {
   const { term, text, isMembers, width, height, state, applied, selected, lit } = props;
   return (
     <div

@@ -27,20 +27,20 @@ export const Hatching = () => (
 );
 
 /** Of which log, and from which index on places are counted. */
-interface Where {
+interface RowPosition {
   readonly id: number;
   readonly seen: VisibleLogs;
   readonly base: number;
 }
 
-interface BeginningProps extends Where, Pick<GridCellProps, 'place' | 'tabIndex'> {
+interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tabIndex'> {
   readonly known: LogProgress;
   /** It covers the entries up to here; 0: there is none. */
   readonly snapshot: number;
 }
 
 /** What a log begins with where that is not drawn entry by entry: a snapshot, and what has scrolled out of sight. */
-export function LogPrefix({ id, seen, base, known, snapshot, ...cell }: BeginningProps) {
+export function LogPrefix({ id, seen, base, known, snapshot, ...cell }: LogPrefixProps) {
   const { first, folded } = seen;
   const { lastIndex, lastApplied, status } = known;
   const block = snapshot > 0 ? placeLogPrefix(seen, snapshot, base) : null;
@@ -89,7 +89,7 @@ export const useIncomingSnapshot = (id: number) =>
   useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));
 
 /** How much of a snapshot has arrived, below the places that it will take. */
-export function IncomingSnapshotBar({ id, seen, base }: Where) {
+export function IncomingSnapshotBar({ id, seen, base }: RowPosition) {
   const arriving = useIncomingSnapshot(id);
   const place = arriving && placeLogPrefix(seen, arriving.last, base);
   return (

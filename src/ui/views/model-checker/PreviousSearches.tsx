@@ -3,7 +3,7 @@ import { boundsText } from '../../../model-checker/bounds.ts';
 import { type ModelCheckEntry, asking, useAnswers } from '../../store/model-checker/index.ts';
 import { DepthProgress } from './Coverage.tsx';
 import { followUpsFor } from './follow-ups.ts';
-import { describeOutcome, queryText, startText, modelCheckerText } from './text.ts';
+import { describeOutcome, requestText, startText, modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 const MARKS = {
@@ -35,7 +35,7 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
   const [offer] = followUpsFor(answer);
   return (
     <li>
-      <h4>{queryText(query)}</h4>
+      <h4>{requestText(query)}</h4>
       <b>
         <svg width="20" height="20" viewBox="-10 -10 20 20" aria-hidden="true">
           <rect x="-9" y="-9" width="18" height="18" rx="4" />

@@ -13,7 +13,7 @@ import { ResultHeading } from './ResultHeading.tsx';
 import { followUpsFor } from './follow-ups.ts';
 import { RunActions } from './run/RunActions.tsx';
 import { RunPicture } from './run/RunPicture.tsx';
-import { countsText, describeOutcome, queryText, modelCheckerText } from './text.ts';
+import { countsText, describeOutcome, requestText, modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 const useAnswer = (id: number): ModelCheckEntry | undefined =>
@@ -29,9 +29,9 @@ export function SearchResult({ id }: { readonly id: number }) {
   const { title, detail } = describeOutcome(answer);
   return (
     <>
-      <ResultHeading kicker={queryText(query)} title={title} detail={detail}>
+      <ResultHeading kicker={requestText(query)} title={title} detail={detail}>
         {found && found.steps.length > 0 ? (
-          <RunActions start={start} run={found} title={queryText(query)} />
+          <RunActions start={start} run={found} title={requestText(query)} />
         ) : (
           <div className={styles.acts}>
             {/* By place, so that the focus stays where Stop becomes Go on. */}
@@ -78,7 +78,7 @@ export function ResultAnnouncement({ id }: { readonly id: number }) {
       {outcome &&
         (outcome.kind === 'searching'
           ? modelCheckerText.searching
-          : `${queryText(answer.query)} ${outcome.title} ${outcome.detail}`)}
+          : `${requestText(answer.query)} ${outcome.title} ${outcome.detail}`)}
     </p>
   );
 }

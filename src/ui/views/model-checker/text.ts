@@ -1,7 +1,7 @@
 /** What the page says of a search. A "no" always names what was covered, and never says "impossible". */
 import { pluralize, formatClock, formatCount } from '../../../narration/index.ts';
 import { brokenRuleText } from '../../../narration/rules/broken-rules.ts';
-import { definitionFor, queryText as questionText, statesText } from '../../../model-checker/text.ts';
+import { definitionFor, queryText, statesText } from '../../../model-checker/text.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type {
   ModelCheckBounds,
@@ -70,9 +70,9 @@ export function startText(start: ModelCheckStart): string {
   }
 }
 
-export function queryText({ start, question }: ModelCheckRequest): string {
+export function requestText({ start, question }: ModelCheckRequest): string {
   const off = start.kind === 'rule' && !start.on ? start.rule : start.off;
-  return off ? `Without ${ruleName(off)}: ${questionText(question)}` : questionText(question);
+  return off ? `Without ${ruleName(off)}: ${queryText(question)}` : queryText(question);
 }
 
 export interface SearchOutcomeText {

@@ -1,5 +1,5 @@
 import { TickOrCross } from '../../components/question/TickOrCross.tsx';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 import { HandoutFooter } from './HandoutFooter.tsx';
 import type { HandoutProps } from './Handout.tsx';
 import styles from './print.module.css';
@@ -45,7 +45,7 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
                     <ul className={styles.answers}>
                       {step.question.answers.map(({ text, right, because }, i) => (
                         <li key={i}>
-                          <TickOrCross right={right} label={right ? asking.right : asking.wrong} />
+                          <TickOrCross right={right} label={right ? questionText.right : questionText.wrong} />
                           <p>
                             {right ? <b>{text}</b> : text} <i>{because}</i>
                           </p>

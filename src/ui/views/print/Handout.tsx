@@ -43,17 +43,17 @@ export function Handout(props: HandoutProps) {
         <span className={styles.name}>{handoutText.name}</span>
       </p>
       <h1>{title}</h1>
-      {asks ? <Asking {...sheet} logs={props.logs} /> : <Telling {...props} told={sheet.told} />}
+      {asks ? <QuestionSheet {...sheet} logs={props.logs} /> : <ExplanationSheet {...props} told={sheet.told} />}
       {asks && <AnswerSheet {...props} />}
     </article>
   );
 }
 
 /** Without goal, misconception and link: they say or show how it ends. */
-function Asking({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 'logs'>) {
+function QuestionSheet({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 'logs'>) {
   return (
     <>
-      <Told told={told} />
+      <StepList told={told} />
       {logs && <PrintedLogs {...logs} />}
       {asked.map(({ text, options }, i) => (
         <section key={i} className={styles.question}>
@@ -67,15 +67,15 @@ function Asking({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 'logs'>
               <li key={i}>{option}</li>
             ))}
           </ul>
-          {options.length === 0 && <Room title={handoutText.answer} lines={1} />}
-          <Room title={handoutText.why} lines={2} />
+          {options.length === 0 && <WritingLines title={handoutText.answer} lines={1} />}
+          <WritingLines title={handoutText.why} lines={2} />
         </section>
       ))}
     </>
   );
 }
 
-function Telling({
+function ExplanationSheet({
   about,
   headline,
   cluster,
@@ -103,14 +103,14 @@ function Telling({
         {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster {...cluster} />}
       </figure>
       {logs && <PrintedLogs {...logs} />}
-      <Told told={told} />
+      <StepList told={told} />
       <HandoutFooter link={link} opens={opens} />
-      <Room title={handoutText.notes} lines={6} />
+      <WritingLines title={handoutText.notes} lines={6} />
     </>
   );
 }
 
-function Told({ told }: Pick<StudentSheet, 'told'>) {
+function StepList({ told }: Pick<StudentSheet, 'told'>) {
   if (told.length === 0) return null;
   return (
     <>
@@ -128,7 +128,7 @@ function Told({ told }: Pick<StudentSheet, 'told'>) {
 }
 
 /** Lines to write on. */
-function Room({ title, lines }: { readonly title: string; readonly lines: number }) {
+function WritingLines({ title, lines }: { readonly title: string; readonly lines: number }) {
   return (
     <div className={styles.room}>
       <b>{title}</b>

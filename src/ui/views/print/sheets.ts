@@ -10,7 +10,7 @@ import { formatClock } from '../../../narration/core/numbers.ts';
 import type { OpenScenario } from '../../store/index.ts';
 import { optionText } from '../../../content/lessons/poll-choices.ts';
 import { correctAnswerText } from '../../components/question/answers.ts';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 import { proseToPlainText } from '../../components/text/Prose.tsx';
 import { handoutText } from './text.ts';
 
@@ -65,11 +65,11 @@ function stepOfLesson({ text, task, question }: LessonStep): HandoutStep {
   return {
     time: '',
     note: proseToPlainText([text, task?.does].filter(Boolean).join(' ')),
-    question: question ? askedOnPaper(question) : null,
+    question: question ? toHandoutQuestion(question) : null,
   };
 }
 
-function askedOnPaper({ ask, prompt, because }: LessonQuestion): HandoutQuestion {
+function toHandoutQuestion({ ask, prompt, because }: LessonQuestion): HandoutQuestion {
   const answers = answersOf(prompt, because).map((answer) => ({
     ...answer,
     text: proseToPlainText(answer.text),
@@ -99,10 +99,10 @@ function answersOf(prompt: AnswerPrompt, because: string): readonly Judged[] {
 
 const mistaken = ({ misconception, because }: WrongAnswerFeedback) => ({
   right: false,
-  because: [misconception && `${asking.behind} ${misconception}`, because].filter(Boolean).join(' '),
+  because: [misconception && `${questionText.behind} ${misconception}`, because].filter(Boolean).join(' '),
 });
 
 function textOf(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
-  if (prompt.kind === 'server') return asking.servers([answer].flat().map(Number));
-  return prompt.kind === 'number' ? asking.amount(Number(answer), prompt.unit) : String(answer);
+  if (prompt.kind === 'server') return questionText.servers([answer].flat().map(Number));
+  return prompt.kind === 'number' ? questionText.amount(Number(answer), prompt.unit) : String(answer);
 }

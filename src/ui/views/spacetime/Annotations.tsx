@@ -26,7 +26,7 @@ import { LifelineCommitFlags } from './lifelines.tsx';
 import styles from './SpaceTime.module.css';
 import { spaceTimeText } from './text.ts';
 
-interface FrontProps extends AnnotatedLayerProps {
+interface AnnotationsProps extends AnnotatedLayerProps {
   readonly told: readonly PlacedStroke[];
   readonly others: readonly PlacedStroke[];
   /** Times at the edges. */
@@ -38,7 +38,7 @@ interface FrontProps extends AnnotatedLayerProps {
 const MOST_GLYPHS = 40;
 
 /** What is read: glyphs in the middle of messages, words beside them and beside events, the ring of the selection. */
-export const Annotations = memo(function Front(props: FrontProps) {
+export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   const { story, ids, layout, compact } = props;
   const size = compact ? 13 : 15;
   const { glyphs, ignored, texts, taken } = useMemo(() => arrange(props, size), [props, size]);
@@ -86,7 +86,7 @@ interface Text {
 }
 
 /** The story comes first, then what happened, then messages by how much they tell. */
-function arrange(props: FrontProps, size: number) {
+function arrange(props: AnnotationsProps, size: number) {
   const { told, others, story, ids, layout, base, scale, seenFrom, seenTo, at, viewAs, compact, bare, firstWrite } =
     props;
   const { unit, bullet, row } = layout;
@@ -168,7 +168,7 @@ function arrange(props: FrontProps, size: number) {
 
   const first = placeGlyphs([...told].filter(inView).sort(nearest), now, unit, taken);
   say(events);
-  say(wordsOf(first, unit));
+  say(labelsOf(first, unit));
   if (!bare) {
     say(happened);
     say(
@@ -183,12 +183,12 @@ function arrange(props: FrontProps, size: number) {
     );
   }
   const second = placeGlyphs([...few].sort(nearest).slice(0, MOST_GLYPHS), now, unit, taken);
-  if (!bare) say(wordsOf(second, unit));
+  if (!bare) say(labelsOf(second, unit));
   return { glyphs: [...second, ...first], ignored, texts, taken };
 }
 
 /** Routine is named once a round, whatever else as often as there is room. */
-function wordsOf(glyphs: readonly PlacedGlyph[], unit: number) {
+function labelsOf(glyphs: readonly PlacedGlyph[], unit: number) {
   const said = new Set<string>();
   return glyphs.flatMap(({ placed: { stroke, a, b }, at, isNow }) => {
     const round = `${stroke.kind} ${stroke.from} ${stroke.sentAt}`;
@@ -223,7 +223,7 @@ const rowOf = ({ server, args }: TimelineMark): number => {
 };
 
 /** Where bullets stand: a new term begins there, or somebody asks first. */
-function bulletsOf({ diagram, ids, layout, base, scale }: FrontProps): readonly Point[] {
+function bulletsOf({ diagram, ids, layout, base, scale }: AnnotationsProps): readonly Point[] {
   const rowY = (server: number) => (ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.row) : undefined);
   const asks = preVoteSigns(diagram.strokes, (at) => (at - base) * scale, rowY);
   const terms = ids.flatMap((id, i) => {
@@ -238,4 +238,5 @@ function bulletsOf({ diagram, ids, layout, base, scale }: FrontProps): readonly 
 }
 
 /** The dot of an event knows at which client it happened. */
-const dotOf = ({ diagram }: FrontProps, row: EventRow) => diagram.dots.find(({ event }) => event === row.id) ?? row;
+const dotOf = ({ diagram }: AnnotationsProps, row: EventRow) =>
+  diagram.dots.find(({ event }) => event === row.id) ?? row;

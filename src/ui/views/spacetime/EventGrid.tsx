@@ -8,7 +8,7 @@ import { plainText, sentenceOf, spokenSentence } from '../../../narration/index.
 import { actions, type TimelineEvent, type Selection, useStore } from '../../store/index.ts';
 import { type RovingCell, useSparseRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { useRowHeader } from '../../components/timeline/server-rows.tsx';
-import { timelineText as timelineWords } from '../../components/timeline/text.ts';
+import { timelineText } from '../../components/timeline/text.ts';
 import { ClientHead } from './ClientRow.tsx';
 import type { SpaceTimeData, DiagramEvent } from './diagram.ts';
 import { bringIntoView, holdWindow, panBy, visibleWindow } from './viewport.ts';
@@ -19,7 +19,7 @@ import { spaceTimeText } from './text.ts';
 
 interface Props {
   readonly diagram: SpaceTimeData;
-  /** Of servers, and `CLIENT` when it has a row. */
+  /** Of servers, and `CLIENT_ROW_ID` when it has a row. */
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
   /** The sides of a partition cannot be hatched. */
@@ -177,7 +177,7 @@ const Head = memo(function Head(props: { id: number; layout: DiagramLayout; lett
   const { token, gutter, row } = layout;
   return (
     <>
-      <span className="visually-hidden">{timelineWords.server(id, role, status, term, '')}</span>
+      <span className="visually-hidden">{timelineText.server(id, role, status, term, '')}</span>
       <svg width={gutter} height={row} aria-hidden="true">
         {letters && letter !== '' && gutter > 80 && (
           <text className={styles.side} x="10" y={row / 2 + 5}>

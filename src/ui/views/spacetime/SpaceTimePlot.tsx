@@ -30,7 +30,7 @@ export interface SpaceTimePlotProps extends AnnotatedLayerProps {
 const NOTE_ROOM = 220;
 
 /** The moving picture right of the servers; pointers alone look at it, the grid carries names and focus. */
-export const SpaceTimePlot = memo(function Plot(props: SpaceTimePlotProps) {
+export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
   const { placed, width, window, follows, focusRing } = props;
   const { diagram, bands, story, ids, layout, base, scale, at, viewAs, compact, bare, firstWrite } = props;
   const { header, row } = layout;
@@ -97,7 +97,10 @@ export const SpaceTimePlot = memo(function Plot(props: SpaceTimePlotProps) {
         <ElectionTimerLines {...places} story={story} at={at} />
         <LifelineMarks {...drawing} />
         {clientY !== null && <ClientRow {...drawing} bare={bare} />}
-        <CutWords bands={saidOfCuts.filter((band) => band.at > seenFrom)} x={(band) => (band.at - base) * scale} />
+        <PartitionLabels
+          bands={saidOfCuts.filter((band) => band.at > seenFrom)}
+          x={(band) => (band.at - base) * scale}
+        />
         <Annotations {...telling} told={told} others={others} seenFrom={seenFrom} seenTo={seenFrom + window.span} />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
       </SlidingStrip>
@@ -114,7 +117,7 @@ export const SpaceTimePlot = memo(function Plot(props: SpaceTimePlotProps) {
       </div>
       <svg className={lines.still} width={1} height={layout.height}>
         <g transform={`translate(0 ${header})`}>
-          <CutWords
+          <PartitionLabels
             bands={saidOfCuts.filter(({ at: cut, until }) => cut <= seenFrom && until > seenFrom)}
             x={() => 0}
           />
@@ -154,7 +157,7 @@ function useStrips({ base, scale, width, window, follows }: SpaceTimePlotProps) 
 const NO_BANDS: readonly TimelineBand[] = [];
 
 /** Where a cut begins, or at the left edge as long as it lasts. */
-function CutWords({
+function PartitionLabels({
   bands,
   x,
 }: {

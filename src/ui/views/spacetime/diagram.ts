@@ -61,7 +61,7 @@ export const diagramPointOf = (
       : diagramRowY(ids.indexOf(server), layout.row),
 });
 export interface DiagramEvent {
-  /** Or `CLIENT`. */
+  /** Or `CLIENT_ROW_ID`. */
   readonly server: number;
   readonly atClient?: number;
   readonly at: Micros;

@@ -20,14 +20,14 @@ import { spaceTimeText } from './text.ts';
 const unknown = (id: number, viewAs: number) => ({ 'data-unknown': (viewAs > 0 && viewAs !== id) || undefined });
 
 export type LifelineLayout = Pick<DiagramLayout, 'row' | 'leader' | 'candidate' | 'follower'>;
-interface LivesProps extends Omit<DiagramLayerProps, 'layout'> {
+interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
   readonly layout: LifelineLayout;
   /** What is known last goes on until then. */
   readonly until: Micros;
 }
 
 /** The lives of the servers. */
-export const Lifelines = memo(function Lives(props: LivesProps) {
+export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
   const { diagram, ids, layout, base, scale, until, viewAs } = props;
   const { from, lives } = diagram;
   const heights = { ...layout, paused: layout.candidate / 2 };
@@ -45,7 +45,14 @@ export const Lifelines = memo(function Lives(props: LivesProps) {
 });
 
 /** What stands on the lives: new terms and faults, who asks first, and snapshots. */
-export const LifelineMarks = memo(function Marks({ diagram, ids, layout, base, scale, viewAs }: DiagramLayerProps) {
+export const LifelineMarks = memo(function LifelineMarks({
+  diagram,
+  ids,
+  layout,
+  base,
+  scale,
+  viewAs,
+}: DiagramLayerProps) {
   const { from, to, lives, marks, strokes } = diagram;
   const { bullet, row } = layout;
   const x = (at: Micros) => (at - base) * scale;
@@ -84,7 +91,7 @@ interface CommitsProps extends DiagramLayerProps {
 }
 
 /** A flag where a server learnt that entries are committed, with the index while there is room. */
-export const LifelineCommitFlags = memo(function Commits({
+export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   diagram,
   ids,
   layout,

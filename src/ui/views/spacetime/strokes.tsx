@@ -20,7 +20,7 @@ interface StrokesProps {
 }
 
 /** Messages, and where they were lost. */
-export const MessageStrokes = memo(function Strokes({ strokes, look, ahead }: StrokesProps) {
+export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahead }: StrokesProps) {
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
   const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
   return (
@@ -32,7 +32,7 @@ export const MessageStrokes = memo(function Strokes({ strokes, look, ahead }: St
 });
 
 /** The highlight of a story: around its messages, and around events that no message of it leads to. */
-export const CausalChainHalo = memo(function Halo(
+export const CausalChainHalo = memo(function CausalChainHalo(
   props: DiagramCoordinates & { told: readonly PlacedStroke[]; story: HighlightedChain | null },
 ) {
   const { told, story, ids, layout } = props;
@@ -59,7 +59,7 @@ interface Timer {
 const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : 0);
 
 /** Election timers of whom the reader looks at: from where it was set to where it runs out, a line below the life. */
-export const ElectionTimerLines = memo(function Timers(
+export const ElectionTimerLines = memo(function ElectionTimerLines(
   props: DiagramCoordinates & { readonly story: HighlightedChain | null; readonly at: Micros },
 ) {
   const { ids, layout, base, scale, story, at } = props;

@@ -41,10 +41,10 @@ import { selectAnimatesRoles, selectStagePace, selectPausedTime, useVisibleMessa
 import { stageText } from './text.ts';
 
 /** Fetched as soon as there is time, so that the tool has its card when it is taken. */
-const loadMembersCard = async () => (await import('./membership/MembershipCard.tsx')).MembershipCard;
-const MembersCard = later(loadMembersCard);
-const AtHand = later(async () => (await import('./controls/ContextActions.tsx')).ContextActions);
-const ThingMenu = later(async () => (await import('./controls/ContextMenu.tsx')).ContextMenu);
+const loadMembershipCard = async () => (await import('./membership/MembershipCard.tsx')).MembershipCard;
+const MembershipCard = later(loadMembershipCard);
+const ContextActions = later(async () => (await import('./controls/ContextActions.tsx')).ContextActions);
+const ContextMenu = later(async () => (await import('./controls/ContextMenu.tsx')).ContextMenu);
 
 /** The stage on a desk of 1440 x 900: what is drawn before the box has been measured. */
 const UNMEASURED = { width: 1020, height: 520 };
@@ -52,7 +52,7 @@ const selectPlanned = ({ members }: State) => plannedConfiguration(members);
 const NO_GROUPS: readonly never[] = [];
 const NOBODY_MOVED: ReadonlyMap<number, Point> = new Map();
 /** Wall milliseconds for which a refusal is told. */
-const SAID_FOR = 6000;
+const NOTICE_DURATION = 6000;
 /** From so many servers on, messages are drawn for the selection only. */
 const BIG = 26;
 
@@ -168,13 +168,16 @@ export function Stage() {
 
   useEffect(() => {
     if (said.sentence === '') return;
-    const timer = setTimeout(() => setSaid({ ...said, sentence: '' }), SAID_FOR);
+    const timer = setTimeout(() => setSaid({ ...said, sentence: '' }), NOTICE_DURATION);
     return () => clearTimeout(timer);
   }, [said]);
 
   // When the cluster stands there and nothing else is to do.
   const started = useStore((state) => state.run !== null);
-  useEffect(() => (started ? whenIdle(() => Promise.all([preloadMenu(), loadMembersCard()])) : undefined), [started]);
+  useEffect(
+    () => (started ? whenIdle(() => Promise.all([preloadMenu(), loadMembershipCard()])) : undefined),
+    [started],
+  );
   useEffect(() => onAnimationFrame(() => movers.write()), [movers]);
   useEffect(wakeAnimationLoop, [playing, rest, servers, messages]);
 
@@ -240,7 +243,7 @@ export function Stage() {
           playing || thing.kind !== 'message' ? null : void runDefaultAction(thing, world).then(say)
         }
       />
-      <AtHand
+      <ContextActions
         arrangement={arrangement}
         selection={selection}
         world={world}
@@ -257,9 +260,9 @@ export function Stage() {
           <StageToolbar note={isBesideTools ? note : ''} />
         </div>
       )}
-      {changes && <MembersCard wanted={wanted} onWant={setWanted} bare={bare} />}
+      {changes && <MembershipCard wanted={wanted} onWant={setWanted} bare={bare} />}
       {menu && (
-        <ThingMenu
+        <ContextMenu
           key={`${menu.at.x} ${menu.at.y}`}
           thing={menu.thing}
           world={world}

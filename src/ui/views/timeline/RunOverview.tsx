@@ -33,15 +33,15 @@ interface Props {
 }
 
 /** By hand a run takes a millisecond for each choice. */
-const BY_HAND = 12_000;
+const MANUAL_CLOCK_SPAN = 12_000;
 const selectSpan = ({ end, clock, manual }: State) =>
-  overviewSpan(Math.max(end.now, clock), manual ? BY_HAND : undefined);
+  overviewSpan(Math.max(end.now, clock), manual ? MANUAL_CLOCK_SPAN : undefined);
 
 /**
  * The whole run under the timeline: terms as bands, who led, elections, faults, writes, commits, violations, bookmarks, and what of
  * it the timeline shows as a frame. It is the page's slider through time.
  */
-export const RunOverview = memo(function WholeRun({ layout, time }: Props) {
+export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
   const height = layout.overview;
   const { width } = time;
   const timeline = useWholeRunTimeline();

@@ -62,7 +62,7 @@ const selectStill = ({ playing, clock }: State) => (playing ? NaN : clock);
 const NEAR = 10;
 
 /** The moving picture right of the row heads. Pointers only: the grid of the timeline carries names and focus. */
-export const TimelinePlot = memo(function Plot({
+export const TimelinePlot = memo(function TimelinePlot({
   rows: { layout, ids },
   time,
   tiles,

@@ -8,7 +8,7 @@ import styles from '../../components/timeline/Timeline.module.css';
 import { timelineText } from '../../components/timeline/text.ts';
 
 /** What stands still over the moving strips: the term of each row at the left edge; -1 where it has none. */
-export const EdgeTermBullets = memo(function Still({
+export const EdgeTermBullets = memo(function EdgeTermBullets({
   layout,
   edgeTerms,
 }: {
@@ -36,7 +36,11 @@ export const EdgeTermBullets = memo(function Still({
 });
 
 /** Through the eyes of one server: the other rows step back, for it cannot know them. */
-export const DimmedRows = memo(function Unseen(props: { layout: RowLayout; ids: readonly number[]; width: number }) {
+export const DimmedRows = memo(function DimmedRows(props: {
+  layout: RowLayout;
+  ids: readonly number[];
+  width: number;
+}) {
   const { layout, ids, width } = props;
   const { row, header, height } = layout;
   const viewAs = useStore((state) => state.viewAs);
@@ -52,7 +56,7 @@ export const DimmedRows = memo(function Unseen(props: { layout: RowLayout; ids: 
 });
 
 /** The rows of what has not happened yet. */
-export const FutureRows = memo(function Dotted({ layout, width }: { layout: RowLayout; width: number }) {
+export const FutureRows = memo(function FutureRows({ layout, width }: { layout: RowLayout; width: number }) {
   const { row, header, visible, height } = layout;
   return (
     <svg className={lines.still} width={width} height={height}>

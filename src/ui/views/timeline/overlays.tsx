@@ -28,7 +28,13 @@ const SIZE = 13;
 const LEAST_ROW = 36;
 
 /** Under a leader's bar: where it committed, and up to which index while there is room. */
-export const TimelineCommitFlags = memo(function Commits({ tiles, base, scale, ids, row }: TimelineLayerProps) {
+export const TimelineCommitFlags = memo(function TimelineCommitFlags({
+  tiles,
+  base,
+  scale,
+  ids,
+  row,
+}: TimelineLayerProps) {
   const { lines, words } = useMemo(() => {
     const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
       const y = timelineRowY(ids, row, server);
@@ -66,7 +72,7 @@ interface RingsProps extends Pick<TimelineLayerProps, 'base' | 'scale' | 'row'> 
 }
 
 /** Focus and selection, drawn on the moving strip. */
-export const TimelineRings = memo(function Rings({ rings, base, scale, row }: RingsProps) {
+export const TimelineRings = memo(function TimelineRings({ rings, base, scale, row }: RingsProps) {
   return rings.map((ring) => {
     const x = (ring.at - base) * scale;
     const y = ring.row < 0 ? -13 : (ring.row + 0.5) * row;
@@ -103,7 +109,7 @@ export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: num
 });
 
 /** The story of the selected event: its causes and effects with a halo, and the messages between them in full. */
-export const CausalChainOverlay = memo(function Chain(
+export const CausalChainOverlay = memo(function CausalChainOverlay(
   props: TimelineLayerProps & { readonly chain: readonly EventRow[] },
 ) {
   const { chain, tiles, base, scale, ids, row } = props;

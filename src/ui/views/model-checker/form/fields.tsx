@@ -4,7 +4,7 @@ import { formatCount } from '../../../../narration/index.ts';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-interface TypedProps extends Pick<ComponentProps<'input'>, 'className' | 'inputMode' | 'placeholder'> {
+interface ParsedFieldProps extends Pick<ComponentProps<'input'>, 'className' | 'inputMode' | 'placeholder'> {
   readonly label: string;
   readonly text: string;
   /** Takes what is typed and answers '', or says why not. */
@@ -12,7 +12,7 @@ interface TypedProps extends Pick<ComponentProps<'input'>, 'className' | 'inputM
 }
 
 /** What cannot be taken stays in the field beside the reason, and keeps the form from being sent. */
-export function ParsedField({ label, text, take, ...input }: TypedProps) {
+export function ParsedField({ label, text, take, ...input }: ParsedFieldProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ readonly text: string; readonly problem: string } | null>(null);
   const problem = draft?.problem ?? '';
@@ -40,7 +40,7 @@ export function ParsedField({ label, text, take, ...input }: TypedProps) {
   );
 }
 
-interface WholeProps {
+interface IntegerFieldProps {
   readonly label: string;
   readonly value: number;
   readonly min: number;
@@ -50,7 +50,7 @@ interface WholeProps {
   readonly onChange: (value: number) => void;
 }
 
-export function IntegerField({ label, value, min, max, mayBeEmpty = false, onChange }: WholeProps) {
+export function IntegerField({ label, value, min, max, mayBeEmpty = false, onChange }: IntegerFieldProps) {
   const take = (text: string): string => {
     const isEmpty = mayBeEmpty && ['', queryFormText.any].includes(text.trim().toLowerCase());
     const figure = parseTypedNumber(text);

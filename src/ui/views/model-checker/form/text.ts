@@ -1,4 +1,4 @@
-/** The words of the form. A question's own words stand around its fields, in `Questions.tsx`. */
+/** The words of the form. A question's own words stand around its fields, in `CommonQueries.tsx`. */
 export const queryFormText = {
   form: 'Question and bounds',
   from: 'From',

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { OverlayPage, PageLoadStatus } from '../../../components/page/OverlayPage.tsx';
 import { brokenRuleText } from '../../../../narration/rules/broken-rules.ts';
 import { game, useGame } from '../../../store/model-checker/index.ts';
-import { GameRound } from './GameRound.tsx';
+import { GameRoundView } from './GameRoundView.tsx';
 import { gameText } from './text.ts';
 import frame from '../model-checker.module.css';
 import styles from './Game.module.css';
@@ -45,7 +45,7 @@ export function Game() {
               );
             })}
           </ol>
-          <GameRound round={round} />
+          <GameRoundView round={round} />
         </div>
       )}
     </OverlayPage>

@@ -65,8 +65,8 @@ export function StepDiagram(props: {
         stub(LEAVES, choice.flight.from, choice.flight.to, choice.do === 'lose')}
       {after.servers.map((server, i) => (
         <svg key={server.id} y={y(server.id)}>
-          <Life server={before.servers[i]} from={0} to={changesAt(server.id)} />
-          <Life server={server} from={changesAt(server.id)} to={100} />
+          <StepLifeline server={before.servers[i]} from={0} to={changesAt(server.id)} />
+          <StepLifeline server={server} from={changesAt(server.id)} to={100} />
         </svg>
       ))}
       {request &&
@@ -79,13 +79,13 @@ export function StepDiagram(props: {
       {after.servers.map(
         ({ id, term }) => hasNewTerm(id) && mark(changesAt(id), id, <TermBulletShape term={term} radius={10.5} />),
       )}
-      {'server' in choice && mark(ARRIVES, choice.server, <Act act={choice.do} />)}
+      {'server' in choice && mark(ARRIVES, choice.server, <StepAction act={choice.do} />)}
     </svg>
   );
 }
 
 /** As on the timeline: a line for a follower, a dashed bar for a candidate, a full one for a leader. */
-function Life({
+function StepLifeline({
   server,
   from,
   to,
@@ -109,7 +109,7 @@ function Life({
 }
 
 /** A timer needs no mark: what it changes has one. */
-function Act({ act }: { readonly act: ModelChoice['do'] }) {
+function StepAction({ act }: { readonly act: ModelChoice['do'] }) {
   if (act === 'timeout') return null;
   if (act !== 'crash' && act !== 'restart') return <path className={styles.asked} d="M-7,-20h14l-7,11z" />;
   return (

@@ -23,7 +23,7 @@ export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluste
   );
 }
 
-/** The last entries of their logs, row by row beside `Names`. */
+/** The last entries of their logs, row by row beside `ClusterServers`. */
 export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readonly columns: RunLogColumns }) {
   const { servers, longest } = props.cluster;
   const { count, pitch, hasCommands } = props.columns;

@@ -1,6 +1,6 @@
 import type { PendingDecision } from '../../../components/quorum/pending-decisions.ts';
 import { QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
-import { groupRows } from '../../../components/quorum/rows.ts';
+import { quorumGridRows } from '../../../components/quorum/rows.ts';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { type QuorumRow, quorumRows } from '../../../../narration/index.ts';
 import { PanelSection, SelectionTitle } from '../shared/parts.tsx';
@@ -48,7 +48,7 @@ export function QuorumSection({ decision, isPart = false, isDone = false }: Prop
   const lead = isJoint ? words.both : words.majority;
   const grid = (
     <>
-      <QuorumGrid label={title} rows={groupRows(configuration, agreed, term)} />
+      <QuorumGrid label={title} rows={quorumGridRows(configuration, agreed, term)} />
       {isJoint && <WhyBoth {...decision} />}
     </>
   );

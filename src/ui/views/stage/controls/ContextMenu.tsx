@@ -10,7 +10,7 @@ import styles from '../Stage.module.css';
 import type { StageTarget, StageActionContext } from './targets.ts';
 import { stageText } from '../text.ts';
 
-interface ThingMenuProps {
+interface ContextMenuProps {
   readonly thing: StageTarget;
   readonly world: StageActionContext;
   readonly at: { readonly x: number; readonly y: number };
@@ -22,7 +22,7 @@ interface ThingMenuProps {
 }
 
 /** What can be done to a server, a client, a message or a link; everything here is also a button in the side panel. */
-export function ContextMenu({ thing, world, at, chosen, onClose, say }: ThingMenuProps) {
+export function ContextMenu({ thing, world, at, chosen, onClose, say }: ContextMenuProps) {
   const [asking, setAsking] = useState(chosen?.act.kind === 'ask' ? chosen.act : null);
   const hasPages = useStore(selectHasPages);
   const entries = [...menuActionsFor(thing, world), ...(hasPages ? modelCheckQueriesFor(thing) : [])];
@@ -53,7 +53,7 @@ export function ContextMenu({ thing, world, at, chosen, onClose, say }: ThingMen
   );
 }
 
-interface OthersProps extends Pick<ThingMenuProps, 'at' | 'onClose' | 'say'> {
+interface OthersProps extends Pick<ContextMenuProps, 'at' | 'onClose' | 'say'> {
   readonly command: CatalogCommand;
   readonly args: CommandArgs;
   readonly size: number;

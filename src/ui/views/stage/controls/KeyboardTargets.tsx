@@ -22,7 +22,7 @@ const arrows: Readonly<Record<string, Point>> = {
   ArrowDown: { x: 0, y: 1 },
 };
 
-interface ThingsProps extends StageContent {
+interface KeyboardTargetsProps extends StageContent {
   readonly pace: StagePace;
   readonly onMenu: (thing: StageTarget, element: HTMLElement) => void;
   /** Enter on what is selected already: its act. */
@@ -33,9 +33,9 @@ interface ThingsProps extends StageContent {
  * The stage for keyboard and assistive technology: one tab stop, a real button for each server and, when there is time
  * to reach them, for each message. The picture itself is hidden from them.
  */
-export function KeyboardTargets(props: ThingsProps) {
+export function KeyboardTargets(props: KeyboardTargetsProps) {
   const { selection, movers, onMenu, onEnter } = props;
-  const things = useNamedThings(props);
+  const things = useNamedTargets(props);
   const [stop, setStop] = useState('');
   const keys = things.map(({ thing }) => targetKey(thing));
   const tabStop = keys.includes(stop) ? stop : keys[0];
@@ -94,7 +94,7 @@ export function KeyboardTargets(props: ThingsProps) {
   );
 }
 
-interface NamedThing {
+interface NamedTarget {
   readonly thing: StageTarget;
   readonly name: string;
   /** Middle of the button. */
@@ -109,7 +109,7 @@ const MESSAGE = { width: 44, height: 44 };
 const ORIGIN: Point = { x: 0, y: 0 };
 
 /** Servers in id order, the clients, then, while there is time to reach them, messages by arrival; each with its sentence. */
-function useNamedThings(props: ThingsProps): readonly NamedThing[] {
+function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
   const { arrangement, cluster, messages, selection, pace, eyes } = props;
   const rest = useStore(selectPausedTime);
   const timers = useTimerShares(rest, cluster.servers);
@@ -118,7 +118,7 @@ function useNamedThings(props: ThingsProps): readonly NamedThing[] {
     const { positions, ring, clients } = arrangement;
     // Names say no more than these eyes see.
     const { viewAs, beliefs } = eyes;
-    const things = cluster.servers.slice(1).map((server): NamedThing => {
+    const things = cluster.servers.slice(1).map((server): NamedTarget => {
       const { id } = server;
       const { role = [], line = [] } = beliefs.get(id) ?? {};
       const name =

@@ -53,17 +53,21 @@ export function SelectionActions(props: SelectionActionsProps) {
   // The last ones give way where room is short. Reading can: the row of tools has it too.
   if (kind === 'server') offers.sort((a, b) => Number(a.id === 'read') - Number(b.id === 'read'));
   if (!embedded) offers.push(...modelCheckQueriesFor(selection));
-  return offers.length > 0 && <Acts key={stageText.thing(selection)} {...props} thing={selection} offers={offers} />;
+  return (
+    offers.length > 0 && <ActionButtons key={stageText.thing(selection)} {...props} thing={selection} offers={offers} />
+  );
 }
 
 /** Its button on the stage. */
-const selectedThing = () => document.querySelector<HTMLElement>('[data-thing][data-selected]');
+const selectedTarget = () => document.querySelector<HTMLElement>('[data-thing][data-selected]');
 
 const NOTHING: readonly ActionButtonSize[] = [];
 /** As wide as the style sheet makes the cap of a key with the gap before it. */
 const CAP = 24;
 
-function Acts(props: SelectionActionsProps & { readonly thing: StageTarget; readonly offers: readonly StageAction[] }) {
+function ActionButtons(
+  props: SelectionActionsProps & { readonly thing: StageTarget; readonly offers: readonly StageAction[] },
+) {
   const { arrangement, barriers, world, thing, offers, onAsk, say, onPlace } = props;
   const toolbar = useRef<HTMLDivElement>(null);
   const [buttons, setButtons] = useState(NOTHING);
@@ -101,7 +105,7 @@ function Acts(props: SelectionActionsProps & { readonly thing: StageTarget; read
     if (at < 0 || document.activeElement !== document.body) return;
     const next = names.split(',')[at];
     if (next !== undefined && !among.includes(next)) toolbar.current?.querySelectorAll('button')[at]?.focus();
-    else focusPassively(selectedThing());
+    else focusPassively(selectedTarget());
   }, [names]);
   useEffect(() => () => void (pressed.current && recoverFocus()), []);
 
@@ -109,7 +113,7 @@ function Acts(props: SelectionActionsProps & { readonly thing: StageTarget; read
     if (moveRovingFocus(event, 'button:not([data-spare])', 'horizontal') || event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
-    selectedThing()?.focus();
+    selectedTarget()?.focus();
   };
   return (
     <div

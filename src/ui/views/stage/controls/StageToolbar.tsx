@@ -12,13 +12,13 @@ const DRAWN = ['select', 'partition', 'cut'] as const;
 
 type Tool = State['tool'];
 
-interface ToolsProps {
+interface StageToolbarProps {
   /** How the chosen tool works, or why nothing came of it: stands in the place of the network's figures. */
   readonly note: string;
 }
 
 /** What the pointer does on the stage, a client's write or read, and what the network is like. */
-export function StageToolbar({ note }: ToolsProps) {
+export function StageToolbar({ note }: StageToolbarProps) {
   const { tool: current, network, manual } = useStoreFields('tool', 'network', 'manual');
   const { latency, jitter, loss } = network.dials;
   const milliseconds = (micros: number) => Math.round(micros / 100) / 10;

@@ -18,7 +18,7 @@ import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
-import { routeBetween } from '../network/MessagesInFlight.tsx';
+import { routeBetween } from '../layout/message-routes.ts';
 import type { StageTarget } from './targets.ts';
 
 /** Between the buttons, and between them and all else. */
@@ -75,13 +75,13 @@ export function placeActions(
     if (count < LEAST) return null;
     const first = buttons.slice(0, count);
     return (
-      shown(false, count, placeAtThing(thing, first, around) ?? placeAtFoot(thing, first, around)) ?? fewer(count - 1)
+      shown(false, count, placeAtTarget(thing, first, around) ?? placeAtFoot(thing, first, around)) ?? fewer(count - 1)
     );
   };
   // Their keys are the first to go, then the last of them: Inspect has all.
   return (
-    shown(true, all, placeAtThing(thing, whole, around)) ??
-    shown(false, all, placeAtThing(thing, buttons, around)) ??
+    shown(true, all, placeAtTarget(thing, whole, around)) ??
+    shown(false, all, placeAtTarget(thing, buttons, around)) ??
     shown(true, all, placeAtFoot(thing, whole, around)) ??
     shown(false, all, placeAtFoot(thing, buttons, around)) ??
     fewer(all - 1)
@@ -91,7 +91,7 @@ export function placeActions(
 type Place = Omit<ActionsPlacement, 'caps' | 'count'>;
 type Size = Omit<ActionButtonSize, 'cap'>;
 
-function placeAtThing(thing: StageTarget, buttons: readonly Size[], around: Around): Place | null {
+function placeAtTarget(thing: StageTarget, buttons: readonly Size[], around: Around): Place | null {
   const { arrangement, taken } = around;
   const { frame, positions, ring, texts, band, links, clients } = arrangement;
   const tokens = positions.slice(1);

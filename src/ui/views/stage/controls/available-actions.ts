@@ -37,7 +37,7 @@ export interface StageAction {
 export const menuActionsFor = (thing: StageTarget, world: StageActionContext): StageAction[] =>
   availableActionsFor(thing, world)
     .flatMap((offer) =>
-      thing.kind === 'server' ? [offer, ...unsafeOffers(offer.id, { server: thing.server })] : [offer],
+      thing.kind === 'server' ? [offer, ...unsafeActions(offer.id, { server: thing.server })] : [offer],
     )
     .concat(thing.kind === 'client' ? linksOfClient(thing.client, world) : []);
 
@@ -50,18 +50,18 @@ export function availableActionsFor(thing: StageTarget, world: StageActionContex
       const args = { server: thing.server };
       const server = servers[thing.server];
       const offered = server ? commands.filter(({ id }) => isOfferedForServer(id, server)) : [];
-      return [...offered.map((command) => offerOf(command, args)), ...ofServer(thing.server, world)];
+      return [...offered.map((command) => toStageAction(command, args)), ...ofServer(thing.server, world)];
     }
     case 'message': {
       const message = messages.find(({ id }) => id === thing.message);
       const offered = message ? commands.filter(({ id }) => isOfferedForMessage(id, message)) : commands;
-      return offered.map((command) => offerOf(command, { message: thing.message }));
+      return offered.map((command) => toStageAction(command, { message: thing.message }));
     }
     case 'client':
       return ofClient(world);
     case 'link':
       return commandsForLink(network, thing.from, thing.to).map(({ command: name, args, label }) => ({
-        ...offerOf({ ...findCommand(name)!, label }, args),
+        ...toStageAction({ ...findCommand(name)!, label }, args),
         id: `${name} ${Object.values(args).join(' ')}`,
       }));
   }
@@ -78,14 +78,14 @@ export function modelCheckQueriesFor(thing: StageTarget): StageAction[] {
 }
 
 /** A command that needs more than the thing asks for it. */
-function offerOf(command: CatalogCommand, args: CommandArgs): StageAction {
+function toStageAction(command: CatalogCommand, args: CommandArgs): StageAction {
   const { id, label, key } = command;
   return extraParameterOf(command, args)
     ? { id, label: `${label}…`, key, act: { kind: 'ask', command, args } }
     : { id, label, key, act: { kind: 'command', name: id, args } };
 }
 
-const unsafeOffers = (name: string, given: CommandArgs): StageAction[] =>
+const unsafeActions = (name: string, given: CommandArgs): StageAction[] =>
   unsafeVariants(name, given).map(({ args, label }) => ({
     id: label,
     label,

@@ -43,8 +43,8 @@ interface Clicked {
   readonly arrangement: Pick<Arrangement, 'positions' | 'ring'>;
   readonly playing: boolean;
 }
-/** The dial lies outside this many radii. */
-const DIAL = 1.1;
+/** The timer ring starts this many token radii from the center. */
+const TIMER_RING = 1.1;
 
 /** The obvious act of a double click; '' when there was nothing to do or it was done, else why not. */
 export function runDefaultAction(
@@ -56,18 +56,18 @@ export function runDefaultAction(
   if (thing.kind === 'client') actions.openDialog('write');
   if (thing.kind === 'link' || thing.kind === 'client') return Promise.resolve('');
   const { server } = thing;
-  const onDial = clicked ? actOnDial(server, servers, clicked) : undefined;
+  const onDial = clicked ? actOnTimerRing(server, servers, clicked) : undefined;
   return actions.command(onDial ?? (servers[server]?.status === 'down' ? 'restart' : 'crash'), { server });
 }
 
 /** While time stands still the ring around a server is a button of its own: its timer runs out. */
-function actOnDial(
+function actOnTimerRing(
   id: number,
   servers: StageActionContext['servers'],
   { at, arrangement, playing }: Clicked,
 ): string | undefined {
   const server = servers[id];
   const middle = arrangement.positions[id];
-  if (playing || !server || !middle || distance(at, middle) <= DIAL * arrangement.ring.radius) return undefined;
+  if (playing || !server || !middle || distance(at, middle) <= TIMER_RING * arrangement.ring.radius) return undefined;
   return ['timeout', 'checkQuorum'].find((act) => isOfferedForServer(act, server));
 }

@@ -1,6 +1,6 @@
 /** What the pointer means on the stage: select, act, drag a token, draw a lasso, cut links, open a menu (design §5.1). */
 import { useRef, useState, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
-import { pointerPositionIn as pointOf } from '../../../components/pointer-position.ts';
+import { pointerPositionIn } from '../../../components/pointer-position.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { targetsAt } from '../../../geometry/stage/hit-testing.ts';
 import { distance, type Point } from '../../../geometry/plane.ts';
@@ -93,7 +93,7 @@ export function useGestures(input: GestureInput) {
     onPointerDown(event: PointerEvent<HTMLElement>) {
       if (event.isPrimary) spent.current = false;
       if (event.button !== 0 || !event.isPrimary || isControl(event)) return;
-      const at = pointOf(event);
+      const at = pointerPositionIn(event);
       const first = under(at, event)[0] ?? null;
       const server = first?.kind === 'server' ? first.server : 0;
       const position = positions[server] ?? at;
@@ -119,7 +119,7 @@ export function useGestures(input: GestureInput) {
     onPointerMove(event: PointerEvent<HTMLElement>) {
       const held = press.current;
       if (held?.id !== event.pointerId) return;
-      const at = pointOf(event);
+      const at = pointerPositionIn(event);
       if (!held.moved && distance(held.start, at) < STILL) return;
       if (!held.moved) {
         held.moved = true;
@@ -156,7 +156,7 @@ export function useGestures(input: GestureInput) {
     },
     onClick(event: MouseEvent<HTMLElement>) {
       if (spent.current || isControl(event)) return void (spent.current = false);
-      const at = pointOf(event);
+      const at = pointerPositionIn(event);
       const things = under(at, event);
       // A key or assistive technology presses the button itself.
       const own = ownThing(event);
@@ -176,8 +176,8 @@ export function useGestures(input: GestureInput) {
       // Two quick choices are no crash.
       if (isControl(event) || tool === 'members') return;
       const { thing } = lastClick.current;
-      const target = thing ?? under(pointOf(event), event)[0];
-      if (target) input.onAct(target, pointOf(event));
+      const target = thing ?? under(pointerPositionIn(event), event)[0];
+      if (target) input.onAct(target, pointerPositionIn(event));
       else input.onFit();
     },
     onContextMenu(event: MouseEvent<HTMLElement>) {
@@ -185,7 +185,7 @@ export function useGestures(input: GestureInput) {
       event.preventDefault();
       // The mouse means what lies under it; a key means the button that has the focus.
       const byMouse = event.nativeEvent.isTrusted && event.button === 2;
-      const target = (byMouse ? null : ownThing(event)) ?? under(pointOf(event), event)[0] ?? null;
+      const target = (byMouse ? null : ownThing(event)) ?? under(pointerPositionIn(event), event)[0] ?? null;
       if (!target || spent.current) return;
       actions.dismissHint();
       actions.select(target);

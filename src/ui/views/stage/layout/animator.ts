@@ -95,7 +95,7 @@ export function createStageAnimator(): StageAnimator {
     if (away) return;
     elements.behind.setAttribute('transform', stretchedTo(route, along));
     elements.glyph.setAttribute('transform', movedTo(route, along));
-    const told = flight.aside && !entry.covered ? movedTo(route, wordsAlong(flight.aside, along)) : 'scale(0)';
+    const told = flight.aside && !entry.covered ? movedTo(route, labelAlong(flight.aside, along)) : 'scale(0)';
     elements.words?.setAttribute('transform', told);
     const follower = followers.get(id);
     if (follower) follower.style.transform = positionOn(route, along);
@@ -113,7 +113,7 @@ export function createStageAnimator(): StageAnimator {
     const places = named.length === 0 ? [] : entries.map((entry) => ({ entry, at: placeOf(entry.flight) }));
     for (const entry of named) {
       const { flight } = entry;
-      const words = pointOnRoute(flight.route, wordsAlong(flight.aside!, lengthAlong(flight, live.playhead)));
+      const words = pointOnRoute(flight.route, labelAlong(flight.aside!, lengthAlong(flight, live.playhead)));
       const box = messageLabelBox(words, flight.aside!, flight.width);
       const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH;
       const covered = live.playing && places.some((other) => other.entry !== entry && isOver(other.at));
@@ -177,7 +177,7 @@ export function createStageAnimator(): StageAnimator {
   };
 }
 
-const wordsAlong = ({ first, last }: MessageLabelPlacement, along: number): number =>
+const labelAlong = ({ first, last }: MessageLabelPlacement, along: number): number =>
   Math.min(last, Math.max(first, along));
 
 const movedTo = (route: MessageRoute, along: number): string =>

@@ -91,7 +91,7 @@ const TOOLS_END = 436;
 const TOOL = 38;
 const MARGIN = 14;
 /** On a phone roles stand above and below the tokens. */
-const WORDS_BELOW = 26;
+const LABELS_BELOW = 26;
 const BUTTON = { width: 92, height: 44 };
 /** A chip below what runs. */
 const CHIP = 38;
@@ -148,7 +148,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
   const isBare = compact || presentation;
   const cardHeight = compact && !presentation ? TOUCHED_CARD : CARD_HEIGHT;
   const toolsHeight = (isBare ? 0 : TOOLS_HEIGHT) + (hasCard ? cardHeight : 0);
-  const ring = layOutRing(size, { ...rest, bottom: rest.bottom - toolsHeight - (compact ? WORDS_BELOW : 0) });
+  const ring = layOutRing(size, { ...rest, bottom: rest.bottom - toolsHeight - (compact ? LABELS_BELOW : 0) });
   const positions = ring.positions.map((p, id) => moved.get(id) ?? p);
   const tokens = positions.slice(1);
   const { radius } = ring;

@@ -14,7 +14,7 @@ import { actions, protectsLeader, type State, useStore } from '../../../store/in
 import styles from './MembershipCard.module.css';
 import { membershipCardText } from './text.ts';
 
-interface MembersCardProps {
+interface MembershipCardProps {
   /** The members as they are chosen and not yet asked for; null while nothing is. */
   readonly wanted: PlannedConfiguration | null;
   readonly onWant: (wanted: PlannedConfiguration | null) => void;
@@ -51,7 +51,7 @@ function leavingAlone(planned: PlannedConfiguration, wanted: PlannedConfiguratio
 }
 
 /** The tool Members in hand: one more server by one press, or several changes at once, chosen on the stage (MC-6). */
-export function MembershipCard({ wanted, onWant, bare }: MembersCardProps) {
+export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
   const card = useRef<HTMLDivElement>(null);
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);

@@ -32,7 +32,7 @@ export function groupOutlinesOf(groups: readonly ServerGroup[], { positions, rin
   });
 }
 
-export const GroupOutlines = memo(function Hulls({ hulls }: { readonly hulls: readonly Hull[] }) {
+export const GroupOutlines = memo(function GroupOutlines({ hulls }: { readonly hulls: readonly Hull[] }) {
   return (
     <>
       {hulls.map(({ look, path }) => (
@@ -49,7 +49,7 @@ export const GroupOutlines = memo(function Hulls({ hulls }: { readonly hulls: re
  * The numbers of two majorities that did not meet, and that nobody is in both: in their outlines, or at each of their
  * servers where they have none.
  */
-export const DisjointMajorityLabels = memo(function Numbers(props: {
+export const DisjointMajorityLabels = memo(function DisjointMajorityLabels(props: {
   readonly groups: readonly ServerGroup[];
   readonly hulls: readonly Hull[];
   readonly arrangement: Arrangement;

@@ -15,7 +15,7 @@ import { firstThatFits } from '../../../geometry/text-width.ts';
 import { type ClientOperationState, type State, useStore } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import styles from './Clients.module.css';
-import { routeBetween } from './MessagesInFlight.tsx';
+import { routeBetween } from '../layout/message-routes.ts';
 import { stageText } from '../text.ts';
 
 /** A lone client appears when it is first needed. Those that the dial has sent away stay while they wait or are selected. */
@@ -114,7 +114,9 @@ function Lines({ place, lines }: { readonly place: ClientPlacement; readonly lin
 }
 
 /** Dotted from each client to the servers from which it waits for an answer. */
-export const PendingRequestLines = memo(function Waits({ arrangement }: Pick<ClientsProps, 'arrangement'>) {
+export const PendingRequestLines = memo(function PendingRequestLines({
+  arrangement,
+}: Pick<ClientsProps, 'arrangement'>) {
   const operations = useStore((state) => state.clients);
   const ways = arrangement.clients.flatMap(({ id, token, port }) =>
     serversAwaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {

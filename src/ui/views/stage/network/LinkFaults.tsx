@@ -19,7 +19,7 @@ export function useLinkFaults(
 }
 
 /** A flaky or slow direction is an arrow that says by how much; a client's cut link is drawn like any other. */
-export const LinkFaults = memo(function Flaws({ flaws }: { readonly flaws: readonly LinkFaultArrow[] }) {
+export const LinkFaults = memo(function LinkFaults({ flaws }: { readonly flaws: readonly LinkFaultArrow[] }) {
   return flaws.map(({ from, to, client, way, text, box }) => {
     const { x, y } = boxCenter(box);
     return (

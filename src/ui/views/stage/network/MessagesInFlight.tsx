@@ -3,19 +3,13 @@ import { inFlightMessageLabel } from '../../../components/text/message-labels.ts
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
-import { detour, reverseDetour } from '../../../geometry/stage/detour.ts';
 import { byLabelPriority, chooseLabeledMessages } from '../../../geometry/message-priority.ts';
-import type { ClientPlacement } from '../../../geometry/stage/client-placement.ts';
-import { boxCenter, type Point } from '../../../geometry/plane.ts';
 import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
 import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
 import {
   routeOffsetAt,
-  ROUTE_MIDPOINT,
   localRoutePath,
   flightProgress,
-  createRoute as routeOf,
-  shortenRoute,
   type MessageRoute,
   routePath,
 } from '../../../geometry/stage/routes.ts';
@@ -23,23 +17,16 @@ import { textWidth } from '../../../geometry/text-width.ts';
 import { placeRestingLabels } from '../../../geometry/stage/resting-labels.ts';
 import { type MessageLabelPlacement, placeMessageLabel } from '../../../geometry/stage/message-labels.ts';
 import { type MessageInFlight, useStore } from '../../../store/index.ts';
-import { type Arrangement, serverClearance } from '../layout/arrangement.ts';
+import type { Arrangement } from '../layout/arrangement.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import styles from './network.module.css';
 import type { SnapshotNote } from '../servers/snapshot-notes.ts';
+import { isClientMessage, MESSAGE_UNIT, routeBetween } from '../layout/message-routes.ts';
 import { selectPausedTime } from './use-messages.ts';
 
-const WORDS_SIZE = 13.5;
-/** Half the height of a box. */
-const UNIT = 11;
-/** Both ways of a link keep to the right, so many pixels: what comes and what goes never lie on each other. */
-const LANE = 6;
-/** Between the client and its messages. */
-const CLIENT_GAP = 14;
-/** A duplicate runs so many pixels beside its original. */
-const ASIDE = 10;
+const LABEL_SIZE = 13.5;
 
-interface FlightsProps {
+interface MessagesInFlightProps {
   readonly arrangement: Arrangement;
   readonly messages: readonly MessageInFlight[];
   /** What is said beside the link is not said again beside the glyph. */
@@ -53,7 +40,7 @@ interface FlightsProps {
 }
 
 /** The messages on their way: solid behind, dotted ahead, one glyph each (design §4.2). */
-export const MessagesInFlight = memo(function Flights(props: FlightsProps) {
+export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
   const { arrangement, messages, snapshots, selected, viewAs, glyphs, movers } = props;
   // On a phone there is no room for words.
   const named = !arrangement.compact && arrangement.ring.mode === 'ring';
@@ -80,7 +67,7 @@ export const MessagesInFlight = memo(function Flights(props: FlightsProps) {
       if (!way || (folded.has(id) && !counts.has(id))) return [];
       const along = way.length * (stands.get(id) ?? flightProgress(sentAt, deliverAt, rest));
       const width =
-        folded.has(id) || isTold(message, snapshots) ? 0 : textWidth(inFlightMessageLabel(message), WORDS_SIZE, true);
+        folded.has(id) || isTold(message, snapshots) ? 0 : textWidth(inFlightMessageLabel(message), LABEL_SIZE, true);
       return [{ id, group: `${from} ${kind}`, way, along, width }];
     });
     const { positions, ring, texts } = arrangement;
@@ -117,106 +104,16 @@ export const MessagesInFlight = memo(function Flights(props: FlightsProps) {
 const isTold = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotNote[]): boolean =>
   kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
 
-type Ends = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
-
-/** From token to token, or to a client; null when one of the two is not there. */
-export function routeBetween(
-  { from, to, fate, duplicate, client: number = 1 }: Ends,
-  arrangement: Arrangement,
-): MessageRoute | null {
-  const client = arrangement.clients.find(({ id }) => id === number);
-  const [a, b] = [placeOf(from, to, arrangement, client), placeOf(to, from, arrangement, client)];
-  if (!a || !b) return null;
-  const aside = duplicate ? ASIDE : 0;
-  const [there, here] = [serverClearance(arrangement, from), serverClearance(arrangement, to)];
-  const whole = !isClients({ from, to })
-    ? shortenRoute(routeOf(a, b, 0, LANE + aside), there, here)
-    : client
-      ? (bowOf(client, from, to, arrangement) ??
-        shortenRoute(
-          routeOf(a, b, 0, aside),
-          from === 0 ? edgeOfClient(client, a, b) : there,
-          to === 0 ? edgeOfClient(client, b, a) : here,
-        ))
-      : shortenRoute(routeOf(a, b, 0), from === 0 ? 0 : there + UNIT, to === 0 ? 0 : here + UNIT);
-  return fate === 'lose' ? { ...whole, length: whole.length * ROUTE_MIDPOINT } : whole;
-}
-
-/** Ways are asked for with every frame, and a bow takes some searching. */
-const bows = new WeakMap<Arrangement, Map<string, MessageRoute | null>>();
-
-/** Between a client and a server, around the servers that stand between them; null where none does. */
-function bowOf(client: ClientPlacement, from: number, to: number, arrangement: Arrangement): MessageRoute | null {
-  const known = bows.get(arrangement) ?? new Map<string, MessageRoute | null>();
-  bows.set(arrangement, known);
-  const key = `${client.id} ${from || to}`;
-  if (!known.has(key)) known.set(key, bowTo(from || to, client, arrangement));
-  const way = known.get(key) ?? null;
-  return way && to === 0 ? reverseDetour(way) : way;
-}
-
-function bowTo(server: number, client: ClientPlacement, arrangement: Arrangement): MessageRoute | null {
-  const { positions, ring, slots, clients, foot, frame } = arrangement;
-  // A grid has no way between its servers.
-  if (ring.mode === 'grid') return null;
-  const [middle, to] = [client.port ?? boxCenter(client.token), positions[server]!];
-  return detour({
-    from: routeOf(middle, to, edgeOfClient(client, middle, to)).from,
-    to,
-    edge: serverClearance(arrangement, server),
-    tokens: positions.filter((_, id) => id > 0 && id !== server),
-    radius: ring.radius,
-    boxes: [
-      ...(foot ? [{ ...foot, left: 0 }] : []),
-      ...slots.filter(({ lines }) => lines > 0),
-      ...clients.filter((other) => other !== client).map(({ token }) => token),
-    ],
-    frame,
-  });
-}
-
-/** How far the client reaches towards a server: below its token stands what it knows. */
-function edgeOfClient({ token, ...whole }: ClientPlacement, middle: Point, to: Point): number {
-  if (whole.port) return 0;
-  const [dx, dy] = [to.x - middle.x, to.y - middle.y];
-  const { left, right, top, bottom } = dy > 0.15 * Math.abs(dx) ? whole : token;
-  const along = ((dx > 0 ? right - middle.x : middle.x - left) + CLIENT_GAP) / Math.abs(dx);
-  const across = ((dy > 0 ? bottom - middle.y : middle.y - top) + CLIENT_GAP) / Math.abs(dy);
-  return Math.min(along, across) * Math.hypot(dx, dy);
-}
-
-/** Where there is no room for a client its messages come from beside their server, from outside the ring where it can be. */
-function placeOf(
-  id: number,
-  other: number,
-  { positions, ring, frame }: Arrangement,
-  client?: ClientPlacement,
-): Point | undefined {
-  if (id !== 0) return positions[id];
-  if (client) return client.port ?? boxCenter(client.token);
-  const p = positions[other] ?? ring.centre;
-  const away = Math.atan2(p.y - ring.centre.y, p.x - ring.centre.x);
-  const reach = ring.radius * 3;
-  const inFrame = ({ x, y }: Point) =>
-    x > frame.left + 8 && x < frame.right - 8 && y > frame.top + 8 && y < frame.bottom - 8;
-  const spots = [0, -0.7, 0.7, -1.2, 1.2].map((turn) => ({
-    x: p.x + Math.cos(away + turn) * reach,
-    y: p.y + Math.sin(away + turn) * reach,
-  }));
-  return spots.find(inFrame) ?? { x: p.x, y: p.y + reach };
-}
-
-const isClients = ({ from, to }: Pick<Ends, 'from' | 'to'>) => from === 0 || to === 0;
 const slotOf = (message: MessageInFlight) =>
-  isClients(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
+  isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
 
-interface WayProps {
+interface RouteProps {
   readonly arrangement: Arrangement;
   readonly message: MessageInFlight;
   readonly unknown: boolean;
 }
 
-function useRoute({ arrangement, message: { from, to, fate, duplicate, client } }: WayProps): MessageRoute {
+function useRoute({ arrangement, message: { from, to, fate, duplicate, client } }: RouteProps): MessageRoute {
   return useMemo(
     () => routeBetween({ from, to, fate, duplicate, client }, arrangement)!,
     [arrangement, from, to, fate, duplicate, client],
@@ -224,7 +121,7 @@ function useRoute({ arrangement, message: { from, to, fate, duplicate, client } 
 }
 
 /** At high speed: which ways are in use. A position would be over before it is seen. */
-const LineView = memo(function LineView(props: WayProps) {
+const LineView = memo(function LineView(props: RouteProps) {
   const { message, unknown } = props;
   const way = useRoute(props);
   return (
@@ -239,7 +136,7 @@ const LineView = memo(function LineView(props: WayProps) {
   );
 });
 
-interface FlightProps extends WayProps {
+interface FlightProps extends RouteProps {
   /** Null: it has a glyph; else the number that stands for so many, 0 = that of another one. */
   readonly folded: number | null;
   readonly named: boolean;
@@ -259,7 +156,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
   const isFolded = folded !== null;
   const route = useRoute(props);
   const text = named ? inFlightMessageLabel(message) : '';
-  const width = useMemo(() => textWidth(text, WORDS_SIZE, true), [text]);
+  const width = useMemo(() => textWidth(text, LABEL_SIZE, true), [text]);
   const aside = useMemo(() => {
     if (text === '' || rested) return rested;
     const { positions, ring, texts } = arrangement;
@@ -301,8 +198,10 @@ const FlightView = memo(function FlightView(props: FlightProps) {
       {still && !isFolded && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
       <g ref={glyph}>
         <g transform={upright}>
-          {selected && <circle className={styles.selection} r={UNIT * 2} />}
-          {!isFolded && <MessageShape kind={kind} term={term} count={count} unit={UNIT} direction={route.angle} />}
+          {selected && <circle className={styles.selection} r={MESSAGE_UNIT * 2} />}
+          {!isFolded && (
+            <MessageShape kind={kind} term={term} count={count} unit={MESSAGE_UNIT} direction={route.angle} />
+          )}
           {isFolded && folded > 0 && <Count of={folded} />}
           {!isFolded && fate === 'held' && !manual && <Held />}
         </g>
@@ -327,7 +226,7 @@ function tipOf(route: MessageRoute): string {
 
 function Held() {
   return (
-    <g transform={`translate(0 ${-UNIT * 2.1})`}>
+    <g transform={`translate(0 ${-MESSAGE_UNIT * 2.1})`}>
       <circle className={styles.plate} r="8" />
       <FaultShape kind="pause" unit={6} />
     </g>
@@ -338,7 +237,14 @@ function Held() {
 function Count({ of }: { readonly of: number }) {
   return (
     <>
-      <rect className={styles.count} x={-UNIT - 3} y={-UNIT} width={2 * UNIT + 6} height={2 * UNIT} rx={UNIT} />
+      <rect
+        className={styles.count}
+        x={-MESSAGE_UNIT - 3}
+        y={-MESSAGE_UNIT}
+        width={2 * MESSAGE_UNIT + 6}
+        height={2 * MESSAGE_UNIT}
+        rx={MESSAGE_UNIT}
+      />
       <text className={styles.number} y="4.6" textAnchor="middle">
         +{of}
       </text>

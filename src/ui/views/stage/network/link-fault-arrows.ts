@@ -6,7 +6,7 @@ import { pointOnRoute, type MessageRoute } from '../../../geometry/stage/routes.
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
-import { routeBetween } from './MessagesInFlight.tsx';
+import { routeBetween } from '../layout/message-routes.ts';
 
 export interface LinkFaultArrow {
   readonly from: number;

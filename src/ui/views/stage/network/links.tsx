@@ -18,7 +18,7 @@ import {
   useStore,
 } from '../../../store/index.ts';
 import { type Arrangement, serverClearance, type LinkShape } from '../layout/arrangement.ts';
-import { routeBetween } from './MessagesInFlight.tsx';
+import { routeBetween } from '../layout/message-routes.ts';
 import styles from './network.module.css';
 
 interface LinksProps {
@@ -31,7 +31,7 @@ interface LinksProps {
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** Links as hairlines, cuts with their stop discs, the band of a partition (design §4.4). */
-export const NetworkLinks = memo(function Links({ arrangement, selected, crossed }: LinksProps) {
+export const NetworkLinks = memo(function NetworkLinks({ arrangement, selected, crossed }: LinksProps) {
   const { ring, links, band } = arrangement;
   const { centre, rx, ry } = ring;
   const those = (state: LinkShape['state']) => links.filter((link) => link.state === state);
@@ -174,7 +174,7 @@ interface LossesProps {
 }
 
 /** Where a message was lost a cross stands and fades, 600 ms of wall time. */
-export const LostMessages = memo(function Losses({ arrangement, messages, glyphs }: LossesProps) {
+export const LostMessages = memo(function LostMessages({ arrangement, messages, glyphs }: LossesProps) {
   const { servers, run, jumps } = useStoreFields('servers', 'run', 'jumps');
   const [losses, setLosses] = useState<readonly Loss[]>([]);
   const [jumped, setJumped] = useState(jumps);

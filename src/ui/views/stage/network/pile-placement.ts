@@ -9,7 +9,7 @@ import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
 import { hasLeftScenario, type MessageInFlight, getCurrentStep, type State } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
-import { routeBetween } from './MessagesInFlight.tsx';
+import { routeBetween } from '../layout/message-routes.ts';
 
 export interface MessagePile {
   /** The lower id comes first. */

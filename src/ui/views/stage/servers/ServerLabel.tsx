@@ -35,7 +35,7 @@ interface LabelProps {
 }
 
 /** Role, the line on what matters now, and a candidate's ballots, in the slot that was found for them. */
-export const ServerLabel = memo(function Label(props: LabelProps) {
+export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
   const { slot, scale, role, line, judges, term, needed, elsewhere } = props;
   const { more = '', ballots = '', areAsked = false, arrived = 0, of = 0 } = props;
   if (slot.lines === 0) return null;

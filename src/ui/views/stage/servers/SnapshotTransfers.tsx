@@ -33,14 +33,14 @@ export function useSnapshotNotes(arrangement: Arrangement, cluster: StageCluster
 
 const NONE: readonly SnapshotNote[] = [];
 
-interface SnapshotsProps {
+interface SnapshotTransfersProps {
   readonly snapshots: readonly SnapshotNote[];
   readonly cluster: StageCluster;
   /** The server through whose eyes we look, 0 = nobody's: whoever sends knows how far it is. */
   readonly viewAs: number;
 }
 
-export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotsProps) {
+export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotTransfersProps) {
   return snapshots.map((note) => {
     const { from, to, of } = note;
     const { part = of, arrived = of } = snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
@@ -50,7 +50,7 @@ export function SnapshotTransfers({ snapshots, cluster, viewAs }: SnapshotsProps
   });
 }
 
-interface NoteProps extends Pick<PartsProps, 'arrived'> {
+interface NoteProps extends Pick<SnapshotChunksProps, 'arrived'> {
   readonly note: SnapshotNote;
   /** The one that is sent, counted from 1. */
   readonly part: number;
@@ -97,16 +97,16 @@ const Snapshot = memo(function Snapshot({ note, part, arrived, term, unknown }: 
 
 const NOTHING_BEHIND = { then: 0, behind: [] };
 
-interface PartsProps {
+interface SnapshotChunksProps {
   readonly arrived: number;
   readonly of: number;
 }
 
 /** A box for each part of a snapshot: those that have arrived have a tick, the next one is half full. */
-export function SnapshotChunks({ arrived, of }: PartsProps) {
+export function SnapshotChunks({ arrived, of }: SnapshotChunksProps) {
   const { width, height, gap } = NOTE_CHUNK_BOX;
   if (of <= MAX_DRAWN_CHUNKS)
-    return range(of).map((i) => <Part key={i} x={i * (width + gap)} state={Math.sign(arrived - i)} />);
+    return range(of).map((i) => <Chunk key={i} x={i * (width + gap)} state={Math.sign(arrived - i)} />);
   const whole = chunksWidth(of);
   return (
     <>
@@ -117,7 +117,7 @@ export function SnapshotChunks({ arrived, of }: PartsProps) {
 }
 
 /** `state`: 1 it has arrived, 0 it comes next, -1 it waits. */
-function Part({ x, state }: { readonly x: number; readonly state: number }) {
+function Chunk({ x, state }: { readonly x: number; readonly state: number }) {
   const { width: w, height: h } = NOTE_CHUNK_BOX;
   return (
     <g transform={`translate(${x} 0)`}>

@@ -16,7 +16,7 @@ import { textWidth } from '../../../geometry/text-width.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { actions, live, type State, type TimelineMessage, useStore } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
-import { routeBetween } from '../network/MessagesInFlight.tsx';
+import { routeBetween } from '../layout/message-routes.ts';
 import styles from './notes.module.css';
 import { isElecting } from './tokens.tsx';
 import { stageText } from '../text.ts';
@@ -135,7 +135,7 @@ function besideDot({ x, y }: Point, notes: readonly UnansweredNote[], arrangemen
 }
 
 /** Below the servers, as all that only the network knows. */
-export const UnansweredRequests = memo(function Unanswered({ notes, said }: Omit<Placed, 'arrangement'>) {
+export const UnansweredRequests = memo(function UnansweredRequests({ notes, said }: Omit<Placed, 'arrangement'>) {
   return (
     <>
       {notes.map(({ from, to, term, start, dot }) => (

@@ -46,7 +46,7 @@ const readSnapshot = (line: string): StageSnapshotTransfer => {
   return { from, to, last, of, lastIndex };
 };
 
-/** Those of `snapshotsOnWay` for which there is room. */
+/** Those of `snapshotTransfersKey` for which there is room. */
 export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement): readonly SnapshotNote[] {
   const { frame, ring, positions, texts, links } = arrangement;
   const notes: SnapshotNote[] = [];

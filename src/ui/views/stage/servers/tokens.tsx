@@ -37,7 +37,7 @@ interface TokenProps extends PlaceProps {
 }
 
 /** A server: the outline is its role, the bullet its term (design §4.1). */
-export const ServerToken = memo(function Token(props: TokenProps) {
+export const ServerToken = memo(function ServerToken(props: TokenProps) {
   const { id, x, y, radius: r, isWide, role, status, term, letter, look, unknown } = props;
   const down = status === 'down';
   // Within a ring a crown is a little smaller.
@@ -96,7 +96,7 @@ export const ServerToken = memo(function Token(props: TokenProps) {
   );
 });
 
-interface GroundProps extends PlaceProps {
+interface TokenBackdropProps extends PlaceProps {
   readonly term: number;
   /** It lies within an outline. */
   readonly inside: boolean;
@@ -113,7 +113,7 @@ interface GroundProps extends PlaceProps {
  * What lies under a token: the plate that keeps the lines off, the ring of a selection, the election timer. The timers
  * run at 60 Hz, so they are in another layer than the texts, which then are not painted again.
  */
-export const TokenBackdrop = memo(function Ground(props: GroundProps) {
+export const TokenBackdrop = memo(function TokenBackdrop(props: TokenBackdropProps) {
   const {
     id,
     x,
@@ -241,7 +241,7 @@ function merge(before: readonly Shown[], now: readonly GlyphRole[], wall: number
 const UNIT = 11;
 
 /** A disk write under way stands beside its server, on the side where its words are not. */
-export const DiskWrites = memo(function Writes(props: {
+export const DiskWrites = memo(function DiskWrites(props: {
   readonly servers: readonly ServerState[];
   readonly arrangement: Arrangement;
 }) {

@@ -2,8 +2,8 @@ import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { distance, distanceToSegment, segmentMeetsBox } from '../../../geometry/plane.ts';
 import { routeSegments, pointOnRoute } from '../../../geometry/stage/routes.ts';
-import { arrangeStage, serverClearance } from '../layout/arrangement.ts';
-import { routeBetween } from './MessagesInFlight.tsx';
+import { arrangeStage, serverClearance } from './arrangement.ts';
+import { routeBetween } from './message-routes.ts';
 
 const QUIET = { size: 5, cuts: [], sides: [], moved: new Map(), labelled: [], numbered: true };
 const ARRIVES = { fate: 'arrive', duplicate: false } as const;

@@ -5,7 +5,7 @@ import {
   game,
   deepEqual,
   toRoundQuery,
-  type GameRound as Round,
+  type GameRound,
   type ModelCheckState,
   type DescribedStep,
   getStepsLeft,
@@ -21,7 +21,7 @@ import frame from '../model-checker.module.css';
 import styles from './Game.module.css';
 
 /** The goal, the run so far, and the steps to choose from. */
-export function GameRound({ round }: { readonly round: Round }) {
+export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
   const { level, on, run, isBroken } = round;
   const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
@@ -81,7 +81,13 @@ export function GameRound({ round }: { readonly round: Round }) {
 const placeOf = ({ choice }: DescribedStep): number =>
   'server' in choice ? choice.server : choice.do === 'send' ? choice.flight.from : choice.flight.to;
 
-function Choices({ round: { run, next }, hint }: { readonly round: Round; readonly hint: DescribedStep | undefined }) {
+function Choices({
+  round: { run, next },
+  hint,
+}: {
+  readonly round: GameRound;
+  readonly hint: DescribedStep | undefined;
+}) {
   const { servers } = run.steps.at(-1)?.after ?? run.before;
   return (
     <div className={frame.groups}>
