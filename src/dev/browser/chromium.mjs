@@ -1,13 +1,14 @@
 // Finds a Chromium that starts, and installs one where it can. Used by the browser tests and the benchmark.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { root } from '../setup/install.mjs';
+import { findOnPath, installDebianPackages } from './system-programs.mjs';
 
 /** The environment variable that names a browser to use; the tests find the chosen one there. */
 export const CHROMIUM_VARIABLE = 'RAFTARIUM_BROWSER';
 
-/** What every browser of ours starts with: a page that leans on the network fails instead of leaking. */
+/** Turns off background traffic and name resolution, so a page that needs the network fails instead of using it. */
 export const CHROMIUM_ARGUMENTS = [
   // Containers give /dev/shm 64 MB.
   '--disable-dev-shm-usage',
@@ -15,6 +16,14 @@ export const CHROMIUM_ARGUMENTS = [
   '--disable-component-update',
   '--no-pings',
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost, EXCLUDE [::1]',
+];
+
+/** The ways to install Chromium, in the order in which they are tried. */
+const INSTALLERS = [
+  // The headless shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it.
+  () => installDebianPackages(['chromium-headless-shell']),
+  () => installDebianPackages(['chromium']),
+  () => spawnSync('npx playwright install --only-shell chromium', { cwd: root, shell: true, stdio: 'inherit' }),
 ];
 
 /**
@@ -30,9 +39,8 @@ export async function ensureChromium() {
   }
   const found = await findBrowser();
   if (found) return found;
-  for (const command of installCommands()) {
-    console.log(`  no browser starts here: ${command}`);
-    spawnSync(command, { cwd: root, shell: true, stdio: ['ignore', 'ignore', 'inherit'] });
+  for (const install of INSTALLERS) {
+    install();
     const installed = await findBrowser();
     if (installed) return installed;
   }
@@ -84,16 +92,5 @@ function systemBrowsers() {
     'google-chrome-stable',
     'microsoft-edge',
   ];
-  const folders = (process.env['PATH'] ?? '').split(delimiter).filter(Boolean);
-  return names.flatMap((name) => folders.map((folder) => join(folder, name)));
-}
-
-function installCommands() {
-  const playwright = 'npx playwright install --only-shell chromium';
-  // The headless shell is half the download of the whole browser, and older Debians lack it.
-  const apt = ['chromium-headless-shell', 'chromium'].map(
-    (name) => `apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq ${name}`,
-  );
-  const isDebianRoot = existsSync('/etc/debian_version') && process.getuid?.() === 0;
-  return isDebianRoot ? [...apt, playwright] : [playwright];
+  return findOnPath(names);
 }

@@ -1,0 +1,42 @@
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'playwright/test';
+import { root } from '../../src/dev/setup/install.mjs';
+import { launchFirefox } from './firefox.ts';
+import { launchWebKit } from './webkit.ts';
+
+const SCENARIO = '//section[@aria-label="Scenario"]';
+const STEP_COUNT = `${SCENARIO}//span[@aria-hidden][contains(., " of ")]`;
+const STATE_HASH = /State hash:? ([0-9a-f]{8})/;
+
+// One at a time, because the first run may install the browsers and apt-get holds a lock. That also needs the longer timeout.
+test.describe.configure({ mode: 'default', timeout: 600_000 });
+
+for (const { name, launch, needs } of [
+  { name: 'Firefox', launch: launchFirefox, needs: 'firefox or firefox-esr' },
+  { name: 'WebKit', launch: launchWebKit, needs: 'WebKitWebDriver and Xvfb' },
+]) {
+  test(`${name} plays Figure 8 to the end and reaches the same state hash as the CLI`, async ({ baseURL }) => {
+    const output = execFileSync(process.execPath, [`${root}/src/dev/raftarium.mjs`, 'run', 'figure-8']).toString();
+    expect(output).toMatch(STATE_HASH);
+
+    const browser = await launch();
+    test.skip(browser === undefined && !process.env['CI'], `This test needs ${needs} on the PATH.`);
+    if (browser === undefined) throw new Error(`In CI, this test needs ${needs} on the PATH.`);
+    try {
+      await browser.open(`${baseURL}/#figure-8`);
+      await expect.poll(() => browser.text(STEP_COUNT)).toMatch(/^0 of \d+$/);
+      const steps = Number((await browser.text(STEP_COUNT)).split(' of ')[1]);
+      for (let step = 1; step <= steps; step++) {
+        await browser.click(`${SCENARIO}//button[@aria-label="Next step"]`);
+        await expect.poll(() => browser.text(STEP_COUNT), { intervals: [50] }).toBe(`${step} of ${steps}`);
+      }
+
+      await browser.click('//button[normalize-space()="Share"]');
+      await expect
+        .poll(async () => STATE_HASH.exec(await browser.text('//p[starts-with(., "State hash")]'))?.[1])
+        .toBe(STATE_HASH.exec(output)?.[1]);
+    } finally {
+      await browser.close();
+    }
+  });
+}

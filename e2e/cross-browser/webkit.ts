@@ -1,0 +1,63 @@
+/** Drives WebKitGTK through classic WebDriver. It has no headless mode, so it runs on a virtual X display. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { expect } from 'playwright/test';
+import { freePort } from '../support/free-port.ts';
+import { type BrowserDriver, findOrInstall, textExpression, WINDOW_SIZE } from './driver.ts';
+
+/** The key under which WebDriver returns the id of an element. */
+const ELEMENT_ID = 'element-6066-11e4-a52e-4f735466cecf';
+
+/** Returns undefined if WebKitWebDriver or Xvfb is not installed. */
+export async function launchWebKit(): Promise<BrowserDriver | undefined> {
+  const driverPath = findOrInstall(['WebKitWebDriver'], 'webkit2gtk-driver');
+  const xvfbPath = findOrInstall(['Xvfb'], 'xvfb');
+  if (driverPath === undefined || xvfbPath === undefined) return undefined;
+
+  // Xvfb picks a free display and prints its number once it accepts connections.
+  const screen = `${WINDOW_SIZE.width}x${WINDOW_SIZE.height}x24`;
+  const xvfb = spawn(xvfbPath, ['-displayfd', '1', '-screen', '0', screen, '-nolisten', 'tcp'], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  const [display] = await once(xvfb.stdout, 'data');
+  const port = await freePort();
+  const driver = spawn(driverPath, [`--port=${port}`], {
+    stdio: 'ignore',
+    // There is no GPU, and software compositing is many times slower than none.
+    env: { ...process.env, DISPLAY: `:${String(display).trim()}`, WEBKIT_DISABLE_COMPOSITING_MODE: '1' },
+  });
+  const stop = (): void => {
+    driver.kill();
+    xvfb.kill();
+  };
+
+  try {
+    const server = `http://127.0.0.1:${port}`;
+    await expect(() => request('GET', `${server}/status`)).toPass({ timeout: 30_000 });
+    // The session starts WebKit's MiniBrowser, which has no updater, telemetry or other background traffic.
+    const { sessionId } = await request<{ sessionId: string }>('POST', `${server}/session`, { capabilities: {} });
+    const session = `${server}/session/${sessionId}`;
+    await request('POST', `${session}/window/rect`, WINDOW_SIZE);
+    return {
+      open: (url) => request('POST', `${session}/url`, { url }),
+      async click(xpath) {
+        const query = { using: 'xpath', value: xpath };
+        const element = await request<Record<string, string>>('POST', `${session}/element`, query);
+        await request('POST', `${session}/element/${element[ELEMENT_ID]}/click`, {});
+      },
+      text: (xpath) =>
+        request('POST', `${session}/execute/sync`, { script: `return ${textExpression(xpath)}`, args: [] }),
+      close: () => request('DELETE', session).finally(stop),
+    };
+  } catch (error) {
+    stop();
+    throw error;
+  }
+}
+
+async function request<Value = void>(method: string, url: string, body?: object): Promise<Value> {
+  const response = await fetch(url, { method, body: body === undefined ? null : JSON.stringify(body) });
+  const { value } = (await response.json()) as { value: Value };
+  if (!response.ok) throw new Error(`${method} ${url} failed: ${JSON.stringify(value)}`);
+  return value;
+}

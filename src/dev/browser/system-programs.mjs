@@ -1,0 +1,28 @@
+// Finds programs on the PATH, and installs Debian packages where that needs no password.
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+
+/**
+ * The paths of the programs with these names that are on the PATH, in the order of the names.
+ * @param {readonly string[]} names
+ * @returns {string[]}
+ */
+export function findOnPath(names) {
+  const folders = (process.env['PATH'] ?? '').split(delimiter).filter(Boolean);
+  return names.flatMap((name) => folders.map((folder) => join(folder, name))).filter(existsSync);
+}
+
+/**
+ * Installs packages with apt-get when running as root on Debian or a derivative, as in a CI container. Does nothing elsewhere.
+ * @param {readonly string[]} packages
+ * @param {{ recommended?: boolean }} [options] whether to install the packages that they recommend, such as fonts
+ */
+export function installDebianPackages(packages, { recommended = true } = {}) {
+  if (!existsSync('/etc/debian_version') || process.getuid?.() !== 0) return;
+  console.log(`Installing ${packages.join(', ')} with apt-get ...`);
+  /** @type {import('node:child_process').SpawnSyncOptions} */
+  const quiet = { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } };
+  spawnSync('apt-get', ['update', '-qq'], quiet);
+  spawnSync('apt-get', ['install', '-y', '-qq', `--${recommended ? '' : 'no-'}install-recommends`, ...packages], quiet);
+}
