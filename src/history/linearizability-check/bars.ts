@@ -1,6 +1,6 @@
 /** The operations up to the present as the page draws and lists them, with the order that explains them. */
 import type { SimOperation } from '../../sim/state/operation.ts';
-import { isStale } from '../../sim/clients/staleness.ts';
+import { isStale } from '../../sim/clients/stale-reads.ts';
 import type { History } from '../record/history.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';

@@ -7,11 +7,12 @@ import { serialOf } from '../../raft/clients/sessions.ts';
 import { type Command, type Index, NOBODY } from '../../raft/core/types.ts';
 import { allLeaders } from '../../sim/state/ghost.ts';
 import { initialWrites } from '../../sim/clients/client-history.ts';
+import { operationsAheadOf, toServedRead } from '../../sim/clients/stale-reads.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { creationOf, eventOf } from '../explain/lookup/events.ts';
 import type { History } from '../record/history.ts';
 import { clientCommandText } from '../../sim/state/state-machine.ts';
-import { itemAt, toArray } from '../../sim/util/append-only-list.ts';
+import { itemAt } from '../../sim/util/append-only-list.ts';
 import type { SimEvent } from '../../sim/state/types.ts';
 import { isWrite, operationKey } from '../../sim/linearization/checker-calls.ts';
 import { toOperationBar } from './operation-bar.ts';
@@ -31,14 +32,11 @@ export function findStaleReadCause(
   history: History,
   operations: readonly SimOperation[],
 ): { read: SimOperation; cause: AnomalyCause } | null {
-  const ended = toArray(history.end.clients.closed);
   for (const read of operations.toReversed()) {
     if (isWrite(read) || read.way === 'log') continue;
-    const before = ended.filter(
-      (other) => other.returnedBy < read.invokedBy && operationKey(other) === operationKey(read),
-    );
     const initial = initialWrites(history.end, read.invokedBy).length;
-    const shown = before.reduce((highest, { index }) => Math.max(highest, index), initial);
+    const ahead = operationsAheadOf(history.end, toServedRead(read));
+    const shown = ahead.reduce((highest, { index }) => Math.max(highest, index), initial);
     const lacked = writesTo(history, operationKey(read), read.index, shown).at(-1)?.entry;
     if (lacked === undefined) continue;
     const answer = eventOf(history, read.answeredBy)!;

@@ -4,7 +4,7 @@ import { SECOND } from '../../sim/util/time.ts';
 import { forkWithSwitch } from '../branches/what-if.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
-import { isStale } from '../../sim/clients/staleness.ts';
+import { isStale } from '../../sim/clients/stale-reads.ts';
 import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
 import { catchUp } from '../record/catch-up.ts';
 import { forkHistory } from '../record/fork.ts';

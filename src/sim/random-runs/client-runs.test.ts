@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
 import { cases } from '../../dev/testing/cases.ts';
-import { isStale } from '../clients/staleness.ts';
+import { isStale } from '../clients/stale-reads.ts';
 import { advanceTo, createWorld, toArray } from '../index.ts';
 import { simulateClientRun, type ClientRunOptions, SAFE_READ_MODES } from './client-runs.ts';
 

@@ -3,12 +3,11 @@ import { entryAt, type Log, termAt } from '../../../raft/core/log.ts';
 import type { Index } from '../../../raft/core/types.ts';
 import { allLeaders } from '../../../sim/state/ghost.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
-import { showsValue, valueShown } from '../../../sim/clients/staleness.ts';
+import { findStaleReadEvidence } from '../../../sim/clients/stale-reads.ts';
 import { responseHappenings } from '../../describe/clients/responses.ts';
 import { numberedCommands } from '../../describe/clients/sessions.ts';
 import type { History } from '../../record/history.ts';
 import { applyEntry, stateMachineAt } from '../../../sim/state/state-machine.ts';
-import { toArray } from '../../../sim/util/append-only-list.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { ServerResponse } from './operations.ts';
 import { creationOf, eventOf, termAfter } from './events.ts';
@@ -52,27 +51,23 @@ export interface StaleReadExplanation {
   readonly elected: SimEvent | null;
 }
 
-/** Null unless a client knew of a later state, with another value, before this read began. */
+/** Null unless the response is that of a stale read. */
 export function explainStaleRead(
   history: History,
   { event, place, operation: read }: ServerResponse,
 ): StaleReadExplanation | null {
   const answer = responseHappenings(event)[place]!;
   if (answer.what !== 'answersRead' || read === null) return null;
-  const known = toArray(history.end.clients.closed)
-    .filter(
-      ({ command, index, returnedBy }) =>
-        command['key'] === answer.key && index > answer.index && returnedBy < read.invokedBy,
-    )
-    .filter(showsValue)
-    .map((other) => ({ other, index: tookEffectAt(history, other), value: valueShown(other) }))
-    .filter(({ index }) => index > answer.index)
-    .sort((a, b) => a.index - b.index);
-  const newest = known.at(-1);
-  if (newest === undefined || newest.value === answer.value) return null;
-  // The write itself tells more than a read of it.
-  const { other, index, value } =
-    known.findLast((one) => one.other.way === null && one.value === newest.value) ?? newest;
+  const evidence = findStaleReadEvidence(
+    history.end,
+    { ...answer, invokedBy: read.invokedBy },
+    { executedAt: (operation) => tookEffectAt(history, operation) },
+  );
+  if (evidence === null) return null;
+  const { latest, missed } = evidence;
+  // Prefer the write itself to a read of its value.
+  const write = missed.findLast(({ operation, value }) => operation.way === null && value === latest.value);
+  const { operation: other, index, value } = write ?? missed.at(-1)!;
   const elected = electionAfter(history, event);
   const newer = { client: other.client, isRead: other.way !== null, value, index };
   return {

@@ -1,5 +1,5 @@
 /** The clients' operations as the page sees them: the newest, those without an outcome among them. */
-import { isStale } from '../../../sim/clients/staleness.ts';
+import { isStale } from '../../../sim/clients/stale-reads.ts';
 import { clientStatusOf, type SimOperation, type World } from '../../../sim/index.ts';
 import type { ClientOperationState } from './types.ts';
 

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import type { SimOperation } from '../state/operation.ts';
+import type { World } from '../state/world.ts';
+import { createWorld, defaultRun } from '../world-factory.ts';
+import { findStaleReadEvidence, isStale, toServedRead } from './stale-reads.ts';
+
+/** A finished operation on x that showed `result` at log index `index`. */
+function finished(op: string, result: string, index: number, overrides: Partial<SimOperation> = {}): SimOperation {
+  const way = op === 'get' ? 'any' : null;
+  const times = { invokedBy: 1, returnedBy: 2 };
+  return {
+    command: { op, key: 'x' },
+    way,
+    outcome: 'done',
+    result,
+    remark: '',
+    index,
+    ...times,
+    ...overrides,
+  } as SimOperation;
+}
+
+function worldWith(items: SimOperation[]): World {
+  const world = createWorld(defaultRun(1));
+  return { ...world, clients: { ...world.clients, closed: { items, length: items.length } } };
+}
+
+const READ = finished('get', 'old', 5, { invokedBy: 10, returnedBy: 11 });
+
+test.each<[string, SimOperation[], boolean]>([
+  ['a later write', [finished('set', 'new', 6)], true],
+  ['a later read', [finished('get', 'new', 6)], true],
+  ['a later delete, which returns the old value', [finished('delete', 'old', 6)], true],
+  ['an earlier write', [finished('set', 'new', 4)], false],
+  ['a concurrent write', [finished('set', 'new', 6, { returnedBy: 12 })], false],
+  ['a write to another key', [finished('set', 'new', 6, { command: { op: 'set', key: 'y' } })], false],
+  ['a write with an unknown outcome', [finished('set', 'new', 6, { outcome: 'unknown' })], false],
+  ['a failed increment', [finished('increment', 'not a number', 6)], false],
+  ['a write that restored the value', [finished('set', 'old', 7), finished('set', 'new', 6)], false],
+])('judges a read that missed %s', (_, others, stale) => {
+  expect(isStale(worldWith(others), READ)).toBe(stale);
+});
+
+test('counts a cached response only if its first execution is known to be later than the read', () => {
+  const world = worldWith([finished('set', 'new', 8, { remark: 'repeated' })]);
+  const evidenceIfExecutedAt = (index: number) =>
+    findStaleReadEvidence(world, toServedRead(READ), { executedAt: () => index });
+  expect(isStale(world, READ)).toBe(false);
+  expect(evidenceIfExecutedAt(4)).toBeNull();
+  expect(evidenceIfExecutedAt(6)?.latest).toMatchObject({ value: 'new', index: 6 });
+});
+
+test('examines only as many operations as the lookback allows', () => {
+  const world = worldWith([finished('set', 'new', 6), finished('get', 'old', 5)]);
+  expect(findStaleReadEvidence(world, toServedRead(READ), { lookback: 1 })).toBeNull();
+  expect(findStaleReadEvidence(world, toServedRead(READ), { lookback: 2 })).not.toBeNull();
+});

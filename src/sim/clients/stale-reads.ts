@@ -1,0 +1,91 @@
+/**
+ * Decides whether a read is stale: before it began, some client had already observed the same key at a later log index
+ * and with a different value. The linearizability check stops at its first violation; this test applies to every read.
+ */
+import type { Index } from '../../raft/core/types.ts';
+import type { SimOperation } from '../state/operation.ts';
+import type { EventId } from '../state/types.ts';
+import type { World } from '../state/world.ts';
+import { partitionPoint } from '../util/binary-search.ts';
+
+/** The value of a key that a response showed (null if it had none), and the log index that the response reflects. */
+interface KeyState {
+  readonly value: string | null;
+  readonly index: Index;
+}
+
+export interface ServedRead extends KeyState {
+  readonly key: string;
+  readonly invokedBy: EventId;
+}
+
+export interface ObservedState extends KeyState {
+  readonly operation: SimOperation;
+}
+
+interface StaleReadOptions {
+  /** How many operations before the read are examined; all of them by default. */
+  readonly lookback?: number;
+  /** The index at which an operation took effect. For a cached response (CL-3), that is before its own entry. */
+  readonly executedAt?: (operation: SimOperation) => Index;
+}
+
+/** `isStale` runs for every frame, so its cost must not grow with the run. */
+const FRAME_LOOKBACK = 200;
+
+/** The operations on the read's key that finished before it began, but at a later log index. In order of completion. */
+export function operationsAheadOf(
+  { clients: { closed } }: World,
+  read: ServedRead,
+  lookback = Infinity,
+): SimOperation[] {
+  const end = partitionPoint(0, closed.length, (i) => closed.items[i]!.returnedBy < read.invokedBy);
+  const ahead: SimOperation[] = [];
+  for (let i = Math.max(0, end - lookback); i < end; i++) {
+    const operation = closed.items[i]!;
+    if (operation.index > read.index && operation.command['key'] === read.key) ahead.push(operation);
+  }
+  return ahead;
+}
+
+export interface StaleReadEvidence {
+  /** The first observation of the latest state. Its value differs from the read's. */
+  readonly latest: ObservedState;
+  /** Every observed state that the read missed, by ascending index. */
+  readonly missed: readonly ObservedState[];
+}
+
+/** Null if the read is not stale. */
+export function findStaleReadEvidence(
+  world: World,
+  read: ServedRead,
+  { lookback, executedAt = ({ index }) => index }: StaleReadOptions,
+): StaleReadEvidence | null {
+  const missed = operationsAheadOf(world, read, lookback)
+    .filter(showsValue)
+    .map((operation) => ({ operation, index: executedAt(operation), value: valueShown(operation) }))
+    .filter(({ index }) => index > read.index)
+    .sort((a, b) => a.index - b.index);
+  const latest = missed.find(({ index }) => index === missed.at(-1)!.index);
+  return latest === undefined || latest.value === read.value ? null : { latest, missed };
+}
+
+/**
+ * The bounded test for marking operations on the page. It returns false if the evidence is a cached response (CL-3),
+ * because only the server's log at that time shows which state such a response reflects.
+ */
+export function isStale(world: World, operation: SimOperation): boolean {
+  if (operation.way === null || operation.outcome !== 'done') return false;
+  const evidence = findStaleReadEvidence(world, toServedRead(operation), { lookback: FRAME_LOOKBACK });
+  return evidence !== null && evidence.latest.operation.remark !== 'repeated';
+}
+
+export function toServedRead(read: SimOperation): ServedRead {
+  return { key: String(read.command['key']), invokedBy: read.invokedBy, index: read.index, value: valueShown(read) };
+}
+
+const showsValue = ({ outcome, command, result }: SimOperation): boolean =>
+  outcome === 'done' && (command['op'] !== 'increment' || result !== 'not a number');
+
+const valueShown = ({ command, result, remark }: SimOperation): string | null =>
+  command['op'] === 'delete' || remark === 'noValue' ? null : result;
