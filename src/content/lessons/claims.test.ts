@@ -1,7 +1,8 @@
 /** What is said of all runs of Raft names its claims, which `explorer/claims` holds; of this run alone, it says so by naming none. */
 import { expect, test } from 'vitest';
 import { generalSentences } from '../testing/general-statements.ts';
-import { LESSONS, QUIZ, tour } from './index.ts';
+import { LESSONS, tour } from './index.ts';
+import { QUIZ } from '../quiz/index.ts';
 
 test.each([...LESSONS, tour].map((lesson) => [lesson.id, lesson] as const))('%s', (_, { steps, ...about }) => {
   const unsaid = steps.filter(({ claims }) => claims === undefined).flatMap((step) => generalSentences(step));

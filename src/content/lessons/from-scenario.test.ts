@@ -30,7 +30,7 @@ test.each(SCENARIO_LIBRARY.map(({ name }) => name))('%s never leads back in time
 
 test('who is asked after which answer there is a leader watches until there is one', () => {
   const { lesson } = told('normal-election');
-  const asked = lesson.steps.findIndex(({ question }) => question?.ask.startsWith('After which answer'));
+  const asked = lesson.steps.findIndex(({ question }) => question?.text.startsWith('After which answer'));
   expect(lesson.steps[asked]!.question!.until).toBe('leads');
   expect(lesson.steps[asked + 1]!.text).toContain('S1 leads term 1');
   expect(lesson.steps.map(({ text }) => text).join(' ')).not.toContain('still a candidate');

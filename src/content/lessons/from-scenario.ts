@@ -4,7 +4,8 @@ import type { StoryStep, ScenarioResult } from '../../formats/scenario/index.ts'
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
 import { isBefore } from '../../history/record/moment.ts';
 import type { Run } from '../../sim/index.ts';
-import type { Lesson, LessonStep, AnswerOption, RunMarker, LessonQuestion } from './types.ts';
+import type { Lesson, LessonStep, RunMarker, LessonQuestion } from './types.ts';
+import { correctExplanation, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 
 /** What a step's moment is called in such a lesson; `step` counts from 0. No label of a scenario has a space. */
 export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
@@ -36,7 +37,7 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
 }
 
 const openOf = (step: LessonStep): LessonStep =>
-  step.question === undefined ? step : { ...step, question: { ...step.question, open: true } };
+  step.question === undefined ? step : { ...step, question: { ...step.question, ungraded: true } };
 
 /** Null where it neither says nor asks anything. */
 export function lessonFromScenario(about: ScenarioMetadata, text: string, played: Played): Lesson | null {
@@ -80,15 +81,11 @@ function stepOf(
   shows: ScenarioMetadata['shows'],
 ): LessonStep {
   const step: LessonStep = { id: stepMarker(i), text: note, at: stepMarker(i), shows };
-  return question === null ? step : { ...step, question: asked(question, until) };
+  return question === null ? step : { ...step, question: toLessonQuestion(question, until) };
 }
 
-/** What was seen is not asked: nobody has written what there is to see. */
-function asked({ text, answers }: NonNullable<StoryStep['question']>, until: RunMarker): LessonQuestion {
-  const options = answers.map(({ text, right, because }): AnswerOption => ({
-    text,
-    wrong: right ? null : { misconception: '', because },
-  }));
-  const because = answers.find(({ right }) => right)?.because ?? '';
-  return { ask: text, prompt: { kind: 'choice', options }, until, observe: null, because };
+/** A scenario question has no follow-up about what the reader saw. */
+function toLessonQuestion(question: MultipleChoiceQuestion, until: RunMarker): LessonQuestion {
+  const { text, answers } = question;
+  return { text, prompt: { kind: 'choice', answers }, until, observation: null, because: correctExplanation(question) };
 }

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
-import { type PollChoice, pollChoicesFor, optionText } from './poll-choices.ts';
-import { LESSONS, QUIZ } from './index.ts';
+import { gradeOption, type MultipleChoiceQuestion, optionText } from '../../formats/multiple-choice.ts';
+import { LESSONS } from './index.ts';
+import { QUIZ } from '../quiz/index.ts';
 
-interface MultipleChoice {
+interface NamedQuestion extends Pick<MultipleChoiceQuestion, 'answers'> {
   readonly name: string;
-  readonly options: readonly Pick<PollChoice, 'text' | 'detail' | 'right'>[];
 }
 
 const LESSON_QUESTIONS = LESSONS.flatMap((lesson) =>
@@ -16,34 +16,26 @@ const LESSON_QUESTIONS = LESSONS.flatMap((lesson) =>
   ),
 );
 
-const MULTIPLE_CHOICE: readonly MultipleChoice[] = [
+const MULTIPLE_CHOICE: readonly NamedQuestion[] = [
   ...LESSON_QUESTIONS.flatMap(({ name, prompt }) =>
-    prompt.kind === 'choice' ? [{ name, options: pollChoicesFor(prompt, 0) }] : [],
+    prompt.kind === 'choice' ? [{ name, answers: prompt.answers }] : [],
   ),
-  ...QUIZ.flatMap(({ id, forms }) =>
-    forms.map(({ ask, options }) => ({
-      name: `${id}: ${ask}`,
-      options: pollChoicesFor({ kind: 'choice', options }, 0),
-    })),
-  ),
+  ...QUIZ.flatMap(({ id, forms }) => forms.map(({ text, answers }) => ({ name: `${id}: ${text}`, answers }))),
   ...SCENARIO_LIBRARY.flatMap(({ name, text }) =>
     scenarioOf(text)
       .steps.flatMap(({ question }) => question ?? [])
-      .map((question) => ({
-        name: `${name}: ${question.text}`,
-        options: question.answers.map((answer) => ({ ...answer, detail: '' })),
-      })),
+      .map(({ text, answers }) => ({ name: `${name}: ${text}`, answers })),
   ),
 ];
 
 const namesOf = (questions: readonly { readonly name: string }[]): string[] => questions.map(({ name }) => name);
 
-function lengthsOf({ options }: MultipleChoice, right: boolean): number[] {
-  return options.filter((option) => option.right === right).map((option) => optionText(option).length);
+function lengthsOf({ answers }: NamedQuestion, right: boolean): number[] {
+  return answers.filter((option) => gradeOption(option).right === right).map((option) => optionText(option).length);
 }
 
 test('either every option has a second line, or none does', () => {
-  const mixed = MULTIPLE_CHOICE.filter(({ options }) => new Set(options.map(({ detail }) => detail === '')).size > 1);
+  const mixed = MULTIPLE_CHOICE.filter(({ answers }) => new Set(answers.map(({ detail }) => !detail)).size > 1);
   expect(namesOf(mixed)).toEqual([]);
 });
 

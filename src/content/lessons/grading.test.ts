@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
-import type { LessonAnswer, LessonStep, AnswerPrompt, WrongAnswerFeedback } from './types.ts';
+import type { LessonAnswer, LessonStep, AnswerPrompt } from './types.ts';
+import type { WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import { isCompleteAnswer, gradeAnswer } from './grading.ts';
 
 const otherwise: WrongAnswerFeedback = { misconception: 'Anything goes.', because: 'It does not.' };
 const foreseen: WrongAnswerFeedback = { misconception: 'The first wins.', because: 'It did not.' };
 
 function judged(prompt: AnswerPrompt, answer: LessonAnswer | null) {
-  const question = { ask: '', prompt, until: 'end', observe: null, because: '' };
+  const question = { text: '', prompt, until: 'end', observation: null, because: '' };
   const verdict = gradeAnswer({ id: 's', text: '', question } satisfies LessonStep, answer);
   if (verdict === null) return 'none';
   return verdict.right ? 'right' : verdict.wrong!.misconception;
@@ -31,11 +32,11 @@ test('servers: all of them and no other, in any order', () => {
 
 test('choices, messages, entries, logs and numbers', () => {
   const options = [
-    { text: 'Yes', wrong: null },
-    { text: 'No', wrong: foreseen },
+    { text: 'Yes', right: true },
+    { text: 'No', ...foreseen },
   ];
-  expect(judged({ kind: 'choice', options }, { kind: 'choice', option: 0 })).toBe('right');
-  expect(judged({ kind: 'choice', options }, { kind: 'choice', option: 1 })).toBe('The first wins.');
+  expect(judged({ kind: 'choice', answers: options }, { kind: 'choice', option: 0 })).toBe('right');
+  expect(judged({ kind: 'choice', answers: options }, { kind: 'choice', option: 1 })).toBe('The first wins.');
   const message = { type: 'AppendEntries', from: 1, to: 2 } as const;
   const messages: AnswerPrompt = { kind: 'message', right: [message], otherwise };
   expect(judged(messages, { kind: 'message', message })).toBe('right');

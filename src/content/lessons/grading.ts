@@ -1,16 +1,11 @@
-/** What an answer is worth, and what it says of whoever gives it. */
-import type { LessonAnswer, LessonStep, AnswerPrompt, WrongAnswerFeedback } from './types.ts';
-
-export interface AnswerGrade {
-  readonly right: boolean;
-  /** What is believed by whoever answers so; null where it is right. */
-  readonly wrong: WrongAnswerFeedback | null;
-}
+/** Grades the answer to a lesson question, and finds the feedback for a wrong one. */
+import type { LessonAnswer, LessonStep, AnswerPrompt } from './types.ts';
+import { type AnswerGrade, gradeOption, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
 /** Null while nothing is locked in, for a count of hands, and where nobody here knows what is right. */
 export function gradeAnswer({ question }: LessonStep, answer: LessonAnswer | null): AnswerGrade | null {
-  if (question === undefined || question.open || answer === null || answer.kind === 'hands') return null;
-  const wrong = wrongOf(question.prompt, answer);
+  if (question === undefined || question.ungraded || answer === null || answer.kind === 'hands') return null;
+  const wrong = feedbackFor(question.prompt, answer);
   return wrong === undefined ? null : { right: wrong === null, wrong };
 }
 
@@ -19,7 +14,7 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
   if (answer === null) return false;
   switch (answer.kind) {
     case 'choice':
-      return prompt.kind === 'choice' && prompt.options[answer.option] !== undefined;
+      return prompt.kind === 'choice' && prompt.answers[answer.option] !== undefined;
     case 'server':
       return prompt.kind === 'server' && answer.servers.length > 0;
     case 'log':
@@ -34,10 +29,12 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
 }
 
 /** Null where it is right, undefined where it answers something else. */
-function wrongOf(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
+function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
   switch (prompt.kind) {
-    case 'choice':
-      return answer.kind === 'choice' ? prompt.options[answer.option]?.wrong : undefined;
+    case 'choice': {
+      const chosen = answer.kind === 'choice' ? prompt.answers[answer.option] : undefined;
+      return chosen && gradeOption(chosen).wrong;
+    }
     case 'server':
       if (answer.kind !== 'server') return undefined;
       if (isSameSet(answer.servers, prompt.right)) return null;

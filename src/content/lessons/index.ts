@@ -1,7 +1,6 @@
-/** The door of the room: the syllabus, and the machine that leads through a lesson. */
+/** The syllabus, and the state machine that leads a reader through a lesson. */
 import { SYLLABUS_PARTS } from './parts.ts';
 import { createPlaylists } from './playlists.ts';
-import { QUIZ } from '../quiz/index.ts';
 import { availability } from './syllabus/availability/index.ts';
 import { clients } from './syllabus/clients/index.ts';
 import { elections } from './syllabus/elections/index.ts';
@@ -25,11 +24,10 @@ export {
   playbackTargetFor,
 } from './player.ts';
 export { markerOfStep, runNameOfStep } from './player.ts';
-export { isCompleteAnswer, normalizeLogAnswer, type AnswerGrade, gradeAnswer } from './grading.ts';
+export { isCompleteAnswer, normalizeLogAnswer, gradeAnswer } from './grading.ts';
 export { stepMarker, lessonFromScenario } from './from-scenario.ts';
 export { type NextLesson, findNextLesson } from './next-lesson.ts';
-export { dueQuizItems } from '../quiz/review-schedule.ts';
-export { SYLLABUS_PARTS, QUIZ, tour };
+export { SYLLABUS_PARTS, tour };
 
 /** In teaching order. */
 export const LESSONS: readonly Lesson[] = [

@@ -1,17 +1,11 @@
 /** What holds for every lesson: a newcomer's file is tested before its author writes a test. */
 import { describe, expect, test } from 'vitest';
 import { parseCondition } from '../../sim/conditions/parse.ts';
-import { markerOfStep, runNameOfStep, playbackTargetFor, gradeAnswer } from './player.ts';
-import {
-  LESSONS,
-  type LessonStep,
-  SYLLABUS_PARTS,
-  PLAYLISTS,
-  type LessonQuestion,
-  QUIZ,
-  tour,
-  type WrongAnswerFeedback,
-} from './index.ts';
+import { markerOfStep, runNameOfStep, playbackTargetFor } from './player.ts';
+import { gradeAnswer } from './grading.ts';
+import { LESSONS, type LessonStep, SYLLABUS_PARTS, PLAYLISTS, type LessonQuestion, tour } from './index.ts';
+import { QUIZ } from '../quiz/index.ts';
+import { gradeOption, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import { rightAnswer, rightObservation, wrongAnswers, wrongObservation } from './testing/answers.ts';
 import { playThrough } from './testing/play-through.ts';
 import { copiesKnown, entriesAt, isInFlight, logAt, type LessonRun, playLessonRuns } from './testing/lesson-runs.ts';
@@ -25,14 +19,14 @@ const sentencesOf = (text: string) => text.split(/(?<=[.!?:;])\s+/).filter((sent
 
 /** All that the reader reads of a step. */
 function textsOf({ text, question, task }: LessonStep): readonly string[] {
-  const { ask = '', hint = '', because = '', observe = null } = question ?? {};
+  const { text: ask = '', hint = '', because = '', observation = null } = question ?? {};
   return [
     text,
     ask,
     hint,
     because,
-    observe?.ask ?? '',
-    ...(observe?.options.map((option) => option.text) ?? []),
+    observation?.text ?? '',
+    ...(observation?.answers.map((option) => option.text) ?? []),
     ...(question ? wrongsOf(question).flatMap((wrong) => [wrong.misconception, wrong.because]) : []),
     task?.does ?? '',
     task?.hint ?? '',
@@ -41,7 +35,7 @@ function textsOf({ text, question, task }: LessonStep): readonly string[] {
 }
 
 function wrongsOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
-  if (prompt.kind === 'choice') return prompt.options.flatMap(({ wrong }) => (wrong === null ? [] : [wrong]));
+  if (prompt.kind === 'choice') return prompt.answers.flatMap((option) => gradeOption(option).wrong ?? []);
   return [...('wrong' in prompt ? (prompt.wrong ?? []) : []), prompt.otherwise];
 }
 
@@ -142,22 +136,22 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
     for (const { step, i, name } of steps) {
       if (step.question === undefined) continue;
       const stage = stageAt(i);
-      const { prompt, observe, until } = step.question;
+      const { prompt, observation, until } = step.question;
       const [before, after] = [stage.worldAt(markerOfStep(lesson, i)), stage.worldAt(until)];
       expect(
-        observe?.options.filter(({ right }) => right),
+        observation?.answers.filter(({ right }) => right),
         `${name} is observed`,
       ).toHaveLength(1);
-      expect(observe!.options.length, name).toBeGreaterThanOrEqual(2);
-      expect(observe!.options.length, name).toBeLessThanOrEqual(4);
+      expect(observation!.answers.length, name).toBeGreaterThanOrEqual(2);
+      expect(observation!.answers.length, name).toBeLessThanOrEqual(4);
       for (const { misconception, because } of wrongsOf(step.question)) {
         expect(misconception, name).not.toBe('');
         expect(because, name).not.toBe('');
       }
       switch (prompt.kind) {
         case 'choice':
-          expect(prompt.options.length, name).toBeGreaterThanOrEqual(2);
-          expect(prompt.options.length, name).toBeLessThanOrEqual(4);
+          expect(prompt.answers.length, name).toBeGreaterThanOrEqual(2);
+          expect(prompt.answers.length, name).toBeLessThanOrEqual(4);
           break;
         case 'server':
           for (const server of [...prompt.right, ...(prompt.wrong ?? []).flatMap(({ answer }) => [answer].flat())]) {

@@ -3,10 +3,10 @@ import { startLesson, reduceLesson, type LessonEvent, type LessonPosition, playb
 import type { LessonAnswer, Lesson, LessonStep, LessonQuestion } from './types.ts';
 
 const question: LessonQuestion = {
-  ask: 'Who leads?',
+  text: 'Who leads?',
   prompt: { kind: 'server', right: [2], otherwise: { misconception: 'All lead.', because: 'One leads.' } },
   until: 'decided',
-  observe: { ask: 'Who did?', options: [{ text: 'S1' }, { text: 'S2', right: true }] },
+  observation: { text: 'Who did?', answers: [{ text: 'S1' }, { text: 'S2', right: true }] },
   because: 'It has the votes.',
 };
 
@@ -73,7 +73,7 @@ test('whoever was right is told why at once; a class says what it saw', () => {
 });
 
 test('what nobody has written to be observed is explained at once', () => {
-  const lesson = lessonOf({ at: 'a', question: { ...question, observe: null } });
+  const lesson = lessonOf({ at: 'a', question: { ...question, observation: null } });
   expect(after(lesson, ARRIVED, lock, ARRIVED)).toMatchObject({ phase: 'explaining' });
 });
 

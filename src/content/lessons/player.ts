@@ -5,8 +5,6 @@
 import type { LessonAnswer, Lesson, LessonStep, RunMarker } from './types.ts';
 import { gradeAnswer } from './grading.ts';
 
-export { type AnswerGrade, gradeAnswer } from './grading.ts';
-
 export type LessonPhase =
   /** The run is on its way to the place of the step. */
   | 'going'
@@ -80,7 +78,7 @@ export function reduceLesson(lesson: Lesson, standing: LessonPosition, happening
       return goesOn(lesson, standing);
     case 'lock':
       if (standing.phase !== 'asking') return standing;
-      return { ...standing, phase: step.question?.open ? 'ended' : 'watching', answer: happening.answer };
+      return { ...standing, phase: step.question?.ungraded ? 'ended' : 'watching', answer: happening.answer };
     case 'observe':
       return observe(step, standing, happening.option);
     case 'done':
@@ -97,7 +95,7 @@ function afterArriving(step: LessonStep, { phase, answer }: LessonPosition): Les
       return question !== undefined ? 'asking' : task !== undefined ? 'doing' : 'reading';
     case 'watching':
       // Whoever was right has seen what he expected. In a class somebody else was not.
-      return question!.observe === null || gradeAnswer(step, answer)?.right ? 'explaining' : 'observing';
+      return question!.observation === null || gradeAnswer(step, answer)?.right ? 'explaining' : 'observing';
     case 'replaying':
       return 'observing';
     default:
@@ -113,7 +111,7 @@ function goesOn({ steps }: Lesson, standing: LessonPosition): LessonPosition {
 
 /** A wrong look brings a replay, and a second one the explanation: nobody is kept from it for ever. */
 function observe({ question }: LessonStep, standing: LessonPosition, option: number): LessonPosition {
-  const chosen = question?.observe?.options[option];
+  const chosen = question?.observation?.answers[option];
   if (standing.phase !== 'observing' || chosen === undefined) return standing;
   const observed = [...standing.observed, option];
   return { ...standing, phase: chosen.right || observed.length === 2 ? 'explaining' : 'replaying', observed };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { pollChoicesFor } from './poll-choices.ts';
-import type { WrongAnswerFeedback } from './types.ts';
+import type { WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
 const otherwise: WrongAnswerFeedback = { misconception: 'Something else.', because: 'It is not so.' };
 const believed: WrongAnswerFeedback = { misconception: 'One is enough.', because: 'It is not.' };
@@ -12,13 +12,13 @@ test('a number is among as many as there are servers, and those that are told ap
   );
   expect(choices.map(({ text }) => text)).toEqual(['0', '1', '2', '3', '4', '5']);
   expect(choices.filter(({ right }) => right).map(({ text }) => text)).toEqual(['3']);
-  expect(choices[0]?.wrong?.misconception).toBe(believed.misconception);
-  expect(choices[1]?.wrong).toBe(otherwise);
+  expect(choices[0]?.misconception).toBe(believed.misconception);
+  expect(choices[1]).toMatchObject(otherwise);
 });
 
 test('a server that is told apart says what lies behind its hands', () => {
   const choices = pollChoicesFor({ kind: 'server', right: [2], wrong: [{ answer: 1, ...believed }], otherwise }, 3);
-  expect(choices.map(({ wrong }) => wrong?.misconception)).toEqual([
+  expect(choices.map(({ misconception }) => misconception)).toEqual([
     believed.misconception,
     undefined,
     otherwise.misconception,
@@ -30,7 +30,7 @@ test('of a log nothing tells the right one: it stands where it is sorted', () =>
     { kind: 'log', server: 3, right: '1 3', wrong: [{ answer: '1 2', ...believed }], otherwise },
     5,
   );
-  expect(choices.map(({ text, right }) => [text, right])).toEqual([
+  expect(choices.map(({ text, right = false }) => [text, right])).toEqual([
     ['1 2', false],
     ['1 3', true],
   ]);

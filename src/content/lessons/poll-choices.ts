@@ -1,40 +1,29 @@
 /** What a class can raise its hands for: the answers by letters, the servers, or the values that are told apart. */
-import type { AnswerOption, AnswerPrompt, WrongAnswerFeedback } from './types.ts';
-
-export interface PollChoice {
-  readonly text: string;
-  readonly detail: string;
-  readonly right: boolean;
-  /** What lies behind it, where that is known. */
-  readonly wrong: WrongAnswerFeedback | null;
-}
-
-/** Both lines of an option as one text. Options can share their first line ("No") and differ only in the second. */
-export const optionText = ({ text, detail }: Pick<AnswerOption, 'text' | 'detail'>): string =>
-  detail ? `${text}. ${detail}` : text;
+import type { AnswerPrompt } from './types.ts';
+import { type AnswerOption, optionText, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
 /** The full text of the chosen option; empty if the prompt has no such option. */
 export function chosenText(prompt: AnswerPrompt, option: number): string {
-  const chosen = prompt.kind === 'choice' ? prompt.options[option] : undefined;
+  const chosen = prompt.kind === 'choice' ? prompt.answers[option] : undefined;
   return chosen === undefined ? '' : optionText(chosen);
 }
 
 /** Empty where a list of the answers would give the right one away, as for entries. */
-export function pollChoicesFor(prompt: AnswerPrompt, size: number): readonly PollChoice[] {
+export function pollChoicesFor(prompt: AnswerPrompt, size: number): readonly AnswerOption[] {
   switch (prompt.kind) {
     case 'choice':
-      return prompt.options.map(({ text, detail = '', wrong }) => ({ text, detail, right: wrong === null, wrong }));
+      return prompt.answers;
     case 'server':
-      return servers(size).map((id) => one(`S${id}`, prompt.right.includes(id), wrongOf(prompt, id)));
+      return servers(size).map((id) => toOption(`S${id}`, prompt.right.includes(id), feedbackFor(prompt, id)));
     case 'number':
-      return numbersOf(prompt, size).map((n) => one(String(n), n === prompt.right, wrongOf(prompt, n)));
+      return numbersOf(prompt, size).map((n) => toOption(String(n), n === prompt.right, feedbackFor(prompt, n)));
     case 'log':
       return [prompt.right, ...(prompt.wrong ?? []).map(({ answer }) => answer)]
         .sort()
-        .map((log) => one(log, log === prompt.right, wrongOf(prompt, log)));
+        .map((log) => toOption(log, log === prompt.right, feedbackFor(prompt, log)));
     case 'message':
       return sendersOf(prompt.right, size).map((id) =>
-        one(
+        toOption(
           `S${id}`,
           prompt.right.some(({ from }) => from === id),
           prompt.otherwise,
@@ -45,16 +34,12 @@ export function pollChoicesFor(prompt: AnswerPrompt, size: number): readonly Pol
   }
 }
 
-const one = (text: string, right: boolean, wrong: WrongAnswerFeedback): PollChoice => ({
-  text,
-  detail: '',
-  right,
-  wrong: right ? null : wrong,
-});
+const toOption = (text: string, right: boolean, feedback: WrongAnswerFeedback): AnswerOption =>
+  right ? { text, right } : { text, misconception: feedback.misconception, because: feedback.because };
 
 const servers = (size: number): readonly number[] => Array.from({ length: size }, (_, i) => i + 1);
 
-const wrongOf = <Answer>(
+const feedbackFor = <Answer>(
   {
     wrong = [],
     otherwise,

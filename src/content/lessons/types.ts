@@ -3,6 +3,7 @@
  * predicts, watches, says what was seen, and only then is told (docs: README). Times and moments are never written here:
  * a place is the label of a step of the scenario.
  */
+import type { MultipleChoiceQuestion, WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { Moment } from '../../history/index.ts';
@@ -105,7 +106,7 @@ export type LessonHighlight =
   | { readonly kind: 'log'; readonly server: ServerId };
 
 export interface LessonQuestion {
-  readonly ask: string;
+  readonly text: string;
   readonly prompt: AnswerPrompt;
   readonly hint?: string;
   /** Once the answer is locked in, the run goes on up to and with this: the decisive event. */
@@ -114,25 +115,19 @@ export interface LessonQuestion {
    * What did you see? Asked after a wrong answer, and of a class, before anything is explained; a wrong look brings a
    * slow replay. Null only where the question is a scenario's own.
    */
-  readonly observe: ObservationQuestion | null;
+  readonly observation: MultipleChoiceQuestion | null;
   /** Whoever asks keeps the answer: what is right is told nowhere, and the question ends when it is answered. */
-  readonly open?: true;
+  readonly ungraded?: true;
   /** Why the right answer is right. */
   readonly because: string;
   /** The event that proves it: the last one at this place; without it that of `until`. */
   readonly proof?: RunMarker;
 }
 
-export interface ObservationQuestion {
-  readonly ask: string;
-  /** Exactly one is right. */
-  readonly options: readonly { readonly text: string; readonly right?: true }[];
-}
-
 /** How it is answered: on the picture where that is possible. */
 export type AnswerPrompt =
-  /** Two to four; at least one is right. */
-  | { readonly kind: 'choice'; readonly options: readonly AnswerOption[] }
+  /** Two to four options. Each wrong one names its misconception; the question explains the right one. */
+  | ({ readonly kind: 'choice' } & Pick<MultipleChoiceQuestion, 'answers'>)
   /** Click the servers: all of `right`, and no other. */
   | ({ readonly kind: 'server'; readonly right: readonly ServerId[] } & Missed<ServerId | readonly ServerId[]>)
   /** Click a message in flight; any of `right` will do. */
@@ -151,23 +146,6 @@ export type AnswerPrompt =
 interface Missed<Answer> {
   readonly wrong?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
   readonly otherwise: WrongAnswerFeedback;
-}
-
-export interface AnswerOption {
-  readonly text: string;
-  /** A second, smaller line: what whoever chooses it thinks. */
-  readonly detail?: string;
-  /** Null: it is right. */
-  readonly wrong: WrongAnswerFeedback | null;
-}
-
-export interface WrongAnswerFeedback {
-  /** What whoever answers so believes: "The servers compare the candidates." */
-  readonly misconception: string;
-  /** What speaks against it. */
-  readonly because: string;
-  /** The event that disproves it; without it that of `until`. */
-  readonly proof?: RunMarker;
 }
 
 export interface LessonTask {
@@ -193,25 +171,6 @@ export type LessonAnswer =
   | { readonly kind: 'number'; readonly number: number }
   /** Hands counted for each option, in their order; the class is told what is right like anybody else. */
   | { readonly kind: 'hands'; readonly hands: readonly number[] };
-
-/** Section by section what the reader may be asked apart from lessons; asked again in another guise. */
-export interface QuizItem {
-  /** "q07": as the book of the project counts them. */
-  readonly id: string;
-  readonly forms: readonly [QuizVariant, QuizVariant, ...QuizVariant[]];
-  /** Worth asking three times: most people get it wrong. */
-  readonly hard?: true;
-  /** The run that proves it, one click away. */
-  readonly proof: { readonly run: LessonRunSource; readonly at: RunMarker };
-  /** What its words say of all runs of Raft. */
-  readonly claims?: readonly ClaimId[];
-}
-
-export interface QuizVariant {
-  readonly ask: string;
-  readonly options: readonly AnswerOption[];
-  readonly because: string;
-}
 
 /** Lessons in an order for an occasion: "A class of 50 minutes". */
 export interface Playlist {

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 import { sentencesIn } from '../testing/general-statements.ts';
-import { LESSONS, SYLLABUS_PARTS, QUIZ, tour } from './index.ts';
+import { LESSONS, SYLLABUS_PARTS, tour } from './index.ts';
+import { QUIZ } from '../quiz/index.ts';
 import { PROOF_CAPTIONS } from '../quiz/proof-captions.ts';
 import { GLOSSARY } from '../glossary/index.ts';
 

@@ -1,7 +1,7 @@
 /** What is asked of elections apart from their lessons. */
 import equalTimeouts from '../lessons/syllabus/elections/equal-timeouts.json?raw';
 import fourVotes from '../lessons/syllabus/elections/four-votes.json?raw';
-import type { QuizItem } from '../lessons/types.ts';
+import type { QuizItem } from './types.ts';
 import farApart from './far-apart.json?raw';
 
 export const elections: readonly QuizItem[] = [
@@ -11,54 +11,41 @@ export const elections: readonly QuizItem[] = [
     claims: ['majority-goes-on'],
     forms: [
       {
-        ask: 'Five servers. A candidate has asked all others. How many answers with a vote make it the leader?',
-        options: [
+        text: 'Five servers. A candidate has asked all others. How many answers with a vote make it the leader?',
+        answers: [
           {
             text: 'One',
-            wrong: {
-              misconception: 'Any vote besides its own is enough.',
-              because: 'With its own that makes two of five: no majority.',
-            },
+            misconception: 'Any vote besides its own is enough.',
+            because: 'With its own that makes two of five: no majority.',
           },
-          { text: 'Two', wrong: null },
+          { text: 'Two', right: true, because: 'Its own vote and two more are three of five, a majority (EL-3).' },
           {
             text: 'Three',
-            wrong: {
-              misconception: 'A candidate’s own vote does not count.',
-              because: 'It votes for itself first. With two more it has three of five.',
-            },
+            misconception: 'A candidate’s own vote does not count.',
+            because: 'It votes for itself first. With two more it has three of five.',
           },
           {
             text: 'Four',
-            wrong: {
-              misconception: 'All servers must agree.',
-              because: 'A majority is enough. Servers that are down could otherwise block every election.',
-            },
+            misconception: 'All servers must agree.',
+            because: 'A majority is enough. Servers that are down could otherwise block every election.',
           },
         ],
-        because: 'Its own vote and two more are three of five, a majority (EL-3).',
       },
       {
-        ask: 'Seven servers, two of them are down. A candidate has three answers with a vote. Does it lead?',
-        options: [
-          { text: 'Yes: four of seven', wrong: null },
+        text: 'Seven servers, two of them are down. A candidate has three answers with a vote. Does it lead?',
+        answers: [
+          { text: 'Yes: four of seven', right: true, because: 'Four of seven are a majority, whoever is up (EL-3).' },
           {
             text: 'No: three of seven',
-            wrong: {
-              misconception: 'A candidate’s own vote does not count.',
-              because: 'It votes for itself when it starts its term, so it has four.',
-            },
+            misconception: 'A candidate’s own vote does not count.',
+            because: 'It votes for itself when it starts its term, so it has four.',
           },
           {
             text: 'No: it waits for the fourth server that is up',
-            wrong: {
-              misconception: 'Everyone who is up must answer.',
-              because:
-                'A candidate leads as soon as the votes of a majority have reached it. Late votes change nothing.',
-            },
+            misconception: 'Everyone who is up must answer.',
+            because: 'A candidate leads as soon as the votes of a majority have reached it. Late votes change nothing.',
           },
         ],
-        because: 'Four of seven are a majority, whoever is up (EL-3).',
       },
     ],
   },
@@ -74,56 +61,49 @@ export const elections: readonly QuizItem[] = [
     ],
     forms: [
       {
-        ask: 'Four servers. Two candidates of term 1 have two votes each. Who leads term 1?',
-        options: [
+        text: 'Four servers. Two candidates of term 1 have two votes each. Who leads term 1?',
+        answers: [
           {
             text: 'The one that asked first',
-            wrong: {
-              misconception: 'The first candidate wins a tie.',
-              because: 'Only a majority wins. Two of four are none.',
-            },
+            misconception: 'The first candidate wins a tie.',
+            because: 'Only a majority wins. Two of four are none.',
           },
           {
             text: 'The one that wins when they vote again',
-            wrong: {
-              misconception: 'Servers vote again in the same term.',
-              because: 'Each server has one vote in a term. To vote again it needs a new term.',
-            },
+            misconception: 'Servers vote again in the same term.',
+            because: 'Each server has one vote in a term. To vote again it needs a new term.',
           },
-          { text: 'Nobody, now or later', wrong: null },
+          {
+            text: 'Nobody, now or later',
+            right: true,
+            because: 'All four votes of term 1 are given. A term may stay without a leader for ever.',
+          },
           {
             text: 'Both, until one gives up',
-            wrong: {
-              misconception: 'Half of the votes are enough.',
-              because: 'Then one term could have two leaders. That must never happen.',
-            },
+            misconception: 'Half of the votes are enough.',
+            because: 'Then one term could have two leaders. That must never happen.',
           },
         ],
-        because: 'All four votes of term 1 are given. A term may stay without a leader for ever.',
       },
       {
-        ask: 'Five servers with equal logs, S5 is down. In term 6 S1 and S2 have two votes each. S5 restarts in term 5. S1’s request of term 6 reaches it first, and the answer arrives in time. Who leads term 6?',
-        options: [
+        text: 'Five servers with equal logs, S5 is down. In term 6 S1 and S2 have two votes each. S5 restarts in term 5. S1’s request of term 6 reaches it first, and the answer arrives in time. Who leads term 6?',
+        answers: [
           {
             text: 'Nobody: a tie ends the term',
-            wrong: {
-              misconception: 'A tie ends a term at once.',
-              because: 'A tie ends nothing. S5’s vote of term 6 is still free, and S1 still asks for it.',
-            },
+            misconception: 'A tie ends a term at once.',
+            because: 'A tie ends nothing. S5’s vote of term 6 is still free, and S1 still asks for it.',
           },
           {
             text: 'S1, with S5’s vote',
-            wrong: null,
+            right: true,
+            because: 'A third vote of five makes a majority (EL-3), and S5’s vote of term 6 was still free.',
           },
           {
             text: 'S5 itself',
-            wrong: {
-              misconception: 'A candidate can win although the others have voted for somebody else.',
-              because: 'The other four have voted in term 6. S5 could have its own vote alone.',
-            },
+            misconception: 'A candidate can win although the others have voted for somebody else.',
+            because: 'The other four have voted in term 6. S5 could have its own vote alone.',
           },
         ],
-        because: 'A third vote of five makes a majority (EL-3), and S5’s vote of term 6 was still free.',
       },
     ],
   },
@@ -133,54 +113,50 @@ export const elections: readonly QuizItem[] = [
     claims: ['one-vote-per-term', 'one-leader-per-term'],
     forms: [
       {
-        ask: 'The Raft paper recommends election timeouts of 150 to 300 ms, but it measured others too. Which of these had the shortest median time without a leader?',
-        options: [
+        text: 'The Raft paper recommends election timeouts of 150 to 300 ms, but it measured others too. Which of these had the shortest median time without a leader?',
+        answers: [
           {
             text: '150-150 ms',
-            wrong: {
-              misconception: 'Without chance nobody waits longer than needed.',
-              because: 'Equal timeouts tie again and again: in Figure 16 that took more than 10 seconds.',
-            },
+            misconception: 'Without chance nobody waits longer than needed.',
+            because: 'Equal timeouts tie again and again: in Figure 16 that took more than 10 seconds.',
           },
-          { text: '150-175 ms', wrong: null },
+          {
+            text: '150-175 ms',
+            right: true,
+            because:
+              'A little chance ends most ties, and short timeouts end soon. The paper still recommends 150 to 300 ms: there are few ties, and hardly any leader is replaced without need.',
+          },
           {
             text: '150-300 ms',
-            wrong: {
-              misconception: 'The recommended range is the fastest one.',
-              because: 'In Figure 16 its median is about 171 ms. With 150-175 ms it is about 141 ms.',
-            },
+            misconception: 'The recommended range is the fastest one.',
+            because: 'In Figure 16 its median is about 171 ms. With 150-175 ms it is about 141 ms.',
           },
         ],
-        because:
-          'A little chance ends most ties, and short timeouts end soon. The paper still recommends 150 to 300 ms: there are few ties, and hardly any leader is replaced without need.',
       },
       {
-        ask: 'A team sets all election timeouts to exactly 200 ms. The leader crashes just after its heartbeat has reached all others at the same instant. What happens?',
-        options: [
+        text: 'A team sets all election timeouts to exactly 200 ms. The leader crashes just after its heartbeat has reached all others at the same instant. What happens?',
+        answers: [
           {
             text: 'A leader after about 200 ms',
-            wrong: {
-              misconception: 'Chance only costs time.',
-              because: 'All servers time out together and vote for themselves. Nobody has a majority.',
-            },
+            misconception: 'Chance only costs time.',
+            because: 'All servers time out together and vote for themselves. Nobody has a majority.',
           },
           {
             text: 'One tie, and then a leader',
-            wrong: {
-              misconception: 'After a tie somebody is faster, even with equal timeouts.',
-              because: 'The next timeouts are equal again, so the next term begins in the same way.',
-            },
+            misconception: 'After a tie somebody is faster, even with equal timeouts.',
+            because: 'The next timeouts are equal again, so the next term begins in the same way.',
           },
-          { text: 'Ties, term after term', wrong: null },
+          {
+            text: 'Ties, term after term',
+            right: true,
+            because: 'Equal timers, reset together, end together. Chance is what makes one server first (EL-2).',
+          },
           {
             text: 'Two leaders in one term',
-            wrong: {
-              misconception: 'Bad timing endangers safety.',
-              because: 'Each server has one vote per term, whatever the clocks do. Only progress suffers.',
-            },
+            misconception: 'Bad timing endangers safety.',
+            because: 'Each server has one vote per term, whatever the clocks do. Only progress suffers.',
           },
         ],
-        because: 'Equal timers, reset together, end together. Chance is what makes one server first (EL-2).',
       },
     ],
   },
@@ -190,60 +166,54 @@ export const elections: readonly QuizItem[] = [
     claims: ['one-leader-per-term', 'one-vote-per-term', 'votes-for-no-log-behind', 'committed-stays'],
     forms: [
       {
-        ask: 'A cluster moves from one room to five continents. Its election timeouts are 150 to 300 ms, and now a message takes 200 ms. What must change?',
-        options: [
-          { text: 'Election timeouts, so that a leader stays', wrong: null },
+        text: 'A cluster moves from one room to five continents. Its election timeouts are 150 to 300 ms, and now a message takes 200 ms. What must change?',
+        answers: [
+          {
+            text: 'Election timeouts, so that a leader stays',
+            right: true,
+            because: 'Timeouts must be much longer than a round trip (EL-7). That is for progress, never for safety.',
+          },
           {
             text: 'Election timeouts, so that data is safe',
-            wrong: {
-              misconception: 'Safety rests on timing.',
-              because: 'With short timeouts there is no leader and no commit, but nothing false is committed.',
-            },
+            misconception: 'Safety rests on timing.',
+            because: 'With short timeouts there is no leader and no commit, but nothing false is committed.',
           },
           {
             text: 'The size of a majority',
-            wrong: {
-              misconception: 'Slow servers count less.',
-              because: 'A majority counts servers, not their distance.',
-            },
+            misconception: 'Slow servers count less.',
+            because: 'A majority counts servers, not their distance.',
           },
           {
             text: 'Nothing',
-            wrong: {
-              misconception: 'Raft adapts its timeouts to the network.',
-              because: 'A timeout shorter than a round trip ends before a vote can arrive. The run shows it.',
-            },
+            misconception: 'Raft adapts its timeouts to the network.',
+            because: 'A timeout shorter than a round trip ends before a vote can arrive. The run shows it.',
           },
         ],
-        because: 'Timeouts must be much longer than a round trip (EL-7). That is for progress, never for safety.',
       },
       {
-        ask: 'Election timeouts are far too short for the network. What is the worst that can happen?',
-        options: [
+        text: 'Election timeouts are far too short for the network. What is the worst that can happen?',
+        answers: [
           {
             text: 'Two leaders in one term',
-            wrong: {
-              misconception: 'Too many elections can give one term two leaders.',
-              because: 'Each server votes once per term, however many terms there are (RV-2).',
-            },
+            misconception: 'Too many elections can give one term two leaders.',
+            because: 'Each server votes once per term, however many terms there are (RV-2).',
           },
           {
             text: 'A committed entry is lost',
-            wrong: {
-              misconception: 'Haste lets a server with an old log win.',
-              because: 'Votes are refused to a log that is behind (RV-3), whatever the timing.',
-            },
+            misconception: 'Haste lets a server with an old log win.',
+            because: 'Votes are refused to a log that is behind (RV-3), whatever the timing.',
           },
-          { text: 'No leader lasts, so nothing is committed', wrong: null },
+          {
+            text: 'No leader lasts, so nothing is committed',
+            right: true,
+            because: 'Timing decides whether there is progress. Safety holds with any timing.',
+          },
           {
             text: 'Two servers apply different entries at one index',
-            wrong: {
-              misconception: 'Without a lasting leader each server applies what its own log holds.',
-              because: 'A server applies only what is committed, and that is the same on all servers.',
-            },
+            misconception: 'Without a lasting leader each server applies what its own log holds.',
+            because: 'A server applies only what is committed, and that is the same on all servers.',
           },
         ],
-        because: 'Timing decides whether there is progress. Safety holds with any timing.',
       },
     ],
   },

@@ -1,5 +1,5 @@
 /** All quiz items, part by part. */
-import type { QuizItem } from '../lessons/types.ts';
+import type { QuizItem } from './types.ts';
 import { availability } from './availability.ts';
 import { elections } from './elections.ts';
 import { leases } from './leases.ts';

@@ -1,7 +1,9 @@
 /** What holds for every quiz item. */
 import { expect, test } from 'vitest';
+import { correctOptions } from '../../formats/multiple-choice.ts';
 import { playLessonRun } from '../lessons/testing/lesson-runs.ts';
-import { LESSONS, QUIZ } from '../lessons/index.ts';
+import { LESSONS } from '../lessons/index.ts';
+import { QUIZ } from './index.ts';
 import { PROOF_CAPTIONS } from './proof-captions.ts';
 
 test('each has an id of its own, and a lesson that it belongs to', () => {
@@ -23,20 +25,15 @@ test.each(QUIZ.map((item) => [item.id, item] as const))(
   '%s is asked in several guises, and a run proves it',
   (id, item) => {
     expect(item.forms.length).toBeGreaterThanOrEqual(item.hard ? 3 : 2);
-    expect(new Set(item.forms.map(({ ask }) => ask)).size).toBe(item.forms.length);
-    for (const { ask, options, because } of item.forms) {
-      expect(options.length, ask).toBeGreaterThanOrEqual(2);
-      expect(options.length, ask).toBeLessThanOrEqual(4);
-      expect(
-        options.filter(({ wrong }) => wrong === null),
-        `${id}: ${ask}`,
-      ).not.toHaveLength(0);
-      expect(
-        options.filter(({ wrong }) => wrong !== null),
-        `${id}: ${ask}`,
-      ).not.toHaveLength(0);
-      expect(because).not.toBe('');
-      for (const { wrong } of options) if (wrong !== null) expect(wrong.misconception && wrong.because).not.toBe('');
+    expect(new Set(item.forms.map(({ text }) => text)).size).toBe(item.forms.length);
+    for (const { text, answers } of item.forms) {
+      expect(answers.length, text).toBeGreaterThanOrEqual(2);
+      expect(answers.length, text).toBeLessThanOrEqual(4);
+      expect(correctOptions({ answers }), `${id}: ${text}`).toHaveLength(1);
+      for (const { right, misconception, because } of answers) {
+        expect(because, text).toBeTruthy();
+        if (!right) expect(misconception, text).toBeTruthy();
+      }
     }
     const { problems, worldAt } = playLessonRun(item.proof.run);
     expect(problems).toEqual([]);

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Lesson, QuizItem } from '../lessons/types.ts';
+import type { Lesson } from '../lessons/types.ts';
+import type { QuizItem } from './types.ts';
 import { quizVariantKey, dueQuizItems } from './review-schedule.ts';
 
 const item = (id: string, hard = false): QuizItem => ({
   id,
   ...(hard && { hard: true }),
   forms: [
-    { ask: 'One?', options: [], because: '' },
-    { ask: 'Two?', options: [], because: '' },
+    { text: 'One?', answers: [] },
+    { text: 'Two?', answers: [] },
   ],
   proof: { run: { text: '' }, at: 'start' },
 });

@@ -3,14 +3,16 @@
  * is met with the end of a lesson that names it, comes back two lessons later, and once more where most people get it
  * wrong. A wrong answer brings it back after one lesson, and does not count.
  */
-import type { Lesson, QuizVariant, QuizItem } from '../lessons/types.ts';
+import type { Lesson } from '../lessons/types.ts';
+import type { MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
+import type { QuizItem } from './types.ts';
 
 /** A quiz item in the guise in which it is due. */
 export interface DueQuizItem {
   readonly item: QuizItem;
   /** From 0. */
   readonly form: number;
-  readonly asked: QuizVariant;
+  readonly asked: MultipleChoiceQuestion;
 }
 
 /** "q07/2": the item and its form, from 1. */

@@ -1,4 +1,5 @@
 /** What an address says: which run to open, at which moment, and what to look at. */
+import type { ScenarioQuestion } from '../scenario/types.ts';
 import type { StoredBranches, Moment } from '../../history/index.ts';
 import type { Micros, PresetId, Run } from '../../sim/index.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
@@ -59,15 +60,8 @@ export interface SharedRun {
 export interface SharedStep {
   readonly moment: Moment;
   readonly note: string;
-  readonly question: SharedQuestion | null;
-}
-
-export interface SharedQuestion {
-  readonly text: string;
-  /** None is right: whoever asks keeps the answer. */
-  readonly answers: readonly { readonly text: string; readonly right: boolean; readonly because: string }[];
-  /** What decides it: the end of the run, or '' for the next step. */
-  readonly until: '' | 'end';
+  /** Step labels aren't in a link, so `until` is '' or `end`. If no answer is right, the sender withheld the solution. */
+  readonly question: ScenarioQuestion | null;
 }
 
 /** What travels of what the sender looked at; what is left out stands at its default. */

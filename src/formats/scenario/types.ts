@@ -2,6 +2,7 @@
  * What a scenario is once its file has been read (`format/` says how a file looks): a cluster as it begins, steps that
  * are taken when their moment comes, and what must be true. Times are integer microseconds of simulated time.
  */
+import type { AnswerOption, MultipleChoiceQuestion } from '../multiple-choice.ts';
 import type { ScenarioMetadata } from './metadata.ts';
 import type { Moment } from '../../history/index.ts';
 import type { CommandArgs, EventId, Micros, Run } from '../../sim/index.ts';
@@ -67,13 +68,15 @@ export interface MessageRef {
   readonly client?: number;
 }
 
-/** To be answered before one goes on; at least one answer is right. */
-export interface ScenarioQuestion {
-  readonly text: string;
-  readonly answers: readonly { readonly text: string; readonly right: boolean; readonly because: string }[];
+/** A question that the reader answers before the scenario continues. Links and saved runs contain it too. */
+export interface ScenarioQuestion extends MultipleChoiceQuestion {
+  readonly answers: readonly ScenarioAnswer[];
   /** The label of the later step that decides it, or `end`; '' for the next step that says or asks something. */
   readonly until: string;
 }
+
+/** The fields of an option that a scenario can set. A saved run must have all of them. */
+export type ScenarioAnswer = Required<Pick<AnswerOption, 'text' | 'right' | 'because'>>;
 
 /** One fact that must hold, of the registry `expectations/`. `value` is as the file has it, validated. */
 export interface ScenarioExpectation {

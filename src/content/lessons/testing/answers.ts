@@ -4,7 +4,7 @@ import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../types.ts';
 export function rightAnswer(prompt: AnswerPrompt): LessonAnswer {
   switch (prompt.kind) {
     case 'choice':
-      return { kind: 'choice', option: prompt.options.findIndex(({ wrong }) => wrong === null) };
+      return { kind: 'choice', option: prompt.answers.findIndex(({ right }) => right) };
     case 'server':
       return { kind: 'server', servers: prompt.right };
     case 'message':
@@ -23,7 +23,7 @@ export function wrongAnswers(prompt: AnswerPrompt, servers: number): readonly Le
   const all = Array.from({ length: servers }, (_, i) => i + 1);
   switch (prompt.kind) {
     case 'choice':
-      return prompt.options.flatMap(({ wrong }, option) => (wrong === null ? [] : [{ kind: 'choice', option }]));
+      return prompt.answers.flatMap(({ right }, option) => (right ? [] : [{ kind: 'choice', option }]));
     case 'server': {
       const foreseen = (prompt.wrong ?? []).map(({ answer }) => [answer].flat());
       const others = [...all.map((server) => [server]), all].filter((some) => !isSame(some, prompt.right));
@@ -54,7 +54,7 @@ export function wrongAnswers(prompt: AnswerPrompt, servers: number): readonly Le
 const isSame = (a: readonly number[], b: readonly number[]) =>
   a.length === b.length && a.every((one) => b.includes(one));
 
-export const rightObservation = ({ observe }: LessonQuestion): number =>
-  observe!.options.findIndex(({ right }) => right);
-export const wrongObservation = ({ observe }: LessonQuestion): number =>
-  observe!.options.findIndex(({ right }) => !right);
+export const rightObservation = ({ observation }: LessonQuestion): number =>
+  observation!.answers.findIndex(({ right }) => right);
+export const wrongObservation = ({ observation }: LessonQuestion): number =>
+  observation!.answers.findIndex(({ right }) => !right);

@@ -1,7 +1,8 @@
 /** What is told in a shared run, as lists by position: steps count events and time from the step before. */
+import type { ScenarioAnswer } from '../../scenario/types.ts';
 import { type Moment, parseMoment } from '../../../history/index.ts';
 import { InvalidLinkError } from './errors.ts';
-import type { SharedQuestion, SharedRun, SharedStep } from '../types.ts';
+import type { SharedRun, SharedStep } from '../types.ts';
 import { isList, requireInteger } from './values.ts';
 import { linkMessages } from '../messages.ts';
 
@@ -20,7 +21,7 @@ export function encodeStory(story: Story): unknown {
   });
 }
 
-const toAnswer = ({ text, right, because }: SharedQuestion['answers'][number]) =>
+const toAnswer = ({ text, right, because }: ScenarioAnswer) =>
   right || because !== '' ? [text, right ? 1 : 0, because] : text;
 
 /** Throws `NotARun`. */
@@ -46,7 +47,7 @@ function fromStep(raw: unknown, before: Moment): SharedStep {
   return { moment, note: text(note), question };
 }
 
-function fromAnswer(raw: unknown): SharedQuestion['answers'][number] {
+function fromAnswer(raw: unknown): ScenarioAnswer {
   const [answer, right, because] = isList(raw) ? raw : [raw, 0, ''];
   return { text: text(answer), right: right === 1, because: text(because) };
 }

@@ -1,4 +1,5 @@
 /** A file whose shape is right: what `schema.ts` has let pass, before the registries had their final word. */
+import type { AnswerOption } from '../../multiple-choice.ts';
 import type { ReadModeId } from '../../../sim/settings/read-modes.ts';
 import type { OptionId, PresetId } from '../../../sim/index.ts';
 import type { FileMetadata } from '../metadata.ts';
@@ -48,7 +49,7 @@ export interface FileStep extends FileArgs {
 
 export interface FileQuestion {
   readonly question: string;
-  readonly answers: readonly { readonly text: string; readonly right?: boolean; readonly because?: string }[];
+  readonly answers: readonly Pick<AnswerOption, 'text' | 'right' | 'because'>[];
   readonly until?: string;
 }
 

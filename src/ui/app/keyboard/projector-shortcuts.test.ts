@@ -6,8 +6,8 @@ import { selectProjectorShowsLogs, useProjectorOverlay } from '../../views/proje
 import { closeTopLayer, projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
 
 const question = {
-  ask: 'Who?',
-  prompt: { kind: 'choice', options: [{ text: 'S1' }, { text: 'S2' }] },
+  text: 'Who?',
+  prompt: { kind: 'choice', answers: [{ text: 'S1' }, { text: 'S2' }] },
 } as const;
 const asking = { lesson: { steps: [{ question }] }, standing: { step: 0, phase: 'asking' }, hands: [0, 0] };
 

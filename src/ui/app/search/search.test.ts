@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { LESSONS, SYLLABUS_PARTS, PLAYLISTS, QUIZ } from '../../../content/lessons/index.ts';
+import { LESSONS, SYLLABUS_PARTS, PLAYLISTS } from '../../../content/lessons/index.ts';
+import { QUIZ } from '../../../content/quiz/index.ts';
 import { GLOSSARY } from '../../../content/glossary/index.ts';
 import { loadLibrary } from '../../store/scenarios/library.ts';
 import { buildSearchEntries, type SearchEntry } from '../../views/search/entries.ts';

@@ -1,4 +1,4 @@
-import type { WrongAnswerFeedback } from '../../../content/lessons/types.ts';
+import type { WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import { Prose } from '../text/Prose.tsx';
 import { TickOrCross } from './TickOrCross.tsx';
 import { questionText } from './text.ts';

@@ -1,15 +1,11 @@
 import { useId } from 'react';
+import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { Prose } from '../text/Prose.tsx';
 import { questionText } from './text.ts';
 import styles from './OptionCards.module.css';
 
-interface Option {
-  readonly text: string;
-  readonly detail?: string;
-}
-
 interface Props {
-  readonly options: readonly Option[];
+  readonly options: readonly AnswerOption[];
   /** -1: none yet. */
   readonly chosen: number;
   /** By letters, as a class has them on the wall; the keys are numbers all the same. */
@@ -53,7 +49,7 @@ export function OptionButtons({ options, onChoose }: Omit<Props, 'chosen' | 'let
   );
 }
 
-function Numbered({ number, text, detail }: Option & { readonly number: number | string }) {
+function Numbered({ number, text, detail }: AnswerOption & { readonly number: number | string }) {
   return (
     <>
       <span className={styles.number} aria-hidden="true">

@@ -47,21 +47,27 @@ describe('messages as an answer', () => {
 
 test('options with the same first line are told apart by their second line', () => {
   const wrong = { misconception: '', because: '' };
-  const options = [
-    { text: 'No', detail: 'It sends its snapshot instead.', wrong: null },
-    { text: 'No', detail: 'S2 sends the entry.', wrong },
+  const answers = [
+    { text: 'No', detail: 'It sends its snapshot instead.', right: true },
+    { text: 'No', detail: 'S2 sends the entry.', ...wrong },
   ];
-  const question = { ask: '', prompt: { kind: 'choice', options }, until: 'x', observe: null, because: '' } as const;
+  const question = {
+    text: '',
+    prompt: { kind: 'choice', answers },
+    until: 'x',
+    observation: null,
+    because: '',
+  } as const;
   expect(correctAnswerText(question.prompt)).toBe('No. It sends its snapshot instead.');
   expect(answerText({ kind: 'choice', option: 1 }, question)).toBe('No. S2 sends the entry.');
 });
 
 test('an answer is told as the reader would say it', () => {
   const question = {
-    ask: '',
+    text: '',
     prompt: { kind: 'number', right: 3, unit: 'servers', otherwise: { misconception: '', because: '' } },
     until: 'x',
-    observe: null,
+    observation: null,
     because: '',
   } as const;
   expect(answerText({ kind: 'number', number: 2 }, question)).toBe('2 servers');

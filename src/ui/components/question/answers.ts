@@ -1,5 +1,6 @@
 /** Answers as words, and which of the things on the picture may be one. Pure. */
-import { chosenText, optionText } from '../../../content/lessons/poll-choices.ts';
+import { chosenText } from '../../../content/lessons/poll-choices.ts';
+import { correctOptions, optionText } from '../../../formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
 import type { MessageInFlight } from '../../store/index.ts';
 import { questionText } from './text.ts';
@@ -103,7 +104,7 @@ export function answerText(answer: LessonAnswer, { prompt }: LessonQuestion): st
 export function correctAnswerText(prompt: AnswerPrompt): string {
   switch (prompt.kind) {
     case 'choice':
-      return questionText.oneOf(prompt.options.filter(({ wrong }) => wrong === null).map(optionText));
+      return questionText.oneOf(correctOptions(prompt).map(optionText));
     case 'server':
       return questionText.servers(prompt.right);
     case 'message':

@@ -265,7 +265,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
 
   /** The plan that goes on with this lesson; '' for none. */
   async function planWith(id: string): Promise<string> {
-    const { PLAYLISTS } = await import('../../../content/lessons/index.ts');
+    const { PLAYLISTS } = await import('../../../content/index.ts');
     const { lesson, progress: before } = getState();
     const plan = PLAYLISTS.find((one) => one.id === before.plan);
     const isOver = lesson?.standing.phase === 'ended' && lesson.lesson.id === plan?.lessons.at(-1);

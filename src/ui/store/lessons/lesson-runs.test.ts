@@ -140,10 +140,10 @@ describe('questions apart from lessons', () => {
     const lesson = LESSONS.find(({ quiz }) => quiz.length > 0)!;
     const progress = { lessons: { [lesson.id]: { step: lesson.steps[0]!.id, done: true } }, answers: [] };
     const [due] = await dueAfter(progress);
-    const wrong = due!.asked.options.findIndex((option) => option.wrong !== null);
+    const wrong = due!.asked.answers.findIndex((option) => !option.right);
     await actions.answerQuiz(due!, wrong);
     await actions.answerQuiz(due!, 99);
-    const { misconception } = due!.asked.options[wrong]!.wrong!;
+    const { misconception } = due!.asked.answers[wrong]!;
     expect(state().progress.answers).toMatchObject([{ question: `${due!.item.id}/1`, right: false, misconception }]);
     expect(state().progress.answers).toHaveLength(1);
   });

@@ -1,6 +1,7 @@
 /** Lessons and questions: what the page can ask of them, and their syllabus, which comes when it is first asked for. */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
-import type { LessonAnswer, SyllabusPart, Playlist, QuizItem, Lesson } from '../../../content/lessons/types.ts';
+import type { LessonAnswer, SyllabusPart, Playlist, Lesson } from '../../../content/lessons/types.ts';
+import type { QuizItem } from '../../../content/quiz/types.ts';
 import type { Parts } from '../parts.ts';
 import { createLessonPlayer, type LessonOpenMode } from './lesson-player.ts';
 import { createProgressTracker, formatResultsCsv } from './progress.ts';
@@ -70,7 +71,7 @@ export function createLessons(parts: Parts): Lessons {
     ...createLessonPlayer(parts, progress),
     ...createQuiz(parts, progress),
     async fetchSyllabus() {
-      const { SYLLABUS_PARTS: PARTS, LESSONS, PLAYLISTS, QUIZ } = await import('../../../content/lessons/index.ts');
+      const { SYLLABUS_PARTS: PARTS, LESSONS, PLAYLISTS, QUIZ } = await import('../../../content/index.ts');
       return { parts: PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
     },
     fetchResults: () => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),

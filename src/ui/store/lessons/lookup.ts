@@ -4,7 +4,7 @@ import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { lessonText } from './text.ts';
 
 export async function findLesson(id: string): Promise<{ readonly lesson: Lesson } | { readonly problem: string }> {
-  const { findLesson: lessonNamed, LESSONS } = await import('../../../content/lessons/index.ts');
+  const { findLesson: lessonNamed, LESSONS } = await import('../../../content/index.ts');
   const lesson = lessonNamed(id);
   if (lesson !== undefined) return { lesson };
   const ids = LESSONS.map(({ id }) => id);

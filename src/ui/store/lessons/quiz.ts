@@ -1,5 +1,5 @@
 /** Questions apart from lessons: which are due, what was answered, and the run that proves it. */
-import { optionText } from '../../../content/lessons/poll-choices.ts';
+import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
 import { quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
 import type { Parts } from '../parts.ts';
 import type { LessonActions } from './lessons.ts';
@@ -13,7 +13,7 @@ export function createQuiz(parts: Parts, progress: ProgressTracker): QuizActions
   const { store } = parts;
   return {
     async fetchDue() {
-      const { LESSONS, QUIZ } = await import('../../../content/lessons/index.ts');
+      const { LESSONS, QUIZ } = await import('../../../content/index.ts');
       const { lessons, answers } = store.getState().progress;
       const done = Object.keys(lessons).filter((id) => lessons[id]!.done);
       return dueQuizItems(QUIZ, LESSONS, { done, answers });
@@ -23,15 +23,15 @@ export function createQuiz(parts: Parts, progress: ProgressTracker): QuizActions
       store.setState({ asked: { item, form } });
     },
     answerQuiz({ item, form, asked }, option) {
-      const chosen = asked.options[option];
+      const chosen = asked.answers[option];
       if (chosen === undefined) return;
-      const { wrong } = chosen;
+      const { right, wrong } = gradeOption(chosen);
       const given = optionText(chosen);
       const misconception = wrong?.misconception ?? '';
-      progress.answered({ question: quizVariantKey(item.id, form), right: wrong === null, given, misconception });
+      progress.answered({ question: quizVariantKey(item.id, form), right, given, misconception });
     },
     async openProof(id) {
-      const { QUIZ } = await import('../../../content/lessons/index.ts');
+      const { QUIZ } = await import('../../../content/index.ts');
       const item = QUIZ.find((one) => one.id === id);
       if (item === undefined) return parts.notices.say('problem', lessonText.noItem(id));
       const { run, at } = item.proof;

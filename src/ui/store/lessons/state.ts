@@ -1,8 +1,10 @@
 /** Lessons and questions: which is open, where the reader stands, and what is stored of it on this device. */
 import type { Micros } from '../../../sim/state/types.ts';
-import type { LessonAnswer, Lesson, QuizVariant, QuizItem } from '../../../content/lessons/types.ts';
+import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
+import type { AnswerGrade, MultipleChoiceQuestion } from '../../../formats/multiple-choice.ts';
+import type { QuizItem } from '../../../content/quiz/types.ts';
 import type { OpenScenario } from '../scenarios/state.ts';
-import type { LessonPosition, AnswerGrade } from '../../../content/lessons/player.ts';
+import type { LessonPosition } from '../../../content/lessons/player.ts';
 
 export interface LessonState {
   readonly lesson: OpenLesson | null;
@@ -62,5 +64,5 @@ export interface Due {
   readonly item: QuizItem;
   /** From 0. */
   readonly form: number;
-  readonly asked: QuizVariant;
+  readonly asked: MultipleChoiceQuestion;
 }

@@ -65,7 +65,7 @@ describe('a question for others', () => {
     await until(() => expect(teacher.state().lesson?.standing.phase).toBe('asking'));
     const { question } = teacher.state().lesson!.lesson.steps[teacher.state().lesson!.standing.step]!;
     const [, shared] = await sharedBy(teacher, 'question');
-    expect(shared.story).toMatchObject([{ moment: shared.end, question: { text: question!.ask } }]);
+    expect(shared.story).toMatchObject([{ moment: shared.end, question: { text: question!.text } }]);
     // What is kept of the run while it is presented tells its notes, too.
     expect(teacher.runStorage.present()!.scenario!.story.length).toBeGreaterThan(1);
   });

@@ -46,7 +46,7 @@ function askedInLesson(
 ): readonly SharedStep[] | null {
   const { text: note, question } = lesson.steps[standing.step]!;
   if (!ofScenario || standing.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
-  return [{ moment: { events, now: clock }, note, question: untold(question.ask, question.prompt.options) }];
+  return [{ moment: { events, now: clock }, note, question: untold(question.text, question.prompt.answers) }];
 }
 
 const untold = (text: string, answers: readonly { readonly text: string }[]): SharedStep['question'] => ({

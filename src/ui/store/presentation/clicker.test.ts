@@ -7,9 +7,9 @@ import { pressClicker } from './clicker.ts';
 function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): string {
   const did: string[] = [];
   const note = (name: string) => () => void did.push(name);
-  const observe = { ask: '', options: [{ text: 'S2' }, { text: 'S1', right: true as const }] };
+  const observation = { text: '', answers: [{ text: 'S2' }, { text: 'S1', right: true as const }] };
   const lesson = phase && {
-    lesson: { steps: [{ id: 'a', text: '', question: { observe } }] },
+    lesson: { steps: [{ id: 'a', text: '', question: { observation } }] },
     standing: { step: 0, phase },
   };
   pressClicker(

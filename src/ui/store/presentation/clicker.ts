@@ -33,7 +33,7 @@ function forward(open: OpenLesson, playing: boolean, actions: ClickerActions): v
       return actions.reveal();
     case 'observing': {
       // The class has seen it: whoever speaks says what it was.
-      const options = lesson.steps[standing.step]?.question?.observe?.options ?? [];
+      const options = lesson.steps[standing.step]?.question?.observation?.answers ?? [];
       return actions.observe(options.findIndex(({ right }) => right === true));
     }
     // A second press on the way arrives at once.

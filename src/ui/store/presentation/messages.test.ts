@@ -29,16 +29,16 @@ const lesson: Lesson = {
       text: 'Look at S4.',
       speaker: 'Wait for the room.',
       question: {
-        ask: 'Who votes?',
+        text: 'Who votes?',
         prompt: {
           kind: 'choice',
-          options: [
-            { text: 'S3', wrong: null },
-            { text: 'Nobody', wrong: { misconception: 'Votes are refused.', because: 'S3 grants it.' } },
+          answers: [
+            { text: 'S3', right: true },
+            { text: 'Nobody', misconception: 'Votes are refused.', because: 'S3 grants it.' },
           ],
         },
         until: 'end',
-        observe: null,
+        observation: null,
         because: 'It is free to.',
       },
     },

@@ -1,4 +1,5 @@
 /** What the lecturer's own window is told of the page. */
+import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import type { LessonStep, LessonQuestion } from '../../../content/lessons/types.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
@@ -46,9 +47,11 @@ function ofLesson(open: OpenLesson, size: number, following: string): Told {
       : phase === 'ended'
         ? presentationText.following(following)
         : presentationText.lastStep(following),
-    nextAsks: next?.question?.ask ?? '',
+    nextAsks: next?.question?.text ?? '',
     question: question ? asked(question, open, size) : null,
-    seen: question?.observe ? { ask: question.observe.ask, options: seenOf(question.observe) } : null,
+    seen: question?.observation
+      ? { ask: question.observation.text, options: notedOptions(question.observation.answers) }
+      : null,
   };
 }
 
@@ -56,16 +59,15 @@ const textOf = (step: LessonStep | undefined, explains: boolean): string =>
   [step?.text ?? '', explains ? (step?.question?.because ?? '') : ''].join(' ').trim();
 
 function asked(
-  { ask, prompt }: LessonQuestion,
+  { text, prompt }: LessonQuestion,
   { hands }: OpenLesson,
   size: number,
 ): NonNullable<SpeakerNotes['question']> {
-  const options = pollChoicesFor(prompt, size).map(({ text, right }) => ({ text, right }));
-  return { ask, options, hands: options.map((_, i) => hands[i] ?? 0) };
+  const options = notedOptions(pollChoicesFor(prompt, size));
+  return { ask: text, options, hands: options.map((_, i) => hands[i] ?? 0) };
 }
 
-const seenOf = ({ options }: NonNullable<LessonQuestion['observe']>) =>
-  options.map(({ text, right = false }) => ({ text, right }));
+const notedOptions = (answers: readonly AnswerOption[]) => answers.map(({ text, right = false }) => ({ text, right }));
 
 function ofScenario(state: State): Told {
   const { scenario } = state;

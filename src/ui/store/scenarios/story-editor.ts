@@ -1,4 +1,5 @@
 /** Notes and questions that the reader puts into the run that is shown: it becomes a scenario of his own by that. */
+import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
 import type { Parts } from '../parts.ts';
 import type { OpenScenario } from './state.ts';
 import { getBranchStory, type StoryStep } from '../run/story.ts';
@@ -13,10 +14,8 @@ export interface StoryEditorActions {
   nameScenario(title: string): void;
 }
 
-type Question = NonNullable<StoryStep['question']>;
-
 const ANSWER = { text: '', right: false, because: '' } as const;
-const EMPTY: Question = { text: '', answers: [ANSWER, ANSWER], until: '' };
+const EMPTY: ScenarioQuestion = { text: '', answers: [ANSWER, ANSWER], until: '' };
 
 export function createStoryEditor(parts: Parts): StoryEditorActions {
   const { getState, setState, subscribe } = parts.store;
@@ -84,7 +83,7 @@ export function createStoryEditor(parts: Parts): StoryEditorActions {
 }
 
 /** What is missing before anybody can be asked; '' for nothing. */
-export function whyQuestionIncomplete({ text, answers }: Question): string {
+export function whyQuestionIncomplete({ text, answers }: ScenarioQuestion): string {
   const given = answers.filter((answer) => answer.text.trim() !== '');
   if (text.trim() === '') return scenarioText.noQuestion;
   if (given.length < 2) return scenarioText.fewAnswers;
@@ -92,7 +91,7 @@ export function whyQuestionIncomplete({ text, answers }: Question): string {
 }
 
 /** As it can be asked, without the answers that are empty; null while something is missing. */
-export function toCompleteQuestion(question: StoryStep['question']): StoryStep['question'] {
+export function toCompleteQuestion(question: ScenarioQuestion | null): ScenarioQuestion | null {
   if (question === null || whyQuestionIncomplete(question) !== '') return null;
   return { ...question, answers: question.answers.filter(({ text }) => text.trim() !== '') };
 }

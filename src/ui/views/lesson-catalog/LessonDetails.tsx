@@ -60,7 +60,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
           {steps.flatMap(({ id, question, task }) => [
             question && (
               <li key={`${id}-asks`}>
-                <b>{lessonCatalogText.predict}</b> {question.ask}
+                <b>{lessonCatalogText.predict}</b> {question.text}
               </li>
             ),
             task && (

@@ -29,7 +29,7 @@ export function AnswerInput({ prompt, lettered }: { readonly prompt: Asked; read
   switch (prompt.kind) {
     case 'choice': {
       const chosen = draft?.kind === 'choice' ? draft.option : -1;
-      return <OptionCards options={prompt.options} chosen={chosen} lettered={lettered} onChoose={chooseOption} />;
+      return <OptionCards options={prompt.answers} chosen={chosen} lettered={lettered} onChoose={chooseOption} />;
     }
     case 'server':
       return <Servers several={allowsSeveralServers(prompt)} />;

@@ -83,7 +83,7 @@ function Outcome({ open: { standing, verdict }, question }: AnsweredProps) {
 /** What was twice seen wrongly. */
 function Seen({ open, question }: AnsweredProps) {
   const { observed } = open.standing;
-  const options = question.observe?.options ?? [];
+  const options = question.observation?.answers ?? [];
   const right = options.find((option) => option.right);
   if (right === undefined || observed.length < 2 || options[observed.at(-1)!] === right) return null;
   return <AnswerVerdict right label={lessonPlayerText.happened} text={right.text} />;

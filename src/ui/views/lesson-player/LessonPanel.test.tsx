@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import { startLesson, reduceLesson, type LessonPhase, gradeAnswer } from '../../../content/lessons/player.ts';
+import { startLesson, reduceLesson, type LessonPhase } from '../../../content/lessons/player.ts';
+import { gradeAnswer } from '../../../content/lessons/grading.ts';
 import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
 import type { OpenLesson } from '../../store/index.ts';
 import { showScene } from '../../testing/show-scene.ts';
@@ -22,17 +23,17 @@ const lesson: Lesson = {
       text: 'S4 asks in term 4 (RV-3).',
       at: 'asked',
       question: {
-        ask: 'What does S3 answer?',
+        text: 'What does S3 answer?',
         hint: 'Look at its log.',
         prompt: {
           kind: 'choice',
-          options: [
-            { text: 'Yes', detail: 'It has not voted yet.', wrong: null },
-            { text: 'No', wrong: { misconception: 'S3 is still led by S1.', because: 'Term 4 is newer.' } },
+          answers: [
+            { text: 'Yes', detail: 'It has not voted yet.', right: true },
+            { text: 'No', misconception: 'S3 is still led by S1.', because: 'Term 4 is newer.' },
           ],
         },
         until: 'answered',
-        observe: { ask: 'What did S3 send?', options: [{ text: 'A vote', right: true }, { text: 'Nothing' }] },
+        observation: { text: 'What did S3 send?', answers: [{ text: 'A vote', right: true }, { text: 'Nothing' }] },
         because: 'S3 had its vote of term 4 to give.',
       },
     },

@@ -3,7 +3,7 @@ import { IconButton, icons } from '../../kit/controls/index.ts';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
 import { rulesByBox } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { optionText } from '../../../content/lessons/poll-choices.ts';
+import { optionText } from '../../../formats/multiple-choice.ts';
 import { answerText, correctAnswerText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { questionText as asking } from '../../components/question/text.ts';
@@ -51,7 +51,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
   const step = currentLessonStep(open);
   // Before that a claim would give the answer away.
   const isTold = phase === 'explaining' || (phase === 'reading' && !step.question);
-  const Phase = phase === 'ended' && step.question?.open ? AnsweredPhase : PHASES[phase];
+  const Phase = phase === 'ended' && step.question?.ungraded ? AnsweredPhase : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={markOwn}>
       <div ref={scroller} className={styles.scroller}>
@@ -74,7 +74,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
 /** What somebody has sent is asked, not taught. */
 function kickerOf(open: OpenLesson): string {
   const { phase } = open.standing;
-  const isSent = currentLessonStep(open).question?.open;
+  const isSent = currentLessonStep(open).question?.ungraded;
   return isSent && phase === 'asking'
     ? lessonPlayerText.question
     : isSent && phase === 'ended'
@@ -139,15 +139,15 @@ export function lessonAnnouncement(open: OpenLesson): string {
       // What is picked on the picture is nowhere else heard: the focus stays where it is.
       if (question && draft !== null && PICKED.has(draft.kind))
         return `${lessonPlayerText.chosen}: ${answerText(draft, question)}.`;
-      const options = question?.prompt.kind === 'choice' ? listed(question.prompt.options) : '';
-      return `${kicker} ${step.text} ${question?.ask ?? ''} ${options}`;
+      const options = question?.prompt.kind === 'choice' ? listed(question.prompt.answers) : '';
+      return `${kicker} ${step.text} ${question?.text ?? ''} ${options}`;
     }
     case 'watching':
       return lessonPlayerText.watching;
     case 'replaying':
       return lessonPlayerText.replaying;
     case 'observing':
-      return question?.observe ? `${question.observe.ask} ${listed(question.observe.options)}` : '';
+      return question?.observation ? `${question.observation.text} ${listed(question.observation.answers)}` : '';
     case 'explaining': {
       if (!question || standing.answer === null) return question?.because ?? '';
       const { wrong = null } = verdict ?? {};
@@ -159,7 +159,7 @@ export function lessonAnnouncement(open: OpenLesson): string {
         : `${asking.wrong}. ${said} ${was} ${asking.behind} ${wrong.misconception} ${wrong.because} ${question.because}`;
     }
     case 'ended':
-      if (question?.open) return `${kicker} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;
+      if (question?.ungraded) return `${kicker} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;
       return `${kicker} ${lessonPlayerText.goal} ${lesson.goal}`;
   }
 }

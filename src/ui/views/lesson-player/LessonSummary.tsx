@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { correctExplanation, gradeOption } from '../../../formats/multiple-choice.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
 import { actions, type Due, useStore } from '../../store/index.ts';
@@ -79,8 +80,9 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
   useEffect(() => {
     if (follows || given !== null) heading.current?.focus();
   }, [follows, given]);
-  const { ask, options, because } = due.asked;
-  const chosen = given === null ? undefined : options[given];
+  const { text, answers } = due.asked;
+  const chosen = given === null ? undefined : answers[given];
+  const wrong = chosen && gradeOption(chosen).wrong;
   const answer = (option: number) => {
     setGiven(option);
     actions.answerQuiz(due, option);
@@ -89,24 +91,20 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
     <section className={styles.quiz} aria-label={lessonPlayerText.again}>
       <p className={styles.kicker}>{lessonPlayerText.again}</p>
       <h3 ref={heading} tabIndex={-1}>
-        <Prose text={ask} />
+        <Prose text={text} />
       </h3>
-      {!chosen && <OptionButtons options={options} onChoose={answer} />}
+      {!chosen && <OptionButtons options={answers} onChoose={answer} />}
       <div role="status">
         {chosen && (
           <>
-            <AnswerVerdict
-              right={chosen.wrong === null}
-              label={chosen.wrong === null ? asking.right : asking.wrong}
-              text={chosen.text}
-            />
-            {chosen.wrong && (
+            <AnswerVerdict right={!wrong} label={wrong ? asking.wrong : asking.right} text={chosen.text} />
+            {wrong && (
               <p>
-                <b>{asking.behind}</b> <Prose text={chosen.wrong.misconception} />
+                <b>{asking.behind}</b> <Prose text={wrong.misconception} />
               </p>
             )}
             <p>
-              <Prose text={because} />
+              <Prose text={correctExplanation(due.asked)} />
             </p>
           </>
         )}

@@ -2,7 +2,8 @@
 import { max, sum } from 'd3';
 import { useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
-import { pollChoicesFor, optionText } from '../../../content/lessons/poll-choices.ts';
+import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
+import { optionText } from '../../../formats/multiple-choice.ts';
 import type { AnswerPrompt } from '../../../content/lessons/types.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
@@ -32,7 +33,7 @@ function useRaised(prompt: AnswerPrompt): readonly Raised[] {
       { name: asking.right, right: true },
       { name: asking.wrong, right: false },
     ];
-  return choices.map(({ right, ...choice }, i) =>
+  return choices.map(({ right = false, ...choice }, i) =>
     prompt.kind === 'choice' ? { name: String(i + 1), text: optionText(choice), right } : { name: choice.text, right },
   );
 }

@@ -21,10 +21,10 @@ const lesson: Lesson = {
       id: 'ask',
       text: '',
       question: {
-        ask: 'Can S1 commit?',
-        prompt: { kind: 'choice', options: [] },
+        text: 'Can S1 commit?',
+        prompt: { kind: 'choice', answers: [] },
         until: 'end',
-        observe: null,
+        observation: null,
         because: '',
       },
     },

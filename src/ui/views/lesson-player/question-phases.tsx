@@ -19,7 +19,7 @@ import styles from './LessonPanel.module.css';
 export function QuestionPhase({ open: { standing, draft }, step: { text, question }, children }: LessonPhaseProps) {
   const [hinted, setHinted] = useState(false);
   if (!question) return null;
-  const { ask, prompt, hint, open = false } = question;
+  const { text: ask, prompt, hint, ungraded = false } = question;
   return (
     <>
       <p className={styles.text}>
@@ -28,14 +28,14 @@ export function QuestionPhase({ open: { standing, draft }, step: { text, questio
       <h3 className={styles.ask}>
         <Prose text={ask} />
       </h3>
-      <AnswerInput prompt={prompt} lettered={open} />
+      <AnswerInput prompt={prompt} lettered={ungraded} />
       {hinted && hint !== undefined && (
         <p className={styles.hint} role="status">
           <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
         </p>
       )}
-      <p className={styles.note}>{open ? lessonPlayerText.staysHere : lessonPlayerText.notGraded}</p>
-      {!open && <ShowOfHands prompt={prompt} />}
+      <p className={styles.note}>{ungraded ? lessonPlayerText.staysHere : lessonPlayerText.notGraded}</p>
+      {!ungraded && <ShowOfHands prompt={prompt} />}
       {children}
       <StepFooter first={standing.step === 0}>
         <Button
@@ -44,7 +44,7 @@ export function QuestionPhase({ open: { standing, draft }, step: { text, questio
           {...(draft === null && { title: lessonPlayerText.answerFirst })}
           onClick={actions.lockIn}
         >
-          {open ? lessonPlayerText.lockInOnly : lessonPlayerText.lockIn}
+          {ungraded ? lessonPlayerText.lockInOnly : lessonPlayerText.lockIn}
         </Button>
         {hint !== undefined && !hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
       </StepFooter>
@@ -59,7 +59,7 @@ export function AnsweredPhase({ open: { standing }, step: { question } }: Lesson
     <>
       <div className={styles.said}>
         <p>
-          <Prose text={question.ask} />
+          <Prose text={question.text} />
         </p>
         <p>
           {lessonPlayerText.youSaid}: <b>{answerText(standing.answer, question)}</b>
@@ -103,7 +103,7 @@ export function PlayingPhase({ open: { standing }, step: { question }, children 
       {question && answer && answer.kind !== 'hands' && (
         <div className={styles.said}>
           <p>
-            <Prose text={question.ask} />
+            <Prose text={question.text} />
           </p>
           <p>
             {lessonPlayerText.youSaid}: <Prose text={answerText(answer, question)} />
@@ -127,15 +127,15 @@ const choose = (option: number) => {
 
 /** What was seen, before anything is explained. */
 export function ObservationPhase({ open: { standing }, step: { question }, children }: LessonPhaseProps) {
-  if (!question?.observe) return null;
-  const { ask, options } = question.observe;
+  if (!question?.observation) return null;
+  const { text, answers } = question.observation;
   return (
     <>
       {standing.observed.length > 0 && <p className={styles.note}>{lessonPlayerText.lookAgain}</p>}
       <h3 className={styles.ask}>
-        <Prose text={ask} />
+        <Prose text={text} />
       </h3>
-      <OptionButtons options={options} onChoose={choose} />
+      <OptionButtons options={answers} onChoose={choose} />
       {children}
     </>
   );

@@ -59,11 +59,11 @@ function choose(lesson: OpenLesson, option: number): boolean {
   const { phase } = lesson.standing;
   const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && question?.prompt.kind === 'choice') {
-    if (option < question.prompt.options.length) actions.draftAnswer({ kind: 'choice', option });
+    if (option < question.prompt.answers.length) actions.draftAnswer({ kind: 'choice', option });
     return true;
   }
-  if (phase !== 'observing' || !question?.observe) return false;
-  if (option < question.observe.options.length) {
+  if (phase !== 'observing' || !question?.observation) return false;
+  if (option < question.observation.answers.length) {
     requestPanelFocus();
     actions.observe(option);
   }

@@ -1,14 +1,9 @@
 /** What stands on which sheet: students are told and asked, and only the teacher's sheet says what is right and why. */
-import type {
-  Lesson,
-  LessonStep,
-  AnswerPrompt,
-  LessonQuestion,
-  WrongAnswerFeedback,
-} from '../../../content/lessons/types.ts';
+import type { ScenarioAnswer } from '../../../formats/scenario/types.ts';
+import type { Lesson, LessonStep, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
+import { gradeOption, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { OpenScenario } from '../../store/index.ts';
-import { optionText } from '../../../content/lessons/poll-choices.ts';
 import { correctAnswerText } from '../../components/question/answers.ts';
 import { questionText } from '../../components/question/text.ts';
 import { proseToPlainText } from '../../components/text/Prose.tsx';
@@ -25,13 +20,7 @@ export interface HandoutQuestion {
   readonly text: string;
   /** Empty where the answer is written down. */
   readonly options: readonly string[];
-  readonly answers: readonly Judged[];
-}
-
-interface Judged {
-  readonly text: string;
-  readonly right: boolean;
-  readonly because: string;
+  readonly answers: readonly ScenarioAnswer[];
 }
 
 /** Nothing in it says what is right. */
@@ -69,7 +58,7 @@ function stepOfLesson({ text, task, question }: LessonStep): HandoutStep {
   };
 }
 
-function toHandoutQuestion({ ask, prompt, because }: LessonQuestion): HandoutQuestion {
+function toHandoutQuestion({ text, prompt, because }: LessonQuestion): HandoutQuestion {
   const answers = answersOf(prompt, because).map((answer) => ({
     ...answer,
     text: proseToPlainText(answer.text),
@@ -77,18 +66,18 @@ function toHandoutQuestion({ ask, prompt, because }: LessonQuestion): HandoutQue
   }));
   return {
     // Nothing can be clicked on paper.
-    text: proseToPlainText(ask).replaceAll(/\bClick\b/g, 'Name'),
+    text: proseToPlainText(text).replaceAll(/\bClick\b/g, 'Name'),
     options: prompt.kind === 'choice' ? answers.map(({ text }) => text) : [],
     answers,
   };
 }
 
-function answersOf(prompt: AnswerPrompt, because: string): readonly Judged[] {
+function answersOf(prompt: AnswerPrompt, because: string): readonly ScenarioAnswer[] {
   if (prompt.kind === 'choice')
-    return prompt.options.map(({ wrong, ...option }) => ({
-      text: optionText(option),
-      ...(wrong === null ? { right: true, because } : mistaken(wrong)),
-    }));
+    return prompt.answers.map((option) => {
+      const { wrong } = gradeOption(option);
+      return { text: optionText(option), ...(wrong === null ? { right: true, because } : mistaken(wrong)) };
+    });
   const foreseen = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
   return [
     { text: correctAnswerText(prompt), right: true, because },

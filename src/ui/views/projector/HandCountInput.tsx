@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import type { PollChoice } from '../../../content/lessons/poll-choices.ts';
+import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { areShortChoices } from './choices.ts';
 import { setHandCount, setTypingHands } from './overlay-state.ts';
 import styles from './question.module.css';
@@ -8,7 +8,7 @@ import { projectorText } from './text.ts';
 const DIGITS = 3;
 
 /** The hands of one answer after the other, as a number. The class does not see it: it is hidden like a password. */
-export function HandCountInput({ choices }: { readonly choices: readonly PollChoice[] }) {
+export function HandCountInput({ choices }: { readonly choices: readonly AnswerOption[] }) {
   const field = useRef<HTMLInputElement>(null);
   const [option, setOption] = useState(0);
   const [digits, setDigits] = useState('');

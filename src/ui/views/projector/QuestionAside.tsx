@@ -6,7 +6,8 @@ import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { allowsSeveralServers, correctAnswerText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { Prose } from '../../components/text/Prose.tsx';
-import { type PollChoice, pollChoicesFor, optionText } from '../../../content/lessons/poll-choices.ts';
+import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
+import { type AnswerOption, gradeOption, optionText } from '../../../formats/multiple-choice.ts';
 import { areShortChoices, mostPopularWrongChoice } from './choices.ts';
 import { countHand, resetHandCounts, setTypingHands, undoLastHand, useProjectorOverlay } from './overlay-state.ts';
 import styles from './question.module.css';
@@ -50,22 +51,23 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
   const { text } = currentLessonStep(lesson);
   const choices = pollChoicesFor(question.prompt, size);
   // Of a question that somebody has sent the answer is not known here.
-  const revealed = !question.open && (standing.phase === 'explaining' || standing.phase === 'ended');
+  const revealed = !question.ungraded && (standing.phase === 'explaining' || standing.phase === 'ended');
   // Whether the outcome is known or not, nobody sees more of the hands than how many there are.
   const counted: readonly number[] = standing.answer?.kind === 'hands' ? standing.answer.hands : hands;
   const missed = mostPopularWrongChoice(choices, counted);
+  const feedback = missed && gradeOption(missed).wrong;
   // A note of a scenario tells what is true at its end.
   const isTold = standing.phase === 'asking' || (standing.phase === 'going' && !lesson.ofScenario);
   return (
     <>
-      {isTold && text !== '' && text !== question.ask && (
+      {isTold && text !== '' && text !== question.text && (
         <p>
           <Prose text={text} plain />
         </p>
       )}
       <h2>
         <Prose
-          text={standing.phase === 'observing' ? (question.observe?.ask ?? projectorText.whatSeen) : question.ask}
+          text={standing.phase === 'observing' ? (question.observation?.text ?? projectorText.whatSeen) : question.text}
           plain
         />
       </h2>
@@ -85,10 +87,10 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
           <p className={styles.because}>
             <Prose text={question.because} plain />
           </p>
-          {missed?.wrong && (missed.wrong.misconception !== '' || missed.wrong.because !== '') && (
+          {missed && feedback && (feedback.misconception !== '' || feedback.because !== '') && (
             <p>
               {projectorText.behind(optionText(missed))}{' '}
-              <Prose text={`${missed.wrong.misconception} ${missed.wrong.because}`} plain />
+              <Prose text={`${feedback.misconception} ${feedback.because}`} plain />
             </p>
           )}
         </>
@@ -106,7 +108,7 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
 
 /** What the class is asked once it has seen it; the clicker goes on by itself. */
 function Seen({ question }: { readonly question: LessonQuestion }) {
-  const options = question.observe?.options ?? [];
+  const options = question.observation?.answers ?? [];
   return (
     <>
       <ol className={styles.seen}>
@@ -126,7 +128,7 @@ function Seen({ question }: { readonly question: LessonQuestion }) {
 }
 
 interface CountingProps {
-  readonly choices: readonly PollChoice[];
+  readonly choices: readonly AnswerOption[];
   /** Hands are still counted; else the run goes on to what decides. */
   readonly open: boolean;
   readonly total: number;
@@ -140,7 +142,7 @@ function Counting({ choices, open, total }: CountingProps) {
     <>
       {open && typing && choices.length > 0 && <HandCountInput choices={choices} />}
       <ol className={styles.options} aria-label={projectorText.options} data-short={short || undefined}>
-        {choices.map(({ text, detail }, i) => (
+        {choices.map(({ text, detail = '' }, i) => (
           <li key={i}>
             <button
               type="button"
@@ -155,7 +157,7 @@ function Counting({ choices, open, total }: CountingProps) {
                 <b>
                   <Prose text={text} plain />
                 </b>
-                {detail !== '' && <small>{detail}</small>}
+                {detail && <small>{detail}</small>}
               </span>
             </button>
           </li>
@@ -189,18 +191,24 @@ function Counting({ choices, open, total }: CountingProps) {
 }
 
 /** The projector has little room, so an option gets its second line only when another option has the same first line. */
-function revealedText(choices: readonly PollChoice[], index: number): string {
+function revealedText(choices: readonly AnswerOption[], index: number): string {
   const choice = choices[index]!;
   return choices.some((other) => other !== choice && other.text === choice.text) ? optionText(choice) : choice.text;
 }
 
 /** How many chose what, and what was right: told by a tick and a word, not by colour alone. */
-function Revealed({ choices, hands }: { readonly choices: readonly PollChoice[]; readonly hands: readonly number[] }) {
+function Revealed({
+  choices,
+  hands,
+}: {
+  readonly choices: readonly AnswerOption[];
+  readonly hands: readonly number[];
+}) {
   const most = max(hands) ?? 0;
   const short = areShortChoices(choices);
   return (
     <ul className={styles.histogram} aria-label={projectorText.chart}>
-      {choices.map(({ text, detail, right }, i) => (
+      {choices.map(({ text, detail = '', right = false }, i) => (
         <li key={i} data-right={right || undefined}>
           <span className="visually-hidden">
             {projectorText.bar(optionText({ text, detail }), hands[i] ?? 0, right)}

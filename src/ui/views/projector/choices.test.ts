@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import type { PollChoice } from '../../../content/lessons/poll-choices.ts';
+import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { choiceOfDigit } from './choices.ts';
 
-const named = (...texts: readonly string[]): readonly PollChoice[] =>
-  texts.map((text) => ({ text, detail: '', right: false, wrong: null }));
+const named = (...texts: readonly string[]): readonly AnswerOption[] => texts.map((text) => ({ text }));
 
 test('a digit is a hand for what bears it, where answers are servers or numbers', () => {
   expect(choiceOfDigit(named('0', '1', '2', '3'), '3')).toBe(3);

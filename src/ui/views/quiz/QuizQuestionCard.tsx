@@ -1,7 +1,12 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
-import { optionText } from '../../../content/lessons/poll-choices.ts';
-import type { QuizVariant } from '../../../content/lessons/types.ts';
+import {
+  correctExplanation,
+  correctOptions,
+  gradeOption,
+  type MultipleChoiceQuestion,
+  optionText,
+} from '../../../formats/multiple-choice.ts';
 import type { Due } from '../../store/index.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
 import { MisconceptionNote, AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
@@ -33,7 +38,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
   const [chosen, setChosen] = useState(-1);
   const isLocked = given >= 0;
   const heading = useRef<HTMLHeadingElement>(null);
-  const { ask, options } = question.asked;
+  const { text, answers } = question.asked;
   useEffect(() => heading.current?.focus(), []);
 
   const lockIn = () => {
@@ -43,7 +48,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
     if (event.altKey || event.ctrlKey || event.metaKey || event.repeat) return;
     const digit = Number(event.key);
     const onButton = event.target instanceof HTMLButtonElement;
-    if (!isLocked && digit >= 1 && digit <= options.length) setChosen(digit - 1);
+    if (!isLocked && digit >= 1 && digit <= answers.length) setChosen(digit - 1);
     else if (event.key === 'Enter' && !onButton) (isLocked ? onNext : lockIn)();
     else return;
     event.preventDefault();
@@ -52,12 +57,12 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
     <section className={styles.asked} aria-labelledby="question" onKeyDown={onKeyDown}>
       <p className={styles.place}>{place}</p>
       <h2 ref={heading} id="question" tabIndex={-1}>
-        <Prose text={ask} plain />
+        <Prose text={text} plain />
       </h2>
       {isLocked ? (
         <Answered asked={question.asked} chosen={given} />
       ) : (
-        <OptionCards options={options} chosen={chosen} onChoose={setChosen} />
+        <OptionCards options={answers} chosen={chosen} onChoose={setChosen} />
       )}
       <div className={styles.acts}>
         {isLocked ? (
@@ -92,12 +97,11 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
 }
 
 /** What was answered beside what is so, what lies behind a wrong answer, and why the right one is right. */
-function Answered({ asked, chosen }: { readonly asked: QuizVariant; readonly chosen: number }) {
+function Answered({ asked, chosen }: { readonly asked: MultipleChoiceQuestion; readonly chosen: number }) {
   const verdict = useRef<HTMLDivElement>(null);
-  const { options, because } = asked;
-  const given = options[chosen]!;
-  const { wrong } = given;
-  const right = options.filter((option) => option.wrong === null).map(optionText);
+  const given = asked.answers[chosen]!;
+  const { wrong } = gradeOption(given);
+  const right = correctOptions(asked).map(optionText);
   // The options, one of which had the focus, are gone; what took their place is what is to be read.
   useEffect(() => verdict.current?.focus(), []);
   return (
@@ -107,7 +111,7 @@ function Answered({ asked, chosen }: { readonly asked: QuizVariant; readonly cho
       {wrong && right.map((option) => <AnswerVerdict key={option} right label={quizText.itWas} strong text={option} />)}
       <div>
         <p>
-          <Prose text={because} />
+          <Prose text={correctExplanation(asked)} />
         </p>
         <QuizRuleCard />
       </div>

@@ -34,7 +34,7 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
                 onClick={() => onGo(i)}
               >
                 <span>
-                  <Prose text={question.asked.ask} plain />
+                  <Prose text={question.asked.text} plain />
                 </span>
                 {/* Said of each of all questions it would be all that one reads. */}
                 {of > 0 ? (

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Lesson, QuizItem } from '../../../content/lessons/types.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { QuizItem } from '../../../content/quiz/types.ts';
 import type { Due, LessonProgress, Syllabus } from '../../store/index.ts';
 import {
   firstQuestionOf,
@@ -14,8 +15,8 @@ import {
 const item = (id: string): QuizItem => ({
   id,
   forms: [
-    { ask: `${id} one`, options: [], because: '' },
-    { ask: `${id} two`, options: [], because: '' },
+    { text: `${id} one`, answers: [] },
+    { text: `${id} two`, answers: [] },
   ],
   proof: { run: { text: '' }, at: 'end' },
 });
@@ -37,7 +38,7 @@ const sections = quizSections(syllabus, []);
 
 describe('questions', () => {
   const asked = (due: readonly Due[]) =>
-    quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.ask).join(', ')]);
+    quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.text).join(', ')]);
   const topics = [
     ['elections', 'q01 one, q02 one, q01 two, q02 two'],
     ['safety', 'q05 one, q05 two'],

@@ -1,6 +1,6 @@
 /** Which questions there are to choose from, how they were answered so far, and which one comes next. */
 import { quizVariantKey } from '../../../content/quiz/review-schedule.ts';
-import type { QuizItem } from '../../../content/lessons/types.ts';
+import type { QuizItem } from '../../../content/quiz/types.ts';
 import type { Due, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
 import { quizText } from './text.ts';
 

@@ -1,5 +1,6 @@
 /** All that can be found, each with the texts it is found by and with what opens it. */
-import type { Lesson, QuizItem } from '../../../content/lessons/types.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { QuizItem } from '../../../content/quiz/types.ts';
 import { rulesByBox } from '../../../narration/index.ts';
 import { actions, type ScenarioLibrary, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
 import { searchText } from './text.ts';
@@ -81,7 +82,7 @@ function ofLesson({ id, title, goal, minutes, sections, steps }: Lesson, upTo: n
     id: `lesson/${id}/${step.id}`,
     title,
     aside: searchText.step(i + 1, steps.length),
-    texts: [...sentencesOf(step.text), ...(step.question ? [step.question.ask] : [])],
+    texts: [...sentencesOf(step.text), ...(step.question ? [step.question.text] : [])],
     of: id,
     open: () => void actions.openLesson(id, step.id),
   }));
@@ -100,10 +101,10 @@ const ofScenario = ({ name, title, goal, minutes, correction, sections, rules }:
 
 /** Every guise in which it is asked. */
 const ofQuestion = ({ id, forms }: QuizItem): readonly SearchEntry[] =>
-  forms.map(({ ask }, form) => ({
+  forms.map(({ text }, form) => ({
     kind: 'question',
     id: form === 0 ? `question/${id}` : `question/${id}/${form + 1}`,
-    title: ask,
+    title: text,
     aside: '',
     texts: [],
     of: id,

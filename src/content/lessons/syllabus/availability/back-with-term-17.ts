@@ -43,42 +43,36 @@ export const backWithTerm17: Lesson = {
         { kind: 'server', server: 5 },
       ],
       question: {
-        ask: 'What will come of that heartbeat?',
+        text: 'What will come of that heartbeat?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'S5 follows S1 again',
               detail: 'S1 has a majority.',
-              wrong: {
-                misconception: 'A server that comes back falls in line.',
-                because: 'A server never goes back to an earlier term. S5 refuses what is of term 1 (AE-1).',
-              },
+              misconception: 'A server that comes back falls in line.',
+              because: 'A server never goes back to an earlier term. S5 refuses what is of term 1 (AE-1).',
             },
-            { text: 'S1 steps down', detail: 'Though it works well.', wrong: null },
+            { text: 'S1 steps down', detail: 'Though it works well.', right: true },
             {
               text: 'S5 leads',
               detail: 'Its term is the highest.',
-              wrong: {
-                misconception: 'The highest term wins.',
-                because: 'A leader needs votes of a majority. S5 has asked 16 times, and nobody heard it.',
-              },
+              misconception: 'The highest term wins.',
+              because: 'A leader needs votes of a majority. S5 has asked 16 times, and nobody heard it.',
             },
             {
               text: 'Nothing changes',
               detail: 'S5 is one of five.',
-              wrong: {
-                misconception: 'A majority protects a leader from all others.',
-                because: 'With a majority S1 can commit. But whoever names a later term ends its leadership (TM-1).',
-              },
+              misconception: 'A majority protects a leader from all others.',
+              because: 'With a majority S1 can commit. But whoever names a later term ends its leadership (TM-1).',
             },
           ],
         },
         hint: 'What does a server do with a message of an earlier term? And a leader with an answer of a later one?',
         until: 's1-steps-down',
-        observe: {
-          ask: 'What did S5 answer?',
-          options: [
+        observation: {
+          text: 'What did S5 answer?',
+          answers: [
             { text: 'It accepted the heartbeat.' },
             { text: 'It refused, and named term 17.', right: true },
             { text: 'It did not answer.' },
@@ -93,7 +87,7 @@ export const backWithTerm17: Lesson = {
       text: 'Nobody leads now. S1 to S4 hold x=1. S5’s log is empty.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
-        ask: 'Click every server that could win the next election.',
+        text: 'Click every server that could win the next election.',
         prompt: {
           kind: 'server',
           right: [1, 2, 3, 4],
@@ -121,9 +115,9 @@ export const backWithTerm17: Lesson = {
         },
         hint: 'A voter refuses a log that is behind its own.',
         until: 'next-leader',
-        observe: {
-          ask: 'How many of the others voted for S5?',
-          options: [{ text: 'None.', right: true }, { text: 'Two.' }, { text: 'All four.' }],
+        observation: {
+          text: 'How many of the others voted for S5?',
+          answers: [{ text: 'None.', right: true }, { text: 'Two.' }, { text: 'All four.' }],
         },
         because: 'S5 asked first, in term 18, and was refused. Then S2 won term 19.',
       },
@@ -138,7 +132,7 @@ export const backWithTerm17: Lesson = {
       text: 'PreVote is made against that. A server that misses its leader first asks who would vote for it. It starts a term after a majority has said yes. Here it is on, and S5 is cut off again.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
-        ask: 'In which term will S5 be after its third timeout?',
+        text: 'In which term will S5 be after its third timeout?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -162,9 +156,9 @@ export const backWithTerm17: Lesson = {
         },
         hint: 'How many of five would say yes, when nobody hears the question?',
         until: 'third-try',
-        observe: {
-          ask: 'What did S5 do all that time?',
-          options: [
+        observation: {
+          text: 'What did S5 do all that time?',
+          answers: [
             { text: 'It waited in silence.' },
             { text: 'It asked again and again who would vote for it.', right: true },
             { text: 'It followed S1.' },

@@ -30,42 +30,36 @@ export const countingLeader: Lesson = {
         { kind: 'server', server: 4 },
       ],
       question: {
-        ask: 'What will S1 do?',
+        text: 'What will S1 do?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Lead on',
               detail: 'Until it hears of term 2.',
-              wrong: {
-                misconception: 'Nothing but a later term ends a leadership.',
-                because: 'So it is in Figure 2. With CheckQuorum, missing answers end it as well.',
-              },
+              misconception: 'Nothing but a later term ends a leadership.',
+              because: 'So it is in Figure 2. With CheckQuorum, missing answers end it as well.',
             },
-            { text: 'Step down', detail: 'Still in term 1.', wrong: null },
+            { text: 'Step down', detail: 'Still in term 1.', right: true },
             {
               text: 'Start an election',
               detail: 'To see who is there.',
-              wrong: {
-                misconception: 'A leader in doubt has itself elected again.',
-                because: 'A leader starts no election. S1 steps down first, and then it is a follower like others.',
-              },
+              misconception: 'A leader in doubt has itself elected again.',
+              because: 'A leader starts no election. S1 steps down first, and then it is a follower like others.',
             },
             {
               text: 'Commit x=1 alone',
               detail: 'It is the leader.',
-              wrong: {
-                misconception: 'A leader decides alone when nobody objects.',
-                because: 'x=1 has one copy of five. S1 needs three.',
-              },
+              misconception: 'A leader decides alone when nobody objects.',
+              because: 'x=1 has one copy of five. S1 needs three.',
             },
           ],
         },
         hint: 'How many of five has S1 heard since its last count, itself included?',
         until: 'steps-down',
-        observe: {
-          ask: 'In which term was S1 when it stepped down?',
-          options: [{ text: 'In term 1.', right: true }, { text: 'In term 2.' }],
+        observation: {
+          text: 'In which term was S1 when it stepped down?',
+          answers: [{ text: 'In term 1.', right: true }, { text: 'In term 2.' }],
         },
         because: 'S1 counted one of five: itself. A leader that no majority answers steps down (CQ-1).',
       },
@@ -76,7 +70,7 @@ export const countingLeader: Lesson = {
       text: 'S1 has told its client that the outcome of x=1 is unknown. Now another client writes y=2, and tries S1 first.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        ask: 'Click the server that will commit y=2.',
+        text: 'Click the server that will commit y=2.',
         prompt: {
           kind: 'server',
           right: [4],
@@ -94,9 +88,9 @@ export const countingLeader: Lesson = {
         },
         hint: 'Who leads a majority?',
         until: 'done',
-        observe: {
-          ask: 'What did S1 do with y=2?',
-          options: [
+        observation: {
+          text: 'What did S1 do with y=2?',
+          answers: [
             { text: 'It stored it.' },
             { text: 'It sent the client away at once.', right: true },
             { text: 'It did not answer.' },

@@ -26,7 +26,7 @@ export const deafLeader: Lesson = {
       text: 'S1 leads term 1, and it has become deaf: all that it sends arrives, and nothing reaches it. A client has written x=1 to it, and the others have stored that.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        ask: 'How far does S1’s commitIndex come while it is deaf?',
+        text: 'How far does S1’s commitIndex come while it is deaf?',
         prompt: {
           kind: 'number',
           right: 0,
@@ -45,9 +45,9 @@ export const deafLeader: Lesson = {
         },
         hint: 'Who tells S1 about the other copies?',
         until: 'no-election',
-        observe: {
-          ask: 'Which server has started an election?',
-          options: [{ text: 'S2.' }, { text: 'None.', right: true }, { text: 'All but S1.' }],
+        observation: {
+          text: 'Which server has started an election?',
+          answers: [{ text: 'S2.' }, { text: 'None.', right: true }, { text: 'All but S1.' }],
         },
         because:
           'x=1 is committed, but no response reaches S1, so its commitIndex stays 0. The others hear its heartbeats and look for no new leader.',
@@ -70,7 +70,7 @@ export const deafLeader: Lesson = {
         { kind: 'server', server: 3 },
       ],
       question: {
-        ask: 'Click the server that will end S3’s leadership.',
+        text: 'Click the server that will end S3’s leadership.',
         prompt: {
           kind: 'server',
           right: [1],
@@ -88,9 +88,9 @@ export const deafLeader: Lesson = {
         },
         hint: 'Whose election timer can run out?',
         until: 's3-deposed',
-        observe: {
-          ask: 'Has S1 won the election?',
-          options: [{ text: 'Yes.' }, { text: 'No: no vote reaches it.', right: true }],
+        observation: {
+          text: 'Has S1 won the election?',
+          answers: [{ text: 'Yes.' }, { text: 'No: no vote reaches it.', right: true }],
         },
         because: 'S1 heard no leader and started term 3. Its request reached S3, which stepped down (TM-1).',
       },
@@ -112,34 +112,30 @@ export const deafLeader: Lesson = {
         { kind: 'server', server: 3 },
       ],
       question: {
-        ask: 'Now S1 will hear again. What will that cost?',
+        text: 'Now S1 will hear again. What will that cost?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Nothing',
               detail: 'S1 follows S3.',
-              wrong: {
-                misconception: 'Whoever is ignored does no harm.',
-                because: 'S1’s term has grown. It refuses S3’s heartbeat, and S3 has to step down.',
-              },
+              misconception: 'Whoever is ignored does no harm.',
+              because: 'S1’s term has grown. It refuses S3’s heartbeat, and S3 has to step down.',
             },
-            { text: 'One election', detail: 'S1 is in a later term.', wrong: null },
+            { text: 'One election', detail: 'S1 is in a later term.', right: true },
             {
               text: 'One election after the other',
               detail: 'As before.',
-              wrong: {
-                misconception: 'A server that has disturbed will go on.',
-                because: 'S1 disturbed because it heard no leader. From now on it hears one.',
-              },
+              misconception: 'A server that has disturbed will go on.',
+              because: 'S1 disturbed because it heard no leader. From now on it hears one.',
             },
           ],
         },
         hint: 'What does S1 answer to a heartbeat of term 2?',
         until: 'next-leader',
-        observe: {
-          ask: 'Why did S3 step down?',
-          options: [
+        observation: {
+          text: 'Why did S3 step down?',
+          answers: [
             { text: 'S1 asked it for its vote.' },
             { text: 'S1 refused its heartbeat and named a later term.', right: true },
             { text: 'A majority no longer answered.' },

@@ -32,7 +32,7 @@ export const halfOfTheLinks: Lesson = {
         { kind: 'server', server: 4 },
       ],
       question: {
-        ask: 'Click the server that will tell S3 of term 2.',
+        text: 'Click the server that will tell S3 of term 2.',
         prompt: {
           kind: 'server',
           right: [2],
@@ -50,9 +50,9 @@ export const halfOfTheLinks: Lesson = {
         },
         hint: 'Which link does S4 have? Where does it lead on?',
         until: 's3-steps-down',
-        observe: {
-          ask: 'Did S2 vote for S4?',
-          options: [{ text: 'Yes.' }, { text: 'No, but it went on to term 2.', right: true }],
+        observation: {
+          text: 'Did S2 vote for S4?',
+          answers: [{ text: 'Yes.' }, { text: 'No, but it went on to term 2.', right: true }],
         },
         because:
           'S2 refused its vote, and went on to term 2. Then it refused S3’s heartbeat, so S3 stepped down (TM-1).',
@@ -65,7 +65,7 @@ export const halfOfTheLinks: Lesson = {
       text: 'S2 wins term 3. Its links lead to S1, S3 and S4.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'Click the server that will end S2’s leadership.',
+        text: 'Click the server that will end S2’s leadership.',
         prompt: {
           kind: 'server',
           right: [5],
@@ -83,9 +83,9 @@ export const halfOfTheLinks: Lesson = {
         },
         hint: 'Who does not hear S2?',
         until: 's2-steps-down',
-        observe: {
-          ask: 'Which way did the later term get to S2?',
-          options: [{ text: 'Straight from S5.' }, { text: 'Through S3.', right: true }, { text: 'Through S4.' }],
+        observation: {
+          text: 'Which way did the later term get to S2?',
+          answers: [{ text: 'Straight from S5.' }, { text: 'Through S3.', right: true }, { text: 'Through S4.' }],
         },
         because: 'S5 hears S3 alone, and S3 no longer leads. So S5 started a term, which got to S2 through S3.',
       },
@@ -113,7 +113,7 @@ export const halfOfTheLinks: Lesson = {
         { kind: 'server', server: 4 },
       ],
       question: {
-        ask: 'Click every other server that will say yes to S1.',
+        text: 'Click every other server that will say yes to S1.',
         prompt: {
           kind: 'server',
           right: [3],
@@ -136,9 +136,9 @@ export const halfOfTheLinks: Lesson = {
         },
         hint: 'Who still hears S4?',
         until: 's2-says-no',
-        observe: {
-          ask: 'In which term is S1 after the answers?',
-          options: [{ text: 'Still in term 1.', right: true }, { text: 'In term 2.' }],
+        observation: {
+          text: 'In which term is S1 after the answers?',
+          answers: [{ text: 'Still in term 1.', right: true }, { text: 'In term 2.' }],
         },
         because: 'S3 says yes, and S2 says no. With its own that is two of five, so S1 starts no term.',
       },

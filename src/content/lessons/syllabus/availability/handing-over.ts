@@ -29,7 +29,7 @@ export const handingOver: Lesson = {
         { kind: 'log', server: 2 },
       ],
       question: {
-        ask: 'Write S2’s log when it starts its election: the term of each entry.',
+        text: 'Write S2’s log when it starts its election: the term of each entry.',
         prompt: {
           kind: 'log',
           server: 2,
@@ -53,9 +53,9 @@ export const handingOver: Lesson = {
         },
         hint: 'With which log can S2 win? And does S1 still take writes?',
         until: 'told',
-        observe: {
-          ask: 'What did S1 do with z=3?',
-          options: [{ text: 'It stored it.' }, { text: 'It sent the client away.', right: true }],
+        observation: {
+          text: 'What did S1 do with z=3?',
+          answers: [{ text: 'It stored it.' }, { text: 'It sent the client away.', right: true }],
         },
         because: 'S1 took no more writes and sent S2 what it lacked. Then it told S2 to start an election at once.',
       },
@@ -75,34 +75,30 @@ export const handingOver: Lesson = {
       text: 'For comparison: S2 crashes. Nobody has been told to take over.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'How long will nobody lead this time?',
+        text: 'How long will nobody lead this time?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'As long as before',
               detail: 'An election is an election.',
-              wrong: {
-                misconception: 'The election itself takes the time.',
-                because: 'The election took about 15 ms. Before it the others waited for a timeout.',
-              },
+              misconception: 'The election itself takes the time.',
+              because: 'The election took about 15 ms. Before it the others waited for a timeout.',
             },
-            { text: 'About ten times as long', detail: 'They have to miss S2 first.', wrong: null },
+            { text: 'About ten times as long', detail: 'They have to miss S2 first.', right: true },
             {
               text: 'Until S2 is back',
               detail: 'It is the leader.',
-              wrong: {
-                misconception: 'A cluster waits for its leader.',
-                because: 'The other four are a majority. They elected S1.',
-              },
+              misconception: 'A cluster waits for its leader.',
+              because: 'The other four are a majority. They elected S1.',
             },
           ],
         },
         hint: 'What has to happen before anybody starts an election?',
         until: 'next-leader',
-        observe: {
-          ask: 'What took most of the time?',
-          options: [
+        observation: {
+          text: 'What took most of the time?',
+          answers: [
             { text: 'Asking for votes.' },
             { text: 'Waiting for an election timeout.', right: true },
             { text: 'Sending entries.' },
@@ -118,7 +114,7 @@ export const handingOver: Lesson = {
       jump: true,
       text: 'Once more S1 is to hand over to S2. This time S2 crashes before S1’s word arrives. S1 takes no writes.',
       question: {
-        ask: 'Click the server that leads half a second later.',
+        text: 'Click the server that leads half a second later.',
         prompt: {
           kind: 'server',
           right: [1],
@@ -136,9 +132,9 @@ export const handingOver: Lesson = {
         },
         hint: 'When does a leader that hands over step down?',
         until: 'leads-on',
-        observe: {
-          ask: 'In which term is S1 now?',
-          options: [{ text: 'In term 1.', right: true }, { text: 'In term 2.' }],
+        observation: {
+          text: 'In which term is S1 now?',
+          answers: [{ text: 'In term 1.', right: true }, { text: 'In term 2.' }],
         },
         because:
           'S1 has led all the time. After an election timeout it gave the transfer up and took writes again (LT-4).',

@@ -28,7 +28,7 @@ export const askAMajority: Lesson = {
         { kind: 'server', server: 3 },
       ],
       question: {
-        ask: 'C1 will ask S1 for x, and C2 will ask S3. Click each leader that answers while the network is split.',
+        text: 'C1 will ask S1 for x, and C2 will ask S3. Click each leader that answers while the network is split.',
         prompt: {
           kind: 'server',
           right: [3],
@@ -47,9 +47,9 @@ export const askAMajority: Lesson = {
         },
         hint: 'Who can commit an entry?',
         until: 'served',
-        observe: {
-          ask: 'What became of C1’s read?',
-          options: [
+        observation: {
+          text: 'What became of C1’s read?',
+          answers: [
             { text: 'It returned 1.' },
             { text: 'It is in two logs, and C1 waits.', right: true },
             { text: 'S1 refused it.' },
@@ -67,32 +67,28 @@ export const askAMajority: Lesson = {
       text: 'A cheaper cure is ReadIndex. C1’s read has just reached S1. S1 notes its commitIndex as the readIndex (RI-2), and sends heartbeats. If a majority accepts them, S1 had no successor when the read came (RI-3).',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        ask: 'What does C1 get while the network is split?',
+        text: 'What does C1 get while the network is split?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'The old value, once S2 has answered',
-              wrong: {
-                misconception: 'One witness is enough.',
-                because: 'The other three have elected S3 without S2. It takes a majority to rule that out.',
-              },
+              misconception: 'One witness is enough.',
+              because: 'The other three have elected S3 without S2. It takes a majority to rule that out.',
             },
             {
               text: 'A hint that S3 leads',
-              wrong: {
-                misconception: 'The others will refuse the heartbeats, and so warn S1.',
-                because: 'The heartbeats are lost at the cut. S1 hears no refusal.',
-              },
+              misconception: 'The others will refuse the heartbeats, and so warn S1.',
+              because: 'The heartbeats are lost at the cut. S1 hears no refusal.',
             },
-            { text: 'No answer', wrong: null },
+            { text: 'No answer', right: true },
           ],
         },
         hint: 'Whom does S1 reach?',
         until: 'waits',
-        observe: {
-          ask: 'Who has answered S1?',
-          options: [{ text: 'Nobody.' }, { text: 'S2 alone.', right: true }, { text: 'All four.' }],
+        observation: {
+          text: 'Who has answered S1?',
+          answers: [{ text: 'Nobody.' }, { text: 'S2 alone.', right: true }, { text: 'All four.' }],
         },
         because:
           'S1 and S2 are two of five, so the read waits. Any third server would be one of S3’s voters, and would refuse.',
@@ -104,7 +100,7 @@ export const askAMajority: Lesson = {
       text: 'Now C2 asks S3, whose log has four entries.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        ask: 'Write S3’s log as it will be when C2 has its answer.',
+        text: 'Write S3’s log as it will be when C2 has its answer.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -120,9 +116,9 @@ export const askAMajority: Lesson = {
         },
         hint: 'What does a heartbeat carry?',
         until: 'served',
-        observe: {
-          ask: 'What did S3 wait for?',
-          options: [
+        observation: {
+          text: 'What did S3 wait for?',
+          answers: [
             { text: 'Answers from S4 and S5.', right: true },
             { text: 'An answer from S1.' },
             { text: 'Nothing.' },

@@ -28,33 +28,29 @@ export const leases: Lesson = {
       jump: true,
       text: 'A loyal voter ignores candidates for 150 ms after a heartbeat. So a heartbeat that a majority answers gives the leader a lease: 136 ms from its sending, to allow for drift (LL-1). S1 has renewed its lease, and is cut off just now.',
       question: {
-        ask: 'C1 asks S1 for x at once. What happens?',
+        text: 'C1 asks S1 for x at once. What happens?',
         prompt: {
           kind: 'choice',
-          options: [
-            { text: 'S1 answers, and that is safe', wrong: null },
+          answers: [
+            { text: 'S1 answers, and that is safe', right: true },
             {
               text: 'S1 answers, and risks a stale value',
-              wrong: {
-                misconception: 'A leader that is cut off may be replaced at any moment.',
-                because:
-                  'A successor needs a vote from the majority that has answered S1. With right clocks, their loyalty outlasts the lease.',
-              },
+              misconception: 'A leader that is cut off may be replaced at any moment.',
+              because:
+                'A successor needs a vote from the majority that has answered S1. With right clocks, their loyalty outlasts the lease.',
             },
             {
               text: 'C1 has to wait',
-              wrong: {
-                misconception: 'Every safe read needs its own round of heartbeats.',
-                because: 'Within its lease S1 asks nobody (LL-3).',
-              },
+              misconception: 'Every safe read needs its own round of heartbeats.',
+              because: 'Within its lease S1 asks nobody (LL-3).',
             },
           ],
         },
         hint: 'How soon can the others elect a leader?',
         until: 'leased',
-        observe: {
-          ask: 'Who led on the other side when S1 answered?',
-          options: [{ text: 'S3.' }, { text: 'Nobody.', right: true }],
+        observation: {
+          text: 'Who led on the other side when S1 answered?',
+          answers: [{ text: 'S3.' }, { text: 'Nobody.', right: true }],
         },
         because:
           'While the lease holds, nobody else is elected. So S1 answers from its store, and saves the round of heartbeats.',
@@ -72,7 +68,7 @@ export const leases: Lesson = {
       jump: true,
       text: 'The same, but since the cut S1’s clock runs at a quarter of the right speed. About 240 ms have passed, and x=2 is done at S3.',
       question: {
-        ask: 'Click every server that now believes it holds a lease.',
+        text: 'Click every server that now believes it holds a lease.',
         prompt: {
           kind: 'server',
           right: [1, 3],
@@ -95,9 +91,9 @@ export const leases: Lesson = {
         },
         hint: 'How much time has passed for S1?',
         until: 'stale',
-        observe: {
-          ask: 'C1 has asked S1. What did it get?',
-          options: [{ text: '1.', right: true }, { text: '2.' }, { text: 'No answer.' }],
+        observation: {
+          text: 'C1 has asked S1. What did it get?',
+          answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'No answer.' }],
         },
         because:
           'Two leases overlap, and C1 reads a stale 1 at S1. No rule is broken, but the assumption about clocks is.',
@@ -132,7 +128,7 @@ export const leases: Lesson = {
       text: 'Now all clocks are right, but voters are not loyal, and S1 uses a lease all the same. S2 has just renewed it. S3 is cut off from S1, and starts an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'Click every server that will be a leader when S3 has S2’s answer.',
+        text: 'Click every server that will be a leader when S3 has S2’s answer.',
         prompt: {
           kind: 'server',
           right: [1, 3],
@@ -156,9 +152,9 @@ export const leases: Lesson = {
         },
         hint: 'Does Figure 2 give S2 a reason to refuse?',
         until: 's3-leads',
-        observe: {
-          ask: 'What did S2 do?',
-          options: [{ text: 'It voted for S3.', right: true }, { text: 'It ignored S3.' }],
+        observation: {
+          text: 'What did S2 do?',
+          answers: [{ text: 'It voted for S3.', right: true }, { text: 'It ignored S3.' }],
         },
         because: 'S3 is elected within S1’s lease. A lease is worth nothing without the voters’ promise (LL-2).',
       },

@@ -29,7 +29,7 @@ export const newLeaderWaits: Lesson = {
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['later-leaders-hold-it'],
       question: {
-        ask: 'C1 asks S2 for x right now. Click the entry of S2 that becomes the readIndex.',
+        text: 'C1 asks S2 for x right now. Click the entry of S2 that becomes the readIndex.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 2 }],
@@ -40,9 +40,9 @@ export const newLeaderWaits: Lesson = {
         },
         hint: 'The readIndex is S2’s commitIndex.',
         until: 'stale',
-        observe: {
-          ask: 'What did C1 get?',
-          options: [{ text: '1.', right: true }, { text: '2.' }, { text: 'No answer.' }],
+        observation: {
+          text: 'What did C1 get?',
+          answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'No answer.' }],
         },
         because: 'S2’s commitIndex was still 2. S3 confirmed it as leader, and it answered 1, long after x=2 was done.',
       },
@@ -56,7 +56,7 @@ export const newLeaderWaits: Lesson = {
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['commits-older-entries-with-its-own'],
       question: {
-        ask: 'Click the last entry of S2 that must be on a majority before the read goes on.',
+        text: 'Click the last entry of S2 that must be on a majority before the read goes on.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 4 }],
@@ -68,9 +68,9 @@ export const newLeaderWaits: Lesson = {
         },
         hint: 'For which entries may a leader count copies?',
         until: 'commits',
-        observe: {
-          ask: 'How did S2’s commitIndex move?',
-          options: [{ text: 'From 2 to 3.' }, { text: 'From 2 to 4.', right: true }, { text: 'Not at all.' }],
+        observation: {
+          text: 'How did S2’s commitIndex move?',
+          answers: [{ text: 'From 2 to 3.' }, { text: 'From 2 to 4.', right: true }, { text: 'Not at all.' }],
         },
         because:
           'Entry 4 is S2’s no-op. Once that is committed, S2’s commitIndex covers all that earlier leaders have committed.',

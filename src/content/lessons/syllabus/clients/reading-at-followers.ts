@@ -27,7 +27,7 @@ export const readingAtFollowers: Lesson = {
       highlight: [{ kind: 'server', server: 1 }],
       claims: ['followers-learn-of-commits'],
       question: {
-        ask: 'Click every server that would answer 1 at this moment.',
+        text: 'Click every server that would answer 1 at this moment.',
         prompt: {
           kind: 'server',
           right: [2, 3],
@@ -46,9 +46,9 @@ export const readingAtFollowers: Lesson = {
         },
         hint: 'Who knows that x=2 is committed?',
         until: 'stale',
-        observe: {
-          ask: 'C1 has asked S3 next. What has it read, in order?',
-          options: [{ text: '1, then 2.' }, { text: '2, then 1.', right: true }, { text: '2 both times.' }],
+        observation: {
+          text: 'C1 has asked S3 next. What has it read, in order?',
+          answers: [{ text: '1, then 2.' }, { text: '2, then 1.', right: true }, { text: '2 both times.' }],
         },
         because: 'Both followers were behind. C1 asked S3 next and got 1 after 2: for C1, time ran backwards.',
       },
@@ -62,32 +62,28 @@ export const readingAtFollowers: Lesson = {
       text: 'Now each answer names the index that it comes from. A client sends along the highest it has seen, and a server that is behind it waits (RI-6). C1 has seen index 3. C3 is new.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        ask: 'C1 and C3 both ask S3. What do they get?',
+        text: 'C1 and C3 both ask S3. What do they get?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'C1 gets 1, and C3 gets 1',
-              wrong: {
-                misconception: 'A server answers with whatever it has.',
-                because: 'C1 names index 3, so S3 waits until it has applied that entry.',
-              },
+              misconception: 'A server answers with whatever it has.',
+              because: 'C1 names index 3, so S3 waits until it has applied that entry.',
             },
-            { text: 'C1 gets 2, and C3 gets 1', wrong: null },
+            { text: 'C1 gets 2, and C3 gets 1', right: true },
             {
               text: 'C1 gets 2, and C3 gets 2',
-              wrong: {
-                misconception: 'Monotonic reads are linearizable.',
-                because: 'C3 has seen nothing, so any state is new enough for it.',
-              },
+              misconception: 'Monotonic reads are linearizable.',
+              because: 'C3 has seen nothing, so any state is new enough for it.',
             },
           ],
         },
         hint: 'Which index does C3 name?',
         until: 'fresh',
-        observe: {
-          ask: 'Who had to wait for S3 to catch up?',
-          options: [{ text: 'C1.', right: true }, { text: 'C3.' }, { text: 'Both.' }],
+        observation: {
+          text: 'Who had to wait for S3 to catch up?',
+          answers: [{ text: 'C1.', right: true }, { text: 'C3.' }, { text: 'Both.' }],
         },
         because:
           'No client goes back in time: the reads are monotonic. But C3’s read is stale, so the history is not linearizable.',
@@ -104,7 +100,7 @@ export const readingAtFollowers: Lesson = {
         { kind: 'server', server: 4 },
       ],
       question: {
-        ask: 'Click every server that sends a client a value while the network is split.',
+        text: 'Click every server that sends a client a value while the network is split.',
         prompt: {
           kind: 'server',
           right: [4],
@@ -127,9 +123,9 @@ export const readingAtFollowers: Lesson = {
         },
         hint: 'What must a leader do before it names a readIndex?',
         until: 'waits',
-        observe: {
-          ask: 'What did C2 get?',
-          options: [{ text: '1.' }, { text: '2.', right: true }, { text: 'No answer.' }],
+        observation: {
+          text: 'What did C2 get?',
+          answers: [{ text: '1.' }, { text: '2.', right: true }, { text: 'No answer.' }],
         },
         because:
           'S3 confirmed readIndex 4, and S4 answered once it had applied entry 4. S2 got no readIndex, so C1 waits.',

@@ -33,7 +33,7 @@ export const sendItAgain: Lesson = {
       text: 'S1 has crashed, and S2 leads. C1 will time out and send x+1 again.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'Which value of x will C1 be told?',
+        text: 'Which value of x will C1 be told?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -52,9 +52,9 @@ export const sendItAgain: Lesson = {
         },
         hint: 'How could S2 tell a retry from a new command?',
         until: 'twice',
-        observe: {
-          ask: 'How often is x+1 in S2’s log?',
-          options: [{ text: 'Once.' }, { text: 'Twice.', right: true }],
+        observation: {
+          text: 'How often is x+1 in S2’s log?',
+          answers: [{ text: 'Once.' }, { text: 'Twice.', right: true }],
         },
         because: 'C1 wanted to add 1, and has added 2. The servers agree on that, but the history is not linearizable.',
       },
@@ -71,7 +71,7 @@ export const sendItAgain: Lesson = {
         { kind: 'entry', server: 2, index: 6 },
       ],
       question: {
-        ask: 'C1 will get an answer from S2. Click the entry of S2 whose execution has produced that answer.',
+        text: 'C1 will get an answer from S2. Click the entry of S2 whose execution has produced that answer.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 4 }],
@@ -82,9 +82,9 @@ export const sendItAgain: Lesson = {
         },
         hint: 'Which entry has made x=1?',
         until: 'once',
-        observe: {
-          ask: 'x+1 is in S2’s log twice. Which value was C1 told?',
-          options: [{ text: '1.', right: true }, { text: '2.' }],
+        observation: {
+          text: 'x+1 is in S2’s log twice. Which value was C1 told?',
+          answers: [{ text: '1.', right: true }, { text: '2.' }],
         },
         because: 'Applying entry 6, S2 found its number in the session and gave the answer of entry 4 (CL-3).',
       },
@@ -123,32 +123,28 @@ export const sendItAgain: Lesson = {
       shows: 'timeline',
       text: 'Sessions take room, so old ones expire (CL-5). These servers keep a single one. C1’s answer is lost again, and meanwhile C2’s session has replaced C1’s.',
       question: {
-        ask: 'C1 sends x+1 again. What will it know afterwards?',
+        text: 'C1 sends x+1 again. What will it know afterwards?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'That x+1 was executed',
-              wrong: {
-                misconception: 'With sessions every outcome becomes known.',
-                because: 'The stored answer was dropped with the session.',
-              },
+              misconception: 'With sessions every outcome becomes known.',
+              because: 'The stored answer was dropped with the session.',
             },
             {
               text: 'That x+1 was not executed',
-              wrong: {
-                misconception: 'A refused retry means that the command has failed.',
-                because: 'The retry was not executed, but the first request was. x is 1.',
-              },
+              misconception: 'A refused retry means that the command has failed.',
+              because: 'The retry was not executed, but the first request was. x is 1.',
             },
-            { text: 'Neither', wrong: null },
+            { text: 'Neither', right: true },
           ],
         },
         hint: 'What do the servers still know of C1?',
         until: 'refused',
-        observe: {
-          ask: 'What was C1 told?',
-          options: [
+        observation: {
+          text: 'What was C1 told?',
+          answers: [
             { text: 'That x is 1.' },
             { text: 'That x is 2.' },
             { text: 'That its session has expired.', right: true },

@@ -21,33 +21,29 @@ export const staleRead: Lesson = {
       text: 'Clients see no terms and no logs: they ask, and later get an answer. The timeline draws that as a bar. C1 has just sent x=1, and C2 asks for x before C1 has its answer.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        ask: 'x had no value before. Which answer to C2 would be correct?',
+        text: 'x had no value before. Which answer to C2 would be correct?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: '“x is 1”, and nothing else',
-              wrong: {
-                misconception: 'A write takes effect when it is sent.',
-                because:
-                  'It takes effect at some moment before its answer. C1 still waits, so that moment may be yet to come.',
-              },
+              misconception: 'A write takes effect when it is sent.',
+              because:
+                'It takes effect at some moment before its answer. C1 still waits, so that moment may be yet to come.',
             },
             {
               text: '“No value”, and nothing else',
-              wrong: {
-                misconception: 'A write takes effect when its answer arrives.',
-                because: 'That is the latest moment. It may take effect earlier, and then a read sees it.',
-              },
+              misconception: 'A write takes effect when its answer arrives.',
+              because: 'That is the latest moment. It may take effect earlier, and then a read sees it.',
             },
-            { text: 'Either of the two', wrong: null },
+            { text: 'Either of the two', right: true },
           ],
         },
         hint: 'Could the two clients tell who was served first?',
         until: 'x-is-1',
-        observe: {
-          ask: 'Who had an answer first?',
-          options: [{ text: 'C1, the writer.' }, { text: 'C2, the reader.', right: true }],
+        observation: {
+          text: 'Who had an answer first?',
+          answers: [{ text: 'C1, the writer.' }, { text: 'C2, the reader.', right: true }],
         },
         because:
           'Operations that overlap may take effect in either order. Here the read came first, and C2 heard “no value”.',
@@ -81,7 +77,7 @@ export const staleRead: Lesson = {
       ],
       claims: ['two-leaders-at-once'],
       question: {
-        ask: 'C1 now asks S1 for x. Which value will it get?',
+        text: 'C1 now asks S1 for x. Which value will it get?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -105,9 +101,9 @@ export const staleRead: Lesson = {
         },
         hint: 'Which entries has S1 applied?',
         until: 'stale',
-        observe: {
-          ask: 'Whom did S1 ask before it answered?',
-          options: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'Nobody.', right: true }],
+        observation: {
+          text: 'Whom did S1 ask before it answered?',
+          answers: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'Nobody.', right: true }],
         },
         because: 'S1 has answered from its store, which says x=1. That is a stale read.',
       },
@@ -121,32 +117,28 @@ export const staleRead: Lesson = {
       id: 'properties',
       text: 'A client has had a wrong answer. Now the network will heal, and S1 will hear of term 2.',
       question: {
-        ask: 'Which of Raft’s five safety properties is broken in this run?',
+        text: 'Which of Raft’s five safety properties is broken in this run?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Election safety',
-              wrong: {
-                misconception: 'Two leaders at one time break election safety.',
-                because: 'It allows one leader in each term. S1 leads term 1, and S3 term 2.',
-              },
+              misconception: 'Two leaders at one time break election safety.',
+              because: 'It allows one leader in each term. S1 leads term 1, and S3 term 2.',
             },
             {
               text: 'State machine safety',
-              wrong: {
-                misconception: 'All stores must be equal at every moment.',
-                because: 'Servers must apply the same entries in the same order. S1 was merely behind.',
-              },
+              misconception: 'All stores must be equal at every moment.',
+              because: 'Servers must apply the same entries in the same order. S1 was merely behind.',
             },
-            { text: 'None of the five', wrong: null },
+            { text: 'None of the five', right: true },
           ],
         },
         hint: 'Has the read changed any log?',
         until: 'repaired',
-        observe: {
-          ask: 'Which entry has S1 removed from its log?',
-          options: [
+        observation: {
+          text: 'Which entry has S1 removed from its log?',
+          answers: [
             { text: 'x=1, which was committed.' },
             { text: 'x=5, which was not committed.', right: true },
             { text: 'None.' },

@@ -27,7 +27,7 @@ export const leaderIsolated: Lesson = {
       text: 'The network cuts S1 off from all others. A client can still reach S1, and sends it three writes.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        ask: 'How far does S1’s commitIndex come while S1 is cut off?',
+        text: 'How far does S1’s commitIndex come while S1 is cut off?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -51,9 +51,9 @@ export const leaderIsolated: Lesson = {
         },
         hint: 'How many servers can store the three new entries?',
         until: 'three-more',
-        observe: {
-          ask: 'What did S1 do with the three writes?',
-          options: [
+        observation: {
+          text: 'What did S1 do with the three writes?',
+          answers: [
             { text: 'It refused them.' },
             { text: 'It stored them, but did not apply them.', right: true },
             { text: 'It stored and applied them.' },
@@ -90,7 +90,7 @@ export const leaderIsolated: Lesson = {
         { kind: 'log', server: 2 },
       ],
       question: {
-        ask: 'Write S1’s log after that message: the term of each entry.',
+        text: 'Write S1’s log after that message: the term of each entry.',
         prompt: {
           kind: 'log',
           server: 1,
@@ -124,9 +124,9 @@ export const leaderIsolated: Lesson = {
         },
         hint: 'Find the first index at which the two logs differ.',
         until: 's1-follows',
-        observe: {
-          ask: 'Which entries did S1 remove?',
-          options: [{ text: 'Entries 1 to 5.' }, { text: 'Entries 3 to 5.', right: true }, { text: 'None.' }],
+        observation: {
+          text: 'Which entries did S1 remove?',
+          answers: [{ text: 'Entries 1 to 5.' }, { text: 'Entries 3 to 5.', right: true }, { text: 'None.' }],
         },
         because: 'Entry 3 was the first conflict. S1 removed it and all after it, then stored S2’s entries (AE-3).',
       },

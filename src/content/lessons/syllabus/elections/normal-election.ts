@@ -26,7 +26,7 @@ export const normalElection: Lesson = {
       at: 'nearly',
       text: '180 ms have passed. A follower whose election timeout ends becomes a candidate.',
       question: {
-        ask: 'Which server becomes a candidate first?',
+        text: 'Which server becomes a candidate first?',
         prompt: {
           kind: 'server',
           right: [4],
@@ -44,9 +44,9 @@ export const normalElection: Lesson = {
         },
         hint: 'The ring around a server shows how much of its timeout is left.',
         until: 'candidate',
-        observe: {
-          ask: 'What made it a candidate?',
-          options: [
+        observation: {
+          text: 'What made it a candidate?',
+          answers: [
             { text: 'Its own election timeout ended.', right: true },
             { text: 'Another server proposed it.' },
             { text: 'A message from a leader arrived.' },
@@ -77,7 +77,7 @@ export const normalElection: Lesson = {
       at: 'all-voted',
       text: 'All four have voted for S4. Their answers will arrive in this order: S5, S2, S1, S3.',
       question: {
-        ask: 'Click the vote that makes S4 the leader.',
+        text: 'Click the vote that makes S4 the leader.',
         prompt: {
           kind: 'message',
           right: [{ type: 'RequestVoteResponse', from: 2, to: 4 }],
@@ -89,9 +89,9 @@ export const normalElection: Lesson = {
         },
         hint: 'A majority of five is three. S4 has voted for itself.',
         until: 'third-vote',
-        observe: {
-          ask: 'How many votes did S4 have when it became leader?',
-          options: [
+        observation: {
+          text: 'How many votes did S4 have when it became leader?',
+          answers: [
             { text: 'Two: those of S5 and S2.' },
             { text: 'Three: its own, S5’s and S2’s.', right: true },
             { text: 'Five: all of them.' },
@@ -111,39 +111,35 @@ export const normalElection: Lesson = {
       id: 'next-election',
       text: 'S4 sends heartbeats: AppendEntries without entries. The next 350 ms run without a fault.',
       question: {
-        ask: 'The longest election timeout is 300 ms. How many new elections begin in 350 ms?',
+        text: 'The longest election timeout is 300 ms. How many new elections begin in 350 ms?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'None',
               detail: 'Each heartbeat starts the timers again.',
-              wrong: null,
+              right: true,
             },
             {
               text: 'At least one',
               detail: 'Each timeout ends before 350 ms are over.',
-              wrong: {
-                misconception: 'Election timers run out although heartbeats arrive.',
-                because: 'Every heartbeat from S4 resets the timer of the follower that hears it.',
-                proof: 'heartbeat',
-              },
+              misconception: 'Election timers run out although heartbeats arrive.',
+              because: 'Every heartbeat from S4 resets the timer of the follower that hears it.',
+              proof: 'heartbeat',
             },
             {
               text: 'Two',
               detail: 'A leader rules for a fixed time.',
-              wrong: {
-                misconception: 'A term lasts a fixed time.',
-                because: 'A term has no fixed length. Term 1 went on, because nobody started another.',
-              },
+              misconception: 'A term lasts a fixed time.',
+              because: 'A term has no fixed length. Term 1 went on, because nobody started another.',
             },
           ],
         },
         hint: 'Watch the rings of the followers when a heartbeat arrives.',
         until: 'quiet',
-        observe: {
-          ask: 'In which term are the servers now?',
-          options: [
+        observation: {
+          text: 'In which term are the servers now?',
+          answers: [
             { text: 'In term 1, as before.', right: true },
             { text: 'In term 2.' },
             { text: 'In different terms.' },

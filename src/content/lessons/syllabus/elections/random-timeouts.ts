@@ -38,7 +38,7 @@ export const randomTimeouts: Lesson = {
       at: 'crashed',
       text: 'S3 crashes. The four others hear no heartbeat any more.',
       question: {
-        ask: 'Click every server that becomes a candidate next.',
+        text: 'Click every server that becomes a candidate next.',
         prompt: {
           kind: 'server',
           right: [1, 2, 4, 5],
@@ -56,9 +56,9 @@ export const randomTimeouts: Lesson = {
         },
         hint: 'Compare the rings of the four servers.',
         until: 'all-ask',
-        observe: {
-          ask: 'Whom did S2 vote for?',
-          options: [{ text: 'For S1.' }, { text: 'For itself.', right: true }, { text: 'For nobody yet.' }],
+        observation: {
+          text: 'Whom did S2 vote for?',
+          answers: [{ text: 'For S1.' }, { text: 'For itself.', right: true }, { text: 'For nobody yet.' }],
         },
         because: 'All four timeouts ended at once. Each server started term 2 and voted for itself (EL-1).',
       },
@@ -68,48 +68,42 @@ export const randomTimeouts: Lesson = {
       id: 'how-long',
       text: 'Their requests are on the way. A majority of five is three.',
       question: {
-        ask: 'When do the four have a leader?',
+        text: 'When do the four have a leader?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'In term 2',
               detail: 'The requests decide.',
-              wrong: {
-                misconception: 'A candidate gives up its own vote for another candidate.',
-                because: 'Each has voted for itself, and a vote binds for its term (RV-2). All refuse.',
-                proof: 'refused',
-              },
+              misconception: 'A candidate gives up its own vote for another candidate.',
+              because: 'Each has voted for itself, and a vote binds for its term (RV-2). All refuse.',
+              proof: 'refused',
             },
             {
               text: 'In term 3',
               detail: 'After one tie somebody is faster.',
-              wrong: {
-                misconception: 'After a tie somebody is faster, even with equal timeouts.',
-                because: 'The timers were reset together again, so term 3 begins exactly like term 2.',
-                proof: 'term-3',
-              },
+              misconception: 'After a tie somebody is faster, even with equal timeouts.',
+              because: 'The timers were reset together again, so term 3 begins exactly like term 2.',
+              proof: 'term-3',
             },
             {
               text: 'Not while timeouts are equal',
               detail: 'Each term repeats the last.',
-              wrong: null,
+              right: true,
             },
             {
               text: 'Never: S3 is needed',
               detail: 'It was the leader.',
-              wrong: {
-                misconception: 'Without its leader a cluster cannot elect.',
-                because: 'Four of five servers are up, and three votes are enough. The tie is the obstacle.',
-              },
+              misconception: 'Without its leader a cluster cannot elect.',
+              because: 'Four of five servers are up, and three votes are enough. The tie is the obstacle.',
             },
           ],
         },
         hint: 'What is different when term 3 begins?',
         until: 'term-3',
-        observe: {
-          ask: 'How did term 2 end?',
-          options: [
+        observation: {
+          text: 'How did term 2 end?',
+          answers: [
             { text: 'One server won it.' },
             { text: 'Four candidates had one vote each, and all start again.', right: true },
             { text: 'The servers stopped asking.' },

@@ -37,47 +37,41 @@ export const splitVote: Lesson = {
       id: 'who-leads-term-1',
       text: 'All other requests and answers are still on their way. Now they arrive.',
       question: {
-        ask: 'Who leads term 1?',
+        text: 'Who leads term 1?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'S1',
               detail: 'It asked first.',
-              wrong: {
-                misconception: 'The first candidate wins a tie.',
-                because: 'S1 has its own vote and S2’s. Two of four are no majority.',
-              },
+              misconception: 'The first candidate wins a tie.',
+              because: 'S1 has its own vote and S2’s. Two of four are no majority.',
             },
             {
               text: 'S1 or S3',
               detail: 'One voter changes its mind.',
-              wrong: {
-                misconception: 'A server may change its vote within a term.',
-                because: 'S4 refused S1’s request, and S2 refused S3’s. A vote binds for its term (RV-2).',
-                proof: 's4-refuses',
-              },
+              misconception: 'A server may change its vote within a term.',
+              because: 'S4 refused S1’s request, and S2 refused S3’s. A vote binds for its term (RV-2).',
+              proof: 's4-refuses',
             },
             {
               text: 'Nobody, now or later',
               detail: 'No votes are left.',
-              wrong: null,
+              right: true,
             },
             {
               text: 'Both',
               detail: 'Each has half of the votes.',
-              wrong: {
-                misconception: 'Half of the servers are enough.',
-                because: 'With half there could be two leaders in one term. So a majority of four is three.',
-              },
+              misconception: 'Half of the servers are enough.',
+              because: 'With half there could be two leaders in one term. So a majority of four is three.',
             },
           ],
         },
         hint: 'Count the votes that nobody has given yet.',
         until: 'nobody-wins',
-        observe: {
-          ask: 'What did S4 answer to S1’s request?',
-          options: [
+        observation: {
+          text: 'What did S4 answer to S1’s request?',
+          answers: [
             { text: 'It gave S1 a vote as well.' },
             { text: 'It refused.', right: true },
             { text: 'It did not answer.' },
@@ -102,7 +96,7 @@ export const splitVote: Lesson = {
       at: 'nearly',
       text: 'Every election timeout is drawn anew at random (EL-2). No two of them end together here.',
       question: {
-        ask: 'Click the server that will lead next.',
+        text: 'Click the server that will lead next.',
         prompt: {
           kind: 'server',
           right: [1],
@@ -125,9 +119,9 @@ export const splitVote: Lesson = {
         },
         hint: 'Whose ring is nearly empty?',
         until: 'term-2-led',
-        observe: {
-          ask: 'Which term does S1 lead?',
-          options: [
+        observation: {
+          text: 'Which term does S1 lead?',
+          answers: [
             { text: 'Term 1: its votes were counted again.' },
             { text: 'Term 2: it started a new one.', right: true },
             { text: 'No term: it is still a candidate.' },

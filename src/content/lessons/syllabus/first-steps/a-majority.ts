@@ -25,7 +25,7 @@ export const aMajority: Lesson = {
       text: 'S4 and S5 have crashed. S1 takes x=2 and stores it in its own log.',
       at: 'taken-2',
       question: {
-        ask: 'S4 and S5 stay down. Which servers must hold x=2 before it is committed? Click them all.',
+        text: 'S4 and S5 stay down. Which servers must hold x=2 before it is committed? Click them all.',
         hint: 'An entry of the leader’s term is committed once a majority of all servers has stored it.',
         prompt: {
           kind: 'server',
@@ -65,9 +65,9 @@ export const aMajority: Lesson = {
           },
         },
         until: 'committed-2',
-        observe: {
-          ask: 'When did S1 advance commitIndex to 2?',
-          options: [
+        observation: {
+          text: 'When did S1 advance commitIndex to 2?',
+          answers: [
             { text: 'When the first follower had answered.' },
             { text: 'When both S2 and S3 had answered.', right: true },
             { text: 'When it had stored x=2 itself.' },
@@ -88,44 +88,38 @@ export const aMajority: Lesson = {
       text: 'Now S3 has crashed too. S1 and S2 are up, and S1 takes x=3.',
       at: 'taken-3',
       question: {
-        ask: 'What happens to x=3 while only S1 and S2 are up?',
+        text: 'What happens to x=3 while only S1 and S2 are up?',
         hint: 'Count the copies that S1 can get.',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'It is committed once S2 has stored it',
               detail: 'Then all that are up have it.',
-              wrong: {
-                misconception: 'A majority is counted of the servers that are up.',
-                because: 'S2 has stored x=3 here, and it is not committed. Two of five are no majority.',
-                proof: 'two-copies',
-              },
+              misconception: 'A majority is counted of the servers that are up.',
+              because: 'S2 has stored x=3 here, and it is not committed. Two of five are no majority.',
+              proof: 'two-copies',
             },
-            { text: 'It is stored but not committed', detail: 'Two copies are too few.', wrong: null },
+            { text: 'It is stored but not committed', detail: 'Two copies are too few.', right: true },
             {
               text: 'S1 refuses it',
               detail: 'It knows that three servers are down.',
-              wrong: {
-                misconception: 'A leader knows who is up.',
-                because: 'S1 only knows who has answered. It stores x=3 and sends it to all four.',
-              },
+              misconception: 'A leader knows who is up.',
+              because: 'S1 only knows who has answered. It stores x=3 and sends it to all four.',
             },
             {
               text: 'S1 steps down at once',
               detail: 'It has lost its majority.',
-              wrong: {
-                misconception: 'A leader steps down as soon as it loses its majority.',
-                because:
-                  'In Figure 2 only a higher term makes a leader step down. Some systems add a check, but it takes time.',
-              },
+              misconception: 'A leader steps down as soon as it loses its majority.',
+              because:
+                'In Figure 2 only a higher term makes a leader step down. Some systems add a check, but it takes time.',
             },
           ],
         },
         until: 'waiting',
-        observe: {
-          ask: 'How far did x=3 come?',
-          options: [
+        observation: {
+          text: 'How far did x=3 come?',
+          answers: [
             { text: 'S1 and S2 stored it, and it is committed.' },
             { text: 'S1 and S2 stored it, and it is not committed.', right: true },
             { text: 'Only S1 stored it.' },

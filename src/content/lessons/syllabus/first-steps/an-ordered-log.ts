@@ -25,35 +25,31 @@ export const anOrderedLog: Lesson = {
       text: 'A client has sent x=1, and then x=2. The second message reaches S1 first.',
       at: 'both-sent',
       question: {
-        ask: 'In which order will the logs hold the two writes?',
+        text: 'In which order will the logs hold the two writes?',
         hint: 'S1 puts each write behind what its log already holds.',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'x=1, then x=2, on every server',
               detail: 'x=1 was sent first.',
-              wrong: {
-                misconception: 'Writes are ordered by the time at which they were sent.',
-                because: 'x=2 arrived first, so S1 put it at index 1. No message says when it was sent.',
-                proof: 'x2-arrives',
-              },
+              misconception: 'Writes are ordered by the time at which they were sent.',
+              because: 'x=2 arrived first, so S1 put it at index 1. No message says when it was sent.',
+              proof: 'x2-arrives',
             },
-            { text: 'x=2, then x=1, on every server', detail: 'x=2 arrives at S1 first.', wrong: null },
+            { text: 'x=2, then x=1, on every server', detail: 'x=2 arrives at S1 first.', right: true },
             {
               text: 'Each server has its own order',
               detail: 'It depends on which message arrives first there.',
-              wrong: {
-                misconception: 'Each server orders the writes by itself.',
-                because: 'Followers take the entries at the indexes that the leader gave them.',
-              },
+              misconception: 'Each server orders the writes by itself.',
+              because: 'Followers take the entries at the indexes that the leader gave them.',
             },
           ],
         },
         until: 'same-order',
-        observe: {
-          ask: 'Which write stands at index 1 of S1?',
-          options: [{ text: 'x=1' }, { text: 'x=2', right: true }, { text: 'Both of them' }],
+        observation: {
+          text: 'Which write stands at index 1 of S1?',
+          answers: [{ text: 'x=1' }, { text: 'x=2', right: true }, { text: 'Both of them' }],
         },
         because: 'S1 gave x=2 index 1, because it arrived first. S2 and S3 follow that order.',
         proof: 'x2-arrives',
@@ -66,7 +62,7 @@ export const anOrderedLog: Lesson = {
       text: 'Every server applies its entries in the order of the log, index 1 first. Each entry sets x.',
       at: 'same-order',
       question: {
-        ask: 'Which entry decides what x is in the end? Click it on any server.',
+        text: 'Which entry decides what x is in the end? Click it on any server.',
         hint: 'A later write replaces an earlier one.',
         prompt: {
           kind: 'entry',
@@ -81,9 +77,9 @@ export const anOrderedLog: Lesson = {
           },
         },
         until: 'applied',
-        observe: {
-          ask: 'What is x on the three servers now?',
-          options: [
+        observation: {
+          text: 'What is x on the three servers now?',
+          answers: [
             { text: '1 on all three.', right: true },
             { text: '2 on all three.' },
             { text: '1 on S1, and 2 on S2 and S3.' },
@@ -98,7 +94,7 @@ export const anOrderedLog: Lesson = {
       at: 'quiet',
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 3 } }],
       question: {
-        ask: 'What will S3’s log be when the copy has arrived? Write the terms of its entries.',
+        text: 'What will S3’s log be when the copy has arrived? Write the terms of its entries.',
         hint: 'Both entries are of term 1. S3 already holds entry 1.',
         prompt: {
           kind: 'log',
@@ -122,9 +118,9 @@ export const anOrderedLog: Lesson = {
           },
         },
         until: 'old-message',
-        observe: {
-          ask: 'What did the copy change in S3’s log?',
-          options: [{ text: 'Nothing.', right: true }, { text: 'It removed entry 2.' }, { text: 'It added an entry.' }],
+        observation: {
+          text: 'What did the copy change in S3’s log?',
+          answers: [{ text: 'Nothing.', right: true }, { text: 'It removed entry 2.' }, { text: 'It added an entry.' }],
         },
         because: 'Index and term tell S3 that it holds this entry already. So it changes nothing.',
       },

@@ -31,7 +31,7 @@ export const catchingUpLesson: Lesson = {
       text: 'S5 restarts. Its disk holds entry 1, and entries 2 and 3 are missing.',
       at: 's5-restarts',
       question: {
-        ask: 'Which servers will send S5 the missing entries? Click them.',
+        text: 'Which servers will send S5 the missing entries? Click them.',
         hint: 'Entries flow in one direction only.',
         prompt: {
           kind: 'server',
@@ -64,9 +64,9 @@ export const catchingUpLesson: Lesson = {
           },
         },
         until: 'entries-arrive',
-        observe: {
-          ask: 'How did entries 2 and 3 come to S5?',
-          options: [
+        observation: {
+          text: 'How did entries 2 and 3 come to S5?',
+          answers: [
             { text: 'Both in one message.', right: true },
             { text: 'One by one, in two messages.' },
             { text: 'The client wrote them again.' },
@@ -92,7 +92,7 @@ export const catchingUpLesson: Lesson = {
         { kind: 'log', server: 5 },
       ],
       question: {
-        ask: 'What will S5’s log be when this message has arrived? Write the terms of its entries.',
+        text: 'What will S5’s log be when this message has arrived? Write the terms of its entries.',
         hint: 'Does S5 have the entry that the message goes on from?',
         prompt: {
           kind: 'log',
@@ -117,9 +117,9 @@ export const catchingUpLesson: Lesson = {
           },
         },
         until: 'refused',
-        observe: {
-          ask: 'What did S5 do with entry 5?',
-          options: [
+        observation: {
+          text: 'What did S5 do with entry 5?',
+          answers: [
             { text: 'It stored it at index 4.' },
             { text: 'It stored it at index 5 and left index 4 empty.' },
             { text: 'It did not store it.', right: true },

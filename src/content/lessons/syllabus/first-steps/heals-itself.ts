@@ -24,44 +24,38 @@ export const healsItselfLesson: Lesson = {
       text: 'S1, the leader, has crashed.',
       at: 'leader-crashes',
       question: {
-        ask: 'What has to happen before another server leads?',
+        text: 'What has to happen before another server leads?',
         hint: 'What do the four others miss when the leader is gone?',
         prompt: {
           kind: 'choice',
-          options: [
-            { text: 'A follower’s timer has to run out', detail: 'It hears no heartbeats any more.', wrong: null },
+          answers: [
+            { text: 'A follower’s timer has to run out', detail: 'It hears no heartbeats any more.', right: true },
             {
               text: 'S1 has to hand over its office',
               detail: 'Only the leader can name the next one.',
-              wrong: {
-                misconception: 'A leader that has crashed can still name the next one.',
-                because: 'A server that has crashed says nothing. S4 started the election by itself.',
-                proof: 'first-candidate',
-              },
+              misconception: 'A leader that has crashed can still name the next one.',
+              because: 'A server that has crashed says nothing. S4 started the election by itself.',
+              proof: 'first-candidate',
             },
             {
               text: 'A client has to complain',
               detail: 'Its write is not answered.',
-              wrong: {
-                misconception: 'Elections begin when a client gets no answer.',
-                because: 'No client sent anything in this time, and S4 started an election all the same.',
-                proof: 'first-candidate',
-              },
+              misconception: 'Elections begin when a client gets no answer.',
+              because: 'No client sent anything in this time, and S4 started an election all the same.',
+              proof: 'first-candidate',
             },
             {
               text: 'An operator has to choose',
               detail: 'The servers do not know who is up.',
-              wrong: {
-                misconception: 'Somebody outside decides who leads.',
-                because: 'The servers vote. Nobody outside took part.',
-              },
+              misconception: 'Somebody outside decides who leads.',
+              because: 'The servers vote. Nobody outside took part.',
             },
           ],
         },
         until: 'next-leader',
-        observe: {
-          ask: 'What came first after the crash?',
-          options: [
+        observation: {
+          text: 'What came first after the crash?',
+          answers: [
             { text: 'A client asked for S1.' },
             { text: 'S4 became a candidate.', right: true },
             { text: 'All four asked for votes at once.' },
@@ -84,7 +78,7 @@ export const healsItselfLesson: Lesson = {
       at: 'back',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        ask: 'Which server will lead from now on? Click it.',
+        text: 'Which server will lead from now on? Click it.',
         hint: 'In which term did S1 lead?',
         prompt: {
           kind: 'server',
@@ -109,9 +103,9 @@ export const healsItselfLesson: Lesson = {
           },
         },
         until: 'old-leader-follows',
-        observe: {
-          ask: 'What did S1 get from S4?',
-          options: [
+        observation: {
+          text: 'What did S1 get from S4?',
+          answers: [
             { text: 'The entry that it had missed.', right: true },
             { text: 'A request for its vote.' },
             { text: 'Nothing yet.' },
@@ -126,7 +120,7 @@ export const healsItselfLesson: Lesson = {
       at: 'lossy',
       shows: 'logs',
       question: {
-        ask: 'Which servers will store x=3? Click them all.',
+        text: 'Which servers will store x=3? Click them all.',
         hint: 'What does a leader do when a follower does not answer?',
         prompt: {
           kind: 'server',
@@ -149,9 +143,9 @@ export const healsItselfLesson: Lesson = {
           },
         },
         until: 'committed-3',
-        observe: {
-          ask: 'How many followers did S4’s first messages with x=3 reach?',
-          options: [{ text: 'One.', right: true }, { text: 'Three.' }, { text: 'All four.' }],
+        observation: {
+          text: 'How many followers did S4’s first messages with x=3 reach?',
+          answers: [{ text: 'One.', right: true }, { text: 'Three.' }, { text: 'All four.' }],
         },
         because: 'S4 sends the entry again and again, until each follower has answered that it has stored it.',
       },

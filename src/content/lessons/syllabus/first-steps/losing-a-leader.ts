@@ -24,7 +24,7 @@ export const losingALeaderLesson: Lesson = {
       text: 'The network is cut: S1 and S2 on one side, S3, S4 and S5 on the other.',
       at: 'cut',
       question: {
-        ask: 'Which followers’ election timers are no longer reset by heartbeats? Click them all.',
+        text: 'Which followers’ election timers are no longer reset by heartbeats? Click them all.',
         hint: 'Every heartbeat from S1 that arrives resets a timer.',
         prompt: {
           kind: 'server',
@@ -57,9 +57,9 @@ export const losingALeaderLesson: Lesson = {
           },
         },
         until: 'one-round',
-        observe: {
-          ask: 'Where did S1’s heartbeats arrive?',
-          options: [{ text: 'Nowhere.' }, { text: 'At S2 alone.', right: true }, { text: 'At all four others.' }],
+        observation: {
+          text: 'Where did S1’s heartbeats arrive?',
+          answers: [{ text: 'Nowhere.' }, { text: 'At S2 alone.', right: true }, { text: 'At all four others.' }],
         },
         because: 'S3, S4 and S5 are cut off from the leader, so no heartbeat resets their timers.',
       },
@@ -82,46 +82,40 @@ export const losingALeaderLesson: Lesson = {
       text: 'S4 is about to win the election in term 4. S1 still leads term 3.',
       at: 'one-vote',
       question: {
-        ask: 'S4 wins, and then a client writes x=8 to S1. What happens?',
+        text: 'S4 wins, and then a client writes x=8 to S1. What happens?',
         hint: 'Count the servers that S1 can reach, itself included.',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'It is committed',
               detail: 'S1 is still a leader, so its writes count.',
-              wrong: {
-                misconception: 'Whatever a leader takes is committed.',
-                because: 'S1 needs a majority for each write. It reaches S2 alone: two of five.',
-              },
+              misconception: 'Whatever a leader takes is committed.',
+              because: 'S1 needs a majority for each write. It reaches S2 alone: two of five.',
             },
             {
               text: 'S1 stores it, uncommitted',
               detail: 'In term 3 it cannot gather enough copies.',
-              wrong: null,
+              right: true,
             },
             {
               text: 'S1 refuses it',
               detail: 'S1 knows that it has been replaced.',
-              wrong: {
-                misconception: 'A leader knows at once that it has been replaced.',
-                because: 'No message of term 4 can reach S1. It takes x=8 and sends it to the others.',
-              },
+              misconception: 'A leader knows at once that it has been replaced.',
+              because: 'No message of term 4 can reach S1. It takes x=8 and sends it to the others.',
             },
             {
               text: 'Both leaders commit it',
               detail: 'Each side has its own log.',
-              wrong: {
-                misconception: 'Each side of a cut goes on as a cluster of its own.',
-                because: 'A majority is three of all five. Only one side can have it, and S1’s side has two servers.',
-              },
+              misconception: 'Each side of a cut goes on as a cluster of its own.',
+              because: 'A majority is three of all five. Only one side can have it, and S1’s side has two servers.',
             },
           ],
         },
         until: 'not-committed',
-        observe: {
-          ask: 'Which servers hold x=8 now?',
-          options: [{ text: 'S1 alone.' }, { text: 'S1 and S2.', right: true }, { text: 'S1, S2 and S4.' }],
+        observation: {
+          text: 'Which servers hold x=8 now?',
+          answers: [{ text: 'S1 alone.' }, { text: 'S1 and S2.', right: true }, { text: 'S1, S2 and S4.' }],
         },
         because: 'S1 cannot know that it was replaced, and two copies of five commit nothing.',
       },
@@ -146,7 +140,7 @@ export const losingALeaderLesson: Lesson = {
       text: 'The network is whole again. Servers of term 4 refuse what S1 sends, so S1 becomes a follower.',
       at: 's1-steps-down',
       question: {
-        ask: 'What will S1’s log be when S4’s entries have arrived? Write the terms of its entries.',
+        text: 'What will S1’s log be when S4’s entries have arrived? Write the terms of its entries.',
         hint: 'x=7 is of term 3. At index 2, S1 holds x=8 of term 3, and S4 holds x=9 of term 4.',
         prompt: {
           kind: 'log',
@@ -175,9 +169,9 @@ export const losingALeaderLesson: Lesson = {
           },
         },
         until: 's1-follows',
-        observe: {
-          ask: 'What became of x=8 on S1?',
-          options: [
+        observation: {
+          text: 'What became of x=8 on S1?',
+          answers: [
             { text: 'It was removed.', right: true },
             { text: 'It moved behind x=9.' },
             { text: 'It stayed at index 2.' },

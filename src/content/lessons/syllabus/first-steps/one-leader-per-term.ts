@@ -35,44 +35,38 @@ export const oneLeaderPerTerm: Lesson = {
       at: 's3-votes',
       highlight: [{ kind: 'message', message: { type: 'RequestVote', from: 1, to: 3 } }],
       question: {
-        ask: 'What does S3 answer to S1?',
+        text: 'What does S3 answer to S1?',
         hint: 'Both requests are of term 1.',
         prompt: {
           kind: 'choice',
-          options: [
-            { text: 'No', detail: 'It has given its vote of term 1.', wrong: null },
+          answers: [
+            { text: 'No', detail: 'It has given its vote of term 1.', right: true },
             {
               text: 'Yes, and S5 loses the vote',
               detail: 'S1 was a candidate before S5.',
-              wrong: {
-                misconception: 'The first candidate has a right to the votes.',
-                because:
-                  'S3 does not know who began first. All logs are equal here. So the first request to arrive gets the vote, and keeps it in this term.',
-              },
+              misconception: 'The first candidate has a right to the votes.',
+              because:
+                'S3 does not know who began first. All logs are equal here. So the first request to arrive gets the vote, and keeps it in this term.',
             },
             {
               text: 'Yes to both',
               detail: 'S3 would follow either of them.',
-              wrong: {
-                misconception: 'A server may vote for several candidates of one term.',
-                because: 'Then two candidates could reach a majority, and term 1 would have two leaders.',
-              },
+              misconception: 'A server may vote for several candidates of one term.',
+              because: 'Then two candidates could reach a majority, and term 1 would have two leaders.',
             },
             {
               text: 'Nothing until it has compared them',
               detail: 'The better candidate gets the vote.',
-              wrong: {
-                misconception: 'The servers compare the candidates with each other.',
-                because: 'S3 answered S5 at once, before it had heard of S1.',
-                proof: 's3-votes',
-              },
+              misconception: 'The servers compare the candidates with each other.',
+              because: 'S3 answered S5 at once, before it had heard of S1.',
+              proof: 's3-votes',
             },
           ],
         },
         until: 's3-refuses',
-        observe: {
-          ask: 'For whom has S3 voted now?',
-          options: [{ text: 'For S1.' }, { text: 'For S5.', right: true }, { text: 'For both of them.' }],
+        observation: {
+          text: 'For whom has S3 voted now?',
+          answers: [{ text: 'For S1.' }, { text: 'For S5.', right: true }, { text: 'For both of them.' }],
         },
         because: 'A server has one vote in each term. All logs are empty here, so the first that asks gets it.',
       },
@@ -83,7 +77,7 @@ export const oneLeaderPerTerm: Lesson = {
       text: 'All have voted: S1 and S2 for S1, the other three for S5. The answers are on their way.',
       at: 's3-refuses',
       question: {
-        ask: 'Which servers will lead term 1? Click them.',
+        text: 'Which servers will lead term 1? Click them.',
         hint: 'A candidate needs three of five votes, its own included.',
         prompt: {
           kind: 'server',
@@ -107,9 +101,9 @@ export const oneLeaderPerTerm: Lesson = {
           },
         },
         until: 's5-leads',
-        observe: {
-          ask: 'With how many votes did S5 become leader?',
-          options: [
+        observation: {
+          text: 'With how many votes did S5 become leader?',
+          answers: [
             { text: 'Two, one more than S1.' },
             { text: 'Three, its own included.', right: true },
             { text: 'All five.' },
@@ -132,7 +126,7 @@ export const oneLeaderPerTerm: Lesson = {
       text: 'S5 has crashed. S1 is the first to time out.',
       at: 's5-crashes',
       question: {
-        ask: 'In which term will S1 ask for votes now?',
+        text: 'In which term will S1 ask for votes now?',
         hint: 'All votes of term 1 have been given.',
         prompt: {
           kind: 'number',
@@ -156,9 +150,9 @@ export const oneLeaderPerTerm: Lesson = {
           },
         },
         until: 'next-term',
-        observe: {
-          ask: 'Which servers are in term 2 at this moment?',
-          options: [
+        observation: {
+          text: 'Which servers are in term 2 at this moment?',
+          answers: [
             { text: 'S1 alone.', right: true },
             { text: 'All that are up.' },
             { text: 'Nobody: the election comes first.' },

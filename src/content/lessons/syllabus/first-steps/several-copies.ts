@@ -32,35 +32,31 @@ export const severalCopies: Lesson = {
       text: 'S1 has crashed. A client sends x=6.',
       at: 'sent-again',
       question: {
-        ask: 'What happens to this write while S1 is down?',
+        text: 'What happens to this write while S1 is down?',
         hint: 'A crashed server reads no messages.',
         prompt: {
           kind: 'choice',
-          options: [
-            { text: 'Nobody answers it', detail: 'There is no other server to ask.', wrong: null },
+          answers: [
+            { text: 'Nobody answers it', detail: 'There is no other server to ask.', right: true },
             {
               text: 'S1 stores it at once, and answers after its restart',
               detail: 'Its disk still works.',
-              wrong: {
-                misconception: 'A crashed server still takes messages in.',
-                because: 'A message that reaches a crashed server is lost. The client has to send it again.',
-              },
+              misconception: 'A crashed server still takes messages in.',
+              because: 'A message that reaches a crashed server is lost. The client has to send it again.',
             },
             {
               text: 'It has to wait for x=5',
               detail: 'The crash has erased the data, so x=5 must be written again.',
-              wrong: {
-                misconception: 'A crash loses what is on the disk.',
-                because: 'When S1 restarts, its log still holds x=5.',
-                proof: 'restarted',
-              },
+              misconception: 'A crash loses what is on the disk.',
+              because: 'When S1 restarts, its log still holds x=5.',
+              proof: 'restarted',
             },
           ],
         },
         until: 'waiting',
-        observe: {
-          ask: 'What did you see while S1 was down?',
-          options: [
+        observation: {
+          text: 'What did you see while S1 was down?',
+          answers: [
             { text: 'The client asked twice, and nobody answered.', right: true },
             { text: 'The client asked once and got an error.' },
             { text: 'S1 answered, but late.' },
@@ -86,7 +82,7 @@ export const severalCopies: Lesson = {
       jump: true,
       shows: 'logs',
       question: {
-        ask: 'Which servers will store x=5? Click them all.',
+        text: 'Which servers will store x=5? Click them all.',
         hint: 'A copy helps only if it is there before the crash.',
         prompt: {
           kind: 'server',
@@ -119,9 +115,9 @@ export const severalCopies: Lesson = {
           },
         },
         until: 'three-stored',
-        observe: {
-          ask: 'Which server stored x=5 first?',
-          options: [
+        observation: {
+          text: 'Which server stored x=5 first?',
+          answers: [
             { text: 'S1, the leader.', right: true },
             { text: 'S2, one of the followers.' },
             { text: 'All three at the same moment.' },

@@ -31,7 +31,7 @@ export const theWholeLog: Lesson = {
       at: 's5-asks',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        ask: 'Which of the others will vote for S5? Click them.',
+        text: 'Which of the others will vote for S5? Click them.',
         hint: 'Each voter compares the end of its own log with that of the candidate.',
         prompt: {
           kind: 'server',
@@ -64,9 +64,9 @@ export const theWholeLog: Lesson = {
           },
         },
         until: 'all-asked',
-        observe: {
-          ask: 'What did S2 and S3 do with S5’s requests?',
-          options: [
+        observation: {
+          text: 'What did S2 and S3 do with S5’s requests?',
+          answers: [
             { text: 'They voted for S5.' },
             { text: 'They took the new term, but did not vote for S5.', right: true },
             { text: 'They took no notice, because they follow S1.' },
@@ -88,7 +88,7 @@ export const theWholeLog: Lesson = {
       at: 's2-asks',
       highlight: [{ kind: 'log', server: 2 }],
       question: {
-        ask: 'Which of the others will vote for S2? Click them.',
+        text: 'Which of the others will vote for S2? Click them.',
         hint: 'A log that is equal is not behind. And term 3 is new.',
         prompt: {
           kind: 'server',
@@ -121,9 +121,9 @@ export const theWholeLog: Lesson = {
           },
         },
         until: 'all-asked-again',
-        observe: {
-          ask: 'What did S5, the candidate of term 2, do?',
-          options: [
+        observation: {
+          text: 'What did S5, the candidate of term 2, do?',
+          answers: [
             { text: 'It voted for S2.', right: true },
             { text: 'It stayed a candidate and refused.' },
             { text: 'It asked S2 for its vote again.' },

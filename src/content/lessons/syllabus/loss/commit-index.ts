@@ -27,7 +27,7 @@ export const commitIndex: Lesson = {
       at: 'overtaken',
       text: 'm26 overtakes m13. S3 stores three entries and sets commitIndex to 3. Now the older m13 arrives.',
       question: {
-        ask: 'What is S3’s commitIndex after m13?',
+        text: 'What is S3’s commitIndex after m13?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -51,9 +51,9 @@ export const commitIndex: Lesson = {
         },
         hint: 'Can an entry that was committed become uncommitted?',
         until: 'late',
-        observe: {
-          ask: 'What did m13 change in S3’s log or commitIndex?',
-          options: [
+        observation: {
+          text: 'What did m13 change in S3’s log or commitIndex?',
+          answers: [
             { text: 'It removed entries 2 and 3.' },
             { text: 'Nothing.', right: true },
             { text: 'It lowered commitIndex.' },
@@ -75,7 +75,7 @@ export const commitIndex: Lesson = {
       at: 'all-down',
       text: 'All three servers crash at once. Their disks hold only what the paper asks for. They restart from that.',
       question: {
-        ask: 'What is S1’s commitIndex after the restart?',
+        text: 'What is S1’s commitIndex after the restart?',
         prompt: {
           kind: 'number',
           right: 0,
@@ -94,9 +94,9 @@ export const commitIndex: Lesson = {
         },
         hint: 'Three things are on disk: currentTerm, votedFor and the log.',
         until: 'restarted',
-        observe: {
-          ask: 'What did the servers still have after the restart?',
-          options: [
+        observation: {
+          text: 'What did the servers still have after the restart?',
+          answers: [
             { text: 'Their logs, but no entry applied.', right: true },
             { text: 'Empty logs.' },
             { text: 'Their logs and the value of x.' },
@@ -113,7 +113,7 @@ export const commitIndex: Lesson = {
       at: 's2-leads',
       text: 'S2 leads term 2 and appends a no-op at once. It still does not know what is committed.',
       question: {
-        ask: 'Click the entry whose copies S2 will count to advance commitIndex.',
+        text: 'Click the entry whose copies S2 will count to advance commitIndex.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 3 }],
@@ -125,9 +125,9 @@ export const commitIndex: Lesson = {
         },
         hint: 'Which entry is of S2’s own term?',
         until: 'committed-again',
-        observe: {
-          ask: 'How far did S2’s commitIndex go in that one event?',
-          options: [{ text: 'From 0 to 1.' }, { text: 'From 0 to 3.', right: true }, { text: 'From 2 to 3.' }],
+        observation: {
+          text: 'How far did S2’s commitIndex go in that one event?',
+          answers: [{ text: 'From 0 to 1.' }, { text: 'From 0 to 3.', right: true }, { text: 'From 2 to 3.' }],
         },
         because:
           'Entry 3 of term 2 is on two of three servers. So S2 learns that entries 1 and 2 are committed as well (CM-2).',

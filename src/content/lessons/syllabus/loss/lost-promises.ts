@@ -26,7 +26,7 @@ export const lostPromises: Lesson = {
       text: 'S2 crashes and restarts. Its disk has lost the vote and nothing else: S2 is in term 1 without a votedFor.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'S3 starts an election in term 1 and asks S2. Click every server that leads term 1 afterwards.',
+        text: 'S3 starts an election in term 1 and asks S2. Click every server that leads term 1 afterwards.',
         prompt: {
           kind: 'server',
           right: [1, 3],
@@ -50,9 +50,9 @@ export const lostPromises: Lesson = {
         },
         hint: 'What does S2 look at when it is asked for a vote (RV-2)?',
         until: 'two-leaders',
-        observe: {
-          ask: 'Which terms do S1 and S3 lead?',
-          options: [
+        observation: {
+          text: 'Which terms do S1 and S3 lead?',
+          answers: [
             { text: 'Both lead term 1.', right: true },
             { text: 'S1 leads term 1, S3 term 2.' },
             { text: 'Only S3 still leads.' },
@@ -89,47 +89,41 @@ export const lostPromises: Lesson = {
       text: 'S2 restarts. Its disk has lost the entry, so its log is empty. S1 is up and leads.',
       highlight: [{ kind: 'log', server: 2 }],
       question: {
-        ask: 'Can x=1 still be lost?',
+        text: 'Can x=1 still be lost?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'No',
               detail: 'What is committed is never lost.',
-              wrong: {
-                misconception: 'A commit protects an entry whatever disks do.',
-                because: 'The commit counted S2’s copy. With it gone, one of three servers has x=1.',
-              },
+              misconception: 'A commit protects an entry whatever disks do.',
+              because: 'The commit counted S2’s copy. With it gone, one of three servers has x=1.',
             },
             {
               text: 'No',
               detail: 'S1 sends it to S2 again.',
-              wrong: {
-                misconception: 'The leader repairs a lost entry in time.',
-                because: 'Nothing makes S2 wait for S1. S3 can ask it for a vote first.',
-                proof: 's2-votes',
-              },
+              misconception: 'The leader repairs a lost entry in time.',
+              because: 'Nothing makes S2 wait for S1. S3 can ask it for a vote first.',
+              proof: 's2-votes',
             },
             {
               text: 'Yes, if S3 asks S2 first',
               detail: 'Two of three have an empty log.',
-              wrong: null,
+              right: true,
             },
             {
               text: 'Yes, but only if S1 crashes',
               detail: 'S1 holds the only copy.',
-              wrong: {
-                misconception: 'A leader that is up cannot be replaced.',
-                because: 'S1 is up the whole time. S2 and S3 are a majority without it.',
-              },
+              misconception: 'A leader that is up cannot be replaced.',
+              because: 'S1 is up the whole time. S2 and S3 are a majority without it.',
             },
           ],
         },
         hint: 'Compare the logs of S2 and S3.',
         until: 's3-leads',
-        observe: {
-          ask: 'Why did S2 vote for S3?',
-          options: [
+        observation: {
+          text: 'Why did S2 vote for S3?',
+          answers: [
             { text: 'S3’s log was longer than S2’s.' },
             { text: 'S3’s log was not behind S2’s: both were empty.', right: true },
             { text: 'S1 was down.' },
@@ -146,7 +140,7 @@ export const lostPromises: Lesson = {
       at: 's3-commits',
       text: 'S3 takes x=2 at index 1, and S2 stores it. That makes two of three, so S3 advances commitIndex and applies x=2.',
       question: {
-        ask: 'S3’s messages reach S1. Click the entry that is removed.',
+        text: 'S3’s messages reach S1. Click the entry that is removed.',
         prompt: {
           kind: 'entry',
           right: [{ server: 1, index: 1 }],
@@ -157,9 +151,9 @@ export const lostPromises: Lesson = {
         },
         hint: 'Which term does S1 lead, and which does S3?',
         until: 'erased',
-        observe: {
-          ask: 'What does the client of x=1 know?',
-          options: [
+        observation: {
+          text: 'What does the client of x=1 know?',
+          answers: [
             { text: 'That x=1 failed.' },
             { text: 'That x=1 was done.', right: true },
             { text: 'That the outcome is unknown.' },

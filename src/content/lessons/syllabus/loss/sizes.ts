@@ -29,47 +29,41 @@ export const sizes: Lesson = {
       at: 's2-down',
       text: 'S2 crashes. A client writes x=2 to S1, which still leads.',
       question: {
-        ask: 'Can S1 commit x=2 alone?',
+        text: 'Can S1 commit x=2 alone?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Yes',
               detail: 'It is the leader.',
-              wrong: {
-                misconception: 'A leader decides alone.',
-                because: 'A leader needs a majority for each commit. One of two is none.',
-              },
+              misconception: 'A leader decides alone.',
+              because: 'A leader needs a majority for each commit. One of two is none.',
             },
             {
               text: 'Yes',
               detail: 'It is all servers that are up.',
-              wrong: {
-                misconception: 'A majority is counted among the servers that are up.',
-                because: 'It is counted of all servers. S1 cannot tell a crash from a cut.',
-              },
+              misconception: 'A majority is counted among the servers that are up.',
+              because: 'It is counted of all servers. S1 cannot tell a crash from a cut.',
             },
             {
               text: 'No',
               detail: 'A majority of two is two.',
-              wrong: null,
+              right: true,
             },
             {
               text: 'No',
               detail: 'It steps down at once.',
-              wrong: {
-                misconception: 'A leader steps down as soon as it loses its majority.',
-                because:
-                  'In Figure 2 only a higher term makes a leader step down. Some systems add a check, but it takes time.',
-              },
+              misconception: 'A leader steps down as soon as it loses its majority.',
+              because:
+                'In Figure 2 only a higher term makes a leader step down. Some systems add a check, but it takes time.',
             },
           ],
         },
         hint: 'How many of two are more than half?',
         until: 'not-stored',
-        observe: {
-          ask: 'What became of S1’s messages to S2?',
-          options: [
+        observation: {
+          text: 'What became of S1’s messages to S2?',
+          answers: [
             { text: 'S2 stored x=2.' },
             { text: 'They were lost, and S1 sent them again.', right: true },
             { text: 'S1 sent none, because S2 is down.' },
@@ -93,7 +87,7 @@ export const sizes: Lesson = {
       jump: true,
       text: 'Three servers. S1 led, and all three hold x=1. Now S1 crashes and stays down.',
       question: {
-        ask: 'Click every server that could lead next.',
+        text: 'Click every server that could lead next.',
         prompt: {
           kind: 'server',
           right: [2, 3],
@@ -121,9 +115,9 @@ export const sizes: Lesson = {
         },
         hint: 'Who is up, and whose log is not behind?',
         until: 'next-leader',
-        observe: {
-          ask: 'How many votes made S2 the leader?',
-          options: [
+        observation: {
+          text: 'How many votes made S2 the leader?',
+          answers: [
             { text: 'One: its own.' },
             { text: 'Two: its own and S3’s.', right: true },
             { text: 'Three: of all servers.' },
@@ -151,38 +145,34 @@ export const sizes: Lesson = {
       at: 'sent-again',
       text: 'S4 is back, and the network is cut in half: S1 and S2 here, S3 and S4 there. A client writes to S1.',
       question: {
-        ask: 'Which half can make progress?',
+        text: 'Which half can make progress?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'S1’s half',
               detail: 'It has the leader.',
-              wrong: {
-                misconception: 'The half with the leader goes on.',
-                because: 'S1 needs three copies of four. It reaches one other server.',
-              },
+              misconception: 'The half with the leader goes on.',
+              because: 'S1 needs three copies of four. It reaches one other server.',
             },
             {
               text: 'The other half too',
               detail: 'It elects a leader of its own.',
-              wrong: {
-                misconception: 'Half of the servers are enough.',
-                because: 'Then both halves could decide. Two of four votes are no majority.',
-              },
+              misconception: 'Half of the servers are enough.',
+              because: 'Then both halves could decide. Two of four votes are no majority.',
             },
             {
               text: 'Neither',
               detail: 'Both need three of four.',
-              wrong: null,
+              right: true,
             },
           ],
         },
         hint: 'What is a majority of four?',
         until: 'two-of-four',
-        observe: {
-          ask: 'How many copies of the write does S1 count?',
-          options: [
+        observation: {
+          text: 'How many copies of the write does S1 count?',
+          answers: [
             { text: 'One: its own.' },
             { text: 'Two: its own and S2’s.', right: true },
             { text: 'Three: a majority.' },

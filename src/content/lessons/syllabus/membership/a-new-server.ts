@@ -28,7 +28,7 @@ export const aNewServer: Lesson = {
       text: 'S4 is new and has three of nine entries. Then S3 crashes. A client is about to write y=1 to S1.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
-        ask: 'Which server has to store y=1, besides S1, so that it is committed? Click it.',
+        text: 'Which server has to store y=1, besides S1, so that it is committed? Click it.',
         prompt: {
           kind: 'server',
           right: [2],
@@ -51,9 +51,9 @@ export const aNewServer: Lesson = {
         },
         hint: 'Is S4 a member yet?',
         until: 'y-committed',
-        observe: {
-          ask: 'How many entries did S4 have then?',
-          options: [{ text: 'Three.', right: true }, { text: 'All of them.' }],
+        observation: {
+          text: 'How many entries did S4 have then?',
+          answers: [{ text: 'Three.', right: true }, { text: 'All of them.' }],
         },
         because: 'S4 is no member before it has caught up (MC-7). S1 and S2 are two of three.',
       },
@@ -72,7 +72,7 @@ export const aNewServer: Lesson = {
       text: 'The same with the rule off: S4 counts at once, with an empty log. S3 is down. S1 and S2 have y=1 as entry 11: two of four.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
-        ask: 'How many entries does S4 have to store before y=1 is committed?',
+        text: 'How many entries does S4 have to store before y=1 is committed?',
         prompt: {
           kind: 'number',
           right: 11,
@@ -96,9 +96,9 @@ export const aNewServer: Lesson = {
         },
         hint: 'At which index is y=1?',
         until: 'y-committed',
-        observe: {
-          ask: 'Was anything committed while S4 was catching up?',
-          options: [{ text: 'Yes.' }, { text: 'No.', right: true }],
+        observation: {
+          text: 'Was anything committed while S4 was catching up?',
+          answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because: 'Three of four have to have it, and S3 is down. So the cluster waited until S4 had the whole log.',
       },
@@ -111,7 +111,7 @@ export const aNewServer: Lesson = {
       text: 'Here S1, S2 and S3 are voters. S4 is a learner, which receives every entry too. S1 and S4 have stored x=1.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
-        ask: 'How many servers will have x=1 at the moment it becomes committed?',
+        text: 'How many servers will have x=1 at the moment it becomes committed?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -130,9 +130,9 @@ export const aNewServer: Lesson = {
         },
         hint: 'Which of the servers with x=1 are voters?',
         until: 'committed',
-        observe: {
-          ask: 'How many voters have x=1 now?',
-          options: [{ text: 'Two of three.', right: true }, { text: 'Three of four.' }],
+        observation: {
+          text: 'How many voters have x=1 now?',
+          answers: [{ text: 'Two of three.', right: true }, { text: 'Three of four.' }],
         },
         because:
           'x=1 was committed once S2 stored it: two of three voters. The third copy, on the learner, did not count (LN-1).',

@@ -32,7 +32,7 @@ export const bothMustAgree: Lesson = {
       text: 'S1, S2 and S3 have entry 2. That is three of the five servers.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
-        ask: 'How many more servers must store entry 2 before it is committed?',
+        text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -52,9 +52,9 @@ export const bothMustAgree: Lesson = {
         },
         hint: 'Count the new members by themselves: S3, S4 and S5.',
         until: 'agreed',
-        observe: {
-          ask: 'What did S1 do as soon as S4 had the entry?',
-          options: [{ text: 'It stepped down.' }, { text: 'It wrote the new members alone.', right: true }],
+        observation: {
+          text: 'What did S1 do as soon as S4 had the entry?',
+          answers: [{ text: 'It stepped down.' }, { text: 'It wrote the new members alone.', right: true }],
         },
         because:
           'With S4 two of the three new members have it. Both groups agree, and S1 takes the second step (JC-2).',
@@ -66,7 +66,7 @@ export const bothMustAgree: Lesson = {
       text: 'Entry 3 names S3, S4 and S5 alone. S1 and S4 have it. S1 still leads.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
       question: {
-        ask: 'How many of the three members have entry 3?',
+        text: 'How many of the three members have entry 3?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -85,9 +85,9 @@ export const bothMustAgree: Lesson = {
         },
         hint: 'Is S1 a member by entry 3?',
         until: 's1-leaves',
-        observe: {
-          ask: 'What did S1 do when S5 had the entry, too?',
-          options: [{ text: 'It led on.' }, { text: 'It stepped down.', right: true }],
+        observation: {
+          text: 'What did S1 do when S5 had the entry, too?',
+          answers: [{ text: 'It led on.' }, { text: 'It stepped down.', right: true }],
         },
         because:
           'S4 alone. With S5 it was two of three: committed. The change was through, and S1 stepped down (MC-9).',
@@ -101,26 +101,24 @@ export const bothMustAgree: Lesson = {
       text: 'Now three servers become five at once, and both groups have agreed to that. S1 has written the new members alone, and crashes before anybody else has that. S2 asks S4 and S5 for their votes.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'With its own vote S2 has three of five. Does it lead?',
+        text: 'With its own vote S2 has three of five. Does it lead?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Yes',
               detail: 'Three of five are a majority.',
-              wrong: {
-                misconception: 'Two majorities are for entries, not for elections.',
-                because: 'They are for both. Of the three old members S2 has its own vote alone.',
-              },
+              misconception: 'Two majorities are for entries, not for elections.',
+              because: 'They are for both. Of the three old members S2 has its own vote alone.',
             },
-            { text: 'No', detail: 'It needs one more old member.', wrong: null },
+            { text: 'No', detail: 'It needs one more old member.', right: true },
           ],
         },
         hint: 'Count the old members by themselves: S1, S2 and S3.',
         until: 'not-yet',
-        observe: {
-          ask: 'What is S2 now?',
-          options: [{ text: 'A candidate.', right: true }, { text: 'The leader.' }],
+        observation: {
+          text: 'What is S2 now?',
+          answers: [{ text: 'A candidate.', right: true }, { text: 'The leader.' }],
         },
         because: 'It has three of the five new members, and one of the three old ones. It needs S3’s vote, too.',
       },
@@ -139,7 +137,7 @@ export const bothMustAgree: Lesson = {
       text: 'Here S1 crashed earlier, when nobody else had heard of the change. S2 leads three members, as before. S1 is back and still has the change as its entry 2.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
-        ask: 'Write S1’s log when it has followed S2: the term of each entry.',
+        text: 'Write S1’s log when it has followed S2: the term of each entry.',
         prompt: {
           kind: 'log',
           server: 1,
@@ -163,9 +161,9 @@ export const bothMustAgree: Lesson = {
         },
         hint: 'S2’s log is 1 2.',
         until: 'undone',
-        observe: {
-          ask: 'How many members does S1 go by now?',
-          options: [{ text: 'Three.', right: true }, { text: 'Five.' }],
+        observation: {
+          text: 'How many members does S1 go by now?',
+          answers: [{ text: 'Three.', right: true }, { text: 'Five.' }],
         },
         because: 'S2’s entry takes the place of the change. With it go the new members: S1 goes by three again (MC-2).',
       },

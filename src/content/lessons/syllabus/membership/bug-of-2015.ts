@@ -32,7 +32,7 @@ export const bugOf2015: Lesson = {
         { kind: 'log', server: 4 },
       ],
       question: {
-        ask: 'S1 still goes by S1, S3 and S4. It will ask for votes. Whose vote makes it the leader? Click that server.',
+        text: 'S1 still goes by S1, S3 and S4. It will ask for votes. Whose vote makes it the leader? Click that server.',
         prompt: {
           kind: 'server',
           right: [3],
@@ -50,9 +50,9 @@ export const bugOf2015: Lesson = {
         },
         hint: 'Who has no entry of term 2?',
         until: 's1-leads-again',
-        observe: {
-          ask: 'Does the new leader have x=1?',
-          options: [{ text: 'Yes.' }, { text: 'No.', right: true }],
+        observation: {
+          text: 'Does the new leader have x=1?',
+          answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because:
           'S3’s log is empty, so it votes for S1. With two of S1, S3 and S4 the old leader is back, without x=1.',
@@ -73,7 +73,7 @@ export const bugOf2015: Lesson = {
       text: 'S1 leads term 3. A client writes x=3 to it, and S1 sends its log to S3 and S4.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
-        ask: 'S4’s log is 2 2. Write what it will be then: the term of each entry.',
+        text: 'S4’s log is 2 2. Write what it will be then: the term of each entry.',
         prompt: {
           kind: 'log',
           server: 4,
@@ -97,9 +97,9 @@ export const bugOf2015: Lesson = {
         },
         hint: 'S1’s log is 1 3.',
         until: 'lost',
-        observe: {
-          ask: 'What is left of x=1?',
-          options: [{ text: 'S2 has it, and nobody follows S2.', right: true }, { text: 'S3 and S4 have it.' }],
+        observation: {
+          text: 'What is left of x=1?',
+          answers: [{ text: 'S2 has it, and nobody follows S2.', right: true }, { text: 'S3 and S4 have it.' }],
         },
         because: 'S1 overwrites both entries of S4. A client was told that x=1 is done, and it is lost.',
       },
@@ -112,7 +112,7 @@ export const bugOf2015: Lesson = {
       text: 'The same again with one more rule: a new leader first commits an entry of its own term (MC-5). S2 leads term 2 and is asked to remove S1.',
       highlight: [{ kind: 'entry', server: 2, index: 2 }],
       question: {
-        ask: 'On how many of the four servers must S2’s entry of term 2 be first?',
+        text: 'On how many of the four servers must S2’s entry of term 2 be first?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -136,9 +136,9 @@ export const bugOf2015: Lesson = {
         },
         hint: 'What is a majority of four?',
         until: 'own-term',
-        observe: {
-          ask: 'What did S2 write right after that?',
-          options: [{ text: 'The new members.', right: true }, { text: 'Nothing.' }],
+        observation: {
+          text: 'What did S2 write right after that?',
+          answers: [{ text: 'The new members.', right: true }, { text: 'Nothing.' }],
         },
         because: 'On three of four. Then the entry is committed, and S2 may write the new members.',
       },

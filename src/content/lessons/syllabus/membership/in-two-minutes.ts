@@ -91,7 +91,7 @@ export const inTwoMinutes: Lesson = {
         { kind: 'server', server: 4 },
       ],
       question: {
-        ask: 'How many leaders will term 2 have?',
+        text: 'How many leaders will term 2 have?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -110,9 +110,9 @@ export const inTwoMinutes: Lesson = {
         },
         hint: 'Have S1 and S5 voted in term 2?',
         until: 'two-leaders',
-        observe: {
-          ask: 'Which server voted for both?',
-          options: [{ text: 'S1.' }, { text: 'S3.' }, { text: 'None.', right: true }],
+        observation: {
+          text: 'Which server voted for both?',
+          answers: [{ text: 'S1.' }, { text: 'S3.' }, { text: 'None.', right: true }],
         },
         because: 'S2 and S3 are two of three. S1, S4 and S5 are three of five. These two majorities do not meet.',
       },

@@ -27,7 +27,7 @@ export const removingTheLeader: Lesson = {
       text: 'S1 leads three servers and has been asked to remove itself. Look at entry 2: it names S2 and S3. S1 and S2 have stored it.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
-        ask: 'How many more servers must store entry 2 before it is committed?',
+        text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -47,9 +47,9 @@ export const removingTheLeader: Lesson = {
         },
         hint: 'Who are the members by entry 2?',
         until: 'steps-down',
-        observe: {
-          ask: 'When did S1 step down?',
-          options: [{ text: 'When it wrote entry 2.' }, { text: 'When entry 2 was committed.', right: true }],
+        observation: {
+          text: 'When did S1 step down?',
+          answers: [{ text: 'When it wrote entry 2.' }, { text: 'When entry 2 was committed.', right: true }],
         },
         because: 'S1 leads without counting itself. With S3 both members have the entry, and S1 steps down (MC-9).',
       },
@@ -62,34 +62,30 @@ export const removingTheLeader: Lesson = {
       text: 'In this run S1 stepped down as soon as it had written that. Nobody else has the entry. S2 has asked S1 for its vote, and S1’s log is longer, so it refused.',
       highlight: [{ kind: 'log', server: 1 }],
       question: {
-        ask: 'Now S1 asks S2 and S3. What comes of it?',
+        text: 'Now S1 asks S2 and S3. What comes of it?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'They refuse it',
               detail: 'It has been removed from the cluster.',
-              wrong: {
-                misconception: 'All know who has been removed.',
-                because: 'S2 and S3 have not heard of it, and S1’s log is not behind.',
-              },
+              misconception: 'All know who has been removed.',
+              because: 'S2 and S3 have not heard of it, and S1’s log is not behind.',
             },
-            { text: 'It wins and stops again', detail: 'Its log says that it is removed.', wrong: null },
+            { text: 'It wins and stops again', detail: 'Its log says that it is removed.', right: true },
             {
               text: 'It wins and leads',
               detail: 'It finishes the change.',
-              wrong: {
-                misconception: 'A removed leader leads until others know of it.',
-                because: 'With the rules on it would. Here it stops at once, each time.',
-              },
+              misconception: 'A removed leader leads until others know of it.',
+              because: 'With the rules on it would. Here it stops at once, each time.',
             },
           ],
         },
         hint: 'What does S1 do here when its own log does not name it?',
         until: 'and-again',
-        observe: {
-          ask: 'Who leads after two more elections?',
-          options: [{ text: 'S1.' }, { text: 'S2.' }, { text: 'Nobody.', right: true }],
+        observation: {
+          text: 'Who leads after two more elections?',
+          answers: [{ text: 'S1.' }, { text: 'S2.' }, { text: 'Nobody.', right: true }],
         },
         because:
           'S1 wins term after term and stops each time, before anybody has heard of the change. So it has to lead on.',
@@ -103,7 +99,7 @@ export const removingTheLeader: Lesson = {
       shows: 'timeline',
       text: 'Another cluster, with four servers. The leader has just removed S1, which is a follower. From now on S1 is sent nothing more, and it goes on running.',
       question: {
-        ask: 'Which server starts the next election? Click it.',
+        text: 'Which server starts the next election? Click it.',
         prompt: {
           kind: 'server',
           right: [1],
@@ -114,9 +110,9 @@ export const removingTheLeader: Lesson = {
         },
         hint: 'Who hears no heartbeats any more?',
         until: 'asks',
-        observe: {
-          ask: 'Does S1 know that it is removed?',
-          options: [{ text: 'Yes.' }, { text: 'No: its log does not say so.', right: true }],
+        observation: {
+          text: 'Does S1 know that it is removed?',
+          answers: [{ text: 'Yes.' }, { text: 'No: its log does not say so.', right: true }],
         },
         because: 'S1’s election timer runs out. By its own log it is a member, so it asks for votes.',
       },

@@ -28,7 +28,7 @@ export const replacingAServer: Lesson = {
       text: 'S3 is dead for good. The leader, S2, replaces it in two single-server changes. Here S2 adds S4 first, and then removes S3.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        ask: 'How many servers must store the entry that adds S4 before it is committed?',
+        text: 'How many servers must store the entry that adds S4 before it is committed?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -53,9 +53,9 @@ export const replacingAServer: Lesson = {
         },
         hint: 'Which servers are in the configuration once S2 appends the entry?',
         until: 'added',
-        observe: {
-          ask: 'Is S3 still a member?',
-          options: [{ text: 'Yes.', right: true }, { text: 'No.' }],
+        observation: {
+          text: 'Is S3 still a member?',
+          answers: [{ text: 'Yes.', right: true }, { text: 'No.' }],
         },
         because:
           'S1, S2 and S4 are three of four. Removing S3 first would be valid too, because a dead server contributes nothing (MC-14).',
@@ -81,34 +81,30 @@ export const replacingAServer: Lesson = {
         { kind: 'server', server: 3 },
       ],
       question: {
-        ask: 'Who will lead?',
+        text: 'Who will lead?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'S2, with S3’s vote',
               detail: 'Two of three servers run.',
-              wrong: {
-                misconception: 'Whoever runs can vote.',
-                because: 'S3 is no member any more. Its vote would not count.',
-              },
+              misconception: 'Whoever runs can vote.',
+              because: 'S3 is no member any more. Its vote would not count.',
             },
-            { text: 'Nobody', detail: 'S2 needs S1.', wrong: null },
+            { text: 'Nobody', detail: 'S2 needs S1.', right: true },
             {
               text: 'S2 alone',
               detail: 'It is the last member that runs.',
-              wrong: {
-                misconception: 'Servers that are down do not count.',
-                because: 'They do. There are two members, and a majority of two is both.',
-              },
+              misconception: 'Servers that are down do not count.',
+              because: 'They do. There are two members, and a majority of two is both.',
             },
           ],
         },
         hint: 'How many votes are a majority of two?',
         until: 'stuck',
-        observe: {
-          ask: 'What is S2 now?',
-          options: [{ text: 'A candidate.', right: true }, { text: 'The leader.' }],
+        observation: {
+          text: 'What is S2 now?',
+          answers: [{ text: 'A candidate.', right: true }, { text: 'The leader.' }],
         },
         because: 'S2 has one of two votes. And without a leader, nobody can add S4.',
       },
@@ -129,7 +125,7 @@ export const replacingAServer: Lesson = {
       text: 'And here S3 got a new disk and came back as S3. Before that, x=1 was committed on S1 and S3. S2 lacks x=1 and asks for votes.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        ask: 'Which server votes for S2, besides S2 itself? Click it.',
+        text: 'Which server votes for S2, besides S2 itself? Click it.',
         prompt: {
           kind: 'server',
           right: [3],
@@ -147,9 +143,9 @@ export const replacingAServer: Lesson = {
         },
         hint: 'Who no longer knows of x=1?',
         until: 's2-leads',
-        observe: {
-          ask: 'Does the new leader have x=1?',
-          options: [{ text: 'Yes.' }, { text: 'No.', right: true }],
+        observation: {
+          text: 'Does the new leader have x=1?',
+          answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because: 'S3 had promised to keep x=1, and has forgotten that. So S2 leads without a committed entry (PS-6).',
       },

@@ -30,7 +30,7 @@ export const twoMajorities: Lesson = {
         { kind: 'entry', server: 4, index: 2 },
       ],
       question: {
-        ask: 'S2 now wants to lead. How many votes does it need, its own included?',
+        text: 'S2 now wants to lead. How many votes does it need, its own included?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -49,9 +49,9 @@ export const twoMajorities: Lesson = {
         },
         hint: 'Which members does S2 go by?',
         until: 's2-leads',
-        observe: {
-          ask: 'Who voted for S2, besides itself?',
-          options: [{ text: 'S3.', right: true }, { text: 'S3 and S1.' }, { text: 'Nobody.' }],
+        observation: {
+          text: 'Who voted for S2, besides itself?',
+          answers: [{ text: 'S3.', right: true }, { text: 'S3 and S1.' }, { text: 'Nobody.' }],
         },
         because:
           'A server goes by the latest members in its own log (MC-2). For S2 these are three, so two votes are enough.',
@@ -62,7 +62,7 @@ export const twoMajorities: Lesson = {
       text: 'S2 leads term 2. S4 knows nothing of that and asks for votes in term 2, too. By its log there are five members.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
-        ask: 'Which servers have a free vote in term 2 and can make S4 the leader? Click them.',
+        text: 'Which servers have a free vote in term 2 and can make S4 the leader? Click them.',
         prompt: {
           kind: 'server',
           right: [1, 5],
@@ -80,9 +80,9 @@ export const twoMajorities: Lesson = {
         },
         hint: 'Who has not voted for S2?',
         until: 'two-leaders',
-        observe: {
-          ask: 'How many leaders does term 2 have now?',
-          options: [{ text: 'One.' }, { text: 'Two.', right: true }],
+        observation: {
+          text: 'How many leaders does term 2 have now?',
+          answers: [{ text: 'One.' }, { text: 'Two.', right: true }],
         },
         because: 'S1 and S5 vote for S4. With its own vote these are three of five, so S4 leads term 2 as well.',
       },

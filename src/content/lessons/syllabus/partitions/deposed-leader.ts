@@ -36,48 +36,42 @@ export const deposedLeader: Lesson = {
       id: 'what-becomes-of-x',
       text: 'S1 does not know of term 2. Its AppendEntries with x=1 reaches S3, which is still in term 1.',
       question: {
-        ask: 'What becomes of x=1?',
+        text: 'What becomes of x=1?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'S3 refuses it',
               detail: 'Term 1 is over.',
-              wrong: {
-                misconception: 'Every server knows of a new term as soon as it has a leader.',
-                because: 'S3 has heard nothing of term 2. For S3 the leader of term 1 is valid.',
-              },
+              misconception: 'Every server knows of a new term as soon as it has a leader.',
+              because: 'S3 has heard nothing of term 2. For S3 the leader of term 1 is valid.',
             },
             {
               text: 'S3 stores it, but it is not committed',
               detail: 'S1 was deposed.',
-              wrong: {
-                misconception: 'An election ends the power of an old leader at once.',
-                because: 'S1 has three confirmed copies in its own term. That is all that CM-1 asks for.',
-              },
+              misconception: 'An election ends the power of an old leader at once.',
+              because: 'S1 has three confirmed copies in its own term. That is all that CM-1 asks for.',
             },
             {
               text: 'It is committed, but S2 may overwrite it',
               detail: 'S2 leads now.',
-              wrong: {
-                misconception: 'A new leader may lack what an old leader still commits.',
-                because:
-                  'S2 confirmed x=1 before it was elected, so x=1 is in its own log. A leader removes nothing there.',
-                proof: 'two-copies',
-              },
+              misconception: 'A new leader may lack what an old leader still commits.',
+              because:
+                'S2 confirmed x=1 before it was elected, so x=1 is in its own log. A leader removes nothing there.',
+              proof: 'two-copies',
             },
             {
               text: 'It is committed, and it stays',
               detail: 'S2 holds it too.',
-              wrong: null,
+              right: true,
             },
           ],
         },
         hint: 'Who has stored x=1 once S3 has? Does S2’s log hold it?',
         until: 's1-commits',
-        observe: {
-          ask: 'Which copies did S1 count?',
-          options: [
+        observation: {
+          text: 'Which copies did S1 count?',
+          answers: [
             { text: 'Its own and S3’s.' },
             { text: 'Its own, S2’s and S3’s.', right: true },
             { text: 'Those of all servers in term 1.' },
@@ -101,7 +95,7 @@ export const deposedLeader: Lesson = {
       text: 'S1 takes one more write, y=2. It still thinks that it leads, and sends y=2 to all others.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
-        ask: 'Click every other server that would store y=2 for S1.',
+        text: 'Click every other server that would store y=2 for S1.',
         prompt: {
           kind: 'server',
           right: [3],
@@ -134,9 +128,9 @@ export const deposedLeader: Lesson = {
         },
         hint: 'Look at the term of each server.',
         until: 's4-refuses',
-        observe: {
-          ask: 'What did S3 and S4 do?',
-          options: [
+        observation: {
+          text: 'What did S3 and S4 do?',
+          answers: [
             { text: 'Both stored what S1 sent.' },
             { text: 'S3 stored y=2, and S4 refused S1.', right: true },
             { text: 'Both refused S1.' },
@@ -161,7 +155,7 @@ export const deposedLeader: Lesson = {
         { kind: 'log', server: 3 },
       ],
       question: {
-        ask: 'Write S3’s log after that: the term of each entry.',
+        text: 'Write S3’s log after that: the term of each entry.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -190,9 +184,9 @@ export const deposedLeader: Lesson = {
         },
         hint: 'Which entry of S3’s log does S2’s log contradict?',
         until: 's3-follows',
-        observe: {
-          ask: 'Which entry did S3 remove?',
-          options: [{ text: 'x=1.' }, { text: 'y=2.', right: true }, { text: 'None.' }],
+        observation: {
+          text: 'Which entry did S3 remove?',
+          answers: [{ text: 'x=1.' }, { text: 'y=2.', right: true }, { text: 'None.' }],
         },
         because: 'y=2 stood where z=3 belongs and was removed. x=1 is in S2’s log too, so nothing touches it.',
       },

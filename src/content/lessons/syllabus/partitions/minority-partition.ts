@@ -30,7 +30,7 @@ export const minorityPartition: Lesson = {
       id: 'who-can-win',
       text: 'Heartbeats do not cross the cut. Suppose that any follower can time out now.',
       question: {
-        ask: 'Click every server that could win an election now.',
+        text: 'Click every server that could win an election now.',
         prompt: {
           kind: 'server',
           right: [3, 4, 5],
@@ -58,9 +58,9 @@ export const minorityPartition: Lesson = {
         },
         hint: 'How many votes can each side gather?',
         until: 's3-leads',
-        observe: {
-          ask: 'What does S1 do now?',
-          options: [
+        observation: {
+          text: 'What does S1 do now?',
+          answers: [
             { text: 'It stepped down.' },
             { text: 'It still leads term 1.', right: true },
             { text: 'It became a candidate.' },
@@ -90,7 +90,7 @@ export const minorityPartition: Lesson = {
         { kind: 'entry', server: 3, index: 1 },
       ],
       question: {
-        ask: 'Click every leader that can commit its entry.',
+        text: 'Click every leader that can commit its entry.',
         prompt: {
           kind: 'server',
           right: [3],
@@ -113,9 +113,9 @@ export const minorityPartition: Lesson = {
         },
         hint: 'A commit needs a majority of all servers, just like an election.',
         until: 's3-commits',
-        observe: {
-          ask: 'How many servers hold x=2?',
-          options: [{ text: 'Two: S3 and S4.' }, { text: 'Three: S3, S4 and S5.', right: true }, { text: 'All five.' }],
+        observation: {
+          text: 'How many servers hold x=2?',
+          answers: [{ text: 'Two: S3 and S4.' }, { text: 'Three: S3, S4 and S5.', right: true }, { text: 'All five.' }],
         },
         because: 'S5 confirmed the third copy, so S3 advanced commitIndex to 1 (CM-1). S1’s x=1 has no majority.',
       },
@@ -126,7 +126,7 @@ export const minorityPartition: Lesson = {
       at: 'healed',
       text: 'The network is whole again. S1 still leads term 1. S3’s next message reaches it.',
       question: {
-        ask: 'Click the entry that this message removes.',
+        text: 'Click the entry that this message removes.',
         prompt: {
           kind: 'entry',
           right: [{ server: 1, index: 1 }],
@@ -137,9 +137,9 @@ export const minorityPartition: Lesson = {
         },
         hint: 'Two entries conflict at index 1. Which of them is committed?',
         until: 's1-follows',
-        observe: {
-          ask: 'What did S1 do when the message arrived?',
-          options: [
+        observation: {
+          text: 'What did S1 do when the message arrived?',
+          answers: [
             { text: 'It refused it, as leader of term 1.' },
             { text: 'It stepped down, removed x=1 and stored x=2.', right: true },
             { text: 'It stored x=2 after x=1.' },

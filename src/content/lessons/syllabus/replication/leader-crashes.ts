@@ -39,7 +39,7 @@ export const leaderCrashes: Lesson = {
         { kind: 'log', server: 2 },
       ],
       question: {
-        ask: 'What will S1’s log be when S2’s entry has arrived? Write the terms of its entries.',
+        text: 'What will S1’s log be when S2’s entry has arrived? Write the terms of its entries.',
         prompt: {
           kind: 'log',
           server: 1,
@@ -63,9 +63,9 @@ export const leaderCrashes: Lesson = {
         },
         hint: 'Two entries claim index 1.',
         until: 'x-removed',
-        observe: {
-          ask: 'What happened to x=1?',
-          options: [
+        observation: {
+          text: 'What happened to x=1?',
+          answers: [
             { text: 'It moved to index 2.' },
             { text: 'S1 removed it.', right: true },
             { text: 'It was sent to the others.' },
@@ -87,35 +87,31 @@ export const leaderCrashes: Lesson = {
       at: 's2-leads',
       text: 'S2 leads term 2. It brings x=1 to S3 and S4. Then S2 knows of three copies, its own among them.',
       question: {
-        ask: 'Is x=1 committed then?',
+        text: 'Is x=1 committed then?',
         hint: 'Of which term is x=1, and which term does S2 lead?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Yes',
               detail: 'It is on a majority of the servers.',
-              wrong: {
-                misconception: 'An entry on a majority is committed, whatever its term.',
-                because: 'x=1 is from term 1. A leader counts copies of entries of its own term alone.',
-              },
+              misconception: 'An entry on a majority is committed, whatever its term.',
+              because: 'x=1 is from term 1. A leader counts copies of entries of its own term alone.',
             },
-            { text: 'No, not yet', detail: 'It is from an older term.', wrong: null },
+            { text: 'No, not yet', detail: 'It is from an older term.', right: true },
             {
               text: 'No, and it never will be',
               detail: 'Its leader has crashed.',
-              wrong: {
-                misconception: 'Entries of an older term can never be committed.',
-                because: 'They are committed together with the next entry of the leader’s own term.',
-                proof: 'both-committed',
-              },
+              misconception: 'Entries of an older term can never be committed.',
+              because: 'They are committed together with the next entry of the leader’s own term.',
+              proof: 'both-committed',
             },
           ],
         },
         until: 'on-majority',
-        observe: {
-          ask: 'How far has S2 advanced commitIndex?',
-          options: [{ text: 'Up to x=1.' }, { text: 'Not at all.', right: true }, { text: 'Up to index 2.' }],
+        observation: {
+          text: 'How far has S2 advanced commitIndex?',
+          answers: [{ text: 'Up to x=1.' }, { text: 'Not at all.', right: true }, { text: 'Up to index 2.' }],
         },
         because: 'S2 leads term 2 and may count copies of entries of term 2 alone (CM-1). The part Safety shows why.',
       },
@@ -139,7 +135,7 @@ export const leaderCrashes: Lesson = {
       id: 'heartbeat',
       text: 'S3 sends its first heartbeat to S2.',
       question: {
-        ask: 'Which servers will have x=1 in their log when the heartbeat has arrived? S1, which is down, counts too.',
+        text: 'Which servers will have x=1 in their log when the heartbeat has arrived? S1, which is down, counts too.',
         prompt: {
           kind: 'server',
           right: [1, 2],
@@ -167,9 +163,9 @@ export const leaderCrashes: Lesson = {
         },
         hint: 'What does a heartbeat carry?',
         until: 'heartbeat',
-        observe: {
-          ask: 'What did S2 take from the heartbeat?',
-          options: [
+        observation: {
+          text: 'What did S2 take from the heartbeat?',
+          answers: [
             { text: 'Term 2 and who leads it, but no entry.', right: true },
             { text: 'An entry of S3’s.' },
             { text: 'Nothing: it refused it.' },

@@ -30,7 +30,7 @@ export const logReplication: Lesson = {
       text: 'Four messages with entry 1 are on their way. S2’s copy comes first, then S3’s.',
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 2 } }],
       question: {
-        ask: 'How many servers must have entry 1 before it is committed?',
+        text: 'How many servers must have entry 1 before it is committed?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -67,9 +67,9 @@ export const logReplication: Lesson = {
         },
         hint: 'Any two majorities must share a server.',
         until: 'committed',
-        observe: {
-          ask: 'After whose response did S1 advance commitIndex to 1?',
-          options: [{ text: 'After S2’s.' }, { text: 'After S3’s.', right: true }, { text: 'After S5’s.' }],
+        observation: {
+          text: 'After whose response did S1 advance commitIndex to 1?',
+          answers: [{ text: 'After S2’s.' }, { text: 'After S3’s.', right: true }, { text: 'After S5’s.' }],
         },
         because:
           'S1, S2 and S3 are a majority of five. Entry 1 is committed once S3 stores it. S1 learns that from S3’s response, and advances commitIndex (CM-1).',
@@ -81,7 +81,7 @@ export const logReplication: Lesson = {
       id: 'who-applied',
       text: 'S1 has advanced commitIndex to 1, and its answer is on the way to the client.',
       question: {
-        ask: 'Which servers have applied x=1 when the client has its answer? Click them.',
+        text: 'Which servers have applied x=1 when the client has its answer? Click them.',
         prompt: {
           kind: 'server',
           right: [1],
@@ -104,9 +104,9 @@ export const logReplication: Lesson = {
         },
         hint: 'Who knows that entry 1 is committed?',
         until: 'answered',
-        observe: {
-          ask: 'In which logs does the bar “known” (to be committed) stand behind entry 1?',
-          options: [
+        observation: {
+          text: 'In which logs does the bar “known” (to be committed) stand behind entry 1?',
+          answers: [
             { text: 'In S1’s alone.', right: true },
             { text: 'In those of S1, S2 and S3.' },
             { text: 'In none.' },
@@ -126,33 +126,29 @@ export const logReplication: Lesson = {
       id: 'what-tells-them',
       text: 'S1 will send its next heartbeat. It carries no entry.',
       question: {
-        ask: 'What will the followers do when the heartbeat arrives?',
+        text: 'What will the followers do when the heartbeat arrives?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Nothing',
               detail: 'A heartbeat without entries changes nothing.',
-              wrong: {
-                misconception: 'A heartbeat only says that the leader is alive.',
-                because: 'It carries leaderCommit, and all four applied x=1 because of it.',
-              },
+              misconception: 'A heartbeat only says that the leader is alive.',
+              because: 'It carries leaderCommit, and all four applied x=1 because of it.',
             },
-            { text: 'Apply x=1', detail: 'It tells them the leader’s commitIndex.', wrong: null },
+            { text: 'Apply x=1', detail: 'It tells them the leader’s commitIndex.', right: true },
             {
               text: 'Ask S1',
               detail: 'They need its permission to apply x=1.',
-              wrong: {
-                misconception: 'Followers ask for permission.',
-                because: 'No question was sent. They only answer.',
-              },
+              misconception: 'Followers ask for permission.',
+              because: 'No question was sent. They only answer.',
             },
           ],
         },
         until: 'applied',
-        observe: {
-          ask: 'How many followers applied x=1?',
-          options: [{ text: 'None.' }, { text: 'Two.' }, { text: 'All four.', right: true }],
+        observation: {
+          text: 'How many followers applied x=1?',
+          answers: [{ text: 'None.' }, { text: 'Two.' }, { text: 'All four.', right: true }],
         },
         because: 'Every AppendEntries carries leaderCommit, a heartbeat too (AE-5). So the followers apply x=1.',
       },

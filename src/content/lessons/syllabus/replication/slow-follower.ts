@@ -20,42 +20,36 @@ export const slowFollower: Lesson = {
       text: 'S5 crashes. A client is about to write x=1 to S1.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
-        ask: 'What does this write wait for?',
+        text: 'What does this write wait for?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'For S5',
               detail: 'Every copy is needed.',
-              wrong: {
-                misconception: 'Every write waits for the slowest server.',
-                because: 'S5 was down all the time, and entry 1 was committed.',
-              },
+              misconception: 'Every write waits for the slowest server.',
+              because: 'S5 was down all the time, and entry 1 was committed.',
             },
             {
               text: 'For all four servers that are up',
               detail: 'S5 is left out of the count.',
-              wrong: {
-                misconception: 'A write waits for every server that is up.',
-                because: 'S1’s own copy and two answers were enough: three of all five.',
-              },
+              misconception: 'A write waits for every server that is up.',
+              because: 'S1’s own copy and two answers were enough: three of all five.',
             },
-            { text: 'For two of the followers', detail: 'Whichever answer first.', wrong: null },
+            { text: 'For two of the followers', detail: 'Whichever answer first.', right: true },
             {
               text: 'For a new election',
               detail: 'The cluster has changed.',
-              wrong: {
-                misconception: 'Any crash starts an election.',
-                because: 'S1 stayed leader of term 1. A follower’s crash changes no term.',
-              },
+              misconception: 'Any crash starts an election.',
+              because: 'S1 stayed leader of term 1. A follower’s crash changes no term.',
             },
           ],
         },
         hint: 'S1 counts its own copy first.',
         until: 'first-commit',
-        observe: {
-          ask: 'How many copies did S1 know of when it advanced commitIndex to 1?',
-          options: [{ text: 'Two.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
+        observation: {
+          text: 'How many copies did S1 know of when it advanced commitIndex to 1?',
+          answers: [{ text: 'Two.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
         because: 'S1 and the two fastest followers make three of five. Nobody waits for the others.',
       },
@@ -73,7 +67,7 @@ export const slowFollower: Lesson = {
       at: 's5-restarts',
       text: 'S5 restarts with an empty log. No client writes any more.',
       question: {
-        ask: 'What will S5’s log be in a moment? Write the terms of its entries.',
+        text: 'What will S5’s log be in a moment? Write the terms of its entries.',
         prompt: {
           kind: 'log',
           server: 5,
@@ -92,9 +86,9 @@ export const slowFollower: Lesson = {
         },
         hint: 'Who remembers what S5 has confirmed?',
         until: 'caught-up',
-        observe: {
-          ask: 'In which term are the servers now?',
-          options: [
+        observation: {
+          text: 'In which term are the servers now?',
+          answers: [
             { text: 'Still in term 1.', right: true },
             { text: 'In term 2: S5’s return started an election.' },
             { text: 'S5 in term 2, the others in term 1.' },

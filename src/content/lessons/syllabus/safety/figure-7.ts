@@ -25,7 +25,7 @@ export const figure7: Lesson = {
       id: 'who-votes',
       text: 'S1 asks all six. Nobody has voted in term 8.',
       question: {
-        ask: 'Which of the six will vote for S1? Click them.',
+        text: 'Which of the six will vote for S1? Click them.',
         prompt: {
           kind: 'server',
           right: [2, 3, 6, 7],
@@ -58,9 +58,9 @@ export const figure7: Lesson = {
         },
         hint: 'Compare the last entries: first their terms, then their indexes.',
         until: 'elected',
-        observe: {
-          ask: 'How many votes did S1 get, its own included?',
-          options: [{ text: 'Four.' }, { text: 'Five.', right: true }, { text: 'Seven.' }],
+        observation: {
+          text: 'How many votes did S1 get, its own included?',
+          answers: [{ text: 'Four.' }, { text: 'Five.', right: true }, { text: 'Seven.' }],
         },
         because: 'S4 and S5 have more up-to-date logs and refuse (RV-3). The other four vote, so S1 has five of seven.',
       },
@@ -78,7 +78,7 @@ export const figure7: Lesson = {
       text: 'Now S3. Its log ends at index 4. S1 begins again at the entry after index 10. Here a refusal only says no, and S1 then goes back one entry.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
-        ask: 'How often will S3 refuse?',
+        text: 'How often will S3 refuse?',
         prompt: {
           kind: 'number',
           right: 6,
@@ -107,9 +107,9 @@ export const figure7: Lesson = {
         },
         hint: 'At which index do the two logs agree?',
         until: 'b-repaired',
-        observe: {
-          ask: 'At which index did S1’s message fit?',
-          options: [{ text: 'At 0.' }, { text: 'At 4.', right: true }, { text: 'At 10.' }],
+        observation: {
+          text: 'At which index did S1’s message fit?',
+          answers: [{ text: 'At 0.' }, { text: 'At 4.', right: true }, { text: 'At 10.' }],
         },
         because: 'S3 refused for 10, 9, 8, 7, 6 and 5. At index 4 both have term 4.',
       },
@@ -120,7 +120,7 @@ export const figure7: Lesson = {
       text: 'S4 holds one entry more than S1, at index 11. S1’s heartbeat reaches it.',
       highlight: [{ kind: 'entry', server: 4, index: 11 }],
       question: {
-        ask: 'What will S4’s log be then? Write the terms.',
+        text: 'What will S4’s log be then? Write the terms.',
         prompt: {
           kind: 'log',
           server: 4,
@@ -139,9 +139,9 @@ export const figure7: Lesson = {
         },
         hint: 'Does the heartbeat bring an entry for index 11?',
         until: 'c-heartbeat',
-        observe: {
-          ask: 'What did S4 answer?',
-          options: [
+        observation: {
+          text: 'What did S4 answer?',
+          answers: [
             { text: 'It refused.' },
             { text: 'It confirmed up to index 10.', right: true },
             { text: 'It sent its extra entry.' },

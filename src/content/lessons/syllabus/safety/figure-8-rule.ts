@@ -30,34 +30,30 @@ export const figure8Rule: Lesson = {
       id: 'own-term',
       text: 'S2 confirms its copy, so S1 knows of three. A leader may count copies only of entries of its own term (CM-1).',
       question: {
-        ask: 'What will S1 do now?',
+        text: 'What will S1 do now?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Advance commitIndex to 2',
               detail: 'It took the entry itself.',
-              wrong: {
-                misconception: 'A leader may count whatever it has written itself.',
-                because: 'It wrote it in term 2. Now it leads term 4.',
-              },
+              misconception: 'A leader may count whatever it has written itself.',
+              because: 'It wrote it in term 2. Now it leads term 4.',
             },
-            { text: 'Wait', detail: 'Entry 2 is not of term 4.', wrong: null },
+            { text: 'Wait', detail: 'Entry 2 is not of term 4.', right: true },
             {
               text: 'Remove entry 2 and write it again',
               detail: 'In term 4.',
-              wrong: {
-                misconception: 'A leader renews old entries in its own term.',
-                because: 'A leader never removes or changes its own entries (LR-7).',
-              },
+              misconception: 'A leader renews old entries in its own term.',
+              because: 'A leader never removes or changes its own entries (LR-7).',
             },
           ],
         },
         hint: 'Of which term is entry 2, and which term does S1 lead?',
         until: 'on-majority',
-        observe: {
-          ask: 'Was the client told that x=A is done?',
-          options: [{ text: 'Yes.' }, { text: 'No.', right: true }],
+        observation: {
+          text: 'Was the client told that x=A is done?',
+          answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because: 'Entry 2 is of term 2. S1 leads term 4, so three copies do not make entry 2 committed.',
       },
@@ -88,7 +84,7 @@ export const figure8Rule: Lesson = {
       id: 'how-far',
       text: 'Entry 3 goes to S2 and S3. They hold entry 2 already.',
       question: {
-        ask: 'What will S1’s commitIndex be then?',
+        text: 'What will S1’s commitIndex be then?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -117,9 +113,9 @@ export const figure8Rule: Lesson = {
         },
         hint: 'A log has no gaps. What lies before entry 3?',
         until: 'both-committed',
-        observe: {
-          ask: 'Which commands did S1 apply at that moment?',
-          options: [{ text: 'y=C alone.' }, { text: 'x=1, x=A and y=C.', right: true }, { text: 'x=1 and x=A.' }],
+        observation: {
+          text: 'Which commands did S1 apply at that moment?',
+          answers: [{ text: 'y=C alone.' }, { text: 'x=1, x=A and y=C.', right: true }, { text: 'x=1 and x=A.' }],
         },
         because: 'Entry 3 is of term 4 and on three of five. So it is committed, along with every entry before it.',
       },
@@ -131,7 +127,7 @@ export const figure8Rule: Lesson = {
       text: 'S1 crashes and S5 is back. Its log ends in term 3. It will ask S2, S3 and S4 for votes. A server refuses a log that ends in an earlier term than its own.',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        ask: 'Which of S2, S3 and S4 will vote for S5? Click them.',
+        text: 'Which of S2, S3 and S4 will vote for S5? Click them.',
         prompt: {
           kind: 'server',
           right: [4],
@@ -155,9 +151,9 @@ export const figure8Rule: Lesson = {
         },
         hint: 'In which terms do their logs end?',
         until: 's5-refused',
-        observe: {
-          ask: 'How many votes did S5 have, its own included?',
-          options: [{ text: 'One.' }, { text: 'Two.', right: true }, { text: 'Four.' }],
+        observation: {
+          text: 'How many votes did S5 have, its own included?',
+          answers: [{ text: 'One.' }, { text: 'Two.', right: true }, { text: 'Four.' }],
         },
         because: 'S5 has two of five votes. The committed entries are on a majority, which rejects S5.',
       },

@@ -46,35 +46,31 @@ export const figure8: Lesson = {
       highlight: [{ kind: 'server', server: 2 }],
       text: 'S2 will confirm its copy once more. Then S1 knows of three copies of entry 2.',
       question: {
-        ask: 'What will S1 do, with this rule off?',
+        text: 'What will S1 do, with this rule off?',
         prompt: {
           kind: 'choice',
-          options: [
-            { text: 'Advance commitIndex, apply x=A', detail: 'Three of five have it.', wrong: null },
+          answers: [
+            { text: 'Advance commitIndex, apply x=A', detail: 'Three of five have it.', right: true },
             {
               text: 'Wait for a fourth copy',
               detail: 'S4 and S5 lack it.',
-              wrong: {
-                misconception: 'More than a majority is needed for old entries.',
-                because:
-                  'S1 counted three of five and advanced commitIndex. A fourth copy would not make it safe either.',
-              },
+              misconception: 'More than a majority is needed for old entries.',
+              because:
+                'S1 counted three of five and advanced commitIndex. A fourth copy would not make it safe either.',
             },
             {
               text: 'Wait for an entry of term 4',
               detail: 'Entry 2 is from term 2.',
-              wrong: {
-                misconception: 'The rule is on.',
-                because: 'That is what Raft does. Here the rule is off, so S1 advanced commitIndex immediately.',
-              },
+              misconception: 'The rule is on.',
+              because: 'That is what Raft does. Here the rule is off, so S1 advanced commitIndex immediately.',
             },
           ],
         },
         hint: 'The rule that asks for the leader’s own term is off.',
         until: 'counted',
-        observe: {
-          ask: 'What did S1 do with x=A?',
-          options: [
+        observation: {
+          text: 'What did S1 do with x=A?',
+          answers: [
             { text: 'It stored it, and no more.' },
             { text: 'It applied it.', right: true },
             { text: 'It removed it.' },
@@ -88,7 +84,7 @@ export const figure8: Lesson = {
       id: 'who-can-overwrite',
       text: 'S1 has broken the commit rule, but State Machine Safety still holds. S1 will crash, and S5 will restart.',
       question: {
-        ask: 'Which server could win an election and overwrite entry 2? Click it.',
+        text: 'Which server could win an election and overwrite entry 2? Click it.',
         prompt: {
           kind: 'server',
           right: [5],
@@ -127,9 +123,9 @@ export const figure8: Lesson = {
         },
         hint: 'Whose log ends in the latest term?',
         until: 's5-leads-again',
-        observe: {
-          ask: 'Who voted for S5, although they hold entry 2?',
-          options: [{ text: 'S2 and S3.', right: true }, { text: 'Nobody: only S4 did.' }, { text: 'S1.' }],
+        observation: {
+          text: 'Who voted for S5, although they hold entry 2?',
+          answers: [{ text: 'S2 and S3.', right: true }, { text: 'Nobody: only S4 did.' }, { text: 'S1.' }],
         },
         because: 'S5’s log ends in term 3, those of S2 and S3 in term 2. So both vote for S5 (RV-3).',
       },
@@ -140,7 +136,7 @@ export const figure8: Lesson = {
       id: 'd',
       text: '(d) S5 leads term 5 without x=A. It sends its log to S2 and S3.',
       question: {
-        ask: 'What will S3’s log be? Write the terms of its entries.',
+        text: 'What will S3’s log be? Write the terms of its entries.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -164,9 +160,9 @@ export const figure8: Lesson = {
         },
         hint: 'Whose entry wins where two stand at one index?',
         until: 'applied-twice',
-        observe: {
-          ask: 'What has S5 applied at index 2?',
-          options: [{ text: 'x=A, as S1 did.' }, { text: 'x=B.', right: true }, { text: 'Nothing.' }],
+        observation: {
+          text: 'What has S5 applied at index 2?',
+          answers: [{ text: 'x=A, as S1 did.' }, { text: 'x=B.', right: true }, { text: 'Nothing.' }],
         },
         because: 'S1 applied x=A at index 2, and S5 x=B: State Machine Safety is broken.',
       },

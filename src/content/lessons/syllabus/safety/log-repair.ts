@@ -28,7 +28,7 @@ export const logRepair: Lesson = {
       text: 'S2 is repaired. S3 is next, and its log ends at index 4. One entry at a time, S3 refused six times.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
-        ask: 'How often will S3 refuse now?',
+        text: 'How often will S3 refuse now?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -57,9 +57,9 @@ export const logRepair: Lesson = {
         },
         hint: 'What does S1 know after the first refusal?',
         until: 'b-repaired',
-        observe: {
-          ask: 'What came right after S3’s refusal?',
-          options: [
+        observation: {
+          text: 'What came right after S3’s refusal?',
+          answers: [
             { text: 'A message that S3 refused too.' },
             { text: 'A message with all that S3 lacks.', right: true },
             { text: 'A heartbeat without entries.' },
@@ -82,7 +82,7 @@ export const logRepair: Lesson = {
         { kind: 'log', server: 7 },
       ],
       question: {
-        ask: 'What will S7’s log be when it is repaired? Write the terms of its entries.',
+        text: 'What will S7’s log be when it is repaired? Write the terms of its entries.',
         prompt: {
           kind: 'log',
           server: 7,
@@ -111,9 +111,9 @@ export const logRepair: Lesson = {
         },
         hint: 'Up to which index do the two logs agree?',
         until: 'f-repaired',
-        observe: {
-          ask: 'How often did S7 refuse?',
-          options: [{ text: 'Once.' }, { text: 'Twice.', right: true }, { text: 'Seven times.' }],
+        observation: {
+          text: 'How often did S7 refuse?',
+          answers: [{ text: 'Once.' }, { text: 'Twice.', right: true }, { text: 'Seven times.' }],
         },
         because: 'S7 refused for term 3 and for term 2. Then index 3 fitted, and all after it was replaced (AE-3).',
       },
@@ -125,7 +125,7 @@ export const logRepair: Lesson = {
       text: 'S1 takes its first write of term 8 and sends it as entry 11.',
       highlight: [{ kind: 'entry', server: 1, index: 11 }],
       question: {
-        ask: 'Which servers will remove entries when entry 11 arrives? Click them.',
+        text: 'Which servers will remove entries when entry 11 arrives? Click them.',
         prompt: {
           kind: 'server',
           right: [4, 5],
@@ -153,9 +153,9 @@ export const logRepair: Lesson = {
         },
         hint: 'Who holds something at index 11 already?',
         until: 'all-equal',
-        observe: {
-          ask: 'How many entries does S5 hold now? It had twelve.',
-          options: [{ text: 'Ten.' }, { text: 'Eleven.', right: true }, { text: 'Thirteen.' }],
+        observation: {
+          text: 'How many entries does S5 hold now? It had twelve.',
+          answers: [{ text: 'Ten.' }, { text: 'Eleven.', right: true }, { text: 'Thirteen.' }],
         },
         because: 'S4 and S5 held another entry at index 11. They removed it and all after it, and stored the new one.',
       },

@@ -42,7 +42,7 @@ export const threeServers: Lesson = {
       text: 'S3 has stored x=A. S1 counts two copies on three servers, advances commitIndex too early and applies x=A. Then S1 will crash, and S2 will come back.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
-        ask: 'Which server could then win and overwrite x=A? Click it.',
+        text: 'Which server could then win and overwrite x=A? Click it.',
         prompt: {
           kind: 'server',
           right: [2],
@@ -65,9 +65,9 @@ export const threeServers: Lesson = {
         },
         hint: 'Whose log ends in the latest term?',
         until: 's2-leads-again',
-        observe: {
-          ask: 'Whose vote did S2 win with, besides its own?',
-          options: [{ text: 'S1’s.' }, { text: 'S3’s, which holds x=A.', right: true }, { text: 'Nobody’s.' }],
+        observation: {
+          text: 'Whose vote did S2 win with, besides its own?',
+          answers: [{ text: 'S1’s.' }, { text: 'S3’s, which holds x=A.', right: true }, { text: 'Nobody’s.' }],
         },
         because: 'S2’s log ends in term 3, later than the term 2 of x=A. So S3 votes for it (RV-3).',
       },
@@ -77,7 +77,7 @@ export const threeServers: Lesson = {
       id: 'fourth-election',
       text: 'That was the fourth election won since entry 1. S2 leads term 5 and sends its entry to S3.',
       question: {
-        ask: 'What will S3’s log be? Write the terms of its entries.',
+        text: 'What will S3’s log be? Write the terms of its entries.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -95,9 +95,9 @@ export const threeServers: Lesson = {
           },
         },
         until: 's3-overwritten',
-        observe: {
-          ask: 'Which values were applied at index 2?',
-          options: [{ text: 'x=A on S1, x=B on S2.', right: true }, { text: 'x=A on both.' }, { text: 'x=B on both.' }],
+        observation: {
+          text: 'Which values were applied at index 2?',
+          answers: [{ text: 'x=A on S1, x=B on S2.', right: true }, { text: 'x=A on both.' }, { text: 'x=B on both.' }],
         },
         because: 'S1 applied x=A and S2 x=B at the same index. Three servers were enough.',
       },
@@ -127,7 +127,7 @@ export const threeServers: Lesson = {
       text: 'S1 crashes and S5 comes back. It failed in term 3, where S2 and S3 had voted for S1. It will ask again in term 4.',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        ask: 'Which of S2, S3 and S4 will vote for S5 in term 4? Click them.',
+        text: 'Which of S2, S3 and S4 will vote for S5 in term 4? Click them.',
         prompt: {
           kind: 'server',
           right: [2, 3, 4],
@@ -150,9 +150,9 @@ export const threeServers: Lesson = {
         },
         hint: 'In which term does S5’s log end, and in which those of the others?',
         until: 's5-leads-again',
-        observe: {
-          ask: 'How many of the servers that voted for S5 hold x=A?',
-          options: [{ text: 'None.' }, { text: 'One.' }, { text: 'Three.', right: true }],
+        observation: {
+          text: 'How many of the servers that voted for S5 hold x=A?',
+          answers: [{ text: 'None.' }, { text: 'One.' }, { text: 'Three.', right: true }],
         },
         because: 'S5’s log ends in the latest term, so all three vote for it. The four copies protect nothing.',
       },

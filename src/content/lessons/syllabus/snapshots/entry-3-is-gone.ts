@@ -37,42 +37,36 @@ export const entry3IsGone: Lesson = {
         { kind: 'log', server: 3 },
       ],
       question: {
-        ask: 'Can S1 send entry 3 to S3?',
+        text: 'Can S1 send entry 3 to S3?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'Yes',
               detail: 'Entry 3 is committed.',
-              wrong: {
-                misconception: 'A leader can resend any committed entry.',
-                because: 'S1 has dropped entry 3. Its log begins with entry 9.',
-              },
+              misconception: 'A leader can resend any committed entry.',
+              because: 'S1 has dropped entry 3. Its log begins with entry 9.',
             },
-            { text: 'No', detail: 'It sends its snapshot instead.', wrong: null },
+            { text: 'No', detail: 'It sends its snapshot instead.', right: true },
             {
               text: 'No',
               detail: 'S2 sends the entry.',
-              wrong: {
-                misconception: 'Whoever has an entry sends it.',
-                because: 'S2 has entry 3, but a follower sends no entries. S1 sent something in their place.',
-              },
+              misconception: 'Whoever has an entry sends it.',
+              because: 'S2 has entry 3, but a follower sends no entries. S1 sent something in their place.',
             },
             {
               text: 'No',
               detail: 'S3 has to be set up anew.',
-              wrong: {
-                misconception: 'Without the whole history a server cannot take part.',
-                because: 'S3 needs what the entries have brought about, not the entries.',
-              },
+              misconception: 'Without the whole history a server cannot take part.',
+              because: 'S3 needs what the entries have brought about, not the entries.',
             },
           ],
         },
         hint: 'Look at S1’s log. With which entry does it begin?',
         until: 'first-part',
-        observe: {
-          ask: 'What has S1 sent?',
-          options: [{ text: 'Entry 1.' }, { text: 'A part of its snapshot.', right: true }, { text: 'Entry 9.' }],
+        observation: {
+          text: 'What has S1 sent?',
+          answers: [{ text: 'Entry 1.' }, { text: 'A part of its snapshot.', right: true }, { text: 'Entry 9.' }],
         },
         because: 'Entries 1 to 8 are gone from S1’s log. So it sends the snapshot that stands for them (SN-3).',
       },
@@ -89,7 +83,7 @@ export const entry3IsGone: Lesson = {
       text: 'All four parts have arrived. S3 has a=4 and b=4, as if it had applied eight entries itself. S1’s log ends with entry 10.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
-        ask: 'How many entries will S1 send to S3 now?',
+        text: 'How many entries will S1 send to S3 now?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -113,9 +107,9 @@ export const entry3IsGone: Lesson = {
         },
         hint: 'With which entry does the snapshot end?',
         until: 'caught-up',
-        observe: {
-          ask: 'What is a in S3’s store now?',
-          options: [{ text: '4.' }, { text: '5.', right: true }],
+        observation: {
+          text: 'What is a in S3’s store now?',
+          answers: [{ text: '4.' }, { text: '5.', right: true }],
         },
         because: 'Entries 9 and 10 followed the snapshot as usual. Now S3 has a=5 and b=5, like the others.',
       },

@@ -29,7 +29,7 @@ export const snapshotMeetsLog: Lesson = {
         { kind: 'log', server: 3 },
       ],
       question: {
-        ask: 'How many of its own seven entries will S3’s log still hold?',
+        text: 'How many of its own seven entries will S3’s log still hold?',
         prompt: {
           kind: 'number',
           right: 0,
@@ -59,9 +59,9 @@ export const snapshotMeetsLog: Lesson = {
         },
         hint: 'How far does the snapshot go, and how far does S3’s log?',
         until: 'installed',
-        observe: {
-          ask: 'What is a in S3’s store now?',
-          options: [{ text: '9, from S3’s own entries.' }, { text: '4, from S1’s snapshot.', right: true }],
+        observation: {
+          text: 'What is a in S3’s store now?',
+          answers: [{ text: '9, from S3’s own entries.' }, { text: '4, from S1’s snapshot.', right: true }],
         },
         because: 'S3’s log does not match the snapshot, so all of it goes (SN-8). Nothing is lost that was committed.',
       },
@@ -78,34 +78,30 @@ export const snapshotMeetsLog: Lesson = {
         { kind: 'log', server: 3 },
       ],
       question: {
-        ask: 'What becomes of entries 4 and 5 in S3’s log?',
+        text: 'What becomes of entries 4 and 5 in S3’s log?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'They go',
               detail: 'The snapshot takes the place of the log.',
-              wrong: {
-                misconception: 'A snapshot takes the place of the whole log.',
-                because: 'S3 has answered that it holds five entries. The leader may count on that answer.',
-              },
+              misconception: 'A snapshot takes the place of the whole log.',
+              because: 'S3 has answered that it holds five entries. The leader may count on that answer.',
             },
-            { text: 'They stay', detail: 'Nothing speaks against them.', wrong: null },
+            { text: 'They stay', detail: 'Nothing speaks against them.', right: true },
             {
               text: 'They go and come again',
               detail: 'S1 sends them after the snapshot.',
-              wrong: {
-                misconception: 'What can be sent again can be dropped.',
-                because: 'S1 can crash before it sends them. Then nobody who is up would have them.',
-              },
+              misconception: 'What can be sent again can be dropped.',
+              because: 'S1 can crash before it sends them. Then nobody who is up would have them.',
             },
           ],
         },
         hint: 'Does S3’s log hold the last entry that the snapshot stands for?',
         until: 'kept',
-        observe: {
-          ask: 'How many entries has S3 applied now?',
-          options: [{ text: 'None.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
+        observation: {
+          text: 'How many entries has S3 applied now?',
+          answers: [{ text: 'None.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
         because:
           'S3 has entry 3, so it keeps the entries after it (SN-7). The paper deletes entries 1 to 3 here. This simulator uses a variant: S3 applies them and keeps them until its own next snapshot.',
@@ -125,7 +121,7 @@ export const snapshotMeetsLog: Lesson = {
       text: 'A third run. The network has doubled each part of an old snapshot, with a=1 and b=1. S3 has long had four entries applied: a=2 and b=2. Now the copies arrive, all four parts.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        ask: 'What will b be in S3’s store?',
+        text: 'What will b be in S3’s store?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -144,9 +140,9 @@ export const snapshotMeetsLog: Lesson = {
         },
         hint: 'How far does the old snapshot go, and what is S3’s commitIndex?',
         until: 'left-aside',
-        observe: {
-          ask: 'What did S3 answer to the old parts?',
-          options: [
+        observation: {
+          text: 'What did S3 answer to the old parts?',
+          answers: [
             { text: 'That it has all that already.', right: true },
             { text: 'That it wants the next part.' },
             { text: 'Nothing.' },

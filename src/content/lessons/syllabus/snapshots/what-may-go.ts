@@ -32,7 +32,7 @@ export const whatMayGo: Lesson = {
       text: 'S3 has stored entry 5, a=3, and has not applied it yet. Now S3 takes a snapshot: it writes its key-value store to disk. Then it discards the entries that the snapshot covers.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
-        ask: 'Click the last entry that S3 may drop.',
+        text: 'Click the last entry that S3 may drop.',
         prompt: {
           kind: 'entry',
           right: [{ server: 3, index: 4 }],
@@ -44,9 +44,9 @@ export const whatMayGo: Lesson = {
         },
         hint: 'The result of which entries is in S3’s store?',
         until: 's3-snapshot',
-        observe: {
-          ask: 'What did S1 and S2 drop?',
-          options: [{ text: 'The same entries.' }, { text: 'Nothing.', right: true }],
+        observation: {
+          text: 'What did S1 and S2 drop?',
+          answers: [{ text: 'The same entries.' }, { text: 'Nothing.', right: true }],
         },
         because:
           'The snapshot covers the four applied entries (SN-1). It is on disk, with lastIncludedIndex and lastIncludedTerm, so S3 can discard them (SN-2). Entry 5 stays in the log.',
@@ -67,34 +67,30 @@ export const whatMayGo: Lesson = {
         { kind: 'log', server: 3 },
       ],
       question: {
-        ask: 'S3 no longer has entries 3 and 4. What will it answer?',
+        text: 'S3 no longer has entries 3 and 4. What will it answer?',
         prompt: {
           kind: 'choice',
-          options: [
+          answers: [
             {
               text: 'That the logs do not match',
               detail: 'There is nothing to compare with.',
-              wrong: {
-                misconception: 'What is not in the log does not match.',
-                because: 'The snapshot stands for what was committed. The leader’s entries there are the same (SN-9).',
-              },
+              misconception: 'What is not in the log does not match.',
+              because: 'The snapshot stands for what was committed. The leader’s entries there are the same (SN-9).',
             },
-            { text: 'That it has all five', detail: 'Its snapshot covers the rest.', wrong: null },
+            { text: 'That it has all five', detail: 'Its snapshot covers the rest.', right: true },
             {
               text: 'That it needs a snapshot',
               detail: 'Entries are missing.',
-              wrong: {
-                misconception: 'A server without an entry lacks what the entry has done.',
-                because: 'S3 lacks nothing: the results of entries 3 and 4 are in its snapshot.',
-              },
+              misconception: 'A server without an entry lacks what the entry has done.',
+              because: 'S3 lacks nothing: the results of entries 3 and 4 are in its snapshot.',
             },
           ],
         },
         hint: 'Does S3 lack anything that these entries have brought about?',
         until: 's1-knows',
-        observe: {
-          ask: 'What is S1’s commitIndex now?',
-          options: [{ text: '4.' }, { text: '5.', right: true }],
+        observation: {
+          text: 'What is S1’s commitIndex now?',
+          answers: [{ text: '4.' }, { text: '5.', right: true }],
         },
         because:
           'What a snapshot covers is committed, so it matches. S3 has entry 5 as well, so S1 advances commitIndex to 5.',

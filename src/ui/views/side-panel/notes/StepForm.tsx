@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import type { ScenarioAnswer, ScenarioQuestion } from '../../../../formats/scenario/types.ts';
 import { useCopy } from '../../../hooks/use-copy.ts';
 import { useShareLink } from '../../../hooks/use-share-link.ts';
 import { Button } from '../../../kit/controls/index.ts';
@@ -9,15 +10,12 @@ import { NoteField } from './NoteField.tsx';
 import styles from './NotesTab.module.css';
 import { notesText } from './text.ts';
 
-type Question = NonNullable<StoryStep['question']>;
-type Answer = Question['answers'][number];
-
 /** What is said at a moment and, of a question, what there is to choose from. Every change is kept at once. */
 export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: number }) {
   const { note, question } = step;
-  const ask = (changes: Partial<Question>) =>
+  const ask = (changes: Partial<ScenarioQuestion>) =>
     question && actions.changeStep(at, { question: { ...question, ...changes } });
-  const answer = (which: number, changes: Partial<Answer>) =>
+  const answer = (which: number, changes: Partial<ScenarioAnswer>) =>
     question && ask({ answers: question.answers.map((one, i) => (i === which ? { ...one, ...changes } : one)) });
   // Whoever has just begun one wants to write it.
   const [isNew] = useState(note === '' && (question === null || question.text === ''));

@@ -1,0 +1,16 @@
+import type { MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
+import type { ClaimId } from '../../model-checker/claims/index.ts';
+import type { LessonRunSource, RunMarker } from '../lessons/types.ts';
+
+/** One fact that the quiz asks about, in several variants so that a review doesn't repeat the same question. */
+export interface QuizItem {
+  /** Such as "q07". It is stored with the reader's answers. */
+  readonly id: string;
+  readonly forms: readonly [MultipleChoiceQuestion, MultipleChoiceQuestion, ...MultipleChoiceQuestion[]];
+  /** Most people get it wrong, so it is asked three times. */
+  readonly hard?: true;
+  /** The moment of a run that proves the answer. */
+  readonly proof: { readonly run: LessonRunSource; readonly at: RunMarker };
+  /** What its text claims about all runs of Raft. */
+  readonly claims?: readonly ClaimId[];
+}

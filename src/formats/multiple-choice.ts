@@ -1,0 +1,51 @@
+/** The multiple-choice question that scenario files, links, lessons and the quiz share, and how an answer is graded. */
+
+export interface MultipleChoiceQuestion {
+  readonly text: string;
+  /** At least one is right, unless the author withholds the solution, as a link for students does. */
+  readonly answers: readonly AnswerOption[];
+}
+
+export interface AnswerOption {
+  readonly text: string;
+  /** A second, smaller line with the reasoning behind the option. */
+  readonly detail?: string;
+  /** False if omitted. */
+  readonly right?: boolean;
+  /** Why this option is right or wrong. */
+  readonly because?: string;
+  /** For a wrong option: what a reader who chooses it believes. */
+  readonly misconception?: string;
+  /** For a wrong option: the label of the scenario step that disproves it. */
+  readonly proof?: string;
+}
+
+export interface WrongAnswerFeedback {
+  /** What a reader who gives this answer believes: "The servers compare the candidates." */
+  readonly misconception: string;
+  /** Why the belief is false. */
+  readonly because: string;
+  /** The label of the scenario step that disproves it. Defaults to the step that decides the question. */
+  readonly proof?: string;
+}
+
+export interface AnswerGrade {
+  readonly right: boolean;
+  /** Null if the answer is right. */
+  readonly wrong: WrongAnswerFeedback | null;
+}
+
+type WithAnswers = Pick<MultipleChoiceQuestion, 'answers'>;
+
+export function gradeOption({ right = false, misconception = '', because = '', proof }: AnswerOption): AnswerGrade {
+  return { right, wrong: right ? null : { misconception, because, ...(proof !== undefined && { proof }) } };
+}
+
+export const correctOptions = ({ answers }: WithAnswers): readonly AnswerOption[] =>
+  answers.filter(({ right }) => right);
+
+/** Why the first right option is right; '' if the question doesn't say. */
+export const correctExplanation = (question: WithAnswers): string => correctOptions(question)[0]?.because ?? '';
+
+/** Both lines of an option as one text. Options can share their first line ("No") and differ only in the second. */
+export const optionText = ({ text, detail }: AnswerOption): string => (detail ? `${text}. ${detail}` : text);
