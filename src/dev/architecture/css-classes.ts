@@ -1,14 +1,14 @@
-/** A source that imports style sheets, and the sheets: paths from the top folder. */
-interface Text {
+/** A script or a style sheet. The path is relative to the repository. */
+interface TextFile {
   readonly path: string;
   readonly text: string;
 }
 
 /**
- * Classes that code names and no style sheet has, and those that a sheet has and no code names. A sheet that code looks up
- * by a value (`styles[kind]`) or hands on as a whole may have more than is named.
+ * Classes that are used but not defined, and classes that are defined but not used. The second check skips a style sheet that
+ * is indexed dynamically (`styles[kind]`) or passed on as a whole.
  */
-export function findMismatchedClasses(sources: readonly Text[], sheets: readonly Text[]): string[] {
+export function findMismatchedClasses(sources: readonly TextFile[], sheets: readonly TextFile[]): string[] {
   const named = new Map(sheets.map(({ path }) => [path, new Set<string>()]));
   const whole = new Set<string>();
   const missing = sources.flatMap(({ path, text }) =>
@@ -19,13 +19,15 @@ export function findMismatchedClasses(sources: readonly Text[], sheets: readonly
       if (new RegExp(`(?<![./\\w])${name}\\b(?!\\.\\w)`).test(rest)) whole.add(sheet);
       for (const one of classes) named.get(sheet)?.add(one);
       const has = classesOf(sheets.find((other) => other.path === sheet)?.text ?? '');
-      return classes.filter((one) => !has.has(one)).map((one) => `${path} names .${one}, which ${sheet} has not`);
+      return classes
+        .filter((one) => !has.has(one))
+        .map((one) => `${path} uses .${one}, which ${sheet} does not define`);
     }),
   );
   const unused = sheets.flatMap(({ path, text }) =>
     whole.has(path)
       ? []
-      : [...classesOf(text)].filter((one) => !named.get(path)!.has(one)).map((one) => `${path}: nobody uses .${one}`),
+      : [...classesOf(text)].filter((one) => !named.get(path)!.has(one)).map((one) => `${path}: .${one} is not used`),
   );
   return [...new Set(missing), ...unused];
 }

@@ -3,16 +3,15 @@ import ts from 'typescript';
 /** The functions of Math that every engine computes to the same bit: integers, and what IEEE 754 rounds exactly. */
 const exactMath = /^(abs|ceil|floor|round|trunc|min|max|sign|imul|clz32|fround|sqrt|[A-Z0-9_]+)$/;
 
-/** Names that bring time, chance, locale or the machine into a deterministic room. */
+/** Globals that depend on the real clock, randomness, the locale or the machine. */
 const impureNames =
   /^(Date|Intl|performance|crypto|globalThis|setTimeout|setInterval|setImmediate|queueMicrotask|requestAnimationFrame)$/;
 
 const localeMethods = /^(toLocale\w*|localeCompare)$/;
 
-const colours =
-  /(?<!url\()#([0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(rgba?|hsla?|hwb|lab|lch|oklab|oklch)\(/i;
+const colors = /(?<!url\()#([0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(rgba?|hsla?|hwb|lab|lch|oklab|oklch)\(/i;
 
-/** What breaks the promise of `raft` and `sim` that a run is the same in every engine, for ever. */
+/** Code that could make a run differ between machines or JavaScript engines. */
 export function findNondeterminism(path: string, source: ts.SourceFile): string[] {
   return everyNode(source, (node) => {
     if (ts.isPropertyAccessExpression(node)) {
@@ -26,9 +25,9 @@ export function findNondeterminism(path: string, source: ts.SourceFile): string[
     if (ts.isPropertyAccessExpression(node.parent) && node.parent.name === node) return undefined;
     if (ts.isPropertyAssignment(node.parent) && node.parent.name === node) return undefined;
     if (ts.isPropertySignature(node.parent)) return undefined;
-    if (node.text === 'Math') return ts.isPropertyAccessExpression(node.parent) ? undefined : 'Math taken apart';
+    if (node.text === 'Math') return ts.isPropertyAccessExpression(node.parent) ? undefined : 'destructuring Math';
     return impureNames.test(node.text) ? node.text : undefined;
-  }).map((what) => `${path}: ${what} does not belong in a deterministic room`);
+  }).map((what) => `${path}: ${what} is not deterministic`);
 }
 
 function isPowerOfVariables(node: ts.Node): boolean {
@@ -39,7 +38,7 @@ function isPowerOfVariables(node: ts.Node): boolean {
   );
 }
 
-/** Colours belong to the tokens of `design`: TypeScript says what a thing is, the style sheet how it looks. */
+/** Colors in scripts. They belong in the design tokens, so that both themes work. */
 export function findColorLiterals(path: string, source: ts.SourceFile): string[] {
   return everyNode(source, (node) => {
     if (ts.isJsxAttribute(node)) {
@@ -48,28 +47,28 @@ export function findColorLiterals(path: string, source: ts.SourceFile): string[]
       return named && value !== 'none' ? value : undefined;
     }
     const isText = ts.isStringLiteralLike(node) || ts.isTemplateHead(node) || ts.isTemplateMiddleOrTemplateTail(node);
-    return isText ? colours.exec(node.text)?.[0] : undefined;
-  }).map((what) => `${path}: the colour ${what} belongs in a token of src/design`);
+    return isText ? colors.exec(node.text)?.[0] : undefined;
+  }).map((what) => `${path}: the color ${what} belongs in a token in src/ui/kit`);
 }
 
-/** The same for the style sheets of other rooms: they take their colours from the tokens. */
+/** Colors in a style sheet, which should use the design tokens instead. */
 export function findStyleColors(path: string, css: string): string[] {
   const withoutComments = css.replace(/\/\*[^]*?\*\//g, '');
   const values = withoutComments.match(/(?<=:)[^:;{}]+(?=[;}])/g) ?? [];
   return values.flatMap((value) => {
-    const colour = colours.exec(value)?.[0];
-    return colour ? [`${path}: the colour ${colour} belongs in a token of src/design`] : [];
+    const color = colors.exec(value)?.[0];
+    return color ? [`${path}: the color ${color} belongs in a token in src/ui/kit`] : [];
   });
 }
 
-/** Words that say a text is unfinished, and places that exist on one machine alone. */
+/** Markers of unfinished work, and absolute paths that exist only on one machine. */
 export function findLeftovers(path: string, text: string): string[] {
   // Written so that this line does not find itself.
   const words = [...text.matchAll(/\bFIX[M]E\b|\bXX[X]\b|(?<![\w.])\/(?:work|root|tmp|home|Users)\//g)];
   return words.map(([word]) => `${path}: '${word}' does not belong here`);
 }
 
-/** A file beyond this many lines holds more than one idea. */
+/** A longer file almost always has more than one job. */
 export const MAX_LINES = 400;
 
 export function findLongFile(path: string, text: string): string[] {

@@ -1,0 +1,133 @@
+import { describe, expect, test } from 'vitest';
+import { findMismatchedClasses } from './css-classes.ts';
+import { findCrowdedFolders, findMisnamedFiles, MAX_FILES_PER_FOLDER } from './file-layout.ts';
+import { isTestFile } from './imports.ts';
+import {
+  findColorLiterals,
+  findLeftovers,
+  findLongFile,
+  findNondeterminism,
+  findStyleColors,
+  MAX_LINES,
+} from './source-rules.ts';
+import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
+
+describe('the source tree', () => {
+  const sources = sourceFiles.filter(({ path }) => !isTestFile(path));
+  const code = textFiles.filter(({ path }) => /\.(tsx?|mjs|css)$/.test(path));
+  const styleSheets = code.filter(({ path }) => path.endsWith('.css'));
+
+  test(`has at most ${MAX_FILES_PER_FOLDER} source files in a folder`, () =>
+    expect(findCrowdedFolders(code.map(({ path }) => path))).toEqual([]));
+
+  test('names components in PascalCase and everything else in kebab-case', () =>
+    expect(findMisnamedFiles(code.map(({ path }) => path))).toEqual([]));
+
+  test(`has at most ${MAX_LINES} lines in a source file`, () =>
+    expect(code.filter(({ path }) => !isTestFile(path)).flatMap(({ path, text }) => findLongFile(path, text))).toEqual(
+      [],
+    ));
+
+  test('is deterministic in raft, linearizability, sim and history', () => {
+    const deterministic = sources.filter(({ path }) => /^(raft|linearizability|sim|history)\//.test(path));
+    expect(deterministic).not.toEqual([]);
+    expect(deterministic.flatMap(({ path, source }) => findNondeterminism(path, source))).toEqual([]);
+  });
+
+  test('defines colors only in ui/kit', () => {
+    const outside = ({ path }: { path: string }) => !path.includes('ui/kit/');
+    expect(sources.filter(outside).flatMap(({ path, source }) => findColorLiterals(path, source))).toEqual([]);
+    expect(styleSheets.filter(outside).flatMap(({ path, text }) => findStyleColors(path, text))).toEqual([]);
+  });
+
+  test('uses exactly the classes that its CSS modules define', () => {
+    const scripts = code.filter(({ path }) => /\.tsx?$/.test(path) && !isTestFile(path));
+    const modules = styleSheets.filter(({ path }) => path.endsWith('.module.css'));
+    expect(modules).not.toEqual([]);
+    expect(findMismatchedClasses(scripts, modules)).toEqual([]);
+  });
+
+  test('has no markers of unfinished work and no paths from a developer machine', () =>
+    expect(textFiles.flatMap(({ path, text }) => findLeftovers(path, text))).toEqual([]));
+});
+
+describe('the layout checks', () => {
+  test('find a crowded folder, without counting tests or subfolders', () => {
+    const full = Array.from({ length: MAX_FILES_PER_FOLDER }, (_, i) => `a/${i}.ts`);
+    expect(findCrowdedFolders([...full, 'a/x.test.ts', 'a/b/x.ts'])).toEqual([]);
+    expect(findCrowdedFolders([...full, 'a/x.css'])).toHaveLength(1);
+  });
+
+  test('find misnamed files and folders', () => {
+    const misnamed = ['a/useSize.ts', 'a/Stage.ts', 'a/side_panel.tsx', 'sidePanel/a.ts'];
+    const wellNamed = ['a/use-size.ts', 'a/Stage.tsx', 'a/Stage.module.css', 'a/Stage.test.tsx', 'a/figure-8.test.ts'];
+    expect(findMisnamedFiles([...misnamed, ...wellNamed])).toEqual(misnamed);
+  });
+
+  test('find a file that is too long', () => {
+    expect(findLongFile('a.ts', 'x\n'.repeat(MAX_LINES + 1))).toHaveLength(1);
+    expect(findLongFile('a.ts', 'x\n'.repeat(MAX_LINES))).toEqual([]);
+  });
+});
+
+describe('the determinism check', () => {
+  const check = (text: string) => findNondeterminism('sim/a.ts', parseSource('sim/a.ts', text));
+
+  test.each([
+    'const x = Math.random();',
+    'const x = Math.pow(2, y);',
+    'const x = y ** 0.5;',
+    'const { sin } = Math;',
+    'const x = new Date();',
+    'const x = performance.now();',
+    'setTimeout(f, 1);',
+    'const x = n.toLocaleString();',
+    'names.sort((a, b) => a.localeCompare(b));',
+    'new Intl.NumberFormat();',
+  ])('rejects %s', (text) => expect(check(text)).toHaveLength(1));
+
+  test.each(['Math.floor(2 ** 32 * Math.max(a, Math.PI));', '// no Date, no Math.random', 'const t = a.performance;'])(
+    'accepts %s',
+    (text) => expect(check(text)).toEqual([]),
+  );
+});
+
+describe('the color checks', () => {
+  const check = (text: string) => findColorLiterals('A.tsx', parseSource('A.tsx', text));
+
+  test.each([
+    `const c = '#10202b';`,
+    'const c = `1px solid #fff ${x}`;',
+    `const c = 'rgb(0 0 0)';`,
+    `const c = 'hsla(1, 2%, 3%)';`,
+    '<path fill="red" />',
+    '<path stroke="#123456" />',
+  ])('reject %s', (text) => expect(check(text)).toHaveLength(1));
+
+  test.each([
+    `'#figure-8'`,
+    `'url(#abc)'`,
+    '<path fill="none" stroke="var(--ink)" />',
+    '/* #fff */',
+    '<a href="#x" />',
+  ])('accept %s', (text) => expect(check(text)).toEqual([]));
+
+  test('find colors in a style sheet, but not in an id or a comment', () => {
+    expect(findStyleColors('a.css', '#abc { /* #fff */ color: var(--ink); }')).toEqual([]);
+    expect(findStyleColors('a.css', '.a { color: #fff; border: 1px solid rgb(0 0 0 / 0.5) }')).toHaveLength(2);
+  });
+});
+
+test('the leftover check finds markers of unfinished work and absolute paths', () => {
+  expect(findLeftovers('a.ts', ['// FIX', 'ME later'].join(''))).toHaveLength(1);
+  expect(findLeftovers('a.ts', ["open('", 'tmp', "a')"].join('/'))).toHaveLength(1);
+  expect(findLeftovers('a.ts', "import './work/a.ts'; fixme")).toEqual([]);
+});
+
+test('the class check finds a class that is not defined and one that is not used', () => {
+  const sheet = { path: 'src/a/A.module.css', text: '/* .old */ .box { margin: 0.5em } .title:hover {}' };
+  const source = (text: string) => [{ path: 'src/a/A.tsx', text: `import styles from './A.module.css'; ${text}` }];
+  expect(findMismatchedClasses(source('styles.box; styles.title;'), [sheet])).toEqual([]);
+  expect(findMismatchedClasses(source('styles.box; styles.titel;'), [sheet])).toHaveLength(2);
+  expect(findMismatchedClasses(source('styles[kind]'), [sheet])).toEqual([]);
+});

@@ -1,0 +1,56 @@
+/** Finds import cycles between files and between folders. Tests and their helpers are ignored. */
+import { isTestFile, type SourceImport } from './imports.ts';
+
+/** For each node, the nodes that it imports, each with one import that shows it. */
+type ImportGraph = Map<string, Map<string, SourceImport>>;
+
+/** Cycles between files that exist at run time. Type imports don't count. */
+export function findFileCycles(imports: readonly SourceImport[]): string[] {
+  const graph: ImportGraph = new Map();
+  for (const anImport of betweenSources(imports)) {
+    if (!anImport.typeOnly) addEdge(graph, anImport.from, anImport.to, anImport);
+  }
+  return describeCycles(graph, [...graph.keys()]);
+}
+
+/**
+ * Cycles that pass through a folder, at any depth. Type imports count. An import is an edge between two siblings (files or
+ * folders) in the innermost folder that contains both files, so `a/x.ts -> types.ts -> a/y.ts` is a cycle through `a/`.
+ */
+export function findFolderCycles(imports: readonly SourceImport[]): string[] {
+  const graph: ImportGraph = new Map();
+  for (const anImport of betweenSources(imports)) {
+    const [from, to] = [anImport.from.split(/(?<=\/)/), anImport.to.split(/(?<=\/)/)];
+    const depth = from.findIndex((segment, i) => segment !== to[i]) + 1;
+    addEdge(graph, from.slice(0, depth).join(''), to.slice(0, depth).join(''), anImport);
+  }
+  const folders = [...graph.keys()].filter((node) => node.endsWith('/'));
+  return describeCycles(graph, folders);
+}
+
+const betweenSources = (imports: readonly SourceImport[]): SourceImport[] =>
+  imports.filter(({ from, isPackage }) => !isPackage && !isTestFile(from));
+
+function addEdge(graph: ImportGraph, from: string, to: string, anImport: SourceImport): void {
+  graph.set(from, (graph.get(from) ?? new Map()).set(to, anImport));
+}
+
+/** The shortest cycle through each of `starts`. A cycle is reported once, as the imports that form it. */
+function describeCycles(graph: ImportGraph, starts: readonly string[]): string[] {
+  const cycles = starts
+    .map((start) => shortestCycle(graph, start).map(({ from, to }) => `${from} -> ${to}`))
+    .filter((cycle) => cycle.length > 0);
+  return [...new Set(cycles.map((cycle) => cycle.toSorted().join(', ')))];
+}
+
+function shortestCycle(graph: ImportGraph, start: string): readonly SourceImport[] {
+  // A Map iterates over entries that are added during the loop, which makes this a breadth-first search.
+  const paths = new Map<string, readonly SourceImport[]>([[start, []]]);
+  for (const [node, path] of paths) {
+    for (const [next, anImport] of graph.get(node) ?? []) {
+      if (next === start) return [...path, anImport];
+      if (!paths.has(next)) paths.set(next, [...path, anImport]);
+    }
+  }
+  return [];
+}

@@ -1,0 +1,83 @@
+import { describe, expect, test } from 'vitest';
+import { findFileCycles, findFolderCycles } from './cycles.ts';
+import { isTestFile, readImports } from './imports.ts';
+import { findForbiddenImports, layerOf, LAYERS } from './layers.ts';
+import { parseSource, sourceFiles } from './testing/repository.ts';
+
+describe('the source tree', () => {
+  const imports = sourceFiles.flatMap(({ path, source }) => readImports(path, source));
+
+  test('has every file in a layer, and files in every layer', () => {
+    const layers = sourceFiles.filter(({ path }) => !isTestFile(path)).map(({ path }) => layerOf(path) ?? path);
+    expect(new Set(layers)).toEqual(new Set(LAYERS));
+  });
+
+  test('imports only from lower layers', () => expect(findForbiddenImports(imports)).toEqual([]));
+
+  test('has no cycle between folders, counting type imports', () => expect(findFolderCycles(imports)).toEqual([]));
+
+  test('has no cycle between files at run time', () => expect(findFileCycles(imports)).toEqual([]));
+});
+
+const importsIn = (files: Record<string, string>) =>
+  Object.entries(files).flatMap(([path, text]) => readImports(path, parseSource(path, text)));
+
+describe('the layer check', () => {
+  test.each([
+    ['a higher layer', 'raft/step.ts', `import { x } from '../sim/world.ts';`],
+    ['a type from a higher layer', 'sim/world.ts', `import type { X } from '../history/types.ts';`],
+    ['a higher layer from a subfolder', 'sim/faults/crash.ts', `import { x } from '../../workers/handler.ts';`],
+    ['a higher layer of the UI', 'ui/store/a.ts', `import { x } from '../components/B.tsx';`],
+    ['a re-export of a higher layer', 'sim/index.ts', `export * from '../workers/protocol.ts';`],
+    ['a dynamic import of a higher layer', 'sim/a.ts', `const x = await import('../ui/views/stage/Stage.tsx');`],
+    ['an import type of a higher layer', 'sim/a.ts', `type X = import('../ui/store/types.ts').X;`],
+    ['a worker from a higher layer', 'sim/a.ts', `new Worker(new URL('../workers/entry.ts', import.meta.url));`],
+    ['a side effect of a higher layer', 'raft/a.ts', `import '../ui/app/main.tsx';`],
+    ['simulation code in a view', 'ui/views/A.tsx', `import { step } from '../../raft/step.ts';`],
+    ['simulation code among types in a view', 'ui/views/A.tsx', `import { type A, b } from '../../sim/types.ts';`],
+    ['a package in the protocol', 'raft/a.ts', `import * as v from 'valibot';`],
+    ['React in a worker', 'workers/a.ts', `import { useState } from 'react';`],
+    ['a test helper in source code', 'sim/a.ts', `import { x } from './testing/runs.ts';`],
+    ['another view', 'ui/views/stage/A.tsx', `import { B } from '../logs/B.tsx';`],
+    ['a file in no layer', 'utils/a.ts', `import { x } from '../raft/step.ts';`],
+  ])('rejects %s', (_, path, text) => expect(findForbiddenImports(importsIn({ [path]: text }))).toHaveLength(1));
+
+  test.each([
+    ['a lower layer', 'sim/world.ts', `import { step } from '../raft/step.ts';`],
+    ['the same layer', 'sim/faults/crash.ts', `import { x } from '../world.ts';`],
+    ['simulation types in a view', 'ui/views/A.tsx', `import type { Server } from '../../raft/types.ts';`],
+    ['inline simulation types in a view', 'ui/views/A.tsx', `import { type Server } from '../../raft/types.ts';`],
+    ['a nested view', 'ui/views/phone/A.tsx', `import { B } from '../side-panel/B.tsx';`],
+    ['a higher layer in a test', 'sim/a.test.ts', `import { x } from '../history/index.ts';`],
+    ['a package in a test', 'raft/a.test.ts', `import fc from 'fast-check';`],
+    ['package.json in a script', 'dev/a.ts', `new URL('../../package.json', import.meta.url);`],
+    ['an import in a comment', 'raft/a.ts', `// import { x } from '../sim/world.ts';`],
+  ])('accepts %s', (_, path, text) => expect(findForbiddenImports(importsIn({ [path]: text }))).toEqual([]));
+});
+
+describe('the cycle checks', () => {
+  test('find a cycle between files through a re-export and a dynamic import', () => {
+    const files = { 'a.ts': `import './b.ts';`, 'b.ts': `export * from './c.ts';`, 'c.ts': `await import('./b.ts');` };
+    expect(findFileCycles(importsIn(files))).toEqual(['b.ts -> c.ts, c.ts -> b.ts']);
+  });
+
+  test('accept a type cycle between files of one folder', () => {
+    const imports = importsIn({ 'x/a.ts': `import './b.ts';`, 'x/b.ts': `import type { A } from './a.ts';` });
+    expect([...findFileCycles(imports), ...findFolderCycles(imports)]).toEqual([]);
+  });
+
+  test('find a type cycle between two subfolders, although no files form a cycle', () => {
+    const files = { 'x/a/1.ts': `import '../b/1.ts';`, 'x/b/2.ts': `import type { A } from '../a/2.ts';` };
+    expect(findFolderCycles(importsIn(files))).toEqual(['x/a/1.ts -> x/b/1.ts, x/b/2.ts -> x/a/2.ts']);
+  });
+
+  test('find a cycle between a subfolder and a file next to it', () => {
+    const files = { 'x/a/1.ts': `import '../types.ts';`, 'x/types.ts': `import './a/2.ts';` };
+    expect(findFolderCycles(importsIn(files))).toHaveLength(1);
+  });
+
+  test('accept a subfolder that uses one file next to it and is used by another', () => {
+    const files = { 'x/a/1.ts': `import '../types.ts';`, 'x/index.ts': `import './a/1.ts';` };
+    expect(findFolderCycles(importsIn(files))).toEqual([]);
+  });
+});

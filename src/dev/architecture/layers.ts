@@ -1,0 +1,88 @@
+/** Which folder may import from which. docs/architecture.md explains the layers. */
+import { isTestFile, type SourceImport } from './imports.ts';
+
+/** Lowest first. A layer imports only from the layers before it. */
+export const LAYERS: readonly string[] = [
+  'raft',
+  'linearizability',
+  'sim',
+  'history',
+  'narration',
+  'formats',
+  'model-checker',
+  'content',
+  'workers',
+  'ui/kit',
+  'ui/geometry',
+  'ui/store',
+  'ui/hooks',
+  'ui/components',
+  'ui/views',
+  'ui/app',
+  'cli',
+  'dev',
+];
+
+/** The packages that a layer may import. A layer without an entry may import any. */
+const ALLOWED_PACKAGES: Readonly<Record<string, RegExp>> = {
+  raft: /^$/,
+  linearizability: /^$/,
+  sim: /^$/,
+  history: /^$/,
+  narration: /^$/,
+  workers: /^(?!react|zustand|d3|@base-ui)/,
+  'ui/geometry': /^d3(-|$)/,
+};
+
+/** The simulation runs in a worker. These layers only draw it, so they import its types but never its code. */
+const DRAWING_LAYERS = ['ui/hooks', 'ui/components', 'ui/views'];
+const SIMULATION_LAYERS = ['raft', 'sim', 'history'];
+
+/** The views that contain other views. Anything else that two views share belongs in `ui/components`. */
+const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
+  branches: ['dialogs'],
+  dialogs: ['side-panel'],
+  headline: ['spacetime'],
+  'lesson-player': ['side-panel'],
+  library: ['editor'],
+  phone: ['scenario', 'side-panel'],
+  projector: ['lesson-player', 'side-panel'],
+  share: ['print'],
+  stage: ['scenario'],
+  timeline: ['branches'],
+};
+
+export const layerOf = (path: string): string | undefined => LAYERS.find((layer) => path.startsWith(`${layer}/`));
+
+/** One message for each import that breaks a layering rule. Tests and their helpers may import anything. */
+export function findForbiddenImports(imports: readonly SourceImport[]): string[] {
+  return imports
+    .filter(({ from }) => !isTestFile(from))
+    .flatMap((anImport) => {
+      const problem = checkImport(anImport);
+      return problem === undefined ? [] : [`${anImport.from} imports ${anImport.to}: ${problem}`];
+    });
+}
+
+function checkImport({ from, to, isPackage, typeOnly }: SourceImport): string | undefined {
+  const importer = layerOf(from);
+  if (importer === undefined) return 'the importing file is in no layer';
+  if (isPackage)
+    return (ALLOWED_PACKAGES[importer] ?? /./).test(to) ? undefined : `${importer} may not use this package`;
+  // Development scripts are the top layer, and they also read files such as package.json.
+  if (importer === 'dev') return undefined;
+  if (isTestFile(to)) return 'only tests may import test helpers';
+
+  const imported = layerOf(to);
+  if (imported === undefined) return 'the imported file is in no layer';
+  if (LAYERS.indexOf(imported) > LAYERS.indexOf(importer)) return `${imported} is a higher layer than ${importer}`;
+  if (DRAWING_LAYERS.includes(importer) && SIMULATION_LAYERS.includes(imported) && !typeOnly)
+    return `${importer} may import only types from ${imported}`;
+
+  const [outer, inner] = [viewOf(from), viewOf(to)];
+  if (outer && inner && outer !== inner && !NESTED_VIEWS[outer]?.includes(inner))
+    return 'code that two views share belongs in ui/components';
+  return undefined;
+}
+
+const viewOf = (path: string): string | undefined => /^ui\/views\/([^/]+)\//.exec(path)?.[1];
