@@ -9,6 +9,7 @@ import { type TestStore, startTestStore } from '../store/testing/test-store.ts';
 import { createFakeModelCheckerWorkers } from '../store/testing/model-checker-workers.ts';
 import second from './testing/releases/9dcba91c.json?raw';
 import first from './testing/releases/c5dc288.json?raw';
+import { loadScenarioText } from '../store/scenarios/library.ts';
 
 /** Everything that one release stored after a session that used each feature. No release uses IndexedDB or cookies. */
 interface Release {
@@ -45,9 +46,9 @@ const CHECKS: Readonly<Record<string, Check>> = {
     for (const { question } of progress.answers) expect([...steps, ...questions]).toContain(question);
     expect(playlists.map(({ id }) => id)).toContain(progress.plan);
   },
-  async done({ scenarios, state }, text) {
+  async done({ state }, text) {
     expect(state().done).toEqual(JSON.parse(text));
-    for (const name of state().done) expect(await scenarios.runOf(name)).not.toBeNull();
+    for (const name of state().done) expect(await loadScenarioText(name)).not.toBeNull();
   },
   async scenarios({ actions }, text) {
     const saved = await actions.fetchSaved();
@@ -63,7 +64,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     expect(state().hint).toBe('none');
   },
   async scores(scene, text) {
-    const game = createGame(scene, createFakeModelCheckerWorkers().start);
+    const game = createGame(scene.storage, createFakeModelCheckerWorkers().start);
     await game.enter();
     const { scores, levels } = game.useGame.getState();
     game.leave();

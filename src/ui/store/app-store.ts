@@ -1,100 +1,205 @@
-/** Puts the store together out of its parts, around whatever environment it is given. */
+/** Builds the store from its slices, lowest first. A slice receives only slices that were created before it. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import { createUrlSync } from './links/url-sync.ts';
+import { type BookmarkActions, createBookmarks } from './commands/bookmarks.ts';
+import { type BranchActions, createBranches } from './commands/branches.ts';
+import { type CommandActions, createCommands } from './commands/commands.ts';
+import { type AnnouncerActions, createAnnouncer } from './commentary/announcer.ts';
+import { createEventList, type EventListActions } from './commentary/event-list.ts';
+import { createHint, type HintActions } from './commentary/hint.ts';
 import type { StoreEnvironment } from './environment.ts';
-import { createLessons } from './lessons/lessons.ts';
-import { loadProgress } from './lessons/progress.ts';
-import type { Parts } from './parts.ts';
-import { createPresentation } from './presentation/presentation.ts';
-import { createBookmarks } from './commands/bookmarks.ts';
-import { createBranches } from './commands/branches.ts';
-import { createCommands } from './commands/commands.ts';
-import { createEventList } from './commentary/event-list.ts';
-import { createFramePublisher } from './run/frames.ts';
-import { createQueries } from './run/queries.ts';
-import { createRuns } from './lifecycle/runs.ts';
-import { createWorkerSession } from './run/session.ts';
-import { loadCompletedScenarios } from './scenarios/completion.ts';
-import { createScenarios } from './scenarios/scenarios.ts';
-import { createStoryEditor } from './scenarios/story-editor.ts';
-import { createSharing } from './sharing/sharing.ts';
-import { initialState, type State } from './state.ts';
-import { persistPreferences } from './preferences.ts';
+import { createLessonPlayer, type LessonActions } from './lessons/lesson-player.ts';
+import { createProgressTracker } from './lessons/progress.ts';
+import { createQuiz, type QuizActions } from './lessons/quiz.ts';
+import { createLessonPolicy } from './lessons/restrictions.ts';
+import { createSyllabus, type SyllabusActions } from './lessons/syllabus.ts';
 import { createAutosave } from './lifecycle/autosave.ts';
+import { type CrashRecoveryActions, createCrashRecovery } from './lifecycle/crash-recovery.ts';
+import { createPreviousRun } from './lifecycle/previous-run.ts';
 import { createRunCapture } from './lifecycle/run-capture.ts';
-import { createSavedScenarios } from './storage/saved-scenarios.ts';
-import { createDeviceStorage } from './storage/device-storage.ts';
-import { createPlayer } from './playback/player.ts';
-import { createPlayback } from './playback/playback.ts';
-import { createSearch } from './playback/search.ts';
-import { createLiveState } from './playback/state.ts';
-import { createSeek } from './playback/seek.ts';
-import { createHint } from './commentary/hint.ts';
-import { createAnnouncer } from './commentary/announcer.ts';
-import { createNotices } from './notices/notices.ts';
-import { createView } from './view/view.ts';
+import { createRuns, type RunActions, type Runs } from './lifecycle/runs.ts';
+import { createLinkResolver } from './links/link-target.ts';
+import { createRunHashWriter } from './links/link-writer.ts';
+import { createUrlSync } from './links/url-sync.ts';
+import { createNotices, type NoticeActions } from './notices/notices.ts';
+import { createPages, type PageActions } from './playback/pages.ts';
+import { createPlayback, type PlaybackActions } from './playback/playback.ts';
+import { createPlayer, type Player } from './playback/player.ts';
+import { createSearch, type SearchActions } from './playback/search.ts';
+import { createSeek, type SeekActions } from './playback/seek.ts';
+import { persistPreferences } from './preferences.ts';
+import { createPresentation, type PresentationActions } from './presentation/presentation.ts';
+import { createFramePublisher } from './run/frames.ts';
+import { createLiveState, type WritableLiveState } from './run/live.ts';
+import { expireNoticesOnJump } from './run/notice-expiry.ts';
+import { createQueries, type QueryActions } from './run/queries.ts';
+import { createWorkerSession, type WorkerSession } from './run/session.ts';
+import { loadCompletedScenarios } from './scenarios/completion.ts';
+import { createScenarios, type ScenarioActions } from './scenarios/scenarios.ts';
+import { createStoryEditor, type StoryEditorActions } from './scenarios/story-editor.ts';
+import { createSharing, type SharingActions } from './sharing/sharing.ts';
+import { initialState, type State } from './state.ts';
+import { createDeviceStorage, type DeviceStorage } from './storage/device-storage.ts';
+import { createSavedScenarios, type SavedScenarioActions } from './storage/saved-scenarios.ts';
+import { createView, type ViewActions } from './view/view.ts';
 
-export interface AppStore extends Parts {
+/** Everything that views can do. */
+export interface Actions
+  extends
+    NoticeActions,
+    SavedScenarioActions,
+    ViewActions,
+    QueryActions,
+    SearchActions,
+    PlaybackActions,
+    SeekActions,
+    PageActions,
+    AnnouncerActions,
+    EventListActions,
+    HintActions,
+    RunActions,
+    CrashRecoveryActions,
+    CommandActions,
+    BranchActions,
+    BookmarkActions,
+    ScenarioActions,
+    StoryEditorActions,
+    LessonActions,
+    QuizActions,
+    SyllabusActions,
+    SharingActions,
+    PresentationActions {}
+
+export interface AppStore {
   readonly store: UseBoundStore<StoreApi<State>>;
-  /** Once, when the page is there: reads what is stored, starts the worker and the run. */
+  readonly live: WritableLiveState;
+  readonly actions: Actions;
+  /** Call once: reads the stored data, starts the worker and opens the run in the URL. */
   start(): void;
+
+  // For the model checker's stores, which are created when their page loads, and for tests. Views don't use these.
+  readonly storage: DeviceStorage;
+  readonly session: WorkerSession;
+  readonly player: Player;
+  readonly runs: Runs;
 }
 
 export function createAppStore(environment: StoreEnvironment): AppStore {
   const store = create<State>()(() => ({ ...initialState }));
-  const parts = { environment, store, live: createLiveState() } as AppStore;
+  const policy = createLessonPolicy(store.getState);
 
-  const runs = createRuns(parts);
-  const events = createEventList(parts);
-  const viewing = createView(parts);
-  const scenarios = createScenarios(parts);
-  const lessons = createLessons(parts);
+  // Notices, storage and view
+  const notices = createNotices(store);
+  const storage = createDeviceStorage({ environment, notices });
+  const savedScenarios = createSavedScenarios(environment.storage);
+  const view = createView(store);
 
-  return Object.assign(parts, {
-    notices: createNotices(parts),
-    storage: createDeviceStorage(parts),
-    session: createWorkerSession(parts),
-    frames: createFramePublisher(parts),
-    events,
+  // Run
+  const live = createLiveState();
+  const session = createWorkerSession({ store, environment, notices });
+  const frames = createFramePublisher({ store, environment, live, notices, session });
+  const queries = createQueries({ store, session });
+  expireNoticesOnJump(store, notices);
+
+  // Playback
+  const player = createPlayer({ store, environment, live, view, session, frames, policy });
+  const search = createSearch({ store, notices, player });
+  const playback = createPlayback({ store, notices, player, search });
+  const seek = createSeek({ store, notices, player, search });
+  const pages = createPages({ store, player });
+
+  // Commentary
+  const announcer = createAnnouncer({ store, environment, frames });
+  const eventList = createEventList({ store, live, session, frames, player });
+  const hint = createHint({ store, storage, player });
+
+  // Lifecycle
+  const capture = createRunCapture({ store, session, policy });
+  const previousRun = createPreviousRun({ store, environment, storage });
+  const runs = createRuns({ store, environment, notices, session, frames, player, capture, previousRun, policy });
+  const autosave = createAutosave({ store, environment, player, capture, previousRun, runs });
+  const crashRecovery = createCrashRecovery({ store, live, notices, session, player, capture });
+
+  // Commands
+  const commands = createCommands({ store, notices, view, session, search, eventList, hint, policy });
+  const branchActions = createBranches({ store, notices, player, search, runs, policy });
+  const bookmarks = createBookmarks({ store, seek, branchActions });
+
+  // Scenarios
+  const scenarios = createScenarios({ store, environment, notices, storage, session, runs, policy });
+  const storyEditor = createStoryEditor({ store, notices, playback });
+
+  // Lessons
+  const progress = createProgressTracker({ store, storage });
+  const lessons = createLessonPlayer({
+    store,
+    notices,
+    player,
+    seek,
+    capture,
     runs,
-    runStorage: createRunCapture(parts),
-    reload: createAutosave(parts),
-    player: createPlayer(parts),
-    viewing,
-    narration: createAnnouncer(parts),
-    hint: createHint(parts),
+    branchActions,
     scenarios,
-    lessons,
-    address: createUrlSync(parts),
-    actions: {
-      ...createPlayback(parts),
-      ...createSeek(parts),
-      ...createSearch(parts),
-      ...createCommands(parts),
-      ...createBranches(parts),
-      ...createBookmarks(parts),
-      ...createQueries(parts),
-      ...createSavedScenarios(environment.storage),
-      ...createStoryEditor(parts),
-      ...createSharing(parts),
-      ...createPresentation(parts),
-      ...runs,
-      ...events,
-      ...viewing,
-      ...scenarios,
-      ...lessons,
-    },
-    start: () => start(parts),
+    progress,
   });
-}
+  const quiz = createQuiz({ store, notices, pages, runs, scenarios, progress });
+  const syllabusActions = createSyllabus({ store, notices, progress });
 
-function start(parts: Parts): void {
-  const { environment, store, player, reload } = parts;
-  store.setState({ reducedMotion: environment.prefersReducedMotion(), embedded: environment.embedded() });
-  for (const load of [persistPreferences, loadCompletedScenarios, loadProgress]) load(parts);
-  reload.recall();
-  environment.onLeave(reload.save);
-  environment.onVisibilityChange(() => (environment.hidden() ? reload.save() : player.wake()));
-  parts.actions.presentAgain();
-  parts.address.begin();
+  // Links, sharing and presentation
+  const resolveLink = createLinkResolver({ store, environment, pages, previousRun, scenarios, lessons });
+  const writeRunHash = createRunHashWriter({ queries, scenarios });
+  const urlSync = createUrlSync({ store, environment, notices, capture, runs, resolveLink, writeRunHash });
+  const sharing = createSharing({ store, environment, storage, session, capture, writeRunHash });
+  const presentation = createPresentation({
+    store,
+    environment,
+    search,
+    capture,
+    runs,
+    lessonActions: lessons.actions,
+    syllabusActions,
+  });
+
+  const actions: Actions = {
+    ...notices.actions,
+    ...savedScenarios,
+    ...view.actions,
+    ...queries,
+    ...search,
+    ...playback,
+    ...seek,
+    ...pages,
+    ...announcer,
+    ...eventList.actions,
+    ...hint,
+    ...runs.actions,
+    ...crashRecovery,
+    ...commands,
+    ...branchActions,
+    ...bookmarks,
+    ...scenarios.actions,
+    ...storyEditor,
+    ...lessons.actions,
+    ...quiz,
+    ...syllabusActions,
+    ...sharing,
+    ...presentation.actions,
+  };
+
+  function start(): void {
+    store.setState({ reducedMotion: environment.prefersReducedMotion(), embedded: environment.embedded() });
+    persistPreferences(store, storage);
+    loadCompletedScenarios({ store, storage });
+    progress.load();
+    previousRun.load();
+    environment.onLeave(autosave.save);
+    environment.onVisibilityChange(() => {
+      progress.load();
+      if (environment.hidden()) autosave.save();
+      else player.wake();
+    });
+    presentation.restore();
+    urlSync.begin();
+  }
+
+  return { store, live, actions, start, storage, session, player, runs };
 }

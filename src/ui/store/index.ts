@@ -1,12 +1,13 @@
-/** The door of the store: one zustand store, the live values of the animation loop, the actions, the catalog for the views. */
-import { createAppStore } from './app-store.ts';
-import { browserEnvironment } from './browser-environment.ts';
-import type { Parts } from './parts.ts';
+/** The store's entry point for views: the state, the actions, selectors, and the types that they use. */
+import { appStore } from './instance.ts';
 
 export { whyNoCommand } from './lessons/restrictions.ts';
 export type * from './lessons/state.ts';
-export type { Syllabus } from './lessons/lessons.ts';
-export type { Actions } from './parts.ts';
+export type { Syllabus } from './lessons/syllabus.ts';
+export type { Actions } from './app-store.ts';
+export type * from './commentary/state.ts';
+export type * from './notices/state.ts';
+export type { LiveState } from './run/live.ts';
 export type * from './run/state.ts';
 export type * from './scenarios/state.ts';
 export {
@@ -15,20 +16,19 @@ export {
   countUserCommands,
   getCurrentStep,
   countEventsSharedWithScenario,
-  type StoryStep,
   getScenarioBranch,
 } from './run/story.ts';
 export { whyQuestionIncomplete } from './scenarios/story-editor.ts';
-export { isLocalUrl, type LinkStart, type ShareLink } from './sharing/sharing.ts';
+export { isLocalUrl, type ShareLink } from './sharing/sharing.ts';
+export type { LinkStart } from './links/link-writer.ts';
 export { hasShareableQuestion } from './links/shared-story.ts';
 export type { State } from './state.ts';
 export type { SavedScenario } from './storage/saved-scenarios.ts';
-export { isManualClockIdle } from './playback/playback.ts';
+export { isManualClockIdle } from './run/position.ts';
 export {
   MANUAL_SPEEDS,
   type KeyEventKind,
   KEY_EVENT_KINDS,
-  type LiveState,
   type SpeedMode,
   type TimeSearch,
   SPEEDS,
@@ -47,7 +47,7 @@ export {
   presetOf,
   protectsLeader,
 } from './catalog.ts';
-export type { TextProblem } from '../../formats/scenario/index.ts';
+export type { StoryStep, TextProblem } from '../../formats/scenario/index.ts';
 export type {
   ClientOperationState,
   EventDetail,
@@ -80,14 +80,10 @@ export type {
   TimelineConfiguration,
 } from '../../history/index.ts';
 
-const assembled = createAppStore(browserEnvironment);
-
-/** For the parts of the store that are loaded with their page, never for views. */
-export const parts: Parts = assembled;
 /** Subscribe with a selector that returns the least. */
-export const useStore = assembled.store;
+export const useStore = appStore.store;
 /** Read by the animation loop only, never by a component while rendering. */
-export const live = assembled.live;
-export const actions = assembled.actions;
+export const live = appStore.live;
+export const actions = appStore.actions;
 /** Once, by the app: reads what is stored and starts the worker with its run. */
-export const start = assembled.start;
+export const start = appStore.start;

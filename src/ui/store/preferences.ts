@@ -1,7 +1,8 @@
 /** What a reader set for this device; it outlives the run. */
-import type { Parts } from './parts.ts';
-import type { State } from './state.ts';
 import { KEY_EVENT_KINDS } from './playback/state.ts';
+import type { SliceStore } from './slice.ts';
+import type { State } from './state.ts';
+import type { DeviceStorage } from './storage/device-storage.ts';
 
 type Preferences = Pick<State, 'theme' | 'reducedMotion' | 'singleKeys' | 'verbosity' | 'interests' | 'dock'>;
 const KEY = 'preferences';
@@ -10,7 +11,7 @@ const KEY = 'preferences';
  * Puts the stored preferences into the state and stores every later change. Motion is stored only where it differs from
  * what the system asks for, so that a later change there is followed.
  */
-export function persistPreferences({ store, storage }: Pick<Parts, 'store' | 'storage'>): void {
+export function persistPreferences(store: SliceStore<Preferences>, storage: DeviceStorage): void {
   const { reducedMotion: asTheSystem } = store.getState();
   store.setState(storage.load(KEY, read) ?? {});
   let stored = pick(store.getState());
@@ -34,7 +35,7 @@ const valid: { readonly [K in keyof Preferences]: (value: unknown) => boolean } 
 };
 const keys = Object.keys(valid) as (keyof Preferences)[];
 
-function pick(state: State): Preferences {
+function pick(state: Preferences): Preferences {
   return {
     theme: state.theme,
     reducedMotion: state.reducedMotion,

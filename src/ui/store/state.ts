@@ -1,18 +1,34 @@
-/** What the page is looking at. Views read it through selectors and change it through the actions only. */
+/** The state of all slices, lowest first. Views read it through selectors and change it only through actions. */
+import { type CommentaryState, initialCommentaryState } from './commentary/state.ts';
 import { initialLessonState, type LessonState } from './lessons/state.ts';
+import { initialLifecycleState, type LifecycleState } from './lifecycle/state.ts';
+import { initialNoticeState, type NoticeState } from './notices/state.ts';
+import { initialPlaybackState, type PlaybackState } from './playback/state.ts';
 import { initialPresentationState, type PresentationState } from './presentation/state.ts';
 import { initialRunState, type RunState } from './run/state.ts';
 import { initialScenarioState, type ScenarioState } from './scenarios/state.ts';
-import { initialPlaybackState, type PlaybackState } from './playback/state.ts';
 import { initialViewState, type ViewState } from './view/state.ts';
 
-export interface State extends RunState, PlaybackState, ViewState, ScenarioState, LessonState, PresentationState {}
+export interface State
+  extends
+    NoticeState,
+    ViewState,
+    RunState,
+    PlaybackState,
+    CommentaryState,
+    LifecycleState,
+    ScenarioState,
+    LessonState,
+    PresentationState {}
 
-/** At load, before anything that is stored is read. */
+/** The state before anything is read from storage. */
 export const initialState: State = {
+  ...initialNoticeState,
+  ...initialViewState,
   ...initialRunState,
   ...initialPlaybackState,
-  ...initialViewState,
+  ...initialCommentaryState,
+  ...initialLifecycleState,
   ...initialScenarioState,
   ...initialLessonState,
   ...initialPresentationState,

@@ -1,9 +1,9 @@
 /** Plays what the attributes ask for: from a moment, up to another, by itself or when the reader wants it. */
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { isManualClockIdle } from '../../store/playback/playback.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import type { EmbedAttributes } from './attributes.ts';
+import { isManualClockIdle } from '../../store/run/position.ts';
 
 type Span = Pick<EmbedAttributes, 'from' | 'to'>;
 

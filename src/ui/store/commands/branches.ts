@@ -1,10 +1,15 @@
 /** Moves between the futures of the run, undo and redo among them. */
-import { branchesRemovedText } from '../../../narration/index.ts';
 import type { BranchId, WhatIfSwitch } from '../../../history/index.ts';
+import { branchesRemovedText } from '../../../narration/index.ts';
 import type { BranchChange } from '../../../workers/simulation/frame/types.ts';
-import { whyNoCommand, whyNoUndo } from '../lessons/restrictions.ts';
-import type { Parts } from '../parts.ts';
-import type { MoveRequest } from '../playback/player.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { MoveRequest, Player } from '../playback/player.ts';
+import type { SearchActions } from '../playback/search.ts';
+import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
 
 export interface BranchActions {
   undo(): void;
@@ -20,8 +25,17 @@ export interface BranchActions {
   randomChoice(): void;
 }
 
-export function createBranches(parts: Parts): BranchActions {
-  const { getState, setState, subscribe } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState>;
+  readonly notices: Notices;
+  readonly player: Pick<Player, 'move'>;
+  readonly search: Pick<SearchActions, 'cancelSearch'>;
+  readonly runs: Pick<Runs, 'undoNewRun'>;
+  readonly policy: Pick<LessonPolicy, 'whyNoCommand' | 'whyNoUndo'>;
+}
+
+export function createBranches({ store, notices, player, search, runs, policy }: Dependencies): BranchActions {
+  const { getState, setState, subscribe } = store;
 
   subscribe(({ branches, branch, comparing }, before) => {
     if (comparing === 0 || (branches === before.branches && branch === before.branch)) return;
@@ -30,10 +44,10 @@ export function createBranches(parts: Parts): BranchActions {
   });
 
   async function move(question: MoveRequest): Promise<boolean> {
-    parts.actions.cancelSearch();
-    const answer = await parts.player.move(question);
+    search.cancelSearch();
+    const answer = await player.move(question);
     if (answer?.type !== 'failed') return true;
-    if (answer.problem.message !== '') parts.notices.say('problem', answer.problem.message, 'transport');
+    if (answer.problem.message !== '') notices.say('problem', answer.problem.message, 'transport');
     return false;
   }
   const change = (change: BranchChange) => move({ type: 'branch', change });
@@ -44,7 +58,7 @@ export function createBranches(parts: Parts): BranchActions {
     if (!(await change({ op: 'remove', branch }))) return;
     const left = new Set(getState().branches.map(({ id }) => id));
     const gone = before.map(({ id }) => id).filter((id) => !left.has(id));
-    if (gone.length > 0) parts.notices.say('info', branchesRemovedText(gone), 'branches');
+    if (gone.length > 0) notices.say('info', branchesRemovedText(gone), 'branches');
   }
 
   function compareWith(branch: BranchId): void {
@@ -55,13 +69,13 @@ export function createBranches(parts: Parts): BranchActions {
 
   /** Says what is refused. */
   function isRefused(refused: string): boolean {
-    if (refused !== '') parts.notices.say('info', refused, 'transport');
+    if (refused !== '') notices.say('info', refused, 'transport');
     return refused !== '';
   }
 
   return {
     undo() {
-      if (!isRefused(whyNoUndo(getState())) && !parts.runs.undoNewRun()) void move({ type: 'undo' });
+      if (!isRefused(policy.whyNoUndo()) && !runs.undoNewRun()) void move({ type: 'undo' });
     },
     redo: () => void move({ type: 'redo' }),
     showBranch(branch) {
@@ -75,9 +89,9 @@ export function createBranches(parts: Parts): BranchActions {
     compareWith,
     async replayWith(on, compare = false) {
       const { branch } = getState();
-      if (isRefused(whyNoCommand(getState()))) return;
+      if (isRefused(policy.whyNoCommand())) return;
       if ((await move({ type: 'replayWith', on })) && compare) compareWith(branch);
     },
-    randomChoice: () => void (isRefused(whyNoCommand(getState())) || move({ type: 'randomChoice' })),
+    randomChoice: () => void (isRefused(policy.whyNoCommand()) || move({ type: 'randomChoice' })),
   };
 }

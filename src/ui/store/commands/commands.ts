@@ -1,9 +1,18 @@
 /** Does something to the run: every act is a command of the registry. */
 import { commandRejectionText } from '../../../sim/index.ts';
 import type { CommandArgs, SettingId } from '../../../sim/state/types.ts';
-import { whyNoCommand } from '../lessons/restrictions.ts';
-import type { Parts } from '../parts.ts';
+import type { EventList } from '../commentary/event-list.ts';
+import type { HintActions } from '../commentary/hint.ts';
+import type { LifecycleState } from '../lifecycle/state.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { SearchActions } from '../playback/search.ts';
+import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
+import type { ViewState } from '../view/state.ts';
+import type { ViewSlice } from '../view/view.ts';
 import { reportRedirect } from './redirects.ts';
 
 export interface CommandActions {
@@ -15,22 +24,42 @@ export interface CommandActions {
 /** Whoever does one of these has more to do, or to wait for. */
 const TAKES_STEPS: ReadonlySet<string> = new Set(['replaceServer', 'removeServer']);
 
-export function createCommands(parts: Parts): CommandActions {
-  const { getState, setState } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState & LifecycleState>;
+  readonly notices: Notices;
+  readonly view: ViewSlice;
+  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly search: Pick<SearchActions, 'cancelSearch'>;
+  readonly eventList: Pick<EventList, 'refresh'>;
+  readonly hint: HintActions;
+  readonly policy: Pick<LessonPolicy, 'whyNoCommand'>;
+}
+
+export function createCommands({
+  store,
+  notices,
+  view,
+  session,
+  search,
+  eventList,
+  hint,
+  policy,
+}: Dependencies): CommandActions {
+  const { getState, setState } = store;
 
   async function command(name: string, args: CommandArgs): Promise<string> {
-    const refused = whyNoCommand(getState());
+    const refused = policy.whyNoCommand();
     if (refused !== '') return refused;
-    const { selection, events } = getState();
+    const { selection, events, size } = getState();
     const movesAlong = selection.kind === 'event' && selection.event === events - 1;
-    const answer = await parts.session.ask({ type: 'command', name, args, view: parts.viewing.port() });
+    const answer = await session.ask({ type: 'command', name, args, view: view.getViewport(size) });
     if (answer?.type === 'failed') return answer.problem.message;
     if (answer?.type !== 'frame') return storeText.workerGone;
     if (answer.frame.refusal !== null) return commandRejectionText(answer.frame.refusal);
-    if (name === 'write' || name === 'read') reportRedirect(parts, answer.frame.clients ?? []);
-    parts.actions.cancelSearch();
-    parts.actions.dismissHint();
-    parts.events.refresh();
+    if (name === 'write' || name === 'read') reportRedirect(store, notices, answer.frame.clients ?? []);
+    search.cancelSearch();
+    hint.dismissHint();
+    eventList.refresh();
     // An event that moved along with the present makes way: what is told next is the act.
     if (movesAlong) setState({ selection: { kind: 'none' } });
     if (TAKES_STEPS.has(name) && typeof args.server === 'number') lookAt(args.server);
@@ -40,8 +69,8 @@ export function createCommands(parts: Parts): CommandActions {
   /** Inspect tells how far it is and what comes next. */
   function lookAt(server: number): void {
     if (getState().panelTab === 'inspect') return;
-    parts.actions.select({ kind: 'server', server });
-    parts.actions.setPanelTab('inspect');
+    view.actions.select({ kind: 'server', server });
+    view.actions.setPanelTab('inspect');
   }
 
   return {

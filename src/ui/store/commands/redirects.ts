@@ -1,10 +1,17 @@
 /** Tells where a write or a read by hand goes when the chosen server does not take it. */
 import type { ClientOperationState } from '../../../workers/simulation/frame/types.ts';
-import type { Parts } from '../parts.ts';
+import type { LifecycleState } from '../lifecycle/state.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 
 /** `operations`: as they are right after it was sent, so it is the newest. */
-export function reportRedirect({ store, notices }: Parts, operations: readonly ClientOperationState[]): void {
+export function reportRedirect(
+  store: SliceStore<RunState & LifecycleState>,
+  notices: Notices,
+  operations: readonly ClientOperationState[],
+): void {
   const sent = operations.at(-1);
   if (!sent) return;
   const { request, target: asked } = sent;

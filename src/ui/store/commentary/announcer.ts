@@ -1,27 +1,37 @@
-/** What the live regions say (design §5.4): politely and not too often while playing, each event whole when stepping. */
-import { conflictAlert } from '../../../narration/linearizability/conflict-headline.ts';
-import { violationAlert } from '../../../narration/index.ts';
-import { mainViolation } from '../../../sim/index.ts';
+/** What the live regions say: politely and not too often while playing, each event whole when stepping. */
 import type { EventRow } from '../../../history/describe/types.ts';
+import { violationAlert } from '../../../narration/index.ts';
+import { conflictAlert } from '../../../narration/linearizability/conflict-headline.ts';
+import { mainViolation } from '../../../sim/index.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
-import type { Parts } from '../parts.ts';
-import type { State } from '../state.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { FramePublisher } from '../run/frames.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+import type { CommentaryState } from './state.ts';
 import type * as Sayings from './announcement-text.ts';
 
-export interface Announcer {
-  /** A frame has come; the state has not yet seen it. */
-  heard(frame: Frame, wall: number): void;
-  /** Likewise a verdict on the clients' answers. */
-  judged(verdict: Frame['verdict']): void;
+export interface AnnouncerActions {
+  /** Announces the state of the cluster to screen readers. */
   sayState(): void;
 }
 
 /** Wall milliseconds between two polite messages while playing. */
-const PAUSE_FOR_BREATH = 2500;
+const MIN_INTERVAL_MS = 2500;
 /** News that waits for its turn, newest first; the oldest of more is only counted. */
 const MOST_NEWS = 32;
 
-export function createAnnouncer({ store: { getState, setState } }: Parts): Announcer {
+type State = ViewState & RunState & CommentaryState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly environment: Pick<StoreEnvironment, 'wall'>;
+  readonly frames: Pick<FramePublisher, 'onBeforeFrame' | 'onVerdict'>;
+}
+
+export function createAnnouncer({ store, environment, frames }: Dependencies): AnnouncerActions {
+  const { getState, setState } = store;
   let waiting: EventRow[] = [];
   let skipped = 0;
   /** Events taken when the last words were said. */
@@ -43,37 +53,36 @@ export function createAnnouncer({ store: { getState, setState } }: Parts): Annou
     skipped = 0;
     spokenTo = frame.events;
   }
-  function judged(verdict: Frame['verdict']): void {
+  function announceVerdict(verdict: Frame['verdict']): void {
     const { narration, verdict: before } = getState();
     if (verdict?.kind !== 'notLinearizable' || before.kind === 'notLinearizable') return;
     setState({ narration: { ...narration, alert: conflictAlert(verdict.conflict) } });
   }
 
-  return {
-    judged,
-    heard(frame, wall) {
-      const { verbosity, playing, violations } = getState();
-      if (frame.keyframe) setState({ narration: { polite: '', alert: '' } });
-      judged(frame.verdict);
-      const first = mainViolation(frame.violations ?? []);
-      if (first && first.check !== mainViolation(violations)?.check) {
-        setState({ narration: { ...getState().narration, alert: violationAlert(first) } });
-      }
-      if (frame.keyframe) {
-        if (verbosity !== 'off' && frame.news.length > 0)
-          void polite((words, state) => words.arrivalText(state, frame));
-        return forget(frame);
-      }
-      waiting.unshift(...frame.news);
-      skipped += frame.skipped + waiting.splice(MOST_NEWS).length;
-      if (waiting.length === 0 || verbosity === 'off') return forget(frame);
-      if (playing && wall - spokeAt < PAUSE_FOR_BREATH) return;
-      const others = verbosity === 'all' ? frame.events - spokenTo - waiting.length : skipped;
-      const rows = waiting;
-      void polite((words) => words.announcementOf(rows, Math.max(0, others)));
-      spokeAt = wall;
-      forget(frame);
-    },
-    sayState: () => void polite((words, state) => words.stateText(state)),
-  };
+  frames.onVerdict(announceVerdict);
+  frames.onBeforeFrame((frame) => {
+    const wall = environment.wall();
+    const { verbosity, playing, violations } = getState();
+    if (frame.keyframe) setState({ narration: { polite: '', alert: '' } });
+    announceVerdict(frame.verdict);
+    const first = mainViolation(frame.violations ?? []);
+    if (first && first.check !== mainViolation(violations)?.check) {
+      setState({ narration: { ...getState().narration, alert: violationAlert(first) } });
+    }
+    if (frame.keyframe) {
+      if (verbosity !== 'off' && frame.news.length > 0) void polite((words, state) => words.arrivalText(state, frame));
+      return forget(frame);
+    }
+    waiting.unshift(...frame.news);
+    skipped += frame.skipped + waiting.splice(MOST_NEWS).length;
+    if (waiting.length === 0 || verbosity === 'off') return forget(frame);
+    if (playing && wall - spokeAt < MIN_INTERVAL_MS) return;
+    const others = verbosity === 'all' ? frame.events - spokenTo - waiting.length : skipped;
+    const rows = waiting;
+    void polite((words) => words.announcementOf(rows, Math.max(0, others)));
+    spokeAt = wall;
+    forget(frame);
+  });
+
+  return { sayState: () => void polite((words, state) => words.stateText(state)) };
 }

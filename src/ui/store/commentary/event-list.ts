@@ -4,9 +4,14 @@
  */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { EventsQuery, SimulationResponse } from '../../../workers/simulation/frame/types.ts';
-import type { Parts } from '../parts.ts';
-import type { State } from '../state.ts';
-import type { EventListState } from '../run/state.ts';
+import type { Player } from '../playback/player.ts';
+import type { FramePublisher } from '../run/frames.ts';
+import type { LiveState } from '../run/live.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+import type { CommentaryState, EventListState } from './state.ts';
 
 export interface EventListActions {
   setFeedFilter(filter: EventListState['filter'], server: ServerId): void;
@@ -15,13 +20,10 @@ export interface EventListActions {
   holdFeed(held: boolean): void;
 }
 
-export interface EventList extends EventListActions {
-  /** After each picture while playing. */
-  tick(wall: number): void;
+export interface EventList {
+  readonly actions: EventListActions;
   /** Something was done or shown: up to date at once, unless the reader is at the list. */
   refresh(): void;
-  /** The present has moved while paused: up to date where the list is shown, and when it is shown again. */
-  moved(): void;
 }
 
 type Answer = Extract<SimulationResponse, { type: 'events' }>;
@@ -32,8 +34,18 @@ const MOST_ROWS = 480;
 /** Wall milliseconds for one row. */
 const PER_ROW = 250;
 
-export function createEventList(parts: Parts): EventList {
-  const { getState, setState, subscribe } = parts.store;
+type State = ViewState & RunState & CommentaryState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly live: LiveState;
+  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly frames: Pick<FramePublisher, 'onAfterFrame'>;
+  readonly player: Pick<Player, 'onTick'>;
+}
+
+export function createEventList({ store, live, session, frames, player }: Dependencies): EventList {
+  const { getState, setState, subscribe } = store;
   let held = false;
   let lastRowAt = -Infinity;
   /** Questions for the newest rows: the last one asked, and the last one answered. Only the last one counts. */
@@ -49,7 +61,7 @@ export function createEventList(parts: Parts): EventList {
   async function query(before: EventsQuery['before']) {
     const { feed, epoch: askedIn } = getState();
     const { filter, server } = feed;
-    const answer = await parts.session.ask({ type: 'events', query: { filter, server, before, limit: PAGE } });
+    const answer = await session.ask({ type: 'events', query: { filter, server, before, limit: PAGE } });
     const { feed: now, epoch: current } = getState();
     if (answer?.type !== 'events' || askedIn !== current) return null;
     return now.filter === filter && now.server === server ? answer : null;
@@ -99,16 +111,18 @@ export function createEventList(parts: Parts): EventList {
     if (stopped || (isShown(state) && !isShown(before))) refresh();
   });
 
-  return {
-    tick(wall) {
-      const state = getState();
-      if (wall - lastRowAt < PER_ROW || asked !== answered || !isShown(state)) return;
-      if (state.events <= seen && state.feed.waiting === 0) return;
-      lastRowAt = wall;
-      void askNewest(held ? 0 : 1);
-    },
-    refresh,
-    moved: () => void (isShown(getState()) && refresh()),
+  frames.onAfterFrame(() => {
+    if (!live.playing && isShown(getState())) refresh();
+  });
+  player.onTick((wall) => {
+    const state = getState();
+    if (wall - lastRowAt < PER_ROW || asked !== answered || !isShown(state)) return;
+    if (state.events <= seen && state.feed.waiting === 0) return;
+    lastRowAt = wall;
+    void askNewest(held ? 0 : 1);
+  });
+
+  const actions: EventListActions = {
     setFeedFilter(filter, server) {
       update({ filter, server, rows: [], waiting: 0 });
       refresh();
@@ -126,4 +140,6 @@ export function createEventList(parts: Parts): EventList {
       held = on;
     },
   };
+
+  return { actions, refresh };
 }

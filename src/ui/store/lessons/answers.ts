@@ -1,20 +1,27 @@
 /** Answers before they are locked in, one reader's or a whole class's. */
-import { pollChoicesFor, chosenText } from '../../../content/lessons/poll-choices.ts';
-import type { LessonEvent } from '../../../content/lessons/player.ts';
-import type { LessonAnswer, AnswerPrompt } from '../../../content/lessons/types.ts';
 import { isCompleteAnswer, normalizeLogAnswer } from '../../../content/lessons/grading.ts';
-import type { Parts } from '../parts.ts';
-import type { LessonActions } from './lessons.ts';
+import type { LessonEvent } from '../../../content/lessons/player.ts';
+import { pollChoicesFor, chosenText } from '../../../content/lessons/poll-choices.ts';
+import type { LessonAnswer, AnswerPrompt } from '../../../content/lessons/types.ts';
+import type { SliceStore } from '../slice.ts';
 import type { ProgressTracker } from './progress.ts';
-import type { OpenLesson } from './state.ts';
+import type { LessonState, OpenLesson } from './state.ts';
 
-type AnswerActions = Pick<LessonActions, 'draftAnswer' | 'lockIn' | 'setHands' | 'reveal'>;
+export interface AnswerActions {
+  /** Not yet locked in. */
+  draftAnswer(answer: LessonAnswer | null): void;
+  lockIn(): void;
+  /** Of an option of the question, from 0 on. */
+  setHands(option: number, count: number): void;
+  /** Locks the count in and lets the run go on. */
+  reveal(): void;
+}
 
 /** No room holds more people. */
 const MOST_HANDS = 999;
 
 export function createAnswerActions(
-  { store: { getState, setState } }: Parts,
+  { getState, setState }: SliceStore<LessonState>,
   progress: ProgressTracker,
   tell: (happening: LessonEvent) => void,
 ): AnswerActions {

@@ -2,10 +2,13 @@
 import type { PlaybackTarget } from '../../../content/lessons/player.ts';
 import type { RunMarker } from '../../../content/lessons/types.ts';
 import { isBefore, type Moment } from '../../../history/record/moment.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Player } from '../playback/player.ts';
+import type { RunState } from '../run/state.ts';
 import { getRootBranch } from '../run/story.ts';
-import type { Parts } from '../parts.ts';
-import type { RunControl } from './run-control.ts';
+import type { SliceStore } from '../slice.ts';
 import { containsLessonRun, type LoadedLessonRun, isAtMoment } from './lesson-runs.ts';
+import type { RunControl } from './run-control.ts';
 
 export interface LessonDriver {
   /**
@@ -21,14 +24,20 @@ export interface LessonDriver {
 
 type Open = (line: LoadedLessonRun) => Promise<string>;
 
+interface Dependencies {
+  readonly store: SliceStore<RunState>;
+  readonly player: Pick<Player, 'move'>;
+  readonly runs: Pick<Runs, 'begin'>;
+  readonly control: RunControl;
+}
+
 /** `arrived`: the run stands where it was led; `left`: another run has been opened by somebody else. */
 export function createLessonDriver(
-  parts: Parts,
-  holding: RunControl,
+  { store, player, runs, control }: Dependencies,
   arrived: () => void,
   left: () => void,
 ): LessonDriver {
-  const { getState, subscribe } = parts.store;
+  const { getState, subscribe } = store;
   let run = '';
   let line: LoadedLessonRun | null = null;
   let held: Moment | null = null;
@@ -40,7 +49,7 @@ export function createLessonDriver(
     if (state.scenario !== line.stored.scenario) return void (stop(), left());
     // Another worker knows nothing of it.
     const isLost = held !== null && state.hold === null && before.hold !== null;
-    if (isLost && isOnLine() && containsLessonRun(line, state)) void holding.hold(held);
+    if (isLost && isOnLine() && containsLessonRun(line, state)) void control.hold(held);
   });
 
   function isOnLine(): boolean {
@@ -48,7 +57,7 @@ export function createLessonDriver(
     return branches.length < 2 || branch === getRootBranch(branches, branch);
   }
 
-  const again: Open = ({ stored }) => parts.runs.begin(stored, false);
+  const again: Open = ({ stored }) => runs.begin(stored, false);
 
   async function opened(its: LoadedLessonRun, open: Open): Promise<string> {
     opening++;
@@ -61,7 +70,7 @@ export function createLessonDriver(
   async function returnTo(its: LoadedLessonRun): Promise<string> {
     const { branches, branch } = getState();
     const first = getRootBranch(branches, branch);
-    if (!isOnLine()) await parts.player.move({ type: 'branch', change: { op: 'show', branch: first } });
+    if (!isOnLine()) await player.move({ type: 'branch', change: { op: 'show', branch: first } });
     return containsLessonRun(its, getState()) ? '' : opened(its, again);
   }
 
@@ -74,9 +83,9 @@ export function createLessonDriver(
     const problem = isOther ? await opened(its, open) : moment !== null ? await returnTo(its) : '';
     if (problem !== '' || !isWanted()) return problem;
     held = momentIn(its, stand.hold);
-    if (isOnLine()) await holding.hold(held);
+    if (isOnLine()) await control.hold(held);
     const from = momentIn(its, stand.from);
-    if (isWanted() && from !== null && !isAtMoment(getState(), from)) await holding.jumpTo(from);
+    if (isWanted() && from !== null && !isAtMoment(getState(), from)) await control.jumpTo(from);
     if (!isWanted() || (moment !== null && !(await stands(moment, stand.how, isWanted)))) return '';
     if (isWanted()) arrived();
     return '';
@@ -87,9 +96,9 @@ export function createLessonDriver(
     const { events, clock } = getState();
     if (isAtMoment({ events, clock }, moment)) return true;
     const isAhead = isBefore({ events, now: clock }, moment);
-    if (how !== 'jump' && isAhead && (await holding.playTo(moment, how))) return true;
+    if (how !== 'jump' && isAhead && (await control.playTo(moment, how))) return true;
     // Another worker has taken its place meanwhile, or the run stands beyond.
-    return isWanted() && isOnLine() && holding.jumpTo(moment);
+    return isWanted() && isOnLine() && control.jumpTo(moment);
   }
 
   function stop(): void {

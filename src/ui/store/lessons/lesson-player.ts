@@ -1,5 +1,12 @@
 /** The lesson that is open: what happens in it, what is kept of it, and the run that follows. */
 import {
+  type LinkedQuestion,
+  lessonFromQuestion,
+  lessonFromScenario,
+  stepMarker,
+} from '../../../content/lessons/from-scenario.ts';
+import { gradeAnswer } from '../../../content/lessons/grading.ts';
+import {
   startLesson,
   reduceLesson,
   type LessonEvent,
@@ -7,39 +14,62 @@ import {
   type LessonPosition,
   playbackTargetFor,
 } from '../../../content/lessons/player.ts';
-import {
-  type LinkedQuestion,
-  lessonFromQuestion,
-  lessonFromScenario,
-  stepMarker,
-} from '../../../content/lessons/from-scenario.ts';
 import type { Lesson, LessonTask } from '../../../content/lessons/types.ts';
-import { gradeAnswer } from '../../../content/lessons/grading.ts';
+import type { BranchActions } from '../commands/branches.ts';
 import { deepEqual } from '../deep-equal.ts';
-import type { Parts } from '../parts.ts';
-import type { OpenScenario } from '../scenarios/state.ts';
+import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { Player } from '../playback/player.ts';
+import type { SeekActions } from '../playback/seek.ts';
+import { isManualClockIdle } from '../run/position.ts';
+import type { OpenScenario, RunState } from '../run/state.ts';
+import type { StoredRun } from '../run/stored-run.ts';
 import { getCurrentStep } from '../run/story.ts';
+import type { Scenarios } from '../scenarios/scenarios.ts';
 import { whyQuestionIncomplete } from '../scenarios/story-editor.ts';
-import type { State } from '../state.ts';
-import type { StoredRun } from '../lifecycle/run-capture.ts';
-import { isManualClockIdle } from '../playback/playback.ts';
-import { createAnswerActions, createEmptyHandCounts } from './answers.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+import { type AnswerActions, createAnswerActions, createEmptyHandCounts } from './answers.ts';
 import { createLessonDriver } from './driver.ts';
-import { findLesson, findStep, findResumeStep } from './lookup.ts';
-import { createRunControl } from './run-control.ts';
-import type { Lessons } from './lessons.ts';
 import { type LoadedLessonRun, createLessonRunLoader } from './lesson-runs.ts';
+import { findLesson, findStep, findResumeStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
-import type { OpenLesson } from './state.ts';
+import { createRunControl } from './run-control.ts';
+import type { LessonState, OpenLesson } from './state.ts';
 import { lessonText } from './text.ts';
 
 /** How another run takes its place: the page begins with it; with an entry in the history; or there is one already. */
 export type LessonOpenMode = 'first' | 'entry' | 'there';
 
-type LessonPlayer = Omit<
-  Lessons,
-  'fetchSyllabus' | 'fetchDue' | 'openQuestion' | 'answerQuiz' | 'openProof' | 'fetchResults' | 'eraseProgress'
->;
+export interface LessonActions extends AnswerActions {
+  /**
+   * At a step by its id; '' where the reader stopped, or at the start. `plan`: the id of the one that is followed from
+   * now on; without it the one that is followed, if the lesson belongs to it.
+   */
+  openLesson(id: string, step?: string, plan?: string): Promise<void>;
+  /** The scenario that is open, as a lesson of its own notes and questions. */
+  openScenarioAsLesson(): Promise<void>;
+  /** The run stays as it is, and is the reader's. */
+  leaveLesson(): void;
+  continueLesson(): void;
+  /** To the step before. */
+  backInLesson(): void;
+  goToLessonStep(step: number): void;
+  observe(option: number): void;
+  /** The task is passed over. */
+  skipTask(): void;
+  /** Selects the event that proves the answer, or disproves the one that was given, and goes there. */
+  showProof(which: 'right' | 'wrong'): void;
+}
+
+export interface LessonPlayer {
+  readonly actions: LessonActions;
+  /** `step` '': where the reader stopped. The answer is '' or a sentence that says why not. */
+  openAt(id: string, step: string, how: LessonOpenMode): Promise<string>;
+  /** A question that somebody has sent; `link`: the address that asks it. Answers as `openAt`. */
+  openAsked(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string>;
+}
 
 type Origin = Pick<OpenLesson, 'ofScenario' | 'told' | 'link'>;
 const SYLLABUS: Origin = { ofScenario: false };
@@ -50,9 +80,33 @@ const missingIn = (scenario: OpenScenario | null): string =>
 
 const nameOf = ({ lesson, standing }: Pick<OpenLesson, 'lesson' | 'standing'>) => `${lesson.id}/${standing.step}`;
 
-export function createLessonPlayer(parts: Parts, progress: ProgressTracker): LessonPlayer {
-  const { getState, setState, subscribe } = parts.store;
-  const holding = createRunControl(parts);
+type State = ViewState & RunState & LessonState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly notices: Notices;
+  readonly player: Pick<Player, 'move' | 'play' | 'release'>;
+  readonly seek: Pick<SeekActions, 'seekEvent'>;
+  readonly capture: Pick<RunCapture, 'present'>;
+  readonly runs: Pick<Runs, 'begin' | 'visit'>;
+  readonly branchActions: Pick<BranchActions, 'compareWith' | 'replayWith'>;
+  readonly scenarios: Pick<Scenarios, 'played' | 'actions'>;
+  readonly progress: ProgressTracker;
+}
+
+export function createLessonPlayer({
+  store,
+  notices,
+  player,
+  seek,
+  capture,
+  runs,
+  branchActions,
+  scenarios,
+  progress,
+}: Dependencies): LessonPlayer {
+  const { getState, setState, subscribe } = store;
+  const control = createRunControl({ store, player });
   let lineNamed: ((run: string) => Promise<LoadedLessonRun | null>) | null = null;
   /** By step, as "lesson/position": a step back by mistake costs no count. */
   const counted = new Map<string, readonly number[]>();
@@ -61,13 +115,13 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
   /** The run with its other futures, of which a lesson has none. */
   let runBefore: StoredRun | null = null;
 
-  const driver = createLessonDriver(parts, holding, () => tell({ kind: 'arrived' }), free);
+  const driver = createLessonDriver({ store, player, runs, control }, () => tell({ kind: 'arrived' }), free);
 
   // Whoever has acted wants to see what comes of it.
   subscribe((state, before) => {
     if (state.lesson?.standing.phase !== 'doing' || state.run === before.run || state.playing) return;
     const acted = state.run?.commands.at(-1);
-    if (acted?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) parts.player.play();
+    if (acted?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) player.play();
   });
 
   function tell(happening: LessonEvent): void {
@@ -78,7 +132,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     if (standing.step === step && standing.phase === phase && happening.kind !== 'goTo') return;
     become(open, standing);
     // What is passed over is not waited for.
-    if (phase === 'doing' && !getState().came) void holding.watch(null);
+    if (phase === 'doing' && !getState().came) void control.watch(null);
     void follow(happening.kind === 'arrived');
   }
 
@@ -115,7 +169,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     dockBefore ??= dock;
     const shows = steps.slice(0, step + 1).findLast((one) => one.shows !== undefined)?.shows;
     setState({ dock: shows === 'spaceTime' ? 'spaceTime' : 'timeline' });
-    if (comparing !== 0) parts.actions.compareWith(0);
+    if (comparing !== 0) branchActions.compareWith(0);
   }
 
   function afterArriving({ steps }: Lesson, standing: LessonPosition): void {
@@ -123,11 +177,11 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     const { task, compare } = steps[step]!;
     if (phase === 'doing' && task !== undefined) void awaitTask(task, standing);
     const on = compare === 'rule' ? getState().unsafe[0] : compare;
-    if (phase === 'reading' && on !== undefined) parts.actions.replayWith(on, true);
+    if (phase === 'reading' && on !== undefined) branchActions.replayWith(on, true);
   }
 
   async function awaitTask({ until: { condition: name, args } }: LessonTask, standing: LessonPosition): Promise<void> {
-    if ((await holding.watch({ name, args })) && getState().lesson?.standing === standing) tell({ kind: 'done' });
+    if ((await control.watch({ name, args })) && getState().lesson?.standing === standing) tell({ kind: 'done' });
   }
 
   /** `arrived`: the run stands where the step wants it, and what the step does there is begun. */
@@ -136,7 +190,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     const problem = await lead((stand) => stand);
     if (problem !== '') {
       close();
-      parts.notices.say('problem', lessonText.refused(problem));
+      notices.say('problem', lessonText.refused(problem));
     } else if (arrived && lesson !== null && getState().lesson?.standing === lesson.standing) {
       afterArriving(lesson.lesson, lesson.standing);
     }
@@ -167,12 +221,12 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
 
   function free(): void {
     close();
-    void holding.watch(null);
-    void holding.hold(null);
+    void control.watch(null);
+    void control.hold(null);
   }
 
   async function start(lesson: Lesson, step: number, origin: Origin, how: LessonOpenMode): Promise<string> {
-    const named = createLessonRunLoader(lesson, parts);
+    const named = createLessonRunLoader(lesson, scenarios);
     const standing = startLesson(lesson, step);
     const stand = playbackTargetFor(lesson, standing);
     const line = await named(stand.run);
@@ -183,9 +237,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     lineNamed = named;
     const problem = await driver.lead(stand, line, ({ stored }) => {
       const opening =
-        how === 'first'
-          ? parts.runs.begin(stored, false)
-          : parts.runs.visit(stored, { playing: false, entry: how === 'entry' });
+        how === 'first' ? runs.begin(stored, false) : runs.visit(stored, { playing: false, entry: how === 'entry' });
       // What was left is remembered as it was; what comes has the address of the lesson.
       become({ lesson, ...origin, standing, draft: null, verdict: null, hands: [] }, standing);
       setState({ page: 'run' });
@@ -202,20 +254,20 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     if (stepId === '')
       return start(lesson, findResumeStep(lesson, findStep(lesson, progress.stepOf(id)).at), SYLLABUS, how);
     const { at, problem } = findStep(lesson, stepId);
-    if (problem !== '') parts.notices.say('info', problem);
+    if (problem !== '') notices.say('info', problem);
     return start(lesson, at, SYLLABUS, how);
   }
 
   /** What came by a link, or was told by the reader himself, has no text yet. */
   const textOf = async ({ text, title }: OpenScenario): Promise<string> =>
-    text || parts.actions.fetchScenarioText(title);
+    text || scenarios.actions.fetchScenarioText(title);
 
   async function openScenarioAsLesson(): Promise<void> {
     const { scenario, branches } = getState();
-    const before = branches.length > 1 ? parts.runStorage.present() : null;
-    const played = scenario && (await parts.scenarios.played({ text: await textOf(scenario) }));
+    const before = branches.length > 1 ? capture.present() : null;
+    const played = scenario && (await scenarios.played({ text: await textOf(scenario) }));
     const lesson = played && lessonFromScenario(played, played.text, played.performance);
-    if (lesson === null) return parts.notices.say('info', lessonText.noNotes(missingIn(scenario)));
+    if (lesson === null) return notices.say('info', lessonText.noNotes(missingIn(scenario)));
     const told = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
     // A step that the class watches past is no step.
     const here = lesson.steps.findLastIndex(({ id }) => told.includes(id));
@@ -225,7 +277,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
       { ofScenario: true, ...(scenario && { told: scenario }) },
       'there',
     );
-    if (problem !== '') parts.notices.say('problem', problem);
+    if (problem !== '') notices.say('problem', problem);
     else runBefore = before;
   }
 
@@ -235,7 +287,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     const { known } = before;
     const seen = events <= known.events ? { at: clock, events } : { at: known.now, events: known.events };
     const stored = deepEqual(before.run.commands, run?.commands) ? { ...before, ...seen } : before;
-    void parts.runs.visit(stored, { playing: false, entry: false });
+    void runs.visit(stored, { playing: false, entry: false });
   }
 
   function openAsked(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
@@ -259,7 +311,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     const { proof, until } = step.question;
     const place = (which === 'wrong' ? lesson.verdict?.wrong?.proof : proof) ?? until;
     void driver.returnFor(place).then((moment) => {
-      if (moment !== null && moment.events > 0) parts.actions.seekEvent(moment.events - 1);
+      if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });
   }
 
@@ -272,15 +324,13 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     return plan?.lessons.includes(id) && !isOver ? plan.id : '';
   }
 
-  return {
-    openAt,
+  const actions: LessonActions = {
     async openLesson(id, step = '', given) {
       const plan = given ?? (await planWith(id));
       const problem = await openAt(id, step, 'entry');
-      if (problem !== '') parts.notices.say('problem', problem);
+      if (problem !== '') notices.say('problem', problem);
       else progress.follows(plan);
     },
-    openAsked,
     openScenarioAsLesson,
     leaveLesson() {
       const { lesson } = getState();
@@ -288,7 +338,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
       const before = runBefore;
       free();
       // Nothing waits any more.
-      for (const { id, at } of getState().notices) if (at === 'transport') parts.notices.dismiss(id);
+      notices.dismissAll(({ at }) => at === 'transport');
       // Its run is what it was, and tells its notes again.
       if (lesson.told) setState({ scenario: lesson.told });
       if (before) goBackTo(before);
@@ -302,7 +352,7 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
       tell({ kind: 'goTo', step: phase === 'ended' ? step : step - 1 });
     },
     goToLessonStep: (step) => tell({ kind: 'goTo', step }),
-    ...createAnswerActions(parts, progress, tell),
+    ...createAnswerActions(store, progress, tell),
     observe: (option) => tell({ kind: 'observe', option }),
     skipTask() {
       tell({ kind: 'done' });
@@ -310,4 +360,6 @@ export function createLessonPlayer(parts: Parts, progress: ProgressTracker): Les
     },
     showProof,
   };
+
+  return { actions, openAt, openAsked };
 }

@@ -2,12 +2,11 @@
 import { stepMarker } from '../../../content/lessons/from-scenario.ts';
 import type { InlineLessonRun, Lesson, RunMarker, LessonRunSource } from '../../../content/lessons/types.ts';
 import type { Moment } from '../../../history/index.ts';
-import { toStoredRun } from '../lifecycle/runs.ts';
+import type { RunState } from '../run/state.ts';
+import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { findDivergence } from '../run/story.ts';
-import type { StoredRun } from '../lifecycle/run-capture.ts';
-import type { Parts } from '../parts.ts';
 import { toScenarioRun } from '../scenarios/runner.ts';
-import type { State } from '../state.ts';
+import type { Scenarios } from '../scenarios/scenarios.ts';
 
 /** A run of a lesson. */
 export interface LoadedLessonRun {
@@ -19,10 +18,10 @@ export interface LoadedLessonRun {
 
 export async function loadLessonRun(
   source: LessonRunSource | InlineLessonRun,
-  parts: Parts,
+  scenarios: Pick<Scenarios, 'played'>,
 ): Promise<LoadedLessonRun | null> {
   if ('run' in source) return fromGivenRun(source);
-  const played = await parts.scenarios.played(source);
+  const played = await scenarios.played(source);
   if (played === null) return null;
   const { performance, title, text } = played;
   const { scenario, ...stored } = toScenarioRun(performance, { name: '', title, text });
@@ -49,22 +48,22 @@ function fromGivenRun({ title, run, places }: InlineLessonRun): LoadedLessonRun 
 /** Played when it is first needed. */
 export function createLessonRunLoader(
   { runs }: Lesson,
-  parts: Parts,
+  scenarios: Pick<Scenarios, 'played'>,
 ): (run: string) => Promise<LoadedLessonRun | null> {
   const lines = new Map<string, Promise<LoadedLessonRun | null>>();
   return (run) => {
-    const known = lines.get(run) ?? loadLessonRun(runs[run]!, parts);
+    const known = lines.get(run) ?? loadLessonRun(runs[run]!, scenarios);
     lines.set(run, known);
     return known;
   };
 }
 
 /** Whether the shown branch has all that the lesson's line has, act by act. */
-export function containsLessonRun({ stored }: LoadedLessonRun, { run }: Pick<State, 'run'>): boolean {
+export function containsLessonRun({ stored }: LoadedLessonRun, { run }: Pick<RunState, 'run'>): boolean {
   const [told, done] = [stored.run.commands, run?.commands ?? []];
   return run?.seed === stored.run.seed && done.length >= told.length && findDivergence(told, done).told === undefined;
 }
 
 /** Nothing more happens before it, and its time has come. */
-export const isAtMoment = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
+export const isAtMoment = ({ events, clock }: Pick<RunState, 'events' | 'clock'>, moment: Moment): boolean =>
   events === moment.events && clock >= moment.now;

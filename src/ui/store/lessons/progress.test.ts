@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { createAppStore } from '../app-store.ts';
 import { FakeEnvironment, FakeStorage } from '../testing/environment.ts';
-import { createProgressTracker, loadProgress } from './progress.ts';
+import { createProgressTracker } from './progress.ts';
 
 // Two tabs of one browser: what is kept in one is there for the other.
 
 function tab(store: FakeStorage | null) {
   const environment = new FakeEnvironment();
   environment.store = store;
-  const parts = createAppStore(environment);
-  loadProgress(parts);
-  return { environment, progress: createProgressTracker(parts), known: () => parts.store.getState().progress };
+  const appStore = createAppStore(environment);
+  appStore.start();
+  return { environment, progress: createProgressTracker(appStore), known: () => appStore.store.getState().progress };
 }
 const answer = (question: string) => ({ question, right: true, given: 'S1', misconception: '' });
 

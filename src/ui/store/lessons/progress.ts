@@ -1,7 +1,8 @@
 /** What is known of the reader, on this device alone: how far each lesson was gone through, and what was answered. */
-import type { Parts } from '../parts.ts';
 import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
-import type { GivenAnswer, LessonProgress } from './state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
+import type { GivenAnswer, LessonProgress, LessonState } from './state.ts';
 
 const KEY = 'progress';
 const NOTHING: LessonProgress = { lessons: {}, answers: [] };
@@ -11,6 +12,8 @@ const MOST_ANSWERS = 2000;
 type Change = (progress: LessonProgress) => LessonProgress;
 
 export interface ProgressTracker {
+  /** Reads the stored progress into the state. Another tab may have changed it since the last call. */
+  load(): void;
   /** Where to go on in a lesson: the step's id; '' for its start. */
   stepOf(lesson: string): string;
   reached(lesson: string, step: string, done: boolean): void;
@@ -20,31 +23,30 @@ export interface ProgressTracker {
   erase(): void;
 }
 
-export function loadProgress({ store, storage, environment }: Pick<Parts, 'store' | 'storage' | 'environment'>): void {
-  const load = () => store.setState(({ progress }) => ({ progress: storage.load(KEY, readProgress) ?? progress }));
-  load();
-  // Who comes back to this tab sees what was done in another one.
-  environment.onVisibilityChange(load);
+interface Dependencies {
+  readonly store: SliceStore<LessonState>;
+  readonly storage: DeviceStorage;
 }
 
-export function createProgressTracker(parts: Parts): ProgressTracker {
-  const { setState } = parts.store;
+export function createProgressTracker({ store, storage }: Dependencies): ProgressTracker {
+  const { getState, setState } = store;
   /** What storage has not taken: where it is forbidden or full, all that was done since the page was opened. */
   let unkept: readonly Change[] = [];
 
   /** Another tab may have kept something since: each change is made to what is stored now. */
   const latest = (): LessonProgress =>
-    unkept.reduce((progress, change) => change(progress), parts.storage.load(KEY, readProgress) ?? NOTHING);
+    unkept.reduce((progress, change) => change(progress), storage.load(KEY, readProgress) ?? NOTHING);
 
   function keep(change: Change): void {
     const before = latest();
     const progress = change(before);
     setState({ progress });
     if (progress === before) return;
-    unkept = parts.storage.save(KEY, progress) ? [] : [...unkept, change];
+    unkept = storage.save(KEY, progress) ? [] : [...unkept, change];
   }
 
   return {
+    load: () => setState({ progress: storage.load(KEY, readProgress) ?? getState().progress }),
     stepOf: (lesson) => latest().lessons[lesson]?.step ?? '',
     reached: (lesson, step, ends) =>
       keep((progress) => {
@@ -66,7 +68,7 @@ export function createProgressTracker(parts: Parts): ProgressTracker {
     erase() {
       unkept = [];
       setState({ progress: NOTHING });
-      parts.storage.forget(KEY);
+      storage.forget(KEY);
     },
   };
 }

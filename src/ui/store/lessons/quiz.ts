@@ -1,16 +1,38 @@
 /** Questions apart from lessons: which are due, what was answered, and the run that proves it. */
 import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
 import { quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
-import type { Parts } from '../parts.ts';
-import type { LessonActions } from './lessons.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { PageActions } from '../playback/pages.ts';
+import type { Scenarios } from '../scenarios/scenarios.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
 import { loadLessonRun } from './lesson-runs.ts';
 import type { ProgressTracker } from './progress.ts';
+import type { Due, LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
-type QuizActions = Pick<LessonActions, 'fetchDue' | 'openQuestion' | 'answerQuiz' | 'openProof'>;
+export interface QuizActions {
+  /** What is due to be asked, of items already met and, with a part, of that part. */
+  fetchDue(): Promise<readonly Due[]>;
+  /** Opens “Check yourself” at this question, in the guise of that number from 0 on. */
+  openQuestion(item: string, form: number): void;
+  /** Keeps an answer to a quiz item. */
+  answerQuiz(due: Due, option: number): void;
+  /** The run that proves it, at the moment that proves it. */
+  openProof(item: string): Promise<void>;
+}
 
-export function createQuiz(parts: Parts, progress: ProgressTracker): QuizActions {
-  const { store } = parts;
+interface Dependencies {
+  readonly store: SliceStore<ViewState & LessonState>;
+  readonly notices: Notices;
+  readonly pages: Pick<PageActions, 'setPage'>;
+  readonly runs: Pick<Runs, 'visit'>;
+  readonly scenarios: Pick<Scenarios, 'played' | 'runOf'>;
+  readonly progress: Pick<ProgressTracker, 'answered'>;
+}
+
+export function createQuiz({ store, notices, pages, runs, scenarios, progress }: Dependencies): QuizActions {
   return {
     async fetchDue() {
       const { LESSONS, QUIZ } = await import('../../../content/index.ts');
@@ -19,7 +41,7 @@ export function createQuiz(parts: Parts, progress: ProgressTracker): QuizActions
       return dueQuizItems(QUIZ, LESSONS, { done, answers });
     },
     openQuestion(item, form) {
-      parts.actions.setPage('quiz');
+      pages.setPage('quiz');
       store.setState({ asked: { item, form } });
     },
     answerQuiz({ item, form, asked }, option) {
@@ -33,16 +55,16 @@ export function createQuiz(parts: Parts, progress: ProgressTracker): QuizActions
     async openProof(id) {
       const { QUIZ } = await import('../../../content/index.ts');
       const item = QUIZ.find((one) => one.id === id);
-      if (item === undefined) return parts.notices.say('problem', lessonText.noItem(id));
+      if (item === undefined) return notices.say('problem', lessonText.noItem(id));
       const { run, at } = item.proof;
-      const line = await loadLessonRun(run, parts);
+      const line = await loadLessonRun(run, scenarios);
       const moment = line?.momentOf(at);
-      if (line === null || moment === undefined) return parts.notices.say('problem', lessonText.noProof);
+      if (line === null || moment === undefined) return notices.say('problem', lessonText.noProof);
       // A scenario of the library is opened as one: its notes tell more.
-      const stored = ('scenario' in run ? await parts.scenarios.runOf(run.scenario) : null) ?? line.stored;
+      const stored = ('scenario' in run ? await scenarios.runOf(run.scenario) : null) ?? line.stored;
       const standing = { ...stored, at: moment.now, events: moment.events };
-      const problem = await parts.runs.visit(standing, { playing: false, entry: true });
-      if (problem !== '') return parts.notices.say('problem', lessonText.refused(problem));
+      const problem = await runs.visit(standing, { playing: false, entry: true });
+      if (problem !== '') return notices.say('problem', lessonText.refused(problem));
       const event = moment.events - 1;
       store.setState({ page: 'run', ...(event >= 0 && { selection: { kind: 'event', event } }) });
     },

@@ -1,8 +1,14 @@
-/** What is refused while a lesson is open: why nothing may be done, or undone, now; '' where all may. */
+/** What the user may not do while a lesson is open, and why. */
 import type { LessonPhase } from '../../../content/lessons/player.ts';
+import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { RunState } from '../run/state.ts';
 import { countUserCommands } from '../run/story.ts';
-import type { State } from '../state.ts';
+import { storeText } from '../text.ts';
+import type { ViewState } from '../view/state.ts';
+import type { LessonState } from './state.ts';
 import { lessonText } from './text.ts';
+
+type State = ViewState & RunState & LessonState;
 
 /** A question is answered before, not by trying. */
 const PREDICTING: readonly LessonPhase[] = ['asking', 'watching', 'observing', 'replaying'];
@@ -14,7 +20,18 @@ export function whyNoCommand({ lesson, presenting }: State): string {
 }
 
 /** What the lesson tells is not the reader's to undo. */
-export const whyNoUndo = ({ lesson, scenario, run }: State): string =>
+const whyNoUndo = ({ lesson, scenario, run }: State): string =>
   lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0
     ? lessonText.nothingOfYours
     : '';
+
+const whyHeld = ({ lesson }: State): string =>
+  /asking|observing/.test(lesson?.standing.phase ?? '') ? storeText.waitsForAnswer : storeText.waitsForLesson;
+
+export const createLessonPolicy = (getState: () => State): LessonPolicy => ({
+  isLessonOpen: () => getState().lesson !== null,
+  whyNoCommand: () => whyNoCommand(getState()),
+  whyNoUndo: () => whyNoUndo(getState()),
+  whyHeld: () => whyHeld(getState()),
+  getPresentedScenario: () => getState().lesson?.told,
+});

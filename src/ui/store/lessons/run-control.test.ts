@@ -2,11 +2,11 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Moment } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import { createRunControl } from './run-control.ts';
-import { toStoredRun } from '../lifecycle/runs.ts';
-import { startTestStore } from '../testing/test-store.ts';
+import { toStoredRun } from '../run/stored-run.ts';
 import { flushPromises } from '../testing/environment.ts';
+import { startTestStore } from '../testing/test-store.ts';
 import { storeText } from '../text.ts';
+import { createRunControl } from './run-control.ts';
 
 // A lesson leads the run: up to a moment and no further, whatever the reader presses.
 

@@ -4,9 +4,10 @@
  */
 import type { Moment } from '../../../history/index.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
-import type { Parts } from '../parts.ts';
-import type { State } from '../state.ts';
-import { hasReached } from '../playback/playback.ts';
+import type { Player } from '../playback/player.ts';
+import { hasReached } from '../run/position.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
 
 export interface RunControl {
   /** Nobody looks beyond this moment from now on; null frees the run. False when the worker is gone or knows no such moment. */
@@ -23,16 +24,21 @@ export interface RunControl {
   watch(condition: { readonly name: string; readonly args: CommandArgs } | null): Promise<boolean>;
 }
 
-export function createRunControl(parts: Parts): RunControl {
-  const { getState, subscribe } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<RunState>;
+  readonly player: Pick<Player, 'move' | 'play' | 'release'>;
+}
+
+export function createRunControl({ store, player }: Dependencies): RunControl {
+  const { getState, subscribe } = store;
   let leaveWay = () => {};
   let leaveWatch = () => {};
   let watches = 0;
 
   /** True once `isMet`; false when `isLost` comes first, or when it is given up. */
   function waitFor(
-    isMet: (state: State) => boolean,
-    isLost: (state: State) => boolean,
+    isMet: (state: RunState) => boolean,
+    isLost: (state: RunState) => boolean,
     giveUp: (leave: () => void) => void,
   ) {
     return new Promise<boolean>((resolve) => {
@@ -40,7 +46,7 @@ export function createRunControl(parts: Parts): RunControl {
         stop();
         resolve(met);
       };
-      const look = (state: State) => {
+      const look = (state: RunState) => {
         if (isLost(state)) settle(false);
         else if (isMet(state)) settle(true);
       };
@@ -53,31 +59,31 @@ export function createRunControl(parts: Parts): RunControl {
   return {
     async hold(moment) {
       leaveWay();
-      return (await parts.player.move({ type: 'hold', at: moment }))?.type === 'frame';
+      return (await player.move({ type: 'hold', at: moment }))?.type === 'frame';
     },
     async playTo(moment, how) {
       leaveWay();
       if (isThere(getState(), moment)) return true;
       const { epoch } = getState();
       const way = { stop: moment, slow: how === 'slow', decides: how !== 'play' };
-      parts.player.play(way);
+      player.play(way);
       const came = await waitFor(
         // What decides is looked at before anything is said of it.
         (state) => isThere(state, moment) && !state.playing,
         (state) => state.epoch !== epoch,
         (give) => (leaveWay = give),
       );
-      parts.player.release(way);
+      player.release(way);
       return came;
     },
     async jumpTo(moment) {
       leaveWay();
-      return (await parts.player.move({ type: 'seek', to: { kind: 'moment', moment } }))?.type === 'frame';
+      return (await player.move({ type: 'seek', to: { kind: 'moment', moment } }))?.type === 'frame';
     },
     async watch(condition) {
       leaveWatch();
       const mine = ++watches;
-      const answer = await parts.player.move({ type: 'watch', condition });
+      const answer = await player.move({ type: 'watch', condition });
       if (answer?.type !== 'frame' || condition === null || mine !== watches) return false;
       return waitFor(
         ({ came }) => came,
@@ -89,4 +95,4 @@ export function createRunControl(parts: Parts): RunControl {
 }
 
 /** Or beyond it, as whoever steps on by hand. */
-const isThere = ({ events, clock }: State, moment: Moment): boolean => hasReached(moment, events, clock);
+const isThere = ({ events, clock }: RunState, moment: Moment): boolean => hasReached(moment, events, clock);

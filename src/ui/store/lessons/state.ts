@@ -1,22 +1,19 @@
 /** Lessons and questions: which is open, where the reader stands, and what is stored of it on this device. */
-import type { Micros } from '../../../sim/state/types.ts';
-import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
-import type { AnswerGrade, MultipleChoiceQuestion } from '../../../formats/multiple-choice.ts';
-import type { QuizItem } from '../../../content/quiz/types.ts';
-import type { OpenScenario } from '../scenarios/state.ts';
 import type { LessonPosition } from '../../../content/lessons/player.ts';
+import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
+import type { QuizItem } from '../../../content/quiz/types.ts';
+import type { AnswerGrade, MultipleChoiceQuestion } from '../../../formats/multiple-choice.ts';
+import type { Micros } from '../../../sim/state/types.ts';
+import type { OpenScenario } from '../run/state.ts';
 
 export interface LessonState {
   readonly lesson: OpenLesson | null;
   readonly progress: LessonProgress;
-  /** The question that “Check yourself” opens with, in this guise; null: what is due. */
-  readonly asked: { readonly item: string; readonly form: number } | null;
 }
 
 export const initialLessonState: LessonState = {
   lesson: null,
   progress: { lessons: {}, answers: [] },
-  asked: null,
 };
 
 export interface OpenLesson {

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { defaultRun, type Violation } from '../../../sim/index.ts';
-import { toStoredRun } from './runs.ts';
-import { startTestStore } from '../testing/test-store.ts';
+import { toStoredRun } from '../run/stored-run.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
+import { startTestStore } from '../testing/test-store.ts';
 
 // What goes beyond one moment of one run: storage, the worker's death, the list of events, what is said.
 

@@ -1,77 +1,56 @@
-/** Keeps the run through a reload, and offers the one that was left. */
-import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
-import type { Parts } from '../parts.ts';
-import { countUserCommands } from '../run/story.ts';
-import type { StoredRun } from './run-capture.ts';
-import { readStoredRun } from '../run/stored-run.ts';
+/** Saves the current run shortly after each change and periodically while it plays, so that it survives a reload. */
+import type { StoreEnvironment } from '../environment.ts';
+import type { Player } from '../playback/player.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { PreviousRun } from './previous-run.ts';
+import type { RunCapture } from './run-capture.ts';
+import type { Runs } from './runs.ts';
 
 export interface Autosave {
-  /** Once, at load. */
-  recall(): void;
-  /** The run that was found at load and has not been declined. */
-  found(): StoredRun | null;
-  decline(): void;
+  /** Saves immediately, for example because the page is closing. */
   save(): void;
-  tick(wall: number): void;
 }
 
-const KEY = 'run';
-/** Wall milliseconds. */
-const AFTER_COMMAND = 400;
-const WHILE_PLAYING = 2000;
+const DEBOUNCE_MS = 400;
+const PLAYING_INTERVAL_MS = 2000;
+const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'scenario'] as const;
 
-export function createAutosave(parts: Parts): Autosave {
-  const { environment } = parts;
-  const { getState, setState, subscribe } = parts.store;
-  let found: StoredRun | null = null;
+interface Dependencies {
+  readonly store: SliceStore<RunState>;
+  readonly environment: Pick<StoreEnvironment, 'after'>;
+  readonly player: Pick<Player, 'onTick'>;
+  readonly capture: RunCapture;
+  readonly previousRun: PreviousRun;
+  readonly runs: Pick<Runs, 'isUntouched'>;
+}
+
+export function createAutosave({ store, environment, player, capture, previousRun, runs }: Dependencies): Autosave {
   let savedAt = -Infinity;
   let cancel = () => {};
 
   function save(): void {
     cancel();
-    const { phase } = getState();
-    const stored = parts.runStorage.present();
-    if (stored === null || phase === 'loading') return;
-    // What was kept before has more than would be kept now; the branches are being asked for.
-    if (!parts.runStorage.isWhole()) return;
-    if (found !== null) {
-      // A run that was only watched must not push out the one that was found.
-      if (parts.runs.isUntouched(stored)) return;
-      decline();
-    }
-    parts.storage.save(KEY, stored);
-  }
-  function recall(): void {
-    found = parts.storage.load(KEY, readStoredRun);
-    // Who has come by a link wants what it leads to.
-    if (found === null || !isEmptyHash(environment.addressHash())) return;
-    const { scenario, run, at } = found;
-    // What the reader tells himself is his, and so are the acts that it tells of.
-    const notes = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
-    const commands = countUserCommands(notes > 0 ? [] : (scenario?.acts ?? []), run.commands);
-    if (commands + notes > 0) setState({ continuable: { at, commands, ...(notes > 0 && { notes }) } });
-  }
-  function decline(): void {
-    found = null;
-    setState({ continuable: null });
+    const stored = capture.present();
+    if (stored === null || store.getState().phase === 'loading') return;
+    // Saving before the worker has sent the other branches would lose them.
+    if (!capture.isWhole()) return;
+    // A run that the user only watched must not replace the previous one.
+    if (previousRun.get() !== null && runs.isUntouched(stored)) return;
+    previousRun.overwrite(stored);
   }
 
-  subscribe((state, before) => {
-    const isSame = (['run', 'branches', 'bookmarks', 'scenario'] as const).every((key) => state[key] === before[key]);
-    if (isSame) return;
+  store.subscribe((state, previous) => {
+    if (SAVED_FIELDS.every((key) => state[key] === previous[key])) return;
     cancel();
-    cancel = environment.after(AFTER_COMMAND, save);
+    cancel = environment.after(DEBOUNCE_MS, save);
   });
 
-  return {
-    recall,
-    found: () => found,
-    decline,
-    save,
-    tick(wall) {
-      if (wall - savedAt < WHILE_PLAYING) return;
-      savedAt = wall;
-      save();
-    },
-  };
+  player.onTick((wall) => {
+    if (wall - savedAt < PLAYING_INTERVAL_MS) return;
+    savedAt = wall;
+    save();
+  });
+
+  return { save };
 }

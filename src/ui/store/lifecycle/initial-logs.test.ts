@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRun } from '../../../sim/index.ts';
+import { toStoredRun } from '../run/stored-run.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { startTestStore } from '../testing/test-store.ts';
-import { toStoredRun } from './runs.ts';
 
 const up = (currentTerm: number, ...log: number[]) => ({ currentTerm, log, down: false });
 

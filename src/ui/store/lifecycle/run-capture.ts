@@ -2,29 +2,12 @@
  * What has to be kept of a run so that another worker can show it as it is: after a reload, after a death, after the look
  * at another run. Of the branches that are not shown the worker tells, whenever they have changed.
  */
-import type { BranchId, StoredBranches, Moment } from '../../../history/index.ts';
-import type { Micros, Run } from '../../../sim/state/types.ts';
-import type { Parts } from '../parts.ts';
-import type { Bookmark } from '../run/state.ts';
-import type { OpenScenario } from '../scenarios/state.ts';
-import type { State } from '../state.ts';
-
-export interface StoredRun {
-  /** The branch that is shown, as a run of its own. */
-  readonly run: Run;
-  readonly at: Micros;
-  /** Events taken, where that is known: while playing it is not. */
-  readonly events?: number;
-  /** Events taken at exactly `at`, where that is known instead. */
-  readonly taken?: number;
-  readonly known: Moment;
-  readonly branch: BranchId;
-  /** All branches, where there are several; from storage they are read by the worker. */
-  readonly branches: unknown;
-  readonly bookmarks: readonly Bookmark[];
-  /** What it began as. */
-  readonly scenario: OpenScenario | null;
-}
+import type { StoredBranches } from '../../../history/index.ts';
+import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import type { StoredRun } from '../run/stored-run.ts';
+import type { SliceStore } from '../slice.ts';
 
 export interface RunCapture {
   /** Null when there is no run yet. */
@@ -35,14 +18,20 @@ export interface RunCapture {
   branches(): Promise<StoredBranches | null>;
 }
 
-export function createRunCapture(parts: Parts): RunCapture {
-  const { getState, subscribe } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<RunState>;
+  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly policy: Pick<LessonPolicy, 'getPresentedScenario'>;
+}
+
+export function createRunCapture({ store, session, policy }: Dependencies): RunCapture {
+  const { getState, subscribe } = store;
   let told: StoredBranches | null = null;
 
   async function refresh(): Promise<void> {
     const { branches } = getState();
     if (branches.length < 2) return void (told = null);
-    const answer = await parts.session.ask({ type: 'keep' });
+    const answer = await session.ask({ type: 'keep' });
     if (answer?.type === 'kept' && getState().branches === branches) told = answer.branches;
   }
   subscribe((state, before) => {
@@ -55,7 +44,7 @@ export function createRunCapture(parts: Parts): RunCapture {
   };
 
   return {
-    present: () => storedRun(getState(), told),
+    present: () => storedRun(getState(), told, policy.getPresentedScenario()),
     isWhole,
     async branches() {
       if (!isWhole()) await refresh();
@@ -64,16 +53,15 @@ export function createRunCapture(parts: Parts): RunCapture {
   };
 }
 
-function storedRun(state: State, told: StoredBranches | null): StoredRun | null {
-  const { run, clock, events, playing, end, branch, bookmarks, lesson } = state;
-  const scenario = lesson?.told ?? state.scenario;
+function storedRun(state: RunState, told: StoredBranches | null, scenario = state.scenario): StoredRun | null {
+  const { run, clock, events, playing, end, branch, bookmarks } = state;
   if (run === null) return null;
   const place = playing ? { at: clock } : { at: clock, events };
   return { run, ...place, known: end, branch, branches: withShown(state, told), bookmarks, scenario };
 }
 
 /** The branch that is shown has changed since: of it the page knows more than it was told. */
-function withShown({ run, end, branch, branches }: State, told: StoredBranches | null): StoredBranches | null {
+function withShown({ run, end, branch, branches }: RunState, told: StoredBranches | null): StoredBranches | null {
   if (run === null || branches.length < 2 || !told?.list.some(({ id }) => id === branch)) return null;
   const list = told.list.map((one) =>
     one.id === branch ? { ...one, end, commands: run.commands.slice(one.shared) } : one,

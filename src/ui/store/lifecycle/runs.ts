@@ -1,15 +1,24 @@
 /** Starts another run, and leads back from one. */
-import { impossibleStartWarning } from '../../../narration/safety/impossible-logs.ts';
 import { versionNotice } from '../../../formats/scenario/file/version.ts';
+import { impossibleStartWarning } from '../../../narration/safety/impossible-logs.ts';
 import { toRunSettings } from '../../../sim/settings/settings.ts';
 import { type Run, SIMULATOR_VERSION } from '../../../sim/state/types.ts';
-import type { Parts } from '../parts.ts';
-import type { State } from '../state.ts';
-import type { StoredRun } from './run-capture.ts';
-import { isManualClockIdle } from '../playback/playback.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { Player } from '../playback/player.ts';
+import type { FramePublisher } from '../run/frames.ts';
+import type { LessonPolicy } from '../run/lesson-policy.ts';
+import { isManualClockIdle } from '../run/position.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
+import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
-import { FIRST_BRANCH } from '../commands/bookmarks.ts';
+import type { ViewState } from '../view/state.ts';
 import { createRunWithLogs, type StartingServer } from './initial-logs.ts';
+import type { PreviousRun } from './previous-run.ts';
+import type { RunCapture } from './run-capture.ts';
+import type { LifecycleState } from './state.ts';
 
 export interface RunActions {
   newRun(changes: { readonly seed?: number; readonly servers?: number }): void;
@@ -19,10 +28,10 @@ export interface RunActions {
   startWithLogs(servers: readonly StartingServer[]): Promise<void>;
   continueRun(): void;
   declineContinue(): void;
-  restartWorker(): void;
 }
 
-export interface Runs extends RunActions {
+export interface Runs {
+  readonly actions: RunActions;
   /** The run that the page begins with. The answer is '' or why it cannot be opened; likewise below. */
   begin(stored: StoredRun, playing: boolean): Promise<string>;
   /** Another run; the present one can be had back. */
@@ -33,9 +42,12 @@ export interface Runs extends RunActions {
   isUntouched(stored: StoredRun): boolean;
   /** Back to the run before this one, as long as nothing was done in this one. */
   undoNewRun(): boolean;
-  /** What undo takes back, in words: `last`, the last act in the run that is shown, or that run; '' for nothing. */
-  undoTakesBack(last: string, shown: Run | null): string;
+  /** A visit that needs a new entry in the browser history is starting. The state still shows the run being left. */
+  onLeave(listener: LeaveListener): void;
 }
+
+/** A callback passed to `onOpened` runs once the new run is shown, and never if the worker rejects that run. */
+type LeaveListener = (left: StoredRun | null, onOpened: (callback: () => void) => void) => void;
 
 export interface VisitOptions {
   readonly playing: boolean;
@@ -47,63 +59,89 @@ export interface VisitOptions {
 const SIZES = { min: 1, max: 9 };
 const MOST_SEED = 0xffff_ffff;
 
-export function createRuns(parts: Parts): Runs {
-  const { environment } = parts;
-  const { getState, setState } = parts.store;
+type State = ViewState & RunState & LifecycleState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly environment: Pick<StoreEnvironment, 'freshSeed'>;
+  readonly notices: Notices;
+  readonly session: Pick<WorkerSession, 'open'>;
+  readonly frames: Pick<FramePublisher, 'onPublish'>;
+  readonly player: Pick<Player, 'play' | 'pause'>;
+  readonly capture: Pick<RunCapture, 'present'>;
+  readonly previousRun: PreviousRun;
+  readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
+}
+
+export function createRuns({
+  store,
+  environment,
+  notices,
+  session,
+  frames,
+  player,
+  capture,
+  previousRun,
+  policy,
+}: Dependencies): Runs {
+  const { getState, setState } = store;
   let before: StoredRun | null = null;
   let opened: StoredRun | null = null;
   let turns = 0;
   /** The acts that it has from the start are taken back with it. */
   let whole: StoredRun | null = null;
+  const leave = createSliceEvent<Parameters<LeaveListener>>();
 
   async function open(stored: StoredRun, playing: boolean): Promise<string> {
     const turn = ++turns;
     const last = opened;
-    parts.player.pause();
+    player.pause();
     opened = stored;
     // It is this simulator that plays it, and that is said.
     const notice = versionNotice(stored.run.simulatorVersion);
     const run = { ...stored.run, simulatorVersion: SIMULATOR_VERSION };
-    const problem = await parts.session.open(notice === '' ? stored : { ...stored, run });
+    const problem = await session.open(notice === '' ? stored : { ...stored, run });
     if (problem !== '') {
       opened = last;
       return problem;
     }
-    setState(NOTHING_LOOKED_AT);
+    setState(VIEW_OF_NEW_RUN);
     warn(stored.run);
-    if (notice !== '') parts.notices.say('info', notice);
+    if (notice !== '') notices.say('info', notice);
     // Who opens the next run before this one is there wants to see that one, as it opens.
     const { reducedMotion, embedded } = getState();
     // An embed plays when its page asks for it.
     const waits = reducedMotion || embedded || isManualClockIdle(getState());
-    if (playing && turn === turns && !waits) parts.player.play();
+    if (playing && turn === turns && !waits) player.play();
     return '';
   }
 
   /** It is shown all the same: somebody has made it, and may want to see what Raft does with it. */
   function warn(run: Run): void {
-    for (const { id, at } of getState().notices) if (at === LOGS) parts.notices.dismiss(id);
+    notices.dismissAll(({ at }) => at === LOGS);
     const problem = impossibleStartWarning(run);
-    if (problem !== '') parts.notices.say('problem', problem, LOGS);
+    if (problem !== '') notices.say('problem', problem, LOGS);
   }
 
   async function visit(stored: StoredRun, { playing, entry }: VisitOptions): Promise<string> {
-    parts.reload.decline();
-    const [last, left] = [before, getState()];
-    before = parts.runStorage.present();
+    previousRun.discard();
+    const last = before;
+    before = capture.present();
+    const opening = createSliceEvent();
+    if (entry) leave.emit(before, opening.subscribe);
     const problem = await open(stored, playing);
     if (problem !== '') {
       before = last;
       return problem;
     }
-    setState(({ visits }) => ({ visits: visits + 1 }));
-    if (entry) parts.address.moved(left, before);
+    setState({ visits: getState().visits + 1 });
+    opening.emit();
     return '';
   }
 
   async function leaveFor(another: StoredRun, playing: boolean): Promise<void> {
     const problem = await visit(another, { playing, entry: true });
-    if (problem !== '') parts.notices.say('problem', storeText.runRefused(problem));
+    if (problem !== '') notices.say('problem', storeText.runRefused(problem));
   }
 
   /** A fresh start of the present run with changes. */
@@ -112,18 +150,39 @@ export function createRuns(parts: Parts): Runs {
     if (run === null) return;
     const { seed = run.seed, servers = run.options.servers } = changes;
     const problem = problemOf(seed, servers, run.options.servers);
-    if (problem !== '') return void parts.notices.say('problem', problem, 'newRun');
+    if (problem !== '') return void notices.say('problem', problem, 'newRun');
     if (whole !== null && opened === whole && seed === run.seed && servers === run.options.servers)
       return leaveFor(whole, true);
-    if (servers !== run.options.servers) parts.notices.say('info', storeText.sizeStartsAnew);
+    if (servers !== run.options.servers) notices.say('info', storeText.sizeStartsAnew);
     await leaveFor(toStoredRun(fresh(run, seed, servers, network)), true);
   }
 
-  // Back from a lesson is to leave it.
-  const canUndoNewRun = (shown: Run | null) =>
-    before !== null && getState().lesson === null && shown?.commands.length === opened?.run.commands.length;
+  // Undo returns to the previous run until the user gives a command in this one. A lesson has its own way to leave.
+  frames.onPublish(({ run, canUndo: commandLabel }) => {
+    const canReturn = before !== null && !policy.isLessonOpen() && run?.commands.length === opened?.run.commands.length;
+    const canUndo = canReturn && (commandLabel === '' || opened === whole) ? storeText.undoNewRun : commandLabel;
+    if (canUndo !== getState().canUndo) setState({ canUndo });
+  });
+
+  const actions: RunActions = {
+    newRun: (changes) => void startAnew({ seed: environment.freshSeed(), ...changes }),
+    sameSeedAgain: () => void startAnew({}),
+    newSeed: () => void startAnew({ seed: environment.freshSeed() }),
+    async startWithLogs(servers) {
+      const { run, known } = createRunWithLogs(environment.freshSeed(), servers);
+      whole = { ...toStoredRun(run), events: known.events, known };
+      await leaveFor(whole, false);
+    },
+    continueRun() {
+      const stored = previousRun.get();
+      previousRun.discard();
+      if (stored) void open(stored, false);
+    },
+    declineContinue: previousRun.discard,
+  };
 
   return {
+    actions,
     visit,
     visitWhole(stored) {
       whole = stored;
@@ -135,23 +194,7 @@ export function createRuns(parts: Parts): Runs {
       bookmarks.length === opened.bookmarks.length &&
       scenario?.story.length === opened.scenario?.story.length &&
       (branches === null) === (opened.branches === null),
-    newRun: (changes) => void startAnew({ seed: environment.freshSeed(), ...changes }),
-    sameSeedAgain: () => void startAnew({}),
-    newSeed: () => void startAnew({ seed: environment.freshSeed() }),
-    async startWithLogs(servers) {
-      const { run, known } = createRunWithLogs(environment.freshSeed(), servers);
-      whole = { ...toStoredRun(run), events: known.events, known };
-      await leaveFor(whole, false);
-    },
-    continueRun() {
-      const stored = parts.reload.found();
-      parts.reload.decline();
-      if (stored) void open(stored, false);
-    },
-    declineContinue: () => parts.reload.decline(),
-    restartWorker: () => parts.session.restart(),
-    undoTakesBack: (last, shown) =>
-      canUndoNewRun(shown) && (last === '' || opened === whole) ? storeText.undoNewRun : last,
+    onLeave: leave.subscribe,
     undoNewRun() {
       // What can be undone in the run itself comes first.
       if (before === null || getState().canUndo !== storeText.undoNewRun) return false;
@@ -167,25 +210,13 @@ export function createRuns(parts: Parts): Runs {
 const LOGS = 'initial';
 
 /** What another run has nothing of. */
-const NOTHING_LOOKED_AT = {
+const VIEW_OF_NEW_RUN = {
   selection: { kind: 'none' },
   tool: 'select',
   question: null,
   comparing: 0,
   viewAs: 0,
 } as const satisfies Partial<State>;
-
-const START = { events: 0, now: 0 };
-/** A run of which nothing is known yet. */
-export const toStoredRun = (run: Run): StoredRun => ({
-  run,
-  at: 0,
-  known: START,
-  branch: FIRST_BRANCH,
-  branches: null,
-  bookmarks: [],
-  scenario: null,
-});
 
 function problemOf(seed: number, servers: number, present: number): string {
   if (!isWhole(servers, SIZES.min, SIZES.max) && servers !== present) return storeText.sizeOutOfRange(servers);

@@ -1,5 +1,8 @@
 /** An address that cannot be opened: it is told of, can be copied, and stays in the address bar until the reader goes on. */
-import type { Parts } from '../parts.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { NoticeState } from '../notices/state.ts';
+import type { SliceStore } from '../slice.ts';
 import { linkText } from './text.ts';
 
 export interface BrokenLink {
@@ -27,8 +30,16 @@ interface BrokenLinkCallbacks {
 
 export const LINK_NOTICE_PLACE = 'address';
 
-export function createBrokenLinkNotice(parts: Parts, { restore, dismissed }: BrokenLinkCallbacks): BrokenLinkNotice {
-  const { environment, store } = parts;
+interface Dependencies {
+  readonly store: SliceStore<NoticeState>;
+  readonly environment: Pick<StoreEnvironment, 'copy'>;
+  readonly notices: Notices;
+}
+
+export function createBrokenLinkNotice(
+  { store, environment, notices }: Dependencies,
+  { restore, dismissed }: BrokenLinkCallbacks,
+): BrokenLinkNotice {
   /** The address of what is shown, as long as nothing was done since the other one was refused. */
   let untouched: Promise<string> | null = null;
 
@@ -41,12 +52,12 @@ export function createBrokenLinkNotice(parts: Parts, { restore, dismissed }: Bro
 
   function refuse(told: string, refused: BrokenLink, shown: () => Promise<string>): void {
     const copy = async () => {
-      if (await environment.copy(refused.address)) return parts.notices.say('info', linkText.copied, LINK_NOTICE_PLACE);
+      if (await environment.copy(refused.address)) return notices.say('info', linkText.copied, LINK_NOTICE_PLACE);
       // What was done meanwhile may have put another one there.
       restore(refused.hash);
       refuse(linkText.copyRefused, refused, shown);
     };
-    parts.notices.say('problem', told, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
+    notices.say('problem', told, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
     // What cannot be written has no address that could take its place.
     untouched = shown().catch(() => '');
   }

@@ -10,12 +10,22 @@ import {
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
 import type { StoredBranches, Moment } from '../../../history/index.ts';
 import { defaultRun, optionValuesOf, presetOf, type Run } from '../../../sim/index.ts';
-import type { Parts } from '../parts.ts';
-import type { LinkStart } from '../sharing/sharing.ts';
-import { getStoryUpToQuestion, getSharedStory } from './shared-story.ts';
-import type { State } from '../state.ts';
-import { toViewParams } from './view-params.ts';
 import { deepEqual } from '../deep-equal.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { QueryActions } from '../run/queries.ts';
+import type { RunState } from '../run/state.ts';
+import type { Scenarios } from '../scenarios/scenarios.ts';
+import type { ViewState } from '../view/state.ts';
+import { getStoryUpToQuestion, getSharedStory } from './shared-story.ts';
+import { toViewParams } from './view-params.ts';
+
+type State = ViewState & RunState & LessonState;
+
+/**
+ * Where whoever opens a link begins; `step`: at that of the open lesson, with its text and its question; `question`: at
+ * the one that the scenario asks here, without its answer and without anything that comes later.
+ */
+export type LinkStart = 'step' | 'question' | 'moment' | 'start' | 'blank';
 
 /** What is to be said of it. */
 interface LinkSource {
@@ -44,13 +54,67 @@ function stepHash(lesson: State['lesson']): string | null {
   return writeLessonLink(id, steps[lesson.standing.step]!.id);
 }
 
-/** Without the `#`. */
-export async function writeRunHash(shared: LinkSource, parts: Parts): Promise<string> {
-  const { opensAt, state } = shared;
-  if (opensAt === 'question') return (await questionHash(shared.state, parts)).slice(1);
-  const step = opensAt === 'step' ? stepHash(state.lesson) : null;
-  const hash = step ?? (opensAt === 'blank' ? blankHash(state.run!) : runHash(shared, parts));
-  return (await hash).slice(1);
+/** Returns the hash of a link to the run, without the `#`. */
+export type RunHashWriter = (source: LinkSource) => Promise<string>;
+
+interface Dependencies {
+  readonly queries: Pick<QueryActions, 'fetchEvent'>;
+  readonly scenarios: Pick<Scenarios, 'performanceOf'>;
+}
+
+export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHashWriter {
+  async function runHash({ state, branches, opensAt }: LinkSource): Promise<string> {
+    const { run, events, clock, takenNow, end, scenario } = state;
+    const start = startOf(run!);
+    const isStart = opensAt === 'start' || (clock === 0 && events <= start.events);
+    const seen = toViewParams(state);
+    // What is selected at this moment is not there at the start.
+    const look = opensAt === 'start' ? pickView(seen) : seen;
+    if (state.branches.length < 2) {
+      const fresh = isStart && deepEqual(look, {}) ? freshHash(run!) : null;
+      if (fresh !== null) return fresh;
+      const place = isStart ? null : { at: clock, taken: takenNow };
+      if (await isScripted(state)) return writeScenarioLink(scenario!.name, place, look);
+    }
+    const moment = isStart ? start : { events, now: clock };
+    return writeRun({ run: run!, branches, moment, end, look, title: scenario?.title ?? '', ...getSharedStory(state) });
+  }
+
+  /** The run up to the question that stands, and nothing that came later; as it is shown where none stands. */
+  async function questionHash(state: State): Promise<string> {
+    const story = getStoryUpToQuestion(state);
+    const asked = story?.at(-1);
+    if (!story || !asked) return runHash({ state, branches: null, opensAt: 'moment' });
+    const { moment } = asked;
+    const taken = await takenAt(moment);
+    const commands = state.run!.commands.filter(
+      ({ at, after }) => at < moment.now || (at === moment.now && after < taken),
+    );
+    const run = { ...state.run!, commands };
+    return writeRun({ run, branches: null, moment, end: moment, look: {}, title: state.scenario?.title ?? '', story });
+  }
+
+  /** How many events had been taken at the very instant of a moment. */
+  async function takenAt({ events, now }: Moment): Promise<number> {
+    let taken = 0;
+    while (taken < events && (await queries.fetchEvent(events - 1 - taken))?.at === now) taken++;
+    return taken;
+  }
+
+  /** Whether it is a scenario of the library to which nothing was done. */
+  async function isScripted({ scenario, run }: State): Promise<boolean> {
+    if (scenario === null || scenario.name === '') return false;
+    const performance = await scenarios.performanceOf(scenario.name);
+    return performance !== null && deepEqual(performance.run, run);
+  }
+
+  return async (shared) => {
+    const { opensAt, state } = shared;
+    if (opensAt === 'question') return (await questionHash(shared.state)).slice(1);
+    const step = opensAt === 'step' ? stepHash(state.lesson) : null;
+    const hash = step ?? (opensAt === 'blank' ? blankHash(state.run!) : runHash(shared));
+    return (await hash).slice(1);
+  };
 }
 
 /** A run as a text of its own: what writes it comes when there is one to write. */
@@ -65,44 +129,6 @@ function blankHash({ initial: _, ...rest }: Run): Promise<string> {
   return writeRun({ run, branches: null, moment: startOf(run), end: startOf(run), look: {}, title: '' });
 }
 
-async function runHash({ state, branches, opensAt }: LinkSource, parts: Parts): Promise<string> {
-  const { run, events, clock, takenNow, end, scenario } = state;
-  const start = startOf(run!);
-  const isStart = opensAt === 'start' || (clock === 0 && events <= start.events);
-  const seen = toViewParams(state);
-  // What is selected at this moment is not there at the start.
-  const look = opensAt === 'start' ? pickView(seen) : seen;
-  if (state.branches.length < 2) {
-    const fresh = isStart && deepEqual(look, {}) ? freshHash(run!) : null;
-    if (fresh !== null) return fresh;
-    const place = isStart ? null : { at: clock, taken: takenNow };
-    if (await isScripted(state, parts)) return writeScenarioLink(scenario!.name, place, look);
-  }
-  const moment = isStart ? start : { events, now: clock };
-  return writeRun({ run: run!, branches, moment, end, look, title: scenario?.title ?? '', ...getSharedStory(state) });
-}
-
-/** The run up to the question that stands, and nothing that came later; as it is shown where none stands. */
-async function questionHash(state: State, parts: Parts): Promise<string> {
-  const story = getStoryUpToQuestion(state);
-  const asked = story?.at(-1);
-  if (!story || !asked) return runHash({ state, branches: null, opensAt: 'moment' }, parts);
-  const { moment } = asked;
-  const taken = await takenAt(moment, parts);
-  const commands = state.run!.commands.filter(
-    ({ at, after }) => at < moment.now || (at === moment.now && after < taken),
-  );
-  const run = { ...state.run!, commands };
-  return writeRun({ run, branches: null, moment, end: moment, look: {}, title: state.scenario?.title ?? '', story });
-}
-
-/** How many events had been taken at the very instant of a moment. */
-async function takenAt({ events, now }: Moment, { actions }: Parts): Promise<number> {
-  let taken = 0;
-  while (taken < events && (await actions.fetchEvent(events - 1 - taken))?.at === now) taken++;
-  return taken;
-}
-
 /** The link of a cluster to which nothing was done and nothing was set but a preset; null for any other. */
 function freshHash(run: Run): string | null {
   const { seed, options } = run;
@@ -112,10 +138,3 @@ function freshHash(run: Run): string | null {
     : null;
 }
 const pickView = ({ view }: LinkViewState): LinkViewState => (view === undefined ? {} : { view });
-
-/** Whether it is a scenario of the library to which nothing was done. */
-async function isScripted({ scenario, run }: State, parts: Parts): Promise<boolean> {
-  if (scenario === null || scenario.name === '') return false;
-  const performance = await parts.scenarios.performanceOf(scenario.name);
-  return performance !== null && deepEqual(performance.run, run);
-}

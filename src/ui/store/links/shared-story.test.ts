@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { readLink, type SharedRun } from '../../../formats/link/index.ts';
+import { readStoredRun } from '../run/stored-run.ts';
 import type { State } from '../state.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
@@ -67,7 +68,8 @@ describe('a question for others', () => {
     const [, shared] = await sharedBy(teacher, 'question');
     expect(shared.story).toMatchObject([{ moment: shared.end, question: { text: question!.text } }]);
     // What is kept of the run while it is presented tells its notes, too.
-    expect(teacher.runStorage.present()!.scenario!.story.length).toBeGreaterThan(1);
+    teacher.environment.leave();
+    expect(teacher.storage.load('run', readStoredRun)!.scenario!.story.length).toBeGreaterThan(1);
   });
 });
 

@@ -1,9 +1,12 @@
 /** What the open scenario says and asks, for others: with its answers, or as a question that they answer themselves. */
 import type { SharedRun, SharedStep } from '../../../formats/link/types.ts';
-import type { OpenLesson } from '../lessons/state.ts';
-import type { State } from '../state.ts';
+import type { StoryStep } from '../../../formats/scenario/index.ts';
+import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import type { RunState } from '../run/state.ts';
+import { hasLeftScenario, getCurrentStep, getBranchStory } from '../run/story.ts';
 import { toCompleteQuestion } from '../scenarios/story-editor.ts';
-import { hasLeftScenario, getCurrentStep, getBranchStory, type StoryStep } from '../run/story.ts';
+
+type State = RunState & LessonState;
 
 /** A scenario of the library goes by its name; of all others what belongs to the shown line travels. */
 export function getSharedStory(state: State): Pick<SharedRun, 'story'> {

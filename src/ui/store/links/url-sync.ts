@@ -7,22 +7,28 @@ import { writeClusterLink } from '../../../formats/link/readable/writer.ts';
 import type { LinkViewState } from '../../../formats/link/types.ts';
 import type { StoredBranches } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
-import type { Parts } from '../parts.ts';
-import { toStoredRun } from '../lifecycle/runs.ts';
-import type { State } from '../state.ts';
-import type { StoredRun } from '../lifecycle/run-capture.ts';
-import { storeText as pageWords } from '../text.ts';
-import { fromViewParams, toViewParams } from './view-params.ts';
-import { DEFAULT_SEED, type LinkTarget, resolveLink } from './link-target.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { NoticeState } from '../notices/state.ts';
+import type { RunState } from '../run/state.ts';
+import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
+import type { SliceStore } from '../slice.ts';
+import { storeText } from '../text.ts';
+import type { ViewState } from '../view/state.ts';
 import { createBrokenLinkNotice, LINK_NOTICE_PLACE, type BrokenLink } from './broken-link.ts';
+import { DEFAULT_SEED, type LinkResolver, type LinkTarget } from './link-target.ts';
+import { type RunHashWriter, writePageHash } from './link-writer.ts';
 import { linkText } from './text.ts';
-import { writeRunHash, writePageHash } from './link-writer.ts';
+import { fromViewParams, toViewParams } from './view-params.ts';
+
+type State = NoticeState & ViewState & RunState & LessonState;
 
 export interface UrlSync {
   /** Once, at load: opens what the address asks for, and listens to it from then on. */
   begin(): void;
-  /** Another run is shown now: it has an entry of its own, and the one before it leads back to what was left. */
-  moved(left: State, stored: StoredRun | null): void;
 }
 
 /** Wall milliseconds after which the address follows what was done. */
@@ -57,9 +63,26 @@ const MOST_LEFT = 20;
 /** What a page without an address shows. */
 const BARE = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
 
-export function createUrlSync(parts: Parts): UrlSync {
-  const { environment } = parts;
-  const { getState, setState, subscribe } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly environment: StoreEnvironment;
+  readonly notices: Notices;
+  readonly capture: RunCapture;
+  readonly runs: Pick<Runs, 'begin' | 'visit' | 'onLeave'>;
+  readonly resolveLink: LinkResolver;
+  readonly writeRunHash: RunHashWriter;
+}
+
+export function createUrlSync({
+  store,
+  environment,
+  notices,
+  capture,
+  runs,
+  resolveLink,
+  writeRunHash,
+}: Dependencies): UrlSync {
+  const { getState, setState, subscribe } = store;
   const left = new Map<string, VisitedRun>();
   /** What stands in the address bar, as far as the page has read or written it. */
   let here = '';
@@ -82,12 +105,15 @@ export function createUrlSync(parts: Parts): UrlSync {
     return writing;
   }
 
-  const refusing = createBrokenLinkNotice(parts, {
-    restore: (hash) => void (isAnotherComing() || say(hash, 'replace')),
-    dismissed: () => void (getState().playing || write()),
-  });
-  const openDefault = () => parts.runs.begin(toStoredRun(defaultRun(DEFAULT_SEED)), true);
-  const complain = () => parts.notices.say('problem', pageWords.partMissing);
+  const brokenLinkNotice = createBrokenLinkNotice(
+    { store, environment, notices },
+    {
+      restore: (hash) => void (isAnotherComing() || say(hash, 'replace')),
+      dismissed: () => void (getState().playing || write()),
+    },
+  );
+  const openDefault = () => runs.begin(toStoredRun(defaultRun(DEFAULT_SEED)), true);
+  const complain = () => notices.say('problem', storeText.partMissing);
 
   let cancel = () => {};
   subscribe((state, before) => {
@@ -101,7 +127,7 @@ export function createUrlSync(parts: Parts): UrlSync {
 
   function put(hash: string, entry: 'replace' | 'push'): void {
     if (isAnotherComing()) return;
-    refusing.end();
+    brokenLinkNotice.end();
     shown = hash;
     if (hash !== here) say(hash, entry);
   }
@@ -123,11 +149,11 @@ export function createUrlSync(parts: Parts): UrlSync {
   }
 
   const addressOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
-    writePageHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }, parts);
+    writePageHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' });
 
   const hashOfShown = async (): Promise<string> => {
     const state = getState();
-    return state.run ? addressOf(state, await parts.runStorage.branches()) : '';
+    return state.run ? addressOf(state, await capture.branches()) : '';
   };
 
   /** A page that was opened without an address keeps none while nothing was done. */
@@ -143,13 +169,19 @@ export function createUrlSync(parts: Parts): UrlSync {
       if (mine !== writes || state.embedded || state.phase !== 'ready') return;
       // While an address is read, what is shown is about to be left, or the address has to be kept.
       if (answered !== asked) return;
-      const hash = await hashNow(state, await parts.runStorage.branches());
-      const keeps = await refusing.keeps(hash);
+      const hash = await hashNow(state, await capture.branches());
+      const keeps = await brokenLinkNotice.keeps(hash);
       if (!keeps && isWanted() && mine === writes) put(hash, 'replace');
     });
   }
 
-  function moved(before: State, stored: StoredRun | null): void {
+  runs.onLeave((stored, onOpened) => {
+    const before = getState();
+    onOpened(() => pushHistoryEntry(before, stored));
+  });
+
+  /** Gives the new run its own history entry, and makes the previous entry lead back to the run that was left. */
+  function pushHistoryEntry(before: State, stored: StoredRun | null): void {
     const after = getState();
     if (after.embedded) return;
     void inTurn(async (isWanted) => {
@@ -168,7 +200,7 @@ export function createUrlSync(parts: Parts): UrlSync {
     const hash = environment.addressHash();
     spelled = hash;
     if (!first && hash === here) return;
-    refusing.end();
+    brokenLinkNotice.end();
     here = hash;
     // Back from an address that opened nothing.
     if (hash === shown && answered === asked) return;
@@ -182,14 +214,14 @@ export function createUrlSync(parts: Parts): UrlSync {
 
   /** The page itself needs no reader of links: it comes with the first of them. */
   async function readThat(hash: string, first: boolean): Promise<LinkTarget> {
-    const { readLink: readAddress } = await import('../../../formats/link/reader.ts');
-    return resolveLink(await readAddress(hash), parts, first, openDefault);
+    const { readLink } = await import('../../../formats/link/reader.ts');
+    return resolveLink(await readLink(hash), first, openDefault);
   }
 
   async function openThat(hash: string, first: boolean, isWanted: () => boolean): Promise<void> {
     const address = environment.wholeAddress();
-    if (!first && parts.runStorage.isWhole() && writePageHash(getState()) === null)
-      remember(parts.runStorage.present(), toViewParams(getState()));
+    if (!first && capture.isWhole() && writePageHash(getState()) === null)
+      remember(capture.present(), toViewParams(getState()));
     const again = left.get(hash);
     const read = again ? asItWas(again) : await readThat(hash, first);
     if (!isWanted()) return;
@@ -207,22 +239,22 @@ export function createUrlSync(parts: Parts): UrlSync {
     if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'asking') setState({ page: 'run' });
     // Whoever is sent an address sees what its sender saw, and plays it when ready.
     const problem = first
-      ? await parts.runs.begin(stored, false)
-      : await parts.runs.visit(stored, { playing: false, entry: false });
+      ? await runs.begin(stored, false)
+      : await runs.visit(stored, { playing: false, entry: false });
     if (problem === '') shown = hash;
     if (!isWanted()) return;
     if (problem !== '') return refuse(linkText.notARun(problem), { hash, address }, first);
     if (look !== null) setState(fromViewParams(look, getState()));
     const says = getState().embedded ? read.warns : read.says(getState());
     // What was said of the address before is past.
-    for (const { id, at } of getState().notices) if (at === LINK_NOTICE_PLACE) parts.notices.dismiss(id);
-    if (says !== '') parts.notices.say('info', says, LINK_NOTICE_PLACE);
+    notices.dismissAll(({ at }) => at === LINK_NOTICE_PLACE);
+    if (says !== '') notices.say('info', says, LINK_NOTICE_PLACE);
   }
 
   function refuse(problem: string, refused: BrokenLink, first: boolean): void {
     const told = first ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
     const opened = first ? openDefault() : Promise.resolve('');
-    refusing.refuse(told, refused, () => opened.then(hashOfShown));
+    brokenLinkNotice.refuse(told, refused, () => opened.then(hashOfShown));
   }
 
   return {
@@ -237,7 +269,6 @@ export function createUrlSync(parts: Parts): UrlSync {
         return openDefault();
       });
     },
-    moved,
   };
 }
 

@@ -1,11 +1,11 @@
 /** What the reader looks at, as it travels in an address: what stands at its default is left out. */
 import type { LinkViewState } from '../../../formats/link/index.ts';
-import type { State } from '../state.ts';
-import type { PanelTab, Selection } from '../view/state.ts';
+import type { RunState } from '../run/state.ts';
+import type { PanelTab, Selection, ViewState } from '../view/state.ts';
 
 const TABS: readonly PanelTab[] = ['why', 'events', 'rules', 'inspect', 'safety', 'network'];
 
-export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, rule }: State): LinkViewState {
+export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, rule }: ViewState): LinkViewState {
   const view = dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
   const selected = selectionText(selection);
   return {
@@ -19,7 +19,7 @@ export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, rul
 }
 
 /** What is not there any more is not looked at. */
-export function fromViewParams(look: LinkViewState, state: State): Partial<State> {
+export function fromViewParams(look: LinkViewState, state: RunState): Partial<ViewState> {
   const { view, tab, selection = '', as = 0, rule = '' } = look;
   return {
     dock: view === 'space-time' ? 'spaceTime' : 'timeline',
@@ -52,7 +52,7 @@ function selectionText(selection: Selection): string | undefined {
 }
 
 /** Null for what this run has nothing of. An entry is the one that lies at its place now. */
-function readSelection(text: string, { size, logs, end, network }: State): Selection | null {
+function readSelection(text: string, { size, logs, end, network }: RunState): Selection | null {
   const client = Number(/^C(\d+)$/i.exec(text)?.[1]);
   if (client >= 1 && client <= network.clients.length) return { kind: 'client', client };
   const [, server, other, index] = /^S(\d+)(?:-S(\d+)|:(\d+))?$/i.exec(text) ?? [];

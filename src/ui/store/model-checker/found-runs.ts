@@ -1,13 +1,19 @@
 /** What is done with a run that was found, or played by hand: it is shown in the page, or given to others. */
 import { writeRunLink } from '../../../formats/link/writer.ts';
-import type { RunDiagram, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 import { STORY_LIMITS } from '../../../formats/scenario/file/limits.ts';
 import { isBefore, type Moment } from '../../../history/index.ts';
+import type { RunDiagram, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
+import type { Actions } from '../app-store.ts';
 import { deepEqual } from '../deep-equal.ts';
 import { whyNoCommand } from '../lessons/restrictions.ts';
-import type { Parts } from '../parts.ts';
-import { toStoredRun } from '../lifecycle/runs.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Player } from '../playback/player.ts';
+import type { RunState } from '../run/state.ts';
+import { toStoredRun } from '../run/stored-run.ts';
+import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
+import type { ViewState } from '../view/state.ts';
 
 export interface TitledFoundRun {
   readonly start: ModelCheckStart;
@@ -35,15 +41,22 @@ function storyOf({ start, steps }: RunDiagram, opening = '') {
   return notes.map((note, index) => ({ index, ...note, question: null }));
 }
 
-export function createFoundRuns(parts: Parts): FoundRunActions {
-  const { getState } = parts.store;
-  const seek = (moment: Moment) => parts.player.move({ type: 'seek', to: { kind: 'moment', moment } });
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState & LessonState>;
+  readonly player: Pick<Player, 'move'>;
+  readonly runs: Pick<Runs, 'visitWhole'>;
+  readonly actions: Pick<Actions, 'addressForOthers' | 'play' | 'present' | 'select' | 'setPage' | 'setPhoneView'>;
+}
+
+export function createFoundRuns({ store, player, runs, actions }: Dependencies): FoundRunActions {
+  const { getState } = store;
+  const seek = (moment: Moment) => player.move({ type: 'seek', to: { kind: 'moment', moment } });
 
   async function branchOff(from: Moment, { run, title }: TitledFoundRun): Promise<string> {
     const refused = whyNoCommand(getState());
     if (refused !== '') return refused;
     await seek(from);
-    const answer = await parts.player.move({ type: 'follow', name: title, commands: run.added, end: endOf(run) });
+    const answer = await player.move({ type: 'follow', name: title, commands: run.added, end: endOf(run) });
     if (answer?.type !== 'frame') return answer?.type === 'failed' ? answer.problem.message : storeText.workerGone;
     await seek(run.start);
     return '';
@@ -52,7 +65,7 @@ export function createFoundRuns(parts: Parts): FoundRunActions {
   function open({ run: drawn, title }: TitledFoundRun, opening = ''): Promise<string> {
     const { run, start } = drawn;
     const scenario = { name: '', title: fitted(title), story: storyOf(drawn, opening), acts: run.commands, text: '' };
-    return parts.runs.visitWhole({
+    return runs.visitWhole({
       ...toStoredRun(run),
       at: start.now,
       events: start.events,
@@ -62,9 +75,9 @@ export function createFoundRuns(parts: Parts): FoundRunActions {
   }
 
   function turnToRun(): void {
-    parts.actions.select({ kind: 'none' });
-    parts.actions.setPhoneView('stage');
-    parts.actions.setPage('run');
+    actions.select({ kind: 'none' });
+    actions.setPhoneView('stage');
+    actions.setPage('run');
   }
 
   return {
@@ -75,7 +88,7 @@ export function createFoundRuns(parts: Parts): FoundRunActions {
       const problem = await (isHere ? branchOff(start.moment, found) : open(found));
       if (problem !== '') return problem;
       turnToRun();
-      if (!reducedMotion) parts.actions.play();
+      if (!reducedMotion) actions.play();
       return '';
     },
     async present(found) {
@@ -83,7 +96,7 @@ export function createFoundRuns(parts: Parts): FoundRunActions {
       const problem = await open(found, found.title);
       if (problem !== '') return problem;
       turnToRun();
-      parts.actions.present();
+      actions.present();
       return '';
     },
     async fetchLink({ run, title }) {
@@ -96,7 +109,7 @@ export function createFoundRuns(parts: Parts): FoundRunActions {
         title: fitted(title),
         story: storyOf(run),
       };
-      return parts.actions.addressForOthers() + (await writeRunLink(shared));
+      return actions.addressForOthers() + (await writeRunLink(shared));
     },
   };
 }

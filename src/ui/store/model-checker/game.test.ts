@@ -6,7 +6,7 @@ import { createGame } from './game.ts';
 
 async function enter() {
   const scene = await startTestStore();
-  const game = createGame(scene, createFakeModelCheckerWorkers().start);
+  const game = createGame(scene.storage, createFakeModelCheckerWorkers().start);
   await game.enter();
   const state = game.useGame.getState;
   const round = () => state().round!;
@@ -31,7 +31,7 @@ test('hints lead to par; the better score is kept, and the next visit begins wit
   const { steps } = round().run;
   await game.begin(level);
   for (const { choice } of steps) await game.take(choice);
-  const later = createGame(scene, createFakeModelCheckerWorkers().start);
+  const later = createGame(scene.storage, createFakeModelCheckerWorkers().start);
   await later.enter();
   expect(later.useGame.getState()).toMatchObject({
     scores: { [level.rule]: { hints: 0 } },

@@ -2,8 +2,8 @@
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelChoice } from '../../../model-checker/types.ts';
 import type { GameLevel, GamePosition, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
-import type { Parts } from '../parts.ts';
 import type { WorkerLike } from '../run/connection.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
 import { createModelCheckerClient } from './client.ts';
 import { type RunningModelCheck, type ModelCheckState, startModelCheck } from './search.ts';
 
@@ -60,7 +60,7 @@ export function toRoundQuery(
   };
 }
 
-export function createGame({ storage }: Pick<Parts, 'storage'>, startWorker: () => WorkerLike): GameActions {
+export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike): GameActions {
   const useGame = create<GameState>()(() => ({ levels: [], round: null, search: null, scores: {}, problem: '' }));
   const { getState, setState } = useGame;
   const client = createModelCheckerClient(startWorker);

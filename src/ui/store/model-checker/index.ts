@@ -1,11 +1,11 @@
 /** The searches of this page. Only their views import it, so that the first picture has nothing of it. */
-import { parts } from '../index.ts';
+import { appStore } from '../instance.ts';
 import { startModelCheckerWorker } from '../workers.ts';
-import { createModelCheckResults } from './results.ts';
-import { createQueryForm } from './query-form.ts';
 import { createModelCheckerClient } from './client.ts';
 import { createFoundRuns } from './found-runs.ts';
 import { createGame } from './game.ts';
+import { createQueryForm } from './query-form.ts';
+import { createModelCheckResults } from './results.ts';
 
 export type * from '../../../model-checker/types.ts';
 export type * from '../../../workers/model-checker/protocol.ts';
@@ -19,9 +19,9 @@ export type { ModelCheckState } from './search.ts';
 export const modelCheckResults = createModelCheckResults(startModelCheckerWorker);
 export const { useAnswers } = modelCheckResults;
 export const { useAsking, ...asking } = createQueryForm(
-  parts,
+  appStore,
   createModelCheckerClient(startModelCheckerWorker),
   modelCheckResults,
 );
-export const { useGame, ...game } = createGame(parts, startModelCheckerWorker);
-export const foundRunActions = createFoundRuns(parts);
+export const { useGame, ...game } = createGame(appStore.storage, startModelCheckerWorker);
+export const foundRunActions = createFoundRuns(appStore);

@@ -1,18 +1,21 @@
 /** The form of "Can this happen?": a start, a question and bounds, and what is shown beside it. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelCheckBounds, RuleNecessity, NextOutcome, ModelCheckQuery } from '../../../model-checker/types.ts';
+import type { MutantId } from '../../../raft/mutants/index.ts';
 import type {
   RunDiagram,
   ModelCheckProposal,
   ModelCheckRequest,
   ModelCheckStart,
 } from '../../../workers/model-checker/protocol.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
 import { whyNoCommand } from '../lessons/restrictions.ts';
-import type { Parts } from '../parts.ts';
-import type { ModelCheckPreset } from '../view/state.ts';
-import type { ModelCheckEntry, ModelCheckResults } from './results.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { RunState } from '../run/state.ts';
+import type { SharingActions } from '../sharing/sharing.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ModelCheckPreset, ViewState } from '../view/state.ts';
 import type { ModelCheckerClient } from './client.ts';
+import type { ModelCheckEntry, ModelCheckResults } from './results.ts';
 
 export interface QueryFormState {
   /** Null until the worker has looked at the start. */
@@ -67,8 +70,13 @@ export const toModelCheckQuery = ({ start, question, bounds, own }: ModelCheckFo
   bounds: { ...bounds, ...own },
 });
 
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState & LessonState>;
+  readonly actions: Pick<SharingActions, 'fetchDigest'>;
+}
+
 export function createQueryForm(
-  parts: Parts,
+  { store, actions }: Dependencies,
   client: ModelCheckerClient,
   answers: ModelCheckResults,
 ): QueryFormActions {
@@ -90,8 +98,8 @@ export function createQueryForm(
 
   async function present(): Promise<ModelCheckStart> {
     // The answer comes behind the last frame of a run that has just been paused.
-    await parts.actions.fetchDigest();
-    const state = parts.store.getState();
+    await actions.fetchDigest();
+    const state = store.getState();
     if (whyNoCommand(state) !== '') throw new Error(whyNoCommand(state));
     const { run, events, clock } = state;
     return run === null ? { kind: 'small' } : { kind: 'moment', run, moment: { events, now: clock } };

@@ -1,29 +1,42 @@
-/** Sentences for the user: a problem stays until it is dismissed, what is worth knowing of a place until time is moved. */
-import type { Parts } from '../parts.ts';
-import type { Notice } from '../view/state.ts';
+/** Shows short messages to the user. Every other slice reports its problems here. */
+import type { SliceStore } from '../slice.ts';
+import type { Notice, NoticeState } from './state.ts';
 
-export interface Notices {
-  /** Of those at one place, the newest alone stands; of those at none, the same sentence stands once. */
-  say(tone: Notice['tone'], text: string, at?: string, act?: Notice['act']): void;
-  dismiss(id: number): void;
+export interface NoticeActions {
+  /** Shows an informational notice. A notice with a button stays until the user responds. */
+  say(text: string, act?: Notice['act']): void;
+  dismissNotice(id: number): void;
 }
 
-/** Older notices than these many are forgotten. */
-const MOST = 4;
+export interface Notices {
+  readonly actions: NoticeActions;
+  /** Replaces the previous notice at the same place. A notice without a place replaces one with the same text. */
+  say(tone: Notice['tone'], text: string, at?: string, act?: Notice['act']): void;
+  dismissAll(matches: (notice: Notice) => boolean): void;
+}
 
-export function createNotices({ store: { getState, setState, subscribe } }: Pick<Parts, 'store'>): Notices {
-  let last = 0;
-  subscribe(({ jumps, run, notices }, before) => {
-    if (jumps === before.jumps && run?.commands.length === before.run?.commands.length) return;
-    const left = notices.filter(({ tone, at }) => tone === 'problem' || at === '');
-    if (left.length < notices.length) setState({ notices: left });
-  });
+const MAX_NOTICES = 4;
+
+export function createNotices({ getState, setState }: SliceStore<NoticeState>): Notices {
+  let lastId = 0;
+
+  function say(tone: Notice['tone'], text: string, at = '', act?: Notice['act']): void {
+    const others = getState().notices.filter((notice) => notice.at !== at || (at === '' && notice.text !== text));
+    const notice = { id: ++lastId, tone, text, at, ...(act && { act }) };
+    setState({ notices: [...others, notice].slice(-MAX_NOTICES) });
+  }
+
+  function dismissAll(matches: (notice: Notice) => boolean): void {
+    const { notices } = getState();
+    if (notices.some(matches)) setState({ notices: notices.filter((notice) => !matches(notice)) });
+  }
+
   return {
-    say(tone, text, at = '', act) {
-      const others = getState().notices.filter((notice) => notice.at !== at || (at === '' && notice.text !== text));
-      const notice = { id: ++last, tone, text, at, ...(act && { act }) };
-      setState({ notices: [...others, notice].slice(-MOST) });
+    say,
+    dismissAll,
+    actions: {
+      say: (text, act) => say('info', text, '', act),
+      dismissNotice: (id) => dismissAll((notice) => notice.id === id),
     },
-    dismiss: (id) => setState({ notices: getState().notices.filter((notice) => notice.id !== id) }),
   };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { createPlaybackClock } from './clock.ts';
-import { createLiveState } from './state.ts';
+import { createLiveState } from '../run/live.ts';
 import { FakeEnvironment } from '../testing/environment.ts';
 import { frame } from '../testing/frames.ts';
+import { createPlaybackClock } from './clock.ts';
 
 // A worker at the other end of the line, played by hand: `owed` are the times that were asked for and not answered.
 function scene({ speed = 1, interval = 0, rests = (): boolean => false } = {}) {

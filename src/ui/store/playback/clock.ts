@@ -3,8 +3,8 @@
  * the playhead runs on alone, but not past the next event, because what happens there is not known yet.
  */
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
-import type { WritableLiveState } from './state.ts';
 import type { StoreEnvironment } from '../environment.ts';
+import type { WritableLiveState } from '../run/live.ts';
 
 interface ClockDependencies {
   readonly environment: StoreEnvironment;
@@ -42,8 +42,8 @@ export interface PlaybackClock {
 /** After a gap longer than this, in wall milliseconds, time is not made up for. */
 const LONGEST_FRAME = 100;
 
-export function createPlaybackClock(parts: ClockDependencies): PlaybackClock {
-  const { environment, live } = parts;
+export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
+  const { environment, live } = player;
   let looping = false;
   let askedTo: number | null = null;
   /** The time wanted, with the fraction of a microsecond that the worker does not see. */
@@ -65,9 +65,9 @@ export function createPlaybackClock(parts: ClockDependencies): PlaybackClock {
     looping = live.playing && !environment.hidden();
     if (!looping) return;
     if (held === 0 && askedTo === null) askFor(wall);
-    else if (parts.interval() === 0) runOn(wall);
+    else if (player.interval() === 0) runOn(wall);
     lastPicture = wall;
-    parts.ticked(wall);
+    player.ticked(wall);
     environment.onNextPicture(picture);
   }
 
@@ -77,15 +77,15 @@ export function createPlaybackClock(parts: ClockDependencies): PlaybackClock {
   }
 
   function askFor(wall: number): void {
-    if (parts.rests(wall) || wall - lastAsk < parts.interval()) return;
-    live.speed = parts.speed(since(wall, lastAsk), wall);
+    if (player.rests(wall) || wall - lastAsk < player.interval()) return;
+    live.speed = player.speed(since(wall, lastAsk), wall);
     wanted += run(wall, lastAsk);
     lastAsk = wall;
     spend();
   }
   function spend(): void {
     askedTo = Math.floor(wanted);
-    parts.ask(askedTo);
+    player.ask(askedTo);
   }
   function look(): void {
     if (live.playing) return;
@@ -94,7 +94,7 @@ export function createPlaybackClock(parts: ClockDependencies): PlaybackClock {
   }
 
   const since = (wall: number, before: number) =>
-    Number.isNaN(before) ? 0 : Math.min(wall - before, Math.max(LONGEST_FRAME, parts.interval()));
+    Number.isNaN(before) ? 0 : Math.min(wall - before, Math.max(LONGEST_FRAME, player.interval()));
   /** Simulated microseconds that pass between two moments of wall time. */
   const run = (wall: number, before: number) => since(wall, before) * 1000 * live.speed;
 

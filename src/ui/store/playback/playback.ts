@@ -1,10 +1,10 @@
 /** Lets time pass, and says how fast. */
-import type { Moment } from '../../../history/index.ts';
-import type { Micros } from '../../../sim/index.ts';
-import type { Parts } from '../parts.ts';
-import type { State } from '../state.ts';
-import { storeText } from '../text.ts';
-import { MANUAL_SPEEDS, SPEEDS } from './state.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { Player } from './player.ts';
+import type { SearchActions } from './search.ts';
+import { MANUAL_SPEEDS, type PlaybackState, SPEEDS } from './state.ts';
 
 export interface PlaybackActions {
   play(): void;
@@ -12,26 +12,35 @@ export interface PlaybackActions {
   togglePlay(): void;
   follow(): void;
   setSpeed(speed: number): void;
-  /** One of `HAND_PACES`. */
+  /** One of `MANUAL_SPEEDS`. */
   setHandPace(pace: number): void;
   faster(): void;
   slower(): void;
 }
 
-export function createPlayback(parts: Parts): PlaybackActions {
-  const { getState, setState } = parts.store;
+type State = RunState & PlaybackState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly notices: Notices;
+  readonly player: Player;
+  readonly search: Pick<SearchActions, 'cancelSearch'>;
+}
+
+export function createPlayback({ store, notices, player, search }: Dependencies): PlaybackActions {
+  const { getState, setState } = store;
 
   function play(): void {
-    parts.actions.cancelSearch();
-    const still = whyCannotAdvance(getState());
-    if (still !== '') parts.notices.say('info', still, 'transport');
-    else parts.player.play();
+    search.cancelSearch();
+    const still = player.whyCannotAdvance();
+    if (still !== '') notices.say('info', still, 'transport');
+    else player.play();
   }
   function pause(): void {
-    parts.actions.cancelSearch();
-    parts.player.pause();
+    search.cancelSearch();
+    player.pause();
   }
-  const setSpeed = (speed: number) => parts.player.setPace({ kind: 'fixed', speed });
+  const setSpeed = (speed: number) => player.setPace({ kind: 'fixed', speed });
   const setHandPace = (handPace: number) => setState({ handPace });
   /**
    * The named steps around the speed that is set, or around where Follow has taken it. What was reached under a set speed
@@ -50,30 +59,10 @@ export function createPlayback(parts: Parts): PlaybackActions {
     play,
     pause,
     togglePlay: () => (getState().playing ? pause() : play()),
-    follow: () => (getState().manual ? setHandPace(1) : parts.player.setPace({ kind: 'follow' })),
+    follow: () => (getState().manual ? setHandPace(1) : player.setPace({ kind: 'follow' })),
     setSpeed: (speed) => setSpeed(Math.min(Math.max(speed, SPEEDS[0]), SPEEDS.at(-1)!)),
     setHandPace,
     faster: () => shift(1),
     slower: () => shift(-1),
   };
-}
-
-/** Why no time passes where one stands; '' where it does. */
-export function whyCannotAdvance(state: State): string {
-  if (isHeld(state)) return isAsked(state) ? storeText.waitsForAnswer : storeText.waitsForLesson;
-  return isManualClockIdle(state) ? storeText.nothingByItself : '';
-}
-
-/** Nobody may look further. */
-export const isHeld = ({ hold, events, clock }: State): boolean => hasReached(hold, events, clock);
-
-/** At this moment, or beyond it. */
-export const hasReached = (moment: Moment | null | undefined, events: number, now: Micros): boolean =>
-  moment != null && events >= moment.events && now >= moment.now;
-
-const isAsked = ({ lesson }: State): boolean => /asking|observing/.test(lesson?.standing.phase ?? '');
-
-/** Nothing happens by itself any more: the clock is manual, and what is known of the run has been seen. */
-export function isManualClockIdle({ manual, events, end, run, clock }: State): boolean {
-  return manual && events >= end.events && (run?.commands.at(-1)?.at ?? 0) <= clock;
 }

@@ -2,14 +2,24 @@
 import type { Moment } from '../../../history/index.ts';
 import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
 import type { Frame, SimulationResponse, FrameViewport } from '../../../workers/simulation/frame/types.ts';
-import { getCurrentStep } from '../run/story.ts';
-import { createPlaybackClock } from './clock.ts';
+import type { StoreEnvironment } from '../environment.ts';
 import type { SimulationRequestBody } from '../run/connection.ts';
+import type { FramePublisher } from '../run/frames.ts';
+import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { WritableLiveState } from '../run/live.ts';
+import { hasReached, isHeld, isManualClockIdle } from '../run/position.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import { getCurrentStep } from '../run/story.ts';
+import { createSliceEvent, type SliceStore } from '../slice.ts';
+import { storeText } from '../text.ts';
+import type { ViewState } from '../view/state.ts';
+import type { ViewSlice } from '../view/view.ts';
+import { createPlaybackClock } from './clock.ts';
 import { createDwell, DWELL_MS, DWELL_MARKS } from './dwell.ts';
 import { getAutoSpeed, getManualStepDuration, isKeyMessage } from './pace.ts';
-import { hasReached } from './playback.ts';
-import type { Parts } from '../parts.ts';
-import type { SpeedMode } from './state.ts';
+import { createSpeedometer } from './speedometer.ts';
+import type { PlaybackState, SpeedMode } from './state.ts';
 
 export interface Player {
   /** `guided`: up to a moment, where it pauses; else as far as the reader lets it. */
@@ -17,17 +27,16 @@ export interface Player {
   pause(): void;
   setPace(pace: SpeedMode): void;
   wake(): void;
-  /** Fetches what the page looks at anew. */
-  look(): void;
   /** Pauses, and asks for something that moves the present. */
   move(question: MoveRequest): Promise<SimulationResponse | null>;
   /** It is not led this way any more. */
   release(way: GuidedPlayback): void;
-  isGuided(): boolean;
   /** Pauses, and goes on to this time. */
   reach(to: Micros): void;
-  /** A frame has come; the state has not yet seen it. */
-  arrived(frame: Frame, asked: boolean): void;
+  /** Why time can't advance from the current moment; '' if it can. */
+  whyCannotAdvance(): string;
+  /** Fires on each animation frame while playing. */
+  onTick(listener: (wall: number) => void): void;
 }
 
 type RequestWithViewport = Extract<SimulationRequestBody, { view: FrameViewport }>;
@@ -54,10 +63,25 @@ const STEP_SPEED = 2;
 /** What is to be looked at closely plays at this part of the speed, and under the manual clock of the pace. */
 const SLOW = 0.4;
 const SLOW_BY_HAND = 0.5;
+/** Playback is reported as too slow below this fraction of the chosen speed. */
+const MIN_SPEED_FRACTION = 0.9;
 
-export function createPlayer(parts: Parts): Player {
-  const { environment, store, live } = parts;
+type State = ViewState & RunState & PlaybackState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly environment: StoreEnvironment;
+  readonly live: WritableLiveState;
+  readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
+  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly frames: FramePublisher;
+  readonly policy: Pick<LessonPolicy, 'whyHeld'>;
+}
+
+export function createPlayer({ store, environment, live, view, session, frames, policy }: Dependencies): Player {
   const speedometer = createSpeedometer();
+  const tick = createSliceEvent<[number]>();
+  const getViewport = () => view.getViewport(store.getState().size);
   let keyAt = environment.wall();
   let nextAt: Micros = Infinity;
   let gapFrom: Micros = 0;
@@ -78,9 +102,9 @@ export function createPlayer(parts: Parts): Player {
       const { pace, reducedMotion } = store.getState();
       const stopOnKey = reducedMotion || pace.kind === 'follow';
       const one = live.playing && byHand > 0;
-      const request = { type: 'frame', to, budgetMs: BUDGET, stopOnKey, one, view: parts.viewing.port() } as const;
+      const request = { type: 'frame', to, budgetMs: BUDGET, stopOnKey, one, view: getViewport() } as const;
       const led = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
-      void parts.session.ask({ ...request, ...led }).then((answer) => {
+      void session.ask({ ...request, ...led }).then((answer) => {
         if (answer?.type !== 'frame') clock.lost();
         else if (live.playing && isOver(answer.frame) && toLook(environment.wall()) === 0) pause();
       });
@@ -109,7 +133,8 @@ export function createPlayer(parts: Parts): Player {
     interval: () => Math.max(byHand, store.getState().reducedMotion ? STEP_LENGTH / handPart() : 0),
     ticked(wall) {
       tellSpeed(wall);
-      for (const part of [parts.frames, parts.events, parts.reload, parts.hint]) part.tick(wall);
+      frames.tick(wall);
+      tick.emit(wall);
     },
   });
 
@@ -123,7 +148,7 @@ export function createPlayer(parts: Parts): Player {
     const { pace, tooSlow, reducedMotion } = store.getState();
     const reached = speedometer.read(live.playhead, wall);
     const steps = reducedMotion || byHand > 0;
-    const slow = !steps && pace.kind === 'fixed' && reached !== null && reached < ENOUGH * live.speed;
+    const slow = !steps && pace.kind === 'fixed' && reached !== null && reached < MIN_SPEED_FRACTION * live.speed;
     if (slow !== tooSlow) store.setState({ tooSlow: slow });
     live.toldSpeed = slow || steps ? (reached ?? live.speed) : live.speed;
   }
@@ -145,8 +170,32 @@ export function createPlayer(parts: Parts): Player {
   function pause(): void {
     clock.stop();
     store.setState({ playing: false, tooSlow: false });
-    parts.frames.settle(environment.wall());
+    frames.settle(environment.wall());
   }
+
+  frames.onBeforeFrame((frame, isClockFrame) => {
+    clock.arrived(frame, isClockFrame);
+    byHand = frame.manual ? lookingTime(frame) : 0;
+    if (frame.nextAt !== nextAt) {
+      nextAt = frame.nextAt;
+      gapFrom = frame.now;
+    }
+    if (isClockFrame && guided !== null && frame.events > eventsBefore) {
+      const decides = guided.decides && frame.events >= guided.stop.events;
+      if (decides || frame.stoppedOn !== 0) looking.saw(frame.stoppedOn, decides, store.getState().size);
+    }
+    eventsBefore = frame.events;
+    if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) keyAt = environment.wall();
+  });
+
+  frames.onAfterFrame((frame) => {
+    // A lesson decides for itself where playback stops.
+    if (!live.playing || guided !== null) return;
+    // Pause at a safety violation, and at the last recorded event under the manual clock.
+    if (frame.broke || (frame.manual && isManualClockIdle(store.getState()))) pause();
+  });
+
+  view.onViewportChange(clock.look);
 
   return {
     play(leading) {
@@ -162,18 +211,16 @@ export function createPlayer(parts: Parts): Player {
     release(way) {
       if (guided === way) guided = null;
     },
-    isGuided: () => guided !== null,
     setPace(pace) {
       speedometer.reset();
       if (pace.kind === 'fixed') live.toldSpeed = pace.speed;
       store.setState({ pace, tooSlow: false, speed: live.toldSpeed });
     },
     wake: clock.wake,
-    look: clock.look,
     async move(question) {
       if (live.playing) pause();
       clock.hold();
-      const answer = await parts.session.ask({ ...question, view: parts.viewing.port() } as RequestWithViewport);
+      const answer = await session.ask({ ...question, view: getViewport() } as RequestWithViewport);
       clock.release();
       return answer;
     },
@@ -181,50 +228,11 @@ export function createPlayer(parts: Parts): Player {
       if (live.playing) pause();
       clock.reach(to);
     },
-    arrived(frame, asked) {
-      clock.arrived(frame, asked);
-      byHand = frame.manual ? lookingTime(frame) : 0;
-      if (frame.nextAt !== nextAt) {
-        nextAt = frame.nextAt;
-        gapFrom = frame.now;
-      }
-      if (asked && guided !== null && frame.events > eventsBefore) {
-        const decides = guided.decides && frame.events >= guided.stop.events;
-        if (decides || frame.stoppedOn !== 0) looking.saw(frame.stoppedOn, decides, store.getState().size);
-      }
-      eventsBefore = frame.events;
-      if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) keyAt = environment.wall();
+    whyCannotAdvance() {
+      const state = store.getState();
+      if (isHeld(state)) return policy.whyHeld();
+      return isManualClockIdle(state) ? storeText.nothingByItself : '';
     },
-  };
-}
-
-/** Measures the speed that the machine really reaches. */
-interface Speedometer {
-  /** Simulated time drawn at a moment of wall time; the answer is the speed of the last whole window, null before one. */
-  read(playhead: Micros, wall: number): number | null;
-  reset(): void;
-}
-
-/** Wall milliseconds over which the speed is measured. */
-const WINDOW = 700;
-/** A speed below this share of the one that was set is too slow. */
-const ENOUGH = 0.9;
-
-function createSpeedometer(): Speedometer {
-  let from: { readonly playhead: Micros; readonly wall: number } | null = null;
-  let speed: number | null = null;
-  return {
-    read(playhead, wall) {
-      from ??= { playhead, wall };
-      if (wall - from.wall >= WINDOW) {
-        speed = (playhead - from.playhead) / 1000 / (wall - from.wall);
-        from = { playhead, wall };
-      }
-      return speed;
-    },
-    reset() {
-      from = null;
-      speed = null;
-    },
+    onTick: tick.subscribe,
   };
 }

@@ -3,13 +3,16 @@
  * in slices, so the page sees the search go by and can give it up where it is.
  */
 import { formatClock } from '../../../narration/core/numbers.ts';
-import { type CommandArgs, EventMark, type Micros, type Run } from '../../../sim/state/types.ts';
+import { type CommandArgs, EventMark, type Micros } from '../../../sim/state/types.ts';
 import type { EventSearchGoal } from '../../../workers/simulation/frame/types.ts';
-import type { Parts } from '../parts.ts';
+import type { Notices } from '../notices/notices.ts';
+import { endsOnManualClock, isHeld } from '../run/position.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
-import type { MoveRequest } from './player.ts';
-import { isHeld, whyCannotAdvance } from './playback.ts';
-import type { KeyEventKind, TimeSearch } from './state.ts';
+import type { ViewState } from '../view/state.ts';
+import type { MoveRequest, Player } from './player.ts';
+import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
 export interface SearchActions {
   /** To the next, or the last, event of the kinds in `interests`; the message step to the next that arrives. */
@@ -35,8 +38,16 @@ const FURTHEST = 3_600_000_000;
 /** Wall milliseconds of one slice. */
 const SLICE = 30;
 
-export function createSearch(parts: Parts): SearchActions {
-  const { getState, setState } = parts.store;
+type State = ViewState & RunState & PlaybackState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly notices: Notices;
+  readonly player: Pick<Player, 'move' | 'whyCannotAdvance'>;
+}
+
+export function createSearch({ store, notices, player }: Dependencies): SearchActions {
+  const { getState, setState } = store;
   let search: TimeSearch | null = null;
 
   /** True when the goal was met, false when it was not, null when somebody gave it up. */
@@ -49,11 +60,11 @@ export function createSearch(parts: Parts): SearchActions {
     let met: boolean | null = null;
     let begins = true;
     while (search === mine && met === null) {
-      const answer = await parts.player.move({ ...aim, begins, until, budgetMs: SLICE });
+      const answer = await player.move({ ...aim, begins, until, budgetMs: SLICE });
       begins = false;
       if (search !== mine) return null;
       if (answer?.type === 'failed' && answer.problem.message !== '') {
-        parts.notices.say('problem', answer.problem.message, 'transport');
+        notices.say('problem', answer.problem.message, 'transport');
       }
       const told = answer?.type === 'frame' ? answer.frame.search : null;
       if (told === null) break;
@@ -79,11 +90,11 @@ export function createSearch(parts: Parts): SearchActions {
   async function go(goal: EventSearchGoal, direction: 1 | -1, label: string, nothing: string): Promise<void> {
     const met = await find(label, { type: 'find', goal, direction }, SOON);
     if (met === true) selectFound(false);
-    if (met === false) parts.notices.say('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
+    if (met === false) notices.say('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
   }
   /** Where time does not pass by itself, or nobody may look further, nothing was looked for in vain but in what is known. */
   function ahead(nothing: string): string {
-    if (isHeld(getState())) return whyCannotAdvance(getState());
+    if (isHeld(getState())) return player.whyCannotAdvance();
     return endsOnManualClock(getState().run) ? storeText.nothingByItself : nothing;
   }
   const marks = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().interests) });
@@ -101,31 +112,25 @@ export function createSearch(parts: Parts): SearchActions {
         runUntilText,
       } = await import('../../../narration/navigation/run-until.ts');
       const parsed = parseCondition({ name: condition, args: given });
-      if (!parsed.ok) return parts.notices.say('problem', parsed.problem, 'transport');
+      if (!parsed.ok) return notices.say('problem', parsed.problem, 'transport');
       const { name, args } = parsed.condition;
       const met = await find(runUntilText(name, args), { type: 'runUntil', name, args }, FURTHEST);
       if (met === true) selectFound(true);
-      if (met === false) parts.notices.say('info', ahead(notFoundText(name, args, FURTHEST)), 'transport');
+      if (met === false) notices.say('info', ahead(notFoundText(name, args, FURTHEST)), 'transport');
     },
     runTo(at) {
       const { clock, end, manual } = getState();
-      if (manual) parts.notices.say('info', storeText.nothingByItself, 'transport');
+      if (manual) notices.say('info', storeText.nothingByItself, 'transport');
       else
         void find(
           storeText.runningOn(formatClock(at)),
           { type: 'find', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, end.now),
-        ).then((met) => met === false && parts.notices.say('info', ahead(''), 'transport'));
+        ).then((met) => met === false && notices.say('info', ahead(''), 'transport'));
     },
     cancelSearch,
     setInterests: (interests) => setState({ interests }),
   };
-}
-
-/** Whether the clock is manual at the end of what is known. */
-function endsOnManualClock(run: Run | null): boolean {
-  const last = run?.commands.findLast(({ name }) => name === 'setClock');
-  return (last?.args['clock'] ?? run?.clock) === 'manual';
 }
 
 /** Interests in the simulator's marks. */

@@ -2,14 +2,17 @@
  * Moves the present through what is known of the run, and pauses. Of seeks that follow each other faster than they are
  * answered only the latest counts, so that dragging never lags behind the hand.
  */
-import type { StoreApi } from 'zustand';
 import type { Moment } from '../../../history/index.ts';
 import type { EventId, Micros } from '../../../sim/index.ts';
 import type { SeekTarget } from '../../../workers/simulation/frame/types.ts';
-import type { Parts } from '../parts.ts';
-import type { State } from '../state.ts';
+import type { Notices } from '../notices/notices.ts';
+import { isHeld } from '../run/position.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
-import { isHeld, whyCannotAdvance } from './playback.ts';
+import type { ViewState } from '../view/state.ts';
+import type { Player } from './player.ts';
+import type { SearchActions } from './search.ts';
 
 export interface SeekActions {
   /** One event forward, one back. */
@@ -26,8 +29,16 @@ export interface SeekActions {
   seekMoment(moment: Moment): void;
 }
 
-export function createSeek(parts: Parts): SeekActions {
-  const { store } = parts;
+type State = ViewState & RunState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly notices: Notices;
+  readonly player: Pick<Player, 'move' | 'reach' | 'whyCannotAdvance'>;
+  readonly search: Pick<SearchActions, 'cancelSearch'>;
+}
+
+export function createSeek({ store, notices, player, search }: Dependencies): SeekActions {
   const { getState, setState } = store;
   /** Where the seek under way leads. */
   let seeking: SeekTarget | null = null;
@@ -35,24 +46,24 @@ export function createSeek(parts: Parts): SeekActions {
   let next: SeekTarget | null = null;
 
   async function seek(to: SeekTarget): Promise<void> {
-    parts.actions.cancelSearch();
+    search.cancelSearch();
     next = to;
     if (seeking !== null) return;
     while (next !== null) {
       seeking = next;
       next = null;
-      await parts.player.move({ type: 'seek', to: seeking });
+      await player.move({ type: 'seek', to: seeking });
     }
     seeking = null;
   }
 
   async function oneEvent(type: 'step' | 'stepBack'): Promise<void> {
-    parts.actions.cancelSearch();
-    const answer = await parts.player.move({ type });
+    search.cancelSearch();
+    const answer = await player.move({ type });
     if (answer?.type !== 'failed') return followSelection(store);
-    if (answer.problem.kind === 'nothingBefore') parts.notices.say('info', storeText.nothingBefore, 'transport');
+    if (answer.problem.kind === 'nothingBefore') notices.say('info', storeText.nothingBefore, 'transport');
     if (answer.problem.kind !== 'nothingHappensNext') return;
-    parts.notices.say('info', whyCannotAdvance(getState()) || storeText.nothingHappensNext, 'transport');
+    notices.say('info', player.whyCannotAdvance() || storeText.nothingHappensNext, 'transport');
   }
 
   /** The time that is shown, or will be when all that was asked for has been answered. */
@@ -68,15 +79,15 @@ export function createSeek(parts: Parts): SeekActions {
       const { end, hold } = getState();
       const to = Math.max(0, Math.round(time() + by));
       if (to <= end.now) return void seek({ kind: 'time', at: to });
-      parts.actions.cancelSearch();
-      const still = whyCannotAdvance(getState());
-      if (still !== '') parts.notices.say('info', still, 'transport');
-      else if (hold === null) parts.player.reach(to);
+      search.cancelSearch();
+      const still = player.whyCannotAdvance();
+      if (still !== '') notices.say('info', still, 'transport');
+      else if (hold === null) player.reach(to);
       else void seek({ kind: 'end' });
     },
     goToStart: () => void seek({ kind: 'start' }),
     goToEnd() {
-      if (isHeld(getState())) parts.notices.say('info', whyCannotAdvance(getState()), 'transport');
+      if (isHeld(getState())) notices.say('info', player.whyCannotAdvance(), 'transport');
       else void seek({ kind: 'end' });
     },
     seek: (at) => void (Number.isFinite(at) && seek({ kind: 'time', at: Math.max(0, Math.round(at)) })),
@@ -89,7 +100,7 @@ export function createSeek(parts: Parts): SeekActions {
 }
 
 /** A selected event is the one that was looked at last: it moves along. What else is selected stays. */
-function followSelection({ getState, setState }: StoreApi<State>): void {
+function followSelection({ getState, setState }: SliceStore<State>): void {
   const { selection, events } = getState();
   if (selection.kind === 'event' && events > 0) setState({ selection: { kind: 'event', event: events - 1 } });
 }

@@ -1,16 +1,10 @@
-/** Where in time the page stands, and how time passes. */
+/** The playback speed and the search through time that is in progress. */
 import type { Micros } from '../../../sim/state/types.ts';
-import type { MessageInFlight } from '../../../workers/simulation/frame/types.ts';
 
 export interface PlaybackState {
-  /** Simulated time of the shown frame, at human pace (a few times a second while playing, exact while paused). */
-  readonly clock: Micros;
-  readonly playing: boolean;
   readonly pace: SpeedMode;
-  /** Of `HAND_PACES`, where the clock is manual. */
+  /** Of `MANUAL_SPEEDS`, where the clock is manual. */
   readonly handPace: number;
-  /** Speed at this instant, true also under Follow and when the machine is too slow. */
-  readonly speed: number;
   readonly tooSlow: boolean;
   readonly interests: readonly KeyEventKind[];
   readonly search: TimeSearch | null;
@@ -35,36 +29,9 @@ export interface TimeSearch {
 }
 
 export const initialPlaybackState: PlaybackState = {
-  clock: 0,
-  playing: false,
   pace: { kind: 'follow' },
   handPace: 1,
-  speed: 0,
   tooSlow: false,
   interests: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
   search: null,
 };
-
-/** What moves at 60 Hz is not in the state: the clock writes it with every frame, the animation loop alone reads it. */
-export interface LiveState {
-  /** Simulated time drawn now. */
-  readonly playhead: Micros;
-  readonly playing: boolean;
-  readonly speed: number;
-  readonly messages: readonly MessageInFlight[];
-  /** [setAt, deadline] by server id - 1; NaN when no timer runs. */
-  readonly timers: Float64Array;
-}
-export type WritableLiveState = { -readonly [K in keyof LiveState]: LiveState[K] } & {
-  /** The speed that is told: the one of this instant, or the measured one where the machine does not keep up. */
-  toldSpeed: number;
-};
-
-export const createLiveState = (): WritableLiveState => ({
-  playhead: 0,
-  playing: false,
-  speed: 0,
-  toldSpeed: 0,
-  messages: [],
-  timers: new Float64Array(0),
-});

@@ -1,18 +1,25 @@
 /** One press of a clicker: to the next step of a lesson or, without one, to the next key event; likewise back. */
-import type { OpenLesson } from '../lessons/state.ts';
-import type { Actions } from '../parts.ts';
-import type { State } from '../state.ts';
+import type { LessonActions } from '../lessons/lesson-player.ts';
+import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import type { SearchActions } from '../playback/search.ts';
+import type { RunState } from '../run/state.ts';
 
-type ClickerActions = Pick<
-  Actions,
-  'backInLesson' | 'continueLesson' | 'goToLessonStep' | 'nextKey' | 'observe' | 'previousKey' | 'reveal' | 'skipTask'
-> & {
-  /** The lesson that comes after this one. */
-  openFollowing(lesson: OpenLesson): void;
-};
+export type ClickerLessonAction =
+  | 'backInLesson'
+  | 'continueLesson'
+  | 'goToLessonStep'
+  | 'observe'
+  | 'reveal'
+  | 'skipTask';
+
+type ClickerActions = Pick<LessonActions, ClickerLessonAction> &
+  Pick<SearchActions, 'nextKey' | 'previousKey'> & {
+    /** The lesson that comes after this one. */
+    openFollowing(lesson: OpenLesson): void;
+  };
 
 export function pressClicker(
-  { lesson, playing }: Pick<State, 'lesson' | 'playing'>,
+  { lesson, playing }: Pick<RunState & LessonState, 'lesson' | 'playing'>,
   actions: ClickerActions,
   direction: 1 | -1,
 ): void {

@@ -1,16 +1,17 @@
 import { expect, test, vi } from 'vitest';
 import { create } from 'zustand';
-import type { Parts } from '../parts.ts';
+import type { Syllabus } from '../lessons/syllabus.ts';
 import { initialState, type State } from '../state.ts';
 import type { PresentationEnvironment } from './environment.ts';
-import { createPresentation } from './presentation.ts';
 import type { ProjectorMessage } from './messages.ts';
+import { createPresentation } from './presentation.ts';
 
 const LESSONS = [
   { id: 'a', title: 'A', steps: [{ id: 'one' }] },
   { id: 'b', title: 'B', steps: [{ id: 'first' }] },
   { id: 'c', title: 'C', steps: [{ id: 'start' }] },
 ];
+const SYLLABUS = { lessons: LESSONS, playlists: [{ id: 'plan', lessons: ['a', 'c'] }] } as unknown as Syllabus;
 
 /** Presenting in a browser made of nothing. */
 function start(changes: Partial<State> = {}, opens = true) {
@@ -47,17 +48,25 @@ function start(changes: Partial<State> = {}, opens = true) {
     leaveLesson: vi.fn(),
     openScenarioAsLesson: vi.fn(() => Promise.resolve()),
     openLesson: vi.fn(() => Promise.resolve()),
-    fetchSyllabus: () => Promise.resolve({ lessons: LESSONS, playlists: [{ id: 'plan', lessons: ['a', 'c'] }] }),
+    continueLesson: vi.fn(),
+    goToLessonStep: vi.fn(),
+    observe: vi.fn(),
+    skipTask: vi.fn(),
   };
-  const parts = {
-    store,
-    runStorage: { present: () => null },
-    environment: { after: (_: number, callback: () => void) => ((later = callback), () => {}) },
-    actions,
-  } as unknown as Parts;
-  const presenting = createPresentation(parts, around);
+  const presentation = createPresentation(
+    {
+      store,
+      environment: { after: (_, callback) => ((later = callback), () => {}) },
+      search: actions,
+      capture: { present: () => null },
+      runs: { begin: () => Promise.resolve('') },
+      lessonActions: actions,
+      syllabusActions: { fetchSyllabus: () => Promise.resolve(SYLLABUS) },
+    },
+    around,
+  );
   return {
-    ...presenting,
+    ...presentation.actions,
     store,
     actions,
     said,

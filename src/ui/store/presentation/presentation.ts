@@ -1,10 +1,17 @@
 /** What presenting does: goes on by the clicker, hides, points, and joins the second window. */
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
-import type { OpenLesson } from '../lessons/state.ts';
-import type { Syllabus } from '../lessons/lessons.ts';
-import type { Parts } from '../parts.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { LessonActions } from '../lessons/lesson-player.ts';
+import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import type { Syllabus, SyllabusActions } from '../lessons/syllabus.ts';
+import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { SearchActions } from '../playback/search.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+import { type ClickerLessonAction, pressClicker } from './clicker.ts';
 import { browserPresentationEnvironment, type PresentationEnvironment } from './environment.ts';
-import { pressClicker } from './clicker.ts';
 import { parseTalkTimer, type NotesCommand } from './messages.ts';
 import { createProjectorConnection, type ProjectorConnection } from './projector-connection.ts';
 import { createPresentationReload } from './reload.ts';
@@ -14,8 +21,6 @@ import { presentationText } from './text.ts';
 export interface PresentationActions {
   /** Full screen where the browser allows it. A scenario with questions is presented as a lesson. */
   present(): void;
-  /** Once, at load: a reload in front of a class leads back to where it was. */
-  presentAgain(): void;
   leavePresenting(): void;
   /** The clicker: the next step of a lesson or, without one, the next key event; likewise back. */
   presentNext(): void;
@@ -27,16 +32,34 @@ export interface PresentationActions {
   openSpeaker(): string;
 }
 
+export interface Presentation {
+  readonly actions: PresentationActions;
+  /** Call once, at startup: returns to the presentation if the page was reloaded during one. */
+  restore(): void;
+}
+
 /** Milliseconds in which a press is still meant for the way to a question. */
 const MEANT = 700;
 
 const OFF = { presenting: false, blank: false, pointer: null, spotlight: false } as const;
 
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
+  readonly environment: Pick<StoreEnvironment, 'after'>;
+  readonly search: Pick<SearchActions, 'nextKey' | 'previousKey'>;
+  readonly capture: Pick<RunCapture, 'present'>;
+  readonly runs: Pick<Runs, 'begin'>;
+  readonly lessonActions: Pick<
+    LessonActions,
+    ClickerLessonAction | 'openLesson' | 'openScenarioAsLesson' | 'leaveLesson' | 'setHands'
+  >;
+  readonly syllabusActions: Pick<SyllabusActions, 'fetchSyllabus'>;
+}
+
 export function createPresentation(
-  parts: Pick<Parts, 'store' | 'environment' | 'actions' | 'runs' | 'runStorage'>,
+  { store, environment, search, capture, runs, lessonActions, syllabusActions }: Dependencies,
   around: PresentationEnvironment = browserPresentationEnvironment,
-): PresentationActions {
-  const { store, environment } = parts;
+): Presentation {
   const { getState, setState } = store;
   let presentation: ProjectorConnection | null = null;
   /** Known as soon as a lesson is presented. */
@@ -47,16 +70,20 @@ export function createPresentation(
   const after = ({ lesson }: OpenLesson) =>
     syllabus && findNextLesson(syllabus, lesson.id, getState().progress.plan ?? '').next;
   async function learn(): Promise<void> {
-    syllabus ??= await parts.actions.fetchSyllabus();
+    syllabus ??= await syllabusActions.fetchSyllabus();
   }
   async function openFollowing(open: OpenLesson): Promise<void> {
     await learn();
     const next = after(open);
-    if (next) await parts.actions.openLesson(next.id, next.steps[0]?.id);
+    if (next) await lessonActions.openLesson(next.id, next.steps[0]?.id);
   }
   function go(direction: 1 | -1): void {
     if (direction === 1 && getState().justAsked) return;
-    pressClicker(getState(), { ...parts.actions, openFollowing: (open) => void openFollowing(open) }, direction);
+    pressClicker(
+      getState(),
+      { ...search, ...lessonActions, openFollowing: (open) => void openFollowing(open) },
+      direction,
+    );
   }
   store.subscribe(({ lesson, presenting }, before) => {
     const comes = lesson?.standing.phase === 'asking' && before.lesson?.standing.phase === 'going';
@@ -79,7 +106,7 @@ export function createPresentation(
       case 'code':
         return setState({ dialog: dialog === 'code' ? 'none' : 'code' });
       case 'reveal':
-        return parts.actions.reveal();
+        return lessonActions.reveal();
     }
   }
   function join(): void {
@@ -93,7 +120,7 @@ export function createPresentation(
       time: around.time,
       after: environment.after,
       act,
-      setHands: (option, count) => parts.actions.setHands(option, count),
+      setHands: lessonActions.setHands,
       talk: { load: () => parseTalkTimer(around.keptTalk()), save: (talk) => around.keepTalk(JSON.stringify(talk)) },
       following() {
         const { lesson } = getState();
@@ -111,29 +138,30 @@ export function createPresentation(
   let followPage = () => {
     followPage = () => {};
     around.onHide(() => {
-      returning.keep();
+      reload.keep();
       part();
     });
     around.onShow(() => getState().presenting && join());
   };
 
-  const returning = createPresentationReload(parts, around, () => parts.actions.present());
+  const reload = createPresentationReload({ store, capture, runs }, around, present);
 
-  return {
-    presentAgain: returning.comeBack,
-    present() {
-      const { lesson, scenario, presenting } = getState();
-      if (presenting) return;
-      setState({ ...OFF, presenting: true });
-      followPage();
-      join();
-      if (lesson === null && scenario !== null && scenario.story.length > 0) void parts.actions.openScenarioAsLesson();
-    },
+  function present(): void {
+    const { lesson, scenario, presenting } = getState();
+    if (presenting) return;
+    setState({ ...OFF, presenting: true });
+    followPage();
+    join();
+    if (lesson === null && scenario !== null && scenario.story.length > 0) void lessonActions.openScenarioAsLesson();
+  }
+
+  const actions: PresentationActions = {
+    present,
     leavePresenting() {
       part();
       setState(OFF);
       const { lesson } = getState();
-      if (lesson?.ofScenario && lesson.link === undefined) parts.actions.leaveLesson();
+      if (lesson?.ofScenario && lesson.link === undefined) lessonActions.leaveLesson();
     },
     presentNext: () => go(1),
     presentPrevious: () => go(-1),
@@ -146,4 +174,6 @@ export function createPresentation(
       return around.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
     },
   };
+
+  return { actions, restore: reload.comeBack };
 }

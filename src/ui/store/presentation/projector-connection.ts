@@ -1,8 +1,13 @@
 /** The presentation's end of the line: tells whoever speaks what is shown, and does what it is asked. */
-import { buildSpeakerNotes } from './speaker-notes.ts';
-import { parseNotesWindowMessage, type ProjectorMessage, type NotesCommand, type TalkTimer } from './messages.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { RunState } from '../run/state.ts';
+import type { ViewState } from '../view/state.ts';
 import type { PresentationChannel } from './channel.ts';
-import type { State } from '../state.ts';
+import { parseNotesWindowMessage, type ProjectorMessage, type NotesCommand, type TalkTimer } from './messages.ts';
+import { buildSpeakerNotes } from './speaker-notes.ts';
+import type { PresentationState } from './state.ts';
+
+type State = ViewState & RunState & LessonState & PresentationState;
 
 /** Milliseconds without a word after which nobody speaks any more. */
 const SILENT = 4000;
@@ -31,15 +36,15 @@ export interface ProjectorConnection {
   close(): void;
 }
 
-export function createProjectorConnection(parts: ProjectorDependencies): ProjectorConnection {
-  const { line, presentation, state, onChange, time, after, act, setHands, setSpeaker } = parts;
-  let talk = parts.talk.load();
+export function createProjectorConnection(dependencies: ProjectorDependencies): ProjectorConnection {
+  const { line, presentation, state, onChange, time, after, act, setHands, setSpeaker } = dependencies;
+  let talk = dependencies.talk.load();
   let told = '';
   let forget = () => {};
 
   const say = (message: ProjectorMessage) => line.say(message);
   function tell(always: boolean): void {
-    const note = buildSpeakerNotes(state(), talk, parts.following());
+    const note = buildSpeakerNotes(state(), talk, dependencies.following());
     const text = JSON.stringify(note);
     if (!always && text === told) return;
     told = text;
@@ -50,7 +55,7 @@ export function createProjectorConnection(parts: ProjectorDependencies): Project
     if (act === 'start') talk = { since: talk.since ?? time(), before: talk.before };
     if (act === 'stop') talk = { since: null, before: gone };
     if (act === 'reset') talk = { since: talk.since === null ? null : time(), before: 0 };
-    parts.talk.save(talk);
+    dependencies.talk.save(talk);
     tell(false);
   }
   function silence(): void {

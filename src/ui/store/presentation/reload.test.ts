@@ -1,8 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { create } from 'zustand';
 import { defaultRun } from '../../../sim/index.ts';
-import { toStoredRun } from '../lifecycle/runs.ts';
-import type { Parts } from '../parts.ts';
+import { toStoredRun } from '../run/stored-run.ts';
 import { initialState, type State } from '../state.ts';
 import { createPresentationReload } from './reload.ts';
 
@@ -14,7 +13,7 @@ function page(kept: { place: string }, changes: Partial<State> = {}) {
   const store = create<State>()(() => ({ ...initialState, ...changes }));
   const begin = vi.fn(() => Promise.resolve(''));
   const present = vi.fn();
-  const parts = { store, runs: { begin }, runStorage: { present: () => stored } } as unknown as Parts;
+  const dependencies = { store, runs: { begin }, capture: { present: () => stored } };
   const around = {
     keepPlace: (place: string) => void (kept.place = place),
     takePlace: () => {
@@ -23,7 +22,7 @@ function page(kept: { place: string }, changes: Partial<State> = {}) {
       return place;
     },
   };
-  return { ...createPresentationReload(parts, around, present), store, begin, present };
+  return { ...createPresentationReload(dependencies, around, present), store, begin, present };
 }
 
 test('a run comes back into the presentation at its moment, once it can', async () => {

@@ -1,7 +1,12 @@
 /** A reload in front of a class leads back into the presentation, to the moment it was at. */
-import type { Parts } from '../parts.ts';
-import { tryParseJson } from '../storage/device-storage.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { RunState } from '../run/state.ts';
 import { readStoredRun } from '../run/stored-run.ts';
+import type { SliceStore } from '../slice.ts';
+import { tryParseJson } from '../storage/device-storage.ts';
+import type { ViewState } from '../view/state.ts';
 import type { PresentationEnvironment } from './environment.ts';
 
 export interface PresentationReload {
@@ -11,16 +16,22 @@ export interface PresentationReload {
   comeBack(): void;
 }
 
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState & LessonState>;
+  readonly capture: Pick<RunCapture, 'present'>;
+  readonly runs: Pick<Runs, 'begin'>;
+}
+
 export function createPresentationReload(
-  parts: Pick<Parts, 'store' | 'runs' | 'runStorage'>,
+  { store, capture, runs }: Dependencies,
   around: Pick<PresentationEnvironment, 'takePlace' | 'keepPlace'>,
   present: () => void,
 ): PresentationReload {
-  const { getState, subscribe } = parts.store;
+  const { getState, subscribe } = store;
 
   async function goThere(place: string): Promise<void> {
     const stored = readStoredRun(tryParseJson(place));
-    if (stored !== null && getState().lesson === null) await parts.runs.begin(stored, false);
+    if (stored !== null && getState().lesson === null) await runs.begin(stored, false);
     present();
   }
 
@@ -28,7 +39,7 @@ export function createPresentationReload(
     keep() {
       const { presenting, lesson } = getState();
       // The step of a lesson is in the address.
-      if (presenting) around.keepPlace(JSON.stringify(lesson === null ? parts.runStorage.present() : null));
+      if (presenting) around.keepPlace(JSON.stringify(lesson === null ? capture.present() : null));
     },
     comeBack() {
       const place = around.takePlace();

@@ -3,11 +3,15 @@ import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import type { LessonStep, LessonQuestion } from '../../../content/lessons/types.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
+import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import type { RunState } from '../run/state.ts';
 import { getCurrentStep } from '../run/story.ts';
-import type { OpenLesson } from '../lessons/state.ts';
-import type { State } from '../state.ts';
+import type { ViewState } from '../view/state.ts';
 import type { SpeakerNotes, TalkTimer } from './messages.ts';
+import type { PresentationState } from './state.ts';
 import { presentationText } from './text.ts';
+
+type State = ViewState & RunState & LessonState & PresentationState;
 
 type Told = Pick<
   SpeakerNotes,

@@ -1,7 +1,5 @@
 /** In front of a class: what the presentation shows besides the run. */
 export interface PresentationState {
-  /** The whole window is the presentation. */
-  readonly presenting: boolean;
   readonly blank: boolean;
   /** A ring that follows the pointer, or was put down; null: none. */
   readonly pointer: 'follows' | 'held' | null;
@@ -14,7 +12,6 @@ export interface PresentationState {
 }
 
 export const initialPresentationState: PresentationState = {
-  presenting: false,
   blank: false,
   pointer: null,
   spotlight: false,

@@ -1,9 +1,9 @@
 /** The state as the narration reads it. */
 import { branchName, type ClusterView } from '../../../narration/index.ts';
 import type { ServerState } from '../../../workers/simulation/frame/types.ts';
-import type { State } from '../state.ts';
+import type { RunState } from './state.ts';
 
-export function toClusterView(state: State): ClusterView {
+export function toClusterView(state: RunState): ClusterView {
   const { branch, branches, end, clock, ...rest } = state;
   const place = branches.findIndex(({ id }) => id === branch);
   const shown = branches[place];
@@ -20,7 +20,7 @@ export function toClusterView(state: State): ClusterView {
  * How many things can happen next under the manual clock, without asking: each message can arrive, each disk finish its
  * oldest write, each timer of a running server run out. Unknown before all servers have started.
  */
-function choicesOf({ manual, events, size, servers, messages, messagesLeftOut }: State): number | undefined {
+function choicesOf({ manual, events, size, servers, messages, messagesLeftOut }: RunState): number | undefined {
   if (!manual || events < size) return undefined;
   const writes = servers.filter((server) => server?.writesUnderWay > 0).length;
   const running = servers.filter((server) => server?.status === 'up');

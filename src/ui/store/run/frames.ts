@@ -2,63 +2,78 @@
  * What comes of a frame. It is put into the state at human pace: what changed structurally at most twelve times a second
  * while playing, the clock at most ten times, and everything at once when paused. What moves faster is in `live`.
  */
+import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import { headlineOf } from '../../../narration/index.ts';
 import type { EventId } from '../../../sim/state/types.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
-import type { Parts } from '../parts.ts';
-import { isManualClockIdle } from '../playback/playback.ts';
-import type { State } from '../state.ts';
-import type { PlaybackState } from '../playback/state.ts';
-import { toClusterView } from './cluster-view.ts';
-import type { HeadlineText } from '../view/state.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { Notices } from '../notices/notices.ts';
+import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
+import type { ViewState } from '../view/state.ts';
+import { toClusterView } from './cluster-view.ts';
+import type { WritableLiveState } from './live.ts';
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';
+import type { FrameListener, WorkerSession } from './session.ts';
+import type { HeadlineText, RunState } from './state.ts';
 
 export interface FramePublisher {
-  /** `asked`: it answers the clock's credit. */
-  receive(frame: Frame, asked: boolean): void;
-  /** Between frames: lets the clock run on. */
+  /** Called on each animation frame: publishes whatever is due. */
   tick(wall: number): void;
-  /** Everything as it is now, whatever the pace. */
+  /** Publishes everything now, regardless of the rate limits. */
   settle(wall: number): void;
+  /** A frame has arrived, and the state doesn't reflect it yet. */
+  onBeforeFrame(listener: FrameListener): void;
+  /** A frame has been merged. While playing, the state may reflect it only later. */
+  onAfterFrame(listener: (frame: Frame) => void): void;
+  /** The first linearizability verdict has arrived, and the state doesn't reflect it yet. */
+  onVerdict(listener: (verdict: ClientVerdict) => void): void;
+  /** The merged frames have been written to the state. */
+  onPublish(listener: (merged: MergedFrame) => void): void;
 }
 
-/** Wall milliseconds. */
-const BETWEEN_PICTURES = 80;
-const BETWEEN_CLOCKS = 100;
+const PUBLISH_INTERVAL_MS = 80;
+const CLOCK_INTERVAL_MS = 100;
 
-export function createFramePublisher(parts: Parts): FramePublisher {
-  const { environment, live } = parts;
-  const { getState, setState } = parts.store;
-  let picture = emptyMergedFrame;
+type State = ViewState & RunState;
+
+interface Dependencies {
+  readonly store: SliceStore<State>;
+  readonly environment: Pick<StoreEnvironment, 'wall'>;
+  readonly live: WritableLiveState;
+  readonly notices: Notices;
+  readonly session: Pick<WorkerSession, 'ask' | 'onFrame'>;
+}
+
+export function createFramePublisher({ store, environment, live, notices, session }: Dependencies): FramePublisher {
+  const { getState, setState } = store;
+  let merged = emptyMergedFrame;
   let published: MergedFrame | null = null;
   let publishedAt = -Infinity;
   let clockAt = -Infinity;
   let jumps = 0;
 
-  function receive(frame: Frame, asked: boolean): void {
+  const beforeFrame = createSliceEvent<Parameters<FrameListener>>();
+  const afterFrame = createSliceEvent<[Frame]>();
+  const verdictArrival = createSliceEvent<[ClientVerdict]>();
+  const publication = createSliceEvent<[MergedFrame]>();
+
+  session.onFrame((frame, isClockFrame) => {
     const wall = environment.wall();
     if (frame.epoch !== getState().epoch) forgetEventsFrom(frame.events);
-    parts.player.arrived(frame, asked);
-    parts.narration.heard(frame, wall);
+    beforeFrame.emit(frame, isClockFrame);
     show(frame, wall);
-    // A lesson knows itself where it stops.
-    const free = live.playing && !parts.player.isGuided();
-    // A broken property stops the clock; playing on is the reader's own decision.
-    if (free && frame.broke) parts.player.pause();
-    // Played over what is known under the manual clock: from here on it stands still.
-    else if (free && frame.manual && isManualClockIdle(getState())) parts.player.pause();
-    if (!live.playing) parts.events.moved();
+    afterFrame.emit(frame);
     if (frame.verdict?.kind === 'checking') void fetchVerdict();
-  }
+  });
 
   /** Has the worker load the checker. Later verdicts come with the frames. */
   async function fetchVerdict(): Promise<void> {
-    const answer = await parts.session.ask({ type: 'verdict' });
-    if (answer?.type === 'failed') parts.notices.say('problem', storeText.noChecker);
+    const answer = await session.ask({ type: 'verdict' });
+    if (answer?.type === 'failed') notices.say('problem', storeText.noChecker);
     if (answer?.type !== 'verdict' || answer.verdict === null) return;
-    parts.narration.judged(answer.verdict);
-    picture = { ...picture, verdict: answer.verdict };
+    verdictArrival.emit(answer.verdict);
+    merged = { ...merged, verdict: answer.verdict };
     publish(environment.wall());
   }
 
@@ -69,8 +84,8 @@ export function createFramePublisher(parts: Parts): FramePublisher {
   }
 
   function show(frame: Frame, wall: number): void {
-    picture = mergeFrame(picture, frame);
-    live.messages = picture.messages;
+    merged = mergeFrame(merged, frame);
+    live.messages = merged.messages;
     if (frame.keyframe) jumps++;
     if (frame.keyframe || !live.playing) publish(wall);
     else tick(wall);
@@ -79,40 +94,46 @@ export function createFramePublisher(parts: Parts): FramePublisher {
 
   function publish(wall: number): void {
     // Nothing has been told yet.
-    if (picture === emptyMergedFrame) return;
+    if (merged === emptyMergedFrame) return;
     publishedAt = wall;
-    published = picture;
-    const { now: _, nextAt: __, ...seen } = picture;
+    published = merged;
+    const { now: _, nextAt: __, canUndo: ___, ...seen } = merged;
     const state = getState();
-    const size = picture.servers.length - 1;
+    const size = merged.servers.length - 1;
     const news = {
       ...seen,
       ...deselectMissingServers(state, size),
       jumps,
       size,
-      network: picture.network ?? state.network,
-      logs: picture.logs ?? state.logs,
-      canUndo: parts.runs.undoTakesBack(picture.canUndo, picture.run),
+      network: merged.network ?? state.network,
+      logs: merged.logs ?? state.logs,
       ...clock(wall),
     };
     setState({ ...news, headline: sameOr(state.headline, headlineOf(toClusterView({ ...state, ...news }))) });
+    publication.emit(merged);
   }
 
-  function clock(wall: number): Pick<PlaybackState, 'clock' | 'speed'> {
+  function clock(wall: number): Pick<RunState, 'clock' | 'speed'> {
     clockAt = wall;
     // While paused the frame's own time is exact; while playing the playhead may carry a fraction.
-    return { clock: live.playing ? Math.floor(live.playhead) : picture.now, speed: live.toldSpeed };
+    return { clock: live.playing ? Math.floor(live.playhead) : merged.now, speed: live.toldSpeed };
   }
 
   function tick(wall: number): void {
-    const urgent =
-      !live.playing || picture.violations !== published?.violations || picture.verdict !== published.verdict;
-    if (picture !== published && (urgent || wall - publishedAt >= BETWEEN_PICTURES) && differs(picture, published))
+    const urgent = !live.playing || merged.violations !== published?.violations || merged.verdict !== published.verdict;
+    if (merged !== published && (urgent || wall - publishedAt >= PUBLISH_INTERVAL_MS) && differs(merged, published))
       publish(wall);
-    else if (wall - clockAt >= BETWEEN_CLOCKS) setState(clock(wall));
+    else if (wall - clockAt >= CLOCK_INTERVAL_MS) setState(clock(wall));
   }
 
-  return { receive, tick, settle: publish };
+  return {
+    tick,
+    settle: publish,
+    onBeforeFrame: beforeFrame.subscribe,
+    onAfterFrame: afterFrame.subscribe,
+    onVerdict: verdictArrival.subscribe,
+    onPublish: publication.subscribe,
+  };
 }
 
 /** Before a server was added there is nothing of it to look at. */

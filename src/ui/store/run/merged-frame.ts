@@ -2,9 +2,8 @@
  * What the page knows of the run, put together from frames. A frame leaves out what has not changed and cloning has
  * lost all identity, so what is equal to before is kept as the same object: components compare by identity.
  */
-import { undoText } from '../../../narration/index.ts';
 import type { Moment } from '../../../history/index.ts';
-import { deepEqual } from '../../../sim/util/append-only-list.ts';
+import { undoText } from '../../../narration/index.ts';
 import type { Micros, Run } from '../../../sim/state/types.ts';
 import type {
   Frame,
@@ -13,17 +12,30 @@ import type {
   NetworkState,
   ServerState,
 } from '../../../workers/simulation/frame/types.ts';
+import { deepEqual } from '../deep-equal.ts';
 import { initialRunState, type RunState } from './state.ts';
 
 /** What frames tell, under the names of the state. */
 export interface MergedFrame extends Omit<
   RunState,
-  'phase' | 'jumps' | 'visits' | 'size' | 'network' | 'logs' | 'comparing' | 'bookmarks' | 'continuable' | 'feed'
+  | 'phase'
+  | 'jumps'
+  | 'clock'
+  | 'playing'
+  | 'speed'
+  | 'headline'
+  | 'size'
+  | 'network'
+  | 'logs'
+  | 'bookmarks'
+  | 'scenario'
 > {
   readonly now: Micros;
   readonly nextAt: Micros;
   readonly network: NetworkState | null;
   readonly logs: LogWindow | null;
+  /** The label for undoing the last command; '' if there is none. */
+  readonly canUndo: string;
 }
 
 export const emptyMergedFrame: MergedFrame = {
@@ -32,6 +44,7 @@ export const emptyMergedFrame: MergedFrame = {
   nextAt: Infinity,
   network: null,
   logs: null,
+  canUndo: '',
 };
 
 export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {

@@ -1,5 +1,4 @@
 /** Questions about the moment that is shown. An answer about another line of events than the one shown now is none. */
-import type { ServerId } from '../../../raft/core/types.ts';
 import type {
   OperationBar,
   LinearizabilityResult,
@@ -7,6 +6,7 @@ import type {
   ReadModeComparison,
   CheckedTimeRange,
 } from '../../../history/client-verdict.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
 import type {
   BranchId,
   NextEventChoice,
@@ -17,17 +17,18 @@ import type {
   RuleCount,
   TimelineData,
 } from '../../../history/index.ts';
+import type { ServerId } from '../../../raft/core/types.ts';
 import type { EventId, MessageId, Micros } from '../../../sim/state/types.ts';
-import type { EventRow } from '../../../history/describe/types.ts';
 import type {
   EventDetail,
   FiringsQuery,
   MessageField,
   SimulationResponse,
 } from '../../../workers/simulation/frame/types.ts';
-import type { Parts } from '../parts.ts';
-import type { State } from '../state.ts';
+import type { SliceStore } from '../slice.ts';
 import type { SimulationRequestBody as Request } from './connection.ts';
+import type { WorkerSession } from './session.ts';
+import type { RunState } from './state.ts';
 
 /** Answers are null when they could not be had, or another run was opened. */
 export interface QueryActions {
@@ -61,21 +62,26 @@ export interface QueryActions {
 
 type Answer<Type extends SimulationResponse['type']> = Extract<SimulationResponse, { type: Type }>;
 
-export function createQueries(parts: Parts): QueryActions {
-  const { getState } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<RunState>;
+  readonly session: Pick<WorkerSession, 'ask'>;
+}
+
+export function createQueries({ store, session }: Dependencies): QueryActions {
+  const { getState } = store;
 
   /** Null when the worker is gone, could not say, or another line is shown by now. */
   async function about<Type extends SimulationResponse['type']>(
     request: Request & { readonly type: Type },
   ): Promise<Answer<Type> | null> {
     const { epoch } = getState();
-    const answer = await parts.session.ask(request);
+    const answer = await session.ask(request);
     if (answer?.type !== request.type || getState().epoch !== epoch) return null;
     return answer as Answer<Type>;
   }
 
   /** The same moment has the same choices, whoever asks. */
-  let asked: { readonly at: State; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
+  let asked: { readonly at: RunState; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
   function fetchChoices(): Promise<readonly NextEventChoice[] | null> {
     const at = getState();
     if (asked !== null && isSameMoment(asked.at, at)) return asked.choices;
@@ -107,12 +113,12 @@ export function createQueries(parts: Parts): QueryActions {
     fetchFinding: async (stretch) => (await about({ type: 'finding', stretch }))?.finding ?? null,
     fetchSixWays: () => about({ type: 'sixWays' }),
     fetchHistoryFile: async () => (await about({ type: 'historyFile' }))?.text ?? null,
-    fetchTimeline: createTimelineCache(parts),
+    fetchTimeline: createTimelineCache({ store, session }),
     fetchComparison: async (branch) => (await about({ type: 'compare', with: branch }))?.comparison ?? null,
   };
 }
 
-const isSameMoment = (a: State, b: State): boolean =>
+const isSameMoment = (a: RunState, b: RunState): boolean =>
   a.run === b.run && a.epoch === b.epoch && a.events === b.events && a.end.events === b.end.events;
 
 /** Stretches of the timeline that are kept. */
@@ -131,17 +137,17 @@ const NOTHING: Omit<TimelineData, 'from' | 'to'> = {
 };
 
 /** One that was asked for already, and cannot have changed, is not asked for again. */
-function createTimelineCache(parts: Parts): QueryActions['fetchTimeline'] {
+function createTimelineCache({ store, session }: Dependencies): QueryActions['fetchTimeline'] {
   const kept = new Map<string, Promise<TimelineData>>();
 
   async function fetch(from: number, to: number, maxStrokes: number, maxDots: number): Promise<TimelineData> {
-    const answer = await parts.session.ask({ type: 'timeline', query: { from, to, maxStrokes, maxDots } });
+    const answer = await session.ask({ type: 'timeline', query: { from, to, maxStrokes, maxDots } });
     if (answer?.type !== 'timeline') return { ...NOTHING, from, to };
     return answer.timeline;
   }
 
   return (from, to, maxStrokes, maxDots = 0) => {
-    const { epoch, end } = parts.store.getState();
+    const { epoch, end } = store.getState();
     const key = [epoch, end.events, from, to, maxStrokes, maxDots].join(' ');
     const known = kept.get(key);
     if (known) return known;

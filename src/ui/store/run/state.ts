@@ -1,12 +1,12 @@
 /** The run as the page knows it, at human pace: a dozen times a second at most while playing. `live` has the same at once. */
-import type { MutantId } from '../../../raft/mutants/index.ts';
-import type { ServerId } from '../../../raft/core/types.ts';
-import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
+import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
-import { DEFAULT_OPTIONS, DEFAULT_SETTINGS } from '../../../sim/index.ts';
+import type { Term } from '../../../raft/core/types.ts';
+import type { MutantId } from '../../../raft/mutants/index.ts';
+import { DEFAULT_OPTIONS, DEFAULT_SETTINGS, type RunCommand } from '../../../sim/index.ts';
+import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
 import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
-import type { EventRow } from '../../../history/describe/types.ts';
 import type {
   ClientOperationState,
   LogWindow,
@@ -23,8 +23,12 @@ export interface RunState {
   readonly epoch: number;
   /** Grows with every jump: to another moment, another line, another run. */
   readonly jumps: number;
-  /** Grows with every other run that the reader opens. */
-  readonly visits: number;
+  /** Simulated time of the current frame: updated a few times a second while playing, and exact while paused. */
+  readonly clock: Micros;
+  readonly playing: boolean;
+  /** The actual ratio of simulated to real time, also at Auto speed and when the machine can't keep up. */
+  readonly speed: number;
+  readonly headline: HeadlineText;
   /** By id; slot 0 unused. The same object as long as its revision is the same. */
   readonly servers: readonly ServerState[];
   readonly size: number;
@@ -53,14 +57,10 @@ export interface RunState {
   /** The branch that is shown, and all there are; one = none but the run itself. */
   readonly branch: BranchId;
   readonly branches: readonly BranchInfo[];
-  /** The branch that the shown one is compared with; 0 = none. */
-  readonly comparing: BranchId;
   readonly bookmarks: readonly Bookmark[];
-  readonly canUndo: string;
   readonly canRedo: string;
-  /** A run found in storage that can be continued; null when none or when declined. */
-  readonly continuable: { readonly at: Micros; readonly commands: number; readonly notes?: number } | null;
-  readonly feed: EventListState;
+  /** The scenario that the run started as; null for a new cluster. */
+  readonly scenario: OpenScenario | null;
 }
 
 /** A moment that the reader has marked, with a note. */
@@ -71,16 +71,27 @@ export interface Bookmark {
   readonly note: string;
 }
 
-/** The list of events. */
-export interface EventListState {
-  readonly filter: 'key' | 'all' | 'faults' | 'refused';
-  readonly server: ServerId;
-  /** Newest first. */
-  readonly rows: readonly EventRow[];
-  readonly matching: number;
-  readonly total: number;
-  /** Rows that wait on top while the reader is at the list. */
-  readonly waiting: number;
+/** The scenario that a run started as. It is stored with the run, so its field names are fixed. */
+export interface OpenScenario {
+  /** Its name in the library; '' for one from a file or a link. */
+  readonly name: string;
+  readonly title: string;
+  /** In the order of their moments. */
+  readonly story: readonly StoryStep[];
+  /** What is done in it; a line with other acts is not what it tells. */
+  readonly acts: readonly RunCommand[];
+  /** The text it was read from; '' where there was none. */
+  readonly text: string;
+  /** The branch that it tells; left out, the first. */
+  readonly branch?: BranchId;
+}
+
+/** The one sentence that is always true and its supporting line. */
+export interface HeadlineText {
+  readonly term: Term;
+  readonly text: string;
+  readonly support: string;
+  readonly broken: boolean;
 }
 
 export const initialRunState: RunState = {
@@ -88,7 +99,10 @@ export const initialRunState: RunState = {
   run: null,
   epoch: 0,
   jumps: 0,
-  visits: 0,
+  clock: 0,
+  playing: false,
+  speed: 0,
+  headline: { term: 0, text: '', support: '', broken: false },
   servers: [],
   size: 0,
   messages: [],
@@ -117,10 +131,7 @@ export const initialRunState: RunState = {
   manual: false,
   branch: 0,
   branches: [],
-  comparing: 0,
   bookmarks: [],
-  canUndo: '',
   canRedo: '',
-  continuable: null,
-  feed: { filter: 'key', server: 0, rows: [], matching: 0, total: 0, waiting: 0 },
+  scenario: null,
 };

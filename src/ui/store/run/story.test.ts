@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { BranchInfo } from '../../../history/index.ts';
 import { defaultRun, type RunCommand } from '../../../sim/index.ts';
+import { initialState, type State } from '../state.ts';
 import {
-  type StoryStep,
   getRootBranch,
   hasLeftScenario,
   isStepOnBranch,
@@ -12,7 +13,6 @@ import {
   countSharedEvents,
   getScenarioBranch,
 } from './story.ts';
-import { initialState, type State } from '../state.ts';
 
 const step = (step: number, events: number, now: number): StoryStep => ({
   index: step,

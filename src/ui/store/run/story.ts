@@ -2,12 +2,10 @@
  * Which step of a scenario the present stands at, and how far the shown line is what the scenario tells: as far as the
  * acts are the same, whichever rules are switched.
  */
+import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { BranchId, BranchInfo } from '../../../history/index.ts';
 import type { RunCommand } from '../../../sim/state/types.ts';
-import type { State } from '../state.ts';
-import type { OpenScenario } from '../scenarios/state.ts';
-
-export type StoryStep = OpenScenario['story'][number];
+import type { RunState } from './state.ts';
 
 /** The first acts that are not the same in the scenario and in the shown line; undefined for one that has no more. */
 interface Divergence {
@@ -16,14 +14,14 @@ interface Divergence {
 }
 const SAME: Divergence = { told: undefined, done: undefined };
 
-const isAct = ({ name }: RunCommand): boolean => name !== 'setRule';
+const isNotRuleSwitch = ({ name }: RunCommand): boolean => name !== 'setRule';
 const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =>
   a !== undefined && b !== undefined && keyOf(a) === keyOf(b);
 
 /** Where the acts part. Another rule changes what comes of an act, but not who does what when. */
 export function findDivergence(told: readonly RunCommand[], done: readonly RunCommand[]): Divergence {
   if (told === done) return SAME;
-  const [ours, theirs] = [told.filter(isAct), done.filter(isAct)];
+  const [ours, theirs] = [told.filter(isNotRuleSwitch), done.filter(isNotRuleSwitch)];
   const at = Array.from({ length: Math.max(ours.length, theirs.length) }).findIndex(
     (_, i) => !isSame(ours[i], theirs[i]),
   );
@@ -40,7 +38,7 @@ const keyOf = ({ at, name, args }: RunCommand): string => JSON.stringify([at, na
 let asked: readonly unknown[] = [];
 let known = SAME;
 /** The same question is asked with every picture. */
-function getDivergence({ scenario, run }: Pick<State, 'scenario' | 'run'>): Divergence {
+function getDivergence({ scenario, run }: Pick<RunState, 'scenario' | 'run'>): Divergence {
   if (scenario === null || run === null) return SAME;
   if (asked[0] !== scenario.acts || asked[1] !== run.commands) {
     asked = [scenario.acts, run.commands];
@@ -53,15 +51,15 @@ const isBefore = ({ moment: { now } }: StoryStep, { told, done }: Divergence): b
   now < (told?.at ?? Infinity) && now <= (done?.at ?? Infinity);
 
 /** Whether the shown line comes to this step. */
-export const isStepOnBranch = (state: Pick<State, 'scenario' | 'run'>, step: StoryStep): boolean =>
+export const isStepOnBranch = (state: Pick<RunState, 'scenario' | 'run'>, step: StoryStep): boolean =>
   isBefore(step, getDivergence(state));
 
 /** Whether the shown line is the scenario as it was written, with no act and no rule of the reader's own. */
-export const isScenarioUnchanged = (state: Pick<State, 'scenario' | 'run'>): boolean =>
+export const isScenarioUnchanged = (state: Pick<RunState, 'scenario' | 'run'>): boolean =>
   state.scenario?.acts.length === state.run?.commands.length && getDivergence(state) === SAME;
 
 /** The steps that belong to the shown line too, as far as it is known: numbers of events and all. */
-export function getBranchStory(state: Line & Pick<State, 'run' | 'end'>): readonly StoryStep[] {
+export function getBranchStory(state: BranchState & Pick<RunState, 'run' | 'end'>): readonly StoryStep[] {
   const most = Math.min(state.end.events, countEventsSharedWithScenario(state));
   return (state.scenario?.story ?? []).filter((step) => step.moment.events <= most && isStepOnBranch(state, step));
 }
@@ -87,20 +85,20 @@ export function countSharedEvents(
   return Math.min(Infinity, ...apart.map(({ fork }) => fork.events));
 }
 
-type Line = Pick<State, 'scenario' | 'branches' | 'branch'>;
+type BranchState = Pick<RunState, 'scenario' | 'branches' | 'branch'>;
 
 /** The branch that the scenario tells; where that is gone, the first. */
-export function getScenarioBranch({ scenario, branches, branch }: Line): BranchId {
+export function getScenarioBranch({ scenario, branches, branch }: BranchState): BranchId {
   return branches.find(({ id }) => id === scenario?.branch)?.id ?? getRootBranch(branches, branch);
 }
 
-export const countEventsSharedWithScenario = (state: Line): number =>
+export const countEventsSharedWithScenario = (state: BranchState): number =>
   countSharedEvents(state.branches, state.branch, getScenarioBranch(state));
 
-type Present = Line & Pick<State, 'run' | 'events' | 'clock'>;
+type PositionState = BranchState & Pick<RunState, 'run' | 'events' | 'clock'>;
 
 /** The step that is told now; -1 for none. */
-export function getCurrentStep(state: Present): number {
+export function getCurrentStep(state: PositionState): number {
   const { scenario, events, clock } = state;
   if (scenario === null) return -1;
   const where = getDivergence(state);
@@ -112,7 +110,7 @@ export function getCurrentStep(state: Present): number {
 }
 
 /** The reader has left the story: acted before its end, or gone on without an act of it. */
-export function hasLeftScenario(state: Present & Pick<State, 'takenNow'>): boolean {
+export function hasLeftScenario(state: PositionState & Pick<RunState, 'takenNow'>): boolean {
   const { scenario, clock, takenNow } = state;
   if (scenario === null) return false;
   const { told, done } = getDivergence(state);

@@ -1,15 +1,26 @@
 /** Which scenarios of the library the reader has seen to their end, on this device. */
 import type { ScenarioResult } from '../../../formats/scenario/index.ts';
-import type { Parts } from '../parts.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
+import type { ScenarioState } from './state.ts';
+
+interface Dependencies {
+  readonly store: SliceStore<RunState & ScenarioState>;
+  readonly storage: DeviceStorage;
+}
 
 const KEY = 'done';
 
-export const loadCompletedScenarios = ({ store, storage }: Pick<Parts, 'store' | 'storage'>): void =>
+export const loadCompletedScenarios = ({ store, storage }: Dependencies): void =>
   store.setState({ done: storage.load(KEY, readNames) ?? [] });
 
 /** `known`: what a text is when it is played, where it has been played. */
-export function trackCompletion(parts: Parts, known: (text: string) => ScenarioResult | undefined): void {
-  const { getState, setState, subscribe } = parts.store;
+export function trackCompletion(
+  { store, storage }: Dependencies,
+  known: (text: string) => ScenarioResult | undefined,
+): void {
+  const { getState, setState, subscribe } = store;
   subscribe(({ scenario, events, branch, branches, run, done }, before) => {
     if (events === before.events || scenario === null || scenario.name === '' || done.includes(scenario.name)) return;
     const performance = known(scenario.text);
@@ -18,7 +29,7 @@ export function trackCompletion(parts: Parts, known: (text: string) => ScenarioR
     const isIts = branch === branches[0]?.id && (run?.commands.length ?? 0) >= performance.run.commands.length;
     if (!isIts) return;
     setState({ done: [...getState().done, scenario.name] });
-    parts.storage.save(KEY, getState().done);
+    storage.save(KEY, getState().done);
   });
 }
 

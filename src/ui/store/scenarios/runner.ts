@@ -1,12 +1,11 @@
 /** Has scenarios read and played by the worker. The library's are played once. */
-import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
+import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 import type { ScenarioPreview, SimulationResponse, ServerState } from '../../../workers/simulation/frame/types.ts';
-import { FIRST_BRANCH } from '../commands/bookmarks.ts';
 import type { SimulationRequestBody } from '../run/connection.ts';
-import type { StoredRun } from '../lifecycle/run-capture.ts';
-import type { Parts } from '../parts.ts';
-import type { OpenScenario } from './state.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { OpenScenario } from '../run/state.ts';
+import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
 import { scenarioText } from './text.ts';
 
 /** What a text describes when it is played, or what is wrong with it. */
@@ -28,14 +27,14 @@ export interface ScenarioRunner {
   preview(text: string): Promise<ScenarioPreview | null>;
 }
 
-export function createScenarioRunner(parts: Parts): ScenarioRunner {
+export function createScenarioRunner(session: Pick<WorkerSession, 'ask' | 'connect'>): ScenarioRunner {
   /** By their texts. */
   const played = new Map<string, ScenarioSuccess>();
 
   /** No run need be open. */
   function inquire(question: SimulationRequestBody): Promise<SimulationResponse | null> {
-    parts.session.connect();
-    return parts.session.ask(question);
+    session.connect();
+    return session.ask(question);
   }
   async function play(text: string): Promise<ScenarioOutcome> {
     const answer = await inquire({ type: 'perform', text });

@@ -2,14 +2,22 @@
 import type { ScenarioResult, ScenarioQuestion, TextProblem } from '../../../formats/scenario/index.ts';
 import type { ScenarioPreview } from '../../../workers/simulation/frame/types.ts';
 import { isFault } from '../catalog.ts';
-import type { Parts } from '../parts.ts';
-import type { StoredRun } from '../lifecycle/run-capture.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import type { StoredRun } from '../run/stored-run.ts';
+import { isScenarioUnchanged, getBranchStory } from '../run/story.ts';
+import type { SliceStore } from '../slice.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
+import type { ViewState } from '../view/state.ts';
 import { trackCompletion } from './completion.ts';
 import { loadLibrary, loadScenarioText } from './library.ts';
 import { createScenarioRunner, toScenarioRun, type ScenarioSuccess } from './runner.ts';
-import type { ScenarioLibrary } from './state.ts';
+import type { ScenarioLibrary, ScenarioState } from './state.ts';
 import { toCompleteQuestion } from './story-editor.ts';
-import { isScenarioUnchanged, getBranchStory } from '../run/story.ts';
 import { scenarioText } from './text.ts';
 
 export interface ScenarioActions {
@@ -31,7 +39,8 @@ export interface ScenarioActions {
   rehearse(text: string): Promise<readonly TextProblem[]>;
 }
 
-export interface Scenarios extends ScenarioActions {
+export interface Scenarios {
+  readonly actions: ScenarioActions;
   /** A scenario of the library as a run, from its start; null for a name that is none, or without a worker. */
   runOf(name: string): Promise<StoredRun | null>;
   /** What a scenario of the library is when it is played; null likewise. */
@@ -45,14 +54,31 @@ interface Sourced extends ScenarioSuccess {
   readonly text: string;
 }
 
-export function createScenarios(parts: Parts): Scenarios {
-  const { store, environment } = parts;
-  const performing = createScenarioRunner(parts);
-  trackCompletion(parts, performing.known);
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState & ScenarioState>;
+  readonly environment: Pick<StoreEnvironment, 'freshSeed'>;
+  readonly notices: Notices;
+  readonly storage: DeviceStorage;
+  readonly session: Pick<WorkerSession, 'ask' | 'connect'>;
+  readonly runs: Pick<Runs, 'visit'>;
+  readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
+}
+
+export function createScenarios({
+  store,
+  environment,
+  notices,
+  storage,
+  session,
+  runs,
+  policy,
+}: Dependencies): Scenarios {
+  const runner = createScenarioRunner(session);
+  trackCompletion({ store, storage }, runner.known);
 
   async function played(source: Source): Promise<Sourced | null> {
     const text = 'text' in source ? source.text : await loadScenarioText(source.scenario);
-    const whole = text === null ? null : await performing.playOurs(text);
+    const whole = text === null ? null : await runner.playOurs(text);
     return text !== null && whole !== null ? { ...whole, text } : null;
   }
   async function runNamed(name: string): Promise<StoredRun | null> {
@@ -61,52 +87,55 @@ export function createScenarios(parts: Parts): Scenarios {
   }
 
   async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
-    const problem = await parts.runs.visit(stored, { playing, entry: true });
+    const problem = await runs.visit(stored, { playing, entry: true });
     if (problem === '') store.setState({ page: 'run' });
-    else parts.notices.say('problem', scenarioText.refused(problem));
+    else notices.say('problem', scenarioText.refused(problem));
     return problem === '';
   }
 
   async function surpriseMe(): Promise<void> {
     const seed = environment.freshSeed();
-    const performance = await performing.surprise(seed);
+    const performance = await runner.surprise(seed);
     if (performance === null) return;
     if (!(await visit(toScenarioRun(performance, { name: '', title: scenarioText.surprise(seed), text: '' }), true)))
       return;
     const { options, commands } = performance.run;
     const faults = commands.filter(({ name, args }) => isFault(name, args)).length;
     const another = { label: scenarioText.another, run: () => void surpriseMe() };
-    parts.notices.say('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
+    notices.say('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
   }
 
-  return {
-    runOf: runNamed,
-    performanceOf: async (name) => (await played({ scenario: name }))?.performance ?? null,
-    played,
+  const actions: ScenarioActions = {
     fetchLibrary: loadLibrary,
     async fetchPreview(name) {
       const text = await loadScenarioText(name);
-      return text === null ? null : performing.preview(text);
+      return text === null ? null : runner.preview(text);
     },
     async openScenario(name, { playing }) {
       const stored = await runNamed(name);
-      if (stored === null) parts.notices.say('problem', scenarioText.notThere(name));
+      if (stored === null) notices.say('problem', scenarioText.notThere(name));
       else await visit(stored, playing);
     },
     surpriseMe,
-    checkScenario: performing.check,
+    checkScenario: runner.check,
     async openScenarioText(text) {
-      const played = await performing.play(text);
+      const played = await runner.play(text);
       if ('problems' in played) return played.problems;
       await visit(toScenarioRun(played.performance, { name: '', title: played.title, text }), false);
       return [];
     },
     async fetchScenarioText(title) {
       const state = store.getState();
-      const { bookmarks, branch, scenario, lesson } = state;
+      const { bookmarks, branch, scenario } = state;
       const marked = bookmarks.filter((one) => one.branch === branch && one.note !== '');
       // As it was written it says more than a record of it: what is expected, and for whom it is.
-      if (scenario?.text && scenario.title === title && marked.length === 0 && !lesson && isScenarioUnchanged(state))
+      if (
+        scenario?.text &&
+        scenario.title === title &&
+        marked.length === 0 &&
+        !policy.isLessonOpen() &&
+        isScenarioUnchanged(state)
+      )
         return scenario.text;
       const notes = [
         ...getBranchStory(state).map(({ moment, note, question }) => ({
@@ -116,13 +145,20 @@ export function createScenarios(parts: Parts): Scenarios {
         })),
         ...marked.map(({ moment, note }) => ({ moment, note, question: null })),
       ];
-      const answer = await parts.session.ask({ type: 'record', title, notes });
+      const answer = await session.ask({ type: 'record', title, notes });
       return answer?.type === 'recorded' ? answer.text : '';
     },
     async rehearse(text) {
-      const played = await performing.play(text);
+      const played = await runner.play(text);
       return 'problems' in played ? played.problems : played.unmet;
     },
+  };
+
+  return {
+    actions,
+    runOf: runNamed,
+    performanceOf: async (name) => (await played({ scenario: name }))?.performance ?? null,
+    played,
   };
 }
 

@@ -62,13 +62,14 @@ test('what was written for another future can be had back', async () => {
 });
 
 test('a note is written in any future, stays in it, and travels with it', async () => {
-  const { actions, state, runStorage } = await beforeItsQuestion();
+  const { actions, state, environment, storage } = await beforeItsQuestion();
   await actions.tellHere('note');
   for (const note of ['S', 'S1', 'S1 is down']) actions.changeStep(0, { note });
   const { branch, events } = state();
   expect(state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down', moment: { events } }] });
   expect([getCurrentStep(state()), countEventsSharedWithScenario(state())]).toEqual([0, Infinity]);
-  expect(readStoredRun(JSON.parse(JSON.stringify(runStorage.present())))!.scenario).toEqual(state().scenario);
+  environment.leave();
+  expect(storage.load('run', readStoredRun)!.scenario).toEqual(state().scenario);
 
   const { hash } = (await actions.fetchLink('moment'))!;
   const other = await startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));

@@ -1,8 +1,11 @@
 /** Notes and questions that the reader puts into the run that is shown: it becomes a scenario of his own by that. */
+import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
-import type { Parts } from '../parts.ts';
-import type { OpenScenario } from './state.ts';
-import { getBranchStory, type StoryStep } from '../run/story.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { PlaybackActions } from '../playback/playback.ts';
+import type { OpenScenario, RunState } from '../run/state.ts';
+import { getBranchStory } from '../run/story.ts';
+import type { SliceStore } from '../slice.ts';
 import { scenarioText } from './text.ts';
 
 export interface StoryEditorActions {
@@ -17,8 +20,14 @@ export interface StoryEditorActions {
 const ANSWER = { text: '', right: false, because: '' } as const;
 const EMPTY: ScenarioQuestion = { text: '', answers: [ANSWER, ANSWER], until: '' };
 
-export function createStoryEditor(parts: Parts): StoryEditorActions {
-  const { getState, setState, subscribe } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<RunState>;
+  readonly notices: Notices;
+  readonly playback: Pick<PlaybackActions, 'pause'>;
+}
+
+export function createStoryEditor({ store, notices, playback }: Dependencies): StoryEditorActions {
+  const { getState, setState, subscribe } = store;
 
   /** Of a scenario that was somebody else's what belongs to the shown line is taken over. */
   function tell(change: (story: readonly StoryStep[]) => readonly StoryStep[], title?: string): void {
@@ -43,12 +52,12 @@ export function createStoryEditor(parts: Parts): StoryEditorActions {
 
   /** Nothing that somebody has written is gone for good. */
   function offer(text: string, scenario: OpenScenario | null): void {
-    parts.notices.say('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
+    notices.say('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
   }
 
   /** Until the last picture has come the clock runs on a little. */
   async function stand(): Promise<void> {
-    parts.actions.pause();
+    playback.pause();
     if (!getState().playing) return;
     await new Promise<void>((resolve) => {
       const stop = subscribe(({ playing }) => {

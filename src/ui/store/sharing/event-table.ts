@@ -1,15 +1,15 @@
 /** All events as a table for spreadsheets (RFC 4180). */
-import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
 import type { EventRow } from '../../../history/index.ts';
+import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
 import { CLIENT } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import type { Parts } from '../parts.ts';
 import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
+import type { WorkerSession } from '../run/session.ts';
 
 const COLUMNS = ['time', 'n', 'kind', 'server', 'message', 'rules', 'sentence'] as const;
 
 /** Null when the worker is gone. Times are seconds; `n` counts from 1. */
-export async function fetchEventTable({ session }: Parts): Promise<string | null> {
+export async function fetchEventTable(session: Pick<WorkerSession, 'ask'>): Promise<string | null> {
   const lines = [COLUMNS.join(',')];
   for (let from: number | null = 0; from !== null;) {
     const answer = await session.ask({ type: 'rows', from });

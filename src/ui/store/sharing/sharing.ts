@@ -1,13 +1,14 @@
 /** Gives the run to others: as a link, as a trace, as a table. */
-import type { Parts } from '../parts.ts';
-import { writeRunHash } from '../links/link-writer.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { LinkStart, RunHashWriter } from '../links/link-writer.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
 import { storeText } from '../text.ts';
-
-/**
- * Where whoever opens a link begins; `step`: at that of the open lesson, with its text and its question; `question`: at
- * the one that the scenario asks here, without its answer and without anything that comes later.
- */
-export type LinkStart = 'step' | 'question' | 'moment' | 'start' | 'blank';
+import type { ViewState } from '../view/state.ts';
 
 export interface ShareLink {
   /** The whole address. */
@@ -47,14 +48,28 @@ const LONGEST = 2000;
 /** Characters of a trace at once. */
 const TRACE_PART = 400_000;
 
-export function createSharing(parts: Parts): SharingActions {
-  const { environment } = parts;
-  const { getState } = parts.store;
+interface Dependencies {
+  readonly store: SliceStore<ViewState & RunState & LessonState>;
+  readonly environment: Pick<StoreEnvironment, 'address' | 'defaultAddress'>;
+  readonly storage: DeviceStorage;
+  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly capture: Pick<RunCapture, 'branches'>;
+  readonly writeRunHash: RunHashWriter;
+}
+
+export function createSharing({
+  store,
+  environment,
+  storage,
+  session,
+  capture,
+  writeRunHash,
+}: Dependencies): SharingActions {
+  const { getState } = store;
   let given: string | null = null;
 
   function addressForOthers(): string {
-    given ??=
-      parts.storage.load(KEY, (value) => (typeof value === 'string' && problemOf(value) === '' ? value : '')) ?? '';
+    given ??= storage.load(KEY, (value) => (typeof value === 'string' && problemOf(value) === '' ? value : '')) ?? '';
     return given || environment.defaultAddress() || environment.address();
   }
 
@@ -65,14 +80,14 @@ export function createSharing(parts: Parts): SharingActions {
       const problem = problemOf(to);
       if (problem !== '') return problem;
       given = to;
-      parts.storage.save(KEY, to);
+      storage.save(KEY, to);
       return '';
     },
     async fetchLink(opensAt) {
       const state = getState();
       const { run, branches } = state;
       if (run === null) return null;
-      const hash = `#${await writeRunHash({ state, branches: await parts.runStorage.branches(), opensAt }, parts)}`;
+      const hash = `#${await writeRunHash({ state, branches: await capture.branches(), opensAt })}`;
       const link = addressForOthers() + hash;
       const isBare = opensAt === 'blank' || opensAt === 'step';
       return {
@@ -86,12 +101,12 @@ export function createSharing(parts: Parts): SharingActions {
       };
     },
     async fetchTrace(from) {
-      const answer = await parts.session.ask({ type: 'trace', from, limit: TRACE_PART });
+      const answer = await session.ask({ type: 'trace', from, limit: TRACE_PART });
       return answer?.type === 'trace' ? { lines: answer.lines, next: answer.next } : null;
     },
-    fetchTable: () => import('./event-table.ts').then(({ fetchEventTable: tableOf }) => tableOf(parts)),
+    fetchTable: () => import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
     async fetchDigest() {
-      const answer = await parts.session.ask({ type: 'digest' });
+      const answer = await session.ask({ type: 'digest' });
       return answer?.type === 'digest' ? (answer.digest >>> 0).toString(16).padStart(8, '0') : null;
     },
   };

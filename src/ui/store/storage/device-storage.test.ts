@@ -9,7 +9,7 @@ function scene() {
   const said: string[] = [];
   const device = createDeviceStorage({
     environment,
-    notices: { say: (_, text) => said.push(text), dismiss: () => {} },
+    notices: { say: (_, text) => said.push(text) },
   });
   return { environment, storage: environment.store as FakeStorage, said, device };
 }

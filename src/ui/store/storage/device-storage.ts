@@ -1,10 +1,9 @@
 /** The browser's storage on this device. It may be forbidden, full or broken: that is said once and nothing stops. */
-import type { StorageLike } from '../environment.ts';
-import type { Parts } from '../parts.ts';
+import type { StorageLike, StoreEnvironment } from '../environment.ts';
+import type { Notices } from '../notices/notices.ts';
 import { storeText } from '../text.ts';
 
 export interface DeviceStorage {
-  has(key: string): boolean;
   /** The value under `key`, null when there is none. Text that `read` refuses is put aside under another key. */
   load<T>(key: string, read: (value: unknown) => T | null): T | null;
   /** False where it could not be kept. A list only grows: what another tab has added to it stays. */
@@ -15,9 +14,13 @@ export interface DeviceStorage {
 const PREFIX = 'raftarium.';
 export const UNREADABLE_SUFFIX = '.unreadable';
 
-export function createDeviceStorage(parts: Pick<Parts, 'environment' | 'notices'>): DeviceStorage {
-  const { environment } = parts;
-  const say = (text: string) => parts.notices.say('problem', text);
+interface Dependencies {
+  readonly environment: Pick<StoreEnvironment, 'embedded' | 'storage'>;
+  readonly notices: Pick<Notices, 'say'>;
+}
+
+export function createDeviceStorage({ environment, notices }: Dependencies): DeviceStorage {
+  const say = (text: string) => notices.say('problem', text);
   let complained = false;
   function guarded<T>(act: (storage: StorageLike) => T, otherwise: T): T {
     try {
@@ -32,7 +35,6 @@ export function createDeviceStorage(parts: Pick<Parts, 'environment' | 'notices'
   }
 
   return {
-    has: (key) => guarded((storage) => storage.getItem(PREFIX + key) !== null, false),
     load: (key, read) =>
       guarded((storage) => {
         const text = storage.getItem(PREFIX + key);

@@ -21,19 +21,19 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
   // Each worker has a handler of its own, as each has a memory of its own.
   environment.serveWith = () => createSimulationService(() => environment.now);
   prepare(environment);
-  const parts = createAppStore(environment);
-  parts.start();
+  const appStore = createAppStore(environment);
+  appStore.start();
   // The branches of a run are read by code that the worker loads for them.
   await import('../../../workers/simulation/session/saved-branches.ts');
   await flushPromises();
-  const state = parts.store.getState;
+  const state = appStore.store.getState;
   // An address is read by code that is loaded for it.
   await vi.waitFor(() => {
     if (state().phase === 'loading') throw new Error('nothing is shown');
   }, PATIENCE);
   await flushPromises();
   return {
-    ...parts,
+    ...appStore,
     environment,
     state,
     async until(done) {

@@ -1,25 +1,29 @@
-/** How the page looks at the run, and what it says of it. */
-import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
+/** What the user has selected and opened, and the display settings. None of it changes the run. */
+import type { BranchId, ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
-import type { ExplanationQuery } from '../../../history/index.ts';
 import type { EventId, MessageId } from '../../../sim/state/types.ts';
+import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 
 export interface ViewState {
   /** What lies over the run, which is kept below it as it is. */
   readonly page: 'run' | 'library' | 'editor' | 'lessons' | 'quiz' | 'experiment' | 'setLogs' | 'asking' | 'game';
   /** What "Can this happen?" opens with. */
   readonly ask: ModelCheckPreset;
+  /** The quiz item and variant that “Check yourself” opens with; null for whatever is due. */
+  readonly asked: { readonly item: string; readonly form: number } | null;
+  /** The whole window shows the projector view. */
+  readonly presenting: boolean;
   /** A compact picture within somebody else's page; see the README of `app`. */
   readonly embedded: boolean;
   /** For how many servers "Set the logs" has room: the number chosen last, there or for a new run. */
   readonly logsToSet: number;
-  readonly headline: HeadlineText;
-  readonly narration: { readonly polite: string; readonly alert: string };
   readonly selection: Selection;
   readonly tool: StageTool;
   /** The server through whose eyes we look; 0 = nobody's. */
   readonly viewAs: ServerId;
+  /** The branch that the current branch is compared with; 0 for none. */
+  readonly comparing: BranchId;
   /** The timeline, or the same rows large, as the space-time diagram. */
   readonly dock: 'timeline' | 'spaceTime';
   readonly panelTab: PanelTab;
@@ -52,8 +56,6 @@ export interface ViewState {
     | 'sixWays'
     | 'history'
     | 'stretch';
-  readonly notices: readonly Notice[];
-  readonly hint: 'crashLeader' | 'none';
 }
 
 /** A question about all runs. Without a start it is about the present moment; `next`: what could come next? */
@@ -74,35 +76,17 @@ export type Selection =
 export type StageTool = 'select' | 'partition' | 'cut' | 'members';
 export type PanelTab = 'why' | 'events' | 'rules' | 'inspect' | 'safety' | 'network' | 'notes';
 
-/** The one sentence that is always true (design §1) and its supporting line. */
-export interface HeadlineText {
-  readonly term: Term;
-  readonly text: string;
-  readonly support: string;
-  readonly broken: boolean;
-}
-
-/** A sentence for the user about something that could not be done or is worth knowing. */
-export interface Notice {
-  readonly id: number;
-  readonly tone: 'info' | 'problem';
-  readonly text: string;
-  /** Where it was caused: a form field id, a server... '' = general. */
-  readonly at: string;
-  /** A button beside it. */
-  readonly act?: { readonly label: string; run(): void };
-}
-
 export const initialViewState: ViewState = {
   page: 'run',
   ask: {},
+  asked: null,
+  presenting: false,
   embedded: false,
   logsToSet: 5,
-  headline: { term: 0, text: '', support: '', broken: false },
-  narration: { polite: '', alert: '' },
   selection: { kind: 'none' },
   tool: 'select',
   viewAs: 0,
+  comparing: 0,
   dock: 'timeline',
   panelTab: 'why',
   panelOpen: true,
@@ -114,6 +98,4 @@ export const initialViewState: ViewState = {
   singleKeys: true,
   verbosity: 'key',
   dialog: 'none',
-  notices: [],
-  hint: 'none',
 };

@@ -1,0 +1,28 @@
+/** What the page says about the run while it plays. */
+import type { EventRow } from '../../../history/describe/types.ts';
+import type { ServerId } from '../../../raft/core/types.ts';
+
+export interface CommentaryState {
+  readonly feed: EventListState;
+  /** The text of the two ARIA live regions. */
+  readonly narration: { readonly polite: string; readonly alert: string };
+  readonly hint: 'crashLeader' | 'none';
+}
+
+/** The list of events. */
+export interface EventListState {
+  readonly filter: 'key' | 'all' | 'faults' | 'refused';
+  readonly server: ServerId;
+  /** Newest first. */
+  readonly rows: readonly EventRow[];
+  readonly matching: number;
+  readonly total: number;
+  /** Rows that wait on top while the reader is at the list. */
+  readonly waiting: number;
+}
+
+export const initialCommentaryState: CommentaryState = {
+  feed: { filter: 'key', server: 0, rows: [], matching: 0, total: 0, waiting: 0 },
+  narration: { polite: '', alert: '' },
+  hint: 'none',
+};

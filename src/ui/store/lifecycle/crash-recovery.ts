@@ -1,0 +1,57 @@
+/**
+ * Reopens the run in a new worker after a crash. The first crash is handled automatically. After a second one the user
+ * decides, because the same run may crash the worker again.
+ */
+import { formatClock } from '../../../narration/core/numbers.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { Player } from '../playback/player.ts';
+import type { LiveState } from '../run/live.ts';
+import type { WorkerSession } from '../run/session.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import { storeText } from '../text.ts';
+import type { RunCapture } from './run-capture.ts';
+
+export interface CrashRecoveryActions {
+  restartWorker(): void;
+}
+
+interface Dependencies {
+  readonly store: SliceStore<RunState>;
+  readonly live: LiveState;
+  readonly notices: Notices;
+  readonly session: Pick<WorkerSession, 'open' | 'getLastOpened' | 'onCrash'>;
+  readonly player: Pick<Player, 'pause'>;
+  readonly capture: RunCapture;
+}
+
+export function createCrashRecovery({
+  store,
+  live,
+  notices,
+  session,
+  player,
+  capture,
+}: Dependencies): CrashRecoveryActions {
+  let hasCrashed = false;
+
+  function restartWorker(): void {
+    const current = capture.present();
+    // There is no current run if the worker crashed before its first frame.
+    const stored = current ? { ...current, at: Math.floor(live.playhead) } : session.getLastOpened();
+    if (stored !== null) void session.open(stored);
+  }
+
+  session.onCrash(() => {
+    if (hasCrashed) {
+      player.pause();
+      store.setState({ phase: 'stopped' });
+    } else {
+      hasCrashed = true;
+      notices.say('info', storeText.restarted(formatClock(live.playhead), capture.isWhole()));
+      restartWorker();
+    }
+  });
+
+  return { restartWorker };
+}

@@ -1,0 +1,17 @@
+/**
+ * The limits that an open lesson puts on the run. Lower slices depend on this interface and know nothing else about
+ * lessons. `lessons/restrictions.ts` implements it from the state alone.
+ */
+import type { OpenScenario } from './state.ts';
+
+export interface LessonPolicy {
+  isLessonOpen(): boolean;
+  /** Why commands are rejected right now; '' if they are allowed. */
+  whyNoCommand(): string;
+  /** Why Undo is rejected right now; '' if it is allowed. */
+  whyNoUndo(): string;
+  /** Why the run can't advance past its hold. */
+  whyHeld(): string;
+  /** The scenario that is being presented as a lesson. It is saved in place of the lesson's copy, which has no story. */
+  getPresentedScenario(): OpenScenario | undefined;
+}

@@ -1,0 +1,22 @@
+/** Where the current moment is relative to the limits of the run. */
+import type { Moment } from '../../../history/record/moment.ts';
+import type { Micros, Run } from '../../../sim/state/types.ts';
+import type { RunState } from './state.ts';
+
+/** Whether the position (`events`, `now`) is at or past `moment`. */
+export const hasReached = (moment: Moment | null | undefined, events: number, now: Micros): boolean =>
+  moment != null && events >= moment.events && now >= moment.now;
+
+/** Whether the run has reached the moment where a lesson holds it. */
+export const isHeld = ({ hold, events, clock }: RunState): boolean => hasReached(hold, events, clock);
+
+/** Whether the clock is manual and every recorded event has been played, so that nothing more happens by itself. */
+export function isManualClockIdle({ manual, events, end, run, clock }: RunState): boolean {
+  return manual && events >= end.events && (run?.commands.at(-1)?.at ?? 0) <= clock;
+}
+
+/** Whether the clock is manual after the run's last command. */
+export function endsOnManualClock(run: Run | null): boolean {
+  const last = run?.commands.findLast(({ name }) => name === 'setClock');
+  return (last?.args['clock'] ?? run?.clock) === 'manual';
+}
