@@ -83,9 +83,9 @@ const CHECKS: Readonly<Record<string, Check>> = {
   async wall(_, text) {
     // The module remembers the first name that it reads, so each release needs a fresh copy of it.
     const fresh = (await import(/* @vite-ignore */ `../store/presentation/environment.ts?${text}`)) as {
-      browser: typeof browserPresentationEnvironment;
+      browserPresentationEnvironment: typeof browserPresentationEnvironment;
     };
-    expect(fresh.browser.presentationName()).toBe(text);
+    expect(fresh.browserPresentationEnvironment.presentationName()).toBe(text);
   },
   talk: (_, text) => expect(parseTalkTimer(browserPresentationEnvironment.keptTalk())).toEqual(JSON.parse(text)),
   place() {
