@@ -34,21 +34,23 @@ export interface PlayOverrides {
   /** Says which properties will break, in place of what was read. */
   readonly task?: Scenario | undefined;
   /** Hears now and then how far a long run has come. */
-  readonly tell?: (moment: Moment) => void;
+  readonly onProgress?: (moment: Moment) => void;
 }
 
 /** Simulated time that a run goes on after its last command, where nothing says how far it goes. */
 const AFTERMATH: Micros = 5_000_000;
 
-export function playInput(source: CliInput, { seed, on, until, task, tell }: PlayOverrides = {}): PlayedInput {
+export function playInput(source: CliInput, { seed, on, until, task, onProgress }: PlayOverrides = {}): PlayedInput {
   const start = source.kind === 'scenario' ? source.scenario.start : source.run;
   // It is this simulator that plays it.
   const switches = on && Object.fromEntries(OPTIONS.map(({ id }) => [id, on.includes(id)]));
   const options = { ...start.options, ...switches };
   const run = { ...start, simulatorVersion: SIMULATOR_VERSION, seed: seed ?? start.seed, options };
   const played =
-    source.kind === 'scenario' ? playScenario({ ...source.scenario, start: run }) : playRun(source, run, until, tell);
-  if (until !== undefined) goOn(played.history, { events: Infinity, now: until }, tell);
+    source.kind === 'scenario'
+      ? playScenario({ ...source.scenario, start: run })
+      : playRun(source, run, until, onProgress);
+  if (until !== undefined) goOn(played.history, { events: Infinity, now: until }, onProgress);
   const { failures, history } = played;
   const asked = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
   const expected = asked === undefined ? [] : expectedBreaks(asked);
@@ -60,15 +62,15 @@ export function playInput(source: CliInput, { seed, on, until, task, tell }: Pla
 }
 
 function playScenario(scenario: Scenario): Omit<PlayedInput, 'notice'> {
-  const { performance, history } = runScenarioWithHistory(scenario);
-  return { history, failures: performance.failures };
+  const { result, history } = runScenarioWithHistory(scenario);
+  return { history, failures: result.failures };
 }
 
 function playRun(
   source: CliInput & { kind: 'run' },
   run: Run,
   until: Micros | undefined,
-  tell: PlayOverrides['tell'],
+  tell: PlayOverrides['onProgress'],
 ): Omit<PlayedInput, 'notice'> {
   const history = createHistory(run);
   const now = until ?? (run.commands.at(-1)?.at ?? 0) + AFTERMATH;
@@ -77,7 +79,7 @@ function playRun(
 }
 
 /** Nothing where it has come further already. */
-function goOn(history: History, end: Moment, tell: PlayOverrides['tell']): void {
+function goOn(history: History, end: Moment, tell: PlayOverrides['onProgress']): void {
   if (end.now < history.end.now) return;
   catchUp(history, end, () => {
     tell?.(history.end);

@@ -8,14 +8,14 @@ export interface BoundDefinition {
   readonly min: number;
   readonly max: number;
   /** It may be Infinity as well. */
-  readonly endless?: true;
+  readonly allowsInfinity?: true;
 }
 
 export const BOUNDS: readonly BoundDefinition[] = [
-  { id: 'steps', label: 'Steps', min: 1, max: 999, endless: true },
+  { id: 'steps', label: 'Steps', min: 1, max: 999, allowsInfinity: true },
   { id: 'term', label: 'Highest term', min: 1, max: 9_999_999 },
-  { id: 'writes', label: 'Client writes', min: 0, max: 999, endless: true },
-  { id: 'crashes', label: 'Crashes', min: 0, max: 99, endless: true },
+  { id: 'writes', label: 'Client writes', min: 0, max: 999, allowsInfinity: true },
+  { id: 'crashes', label: 'Crashes', min: 0, max: 99, allowsInfinity: true },
   { id: 'flights', label: 'Messages in flight', min: 0, max: 4 },
   { id: 'snapshots', label: 'Snapshots', min: 0, max: 9 },
   { id: 'changes', label: 'Changes of the members', min: 0, max: 4 },
@@ -37,9 +37,9 @@ export const ELECTIONS_ONLY: Omit<ModelCheckBounds, 'term'> = {
 
 /** Null where all are in range. */
 export function boundsProblem(bounds: ModelCheckBounds): string | null {
-  const wrong = BOUNDS.find(({ id, min, max, endless }) => {
+  const wrong = BOUNDS.find(({ id, min, max, allowsInfinity }) => {
     const value = bounds[id];
-    return value === Infinity ? !endless : !Number.isInteger(value) || value < min || value > max;
+    return value === Infinity ? !allowsInfinity : !Number.isInteger(value) || value < min || value > max;
   });
   return wrong === undefined ? null : `${wrong.label} must be a whole number from ${wrong.min} to ${wrong.max}.`;
 }

@@ -8,7 +8,7 @@ import type { ModelCheckBounds, ModelCheckQuery } from './types.ts';
 /** By the number of servers: each one more multiplies the steps that are possible. */
 const STEPS = [16, 16, 16, 14, 10, 9];
 
-export function defaultBoundsFor(world: World, question: ModelCheckQuery): ModelCheckBounds {
+export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelCheckBounds {
   const { nodes, dials } = world;
   const term = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
   const last = Math.max(...nodes.map(({ server }) => lastIndex(server.persistent.log)));
@@ -28,19 +28,19 @@ export function defaultBoundsFor(world: World, question: ModelCheckQuery): Model
     term: Math.max(usual.term, highest),
     writes: Math.min(steps, Math.max(usual.writes, index - last)),
   });
-  switch (question.kind) {
+  switch (query.kind) {
     case 'wins':
     case 'votes':
-      return upTo(question.term);
+      return upTo(query.term);
     case 'entryCommitted':
     case 'entryApplied':
-      return upTo(question.term, question.index);
+      return upTo(query.term, query.index);
     case 'staleRead':
       return { ...usual, writes: 1, reads: 1 };
     case 'logs':
-      return boundsForLogs(question.logs);
+      return boundsForLogs(query.logs);
     case 'expect': {
-      const asks = (...names: string[]) => names.some((name) => name in question.expect);
+      const asks = (...names: string[]) => names.some((name) => name in query.expect);
       const snapshots = asks('lastIncludedIndex') ? 1 : usual.snapshots;
       return {
         ...usual,
@@ -50,7 +50,7 @@ export function defaultBoundsFor(world: World, question: ModelCheckQuery): Model
       };
     }
     case 'condition': {
-      const { name, args } = question.condition;
+      const { name, args } = query.condition;
       const about = `${name} ${args['kind']}`;
       return {
         ...upTo(Number(args['term'] ?? 0), Number(args['index'] ?? 0)),

@@ -16,22 +16,22 @@ export const newServersWithin = ({ changes }: ModelCheckBounds): number => (chan
 export function modelFromWorld(
   world: World,
   bounds: ModelCheckBounds,
-  { goal: _goal, assumes: _assumes, narrows, ...needs }: SearchTarget,
+  { goal: _goal, assumptions: _assumes, extraBounds, ...needs }: SearchTarget,
 ): RaftModel<unknown> {
-  const newcomers = newServersWithin(bounds);
+  const newServers = newServersWithin(bounds);
   const nodes = world.nodes.map(({ server, status, durable }): ModelNode => {
     const down = status === 'down';
     const kept = down ? { ...server, persistent: durable } : withWaitingClients(server, world);
     return { server: withoutRounds(kept), down, outbox: [], disk: durable === kept.persistent ? undefined : durable };
   });
-  for (let i = 0; i < newcomers; i++) nodes.push({ server: bootNewServer(nodes.length + 1), down: false, outbox: [] });
+  for (let i = 0; i < newServers; i++) nodes.push({ server: bootNewServer(nodes.length + 1), down: false, outbox: [] });
   return {
     ...needs,
     options: world.options,
     // A read changes nothing, so only a question about reads needs any.
-    bounds: { ...bounds, reads: needs.way === undefined ? 0 : bounds.reads, ...narrows },
+    bounds: { ...bounds, reads: needs.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
     nodes,
-    newcomers,
+    newServers,
     earlier: world.held.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
     signsEntries: world.astray,
     stateAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),

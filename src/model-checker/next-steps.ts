@@ -30,7 +30,7 @@ function differencesAt({ server, down }: ModelNode, after: ModelNode): readonly 
   if (!down) return serverDifferences(server, after.server);
   if (after.down) return [];
   return [
-    { about: 'role', does: 'runs again' },
+    { about: 'role', description: 'runs again' },
     ...serverDifferences(bootServer(server.id, server.persistent), after.server),
   ];
 }
@@ -40,24 +40,24 @@ export function listNextOutcomes(world: World): ParseResult<{ prospects: readonl
   const problem = sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
   const space = spaceOf(prepareWorld(world).world);
-  const stepsFrom = (state: StateRow) => successors(space, state).filter(({ taken }) => taken.after !== taken.before);
+  const stepsFrom = (state: StateRow) => successors(space, state).filter(({ step }) => step.after !== step.before);
   const prospects = new Map<string, NextOutcome>();
 
   function count(...run: readonly ModelStep[]): void {
     for (const [i, node] of run.at(-1)!.after.nodes.entries()) {
       const { server } = node;
-      for (const { about, does } of differencesAt(run[0]!.before.nodes[i]!, node)) {
-        const differs = `S${server.id} ${does}`;
+      for (const { about, description } of differencesAt(run[0]!.before.nodes[i]!, node)) {
+        const differs = `S${server.id} ${description}`;
         const { runs = 0, steps = run.map((taken) => describeStep(taken, world.options)) } =
           prospects.get(differs) ?? {};
-        prospects.set(differs, { differs, about, server: server.id, runs: runs + 1, steps });
+        prospects.set(differs, { change: differs, about, server: server.id, runs: runs + 1, steps });
       }
     }
   }
 
   const firsts = stepsFrom(space.first);
-  for (const { taken } of firsts) count(taken);
-  for (const first of firsts) for (const { taken } of stepsFrom(first.state)) count(first.taken, taken);
+  for (const { step } of firsts) count(step);
+  for (const first of firsts) for (const { step } of stepsFrom(first.state)) count(first.step, step);
   const order = (a: NextOutcome, b: NextOutcome) =>
     ORDER.indexOf(a.about) - ORDER.indexOf(b.about) || a.steps.length - b.steps.length || a.server - b.server;
   return { ok: true, prospects: [...prospects.values()].sort(order) };

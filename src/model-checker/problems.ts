@@ -51,19 +51,19 @@ export function runFrom(start: InitialCluster, after: readonly ScriptedStep[] = 
 /** Three servers, three terms, two entries, two messages in flight, all rules on: every run, however long. */
 export const SMALL_CLUSTER_PROBLEM: ModelCheckProblem = {
   run: runFrom({ servers: 3 }),
-  question: { kind: 'breaks', property: 'any' },
+  query: { kind: 'breaks', property: 'any' },
   bounds: { ...ELECTIONS_ONLY, term: 3, writes: 2, flights: 2 },
 };
 
-export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 'says' | 'holds'> {
-  const { says, holds, start, after, bounds } = getClaim(id);
+export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 'statement' | 'kind'> {
+  const { statement, kind, start, after, bounds } = getClaim(id);
   const { term, steps = Infinity, flights = 0, entries } = bounds;
   const within = { ...ELECTIONS_ONLY, term, steps, flights, writes: entries === 0 ? 0 : Infinity, crashes: Infinity };
-  return { says, holds, run: runFrom(start, after), question: { kind: 'claim', claim: id }, bounds: within };
+  return { statement, kind, run: runFrom(start, after), query: { kind: 'claim', claim: id }, bounds: within };
 }
 
 /** The same start and question in Raft as published. */
-export function withAllRules(inquiry: ModelCheckProblem): ModelCheckProblem {
-  const { unsafe: _unsafe, ...options } = inquiry.run.options;
-  return { ...inquiry, run: { ...inquiry.run, options } };
+export function withAllRules(problem: ModelCheckProblem): ModelCheckProblem {
+  const { unsafe: _unsafe, ...options } = problem.run.options;
+  return { ...problem, run: { ...problem.run, options } };
 }

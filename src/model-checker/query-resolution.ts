@@ -8,39 +8,39 @@ import { defaultTermAt, entriesAt, termsAt } from './goals/entry-lookup.ts';
 import type { ElectionQuery, EntryQuery, ModelCheckQuery, ModelCheck, VoteQuery } from './types.ts';
 import { entryText } from './text.ts';
 
-export type ResolvedQuery = Pick<ModelCheck, 'question' | 'notes'>;
+export type ResolvedQuery = Pick<ModelCheck, 'query' | 'notes'>;
 
 /** Throws `Unaskable`. */
-export function resolveQuery(world: World, question: ModelCheckQuery): ResolvedQuery {
-  switch (question.kind) {
+export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuery {
+  switch (query.kind) {
     case 'entryLost':
     case 'entryOverwritten':
     case 'entryCommitted':
     case 'entryApplied':
-      return resolveEntry(world, question);
+      return resolveEntry(world, query);
     case 'wins':
-      return resolveElection(world, question);
+      return resolveElection(world, query);
     case 'votes':
-      return { question, notes: voteNotes(world, question) };
+      return { query, notes: voteNotes(world, query) };
     case 'staleRead':
-      return { question: { way: world.clients.reads, ...question }, notes: [] };
+      return { query: { way: world.clients.reads, ...query }, notes: [] };
     case 'committedLost':
     case 'committedOverwritten': {
       const note = 'With a rule off, an uncommitted entry also counts once a server’s commitIndex has covered it.';
-      return { question, notes: world.astray ? [note] : [] };
+      return { query, notes: world.astray ? [note] : [] };
     }
     default:
-      return { question, notes: [] };
+      return { query, notes: [] };
   }
 }
 
-function resolveEntry(world: World, question: ModelCheckQuery & EntryQuery): ResolvedQuery {
-  const { kind, index, server, term: given, ...modifiers } = question;
+function resolveEntry(world: World, query: ModelCheckQuery & EntryQuery): ResolvedQuery {
+  const { kind, index, server, term: given, ...modifiers } = query;
   const held = entriesAt(world, index);
   if (given === undefined && held.length === 0 && (kind === 'entryCommitted' || kind === 'entryApplied')) {
     const name = kind === 'entryCommitted' ? 'commits' : 'applies';
     return {
-      question: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? 0, index } } },
+      query: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? 0, index } } },
       notes: [`No server holds an entry ${index} yet, so any entry at that index counts.`],
     };
   }
@@ -50,7 +50,7 @@ function resolveEntry(world: World, question: ModelCheckQuery & EntryQuery): Res
   if (entry === undefined) notes.push(`No server holds ${entryText(index, term)} at the start.`);
   else if (kind === 'entryCommitted' && server !== undefined && isCommitted(world, entry))
     notes.push(`At the start, ${entryText(index, term)} is already committed.`);
-  return { question: { ...question, term }, notes };
+  return { query: { ...query, term }, notes };
 }
 
 function otherEntryNotes(world: World, index: Index, term: Term): string[] {
@@ -61,8 +61,8 @@ function otherEntryNotes(world: World, index: Index, term: Term): string[] {
   ];
 }
 
-function resolveElection(world: World, question: ModelCheckQuery & ElectionQuery): ResolvedQuery {
-  const { server, lacking, down = [] } = question;
+function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): ResolvedQuery {
+  const { server, lacking, down = [] } = query;
   const node = world.nodes[server - 1];
   const notes: string[] = [];
   if (node?.status === 'up' && isLeading(node.server)) {
@@ -76,9 +76,9 @@ function resolveElection(world: World, question: ModelCheckQuery & ElectionQuery
     if (isMajority(configuration, isRunning) && !isMajority(configuration, mayVote))
       notes.push(restrictionNote(`keeps S${server} from getting a majority`));
   }
-  if (lacking === undefined || question.lackingTerm !== undefined) return { question, notes };
+  if (lacking === undefined || query.lackingTerm !== undefined) return { query, notes };
   const lackingTerm = defaultTermAt(world, lacking);
-  return { question: { ...question, lackingTerm }, notes: [...otherEntryNotes(world, lacking, lackingTerm), ...notes] };
+  return { query: { ...query, lackingTerm }, notes: [...otherEntryNotes(world, lacking, lackingTerm), ...notes] };
 }
 
 const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly string[] =>

@@ -23,11 +23,11 @@ test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed f
     expect(need.scenario === null ? read(`../${need.file}`) : findLibraryScenario(need.scenario)!.text).toContain(rule);
     return;
   }
-  const { run, question, bounds } = need.inquiry;
-  const played = findRun(worldAfter(run), question, bounds);
+  const { run, query, bounds } = need.problem;
+  const played = findRun(worldAfter(run), query, bounds);
   expect(played.steps).toHaveLength(need.steps);
   const world = replayFromStart(played);
-  if (question.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
+  if (query.kind === 'staleRead') expect(checkHistory(clientHistory(world).recorded).kind).toBe('notLinearizable');
   else {
     const first = toArray(world.violations).find(({ check }) => checkOf(check).label === need.property);
     expect(first?.event).toBeGreaterThanOrEqual(played.steps.at(-2)!.end.events);
@@ -39,8 +39,8 @@ test.each([...BREAK_IT_LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirect
   (rule) => {
     const need = getRuleNecessity(rule);
     if (need.kind !== 'search') throw new Error('A level needs a search.');
-    const { run, question, bounds } = withAllRules(need.inquiry);
-    expect(checkQuery(worldAfter(run), question, bounds).ending?.kind).toBe('none');
+    const { run, query, bounds } = withAllRules(need.problem);
+    expect(checkQuery(worldAfter(run), query, bounds).result?.kind).toBe('none');
   },
 );
 

@@ -13,7 +13,7 @@ type Within = Partial<ModelCheckBounds> & Pick<ModelCheckBounds, 'term'>;
 
 /** Three new servers unless said. `after` must go the same way with all rules on. */
 interface From extends Partial<InitialCluster> {
-  readonly says?: string;
+  readonly description?: string;
   readonly after?: readonly ScriptedStep[];
 }
 
@@ -25,14 +25,20 @@ function breaks(
   falls: Falls,
   steps: number,
   within: Within,
-  { says = 'three new servers', after, ...start }: From = {},
+  { description = 'three new servers', after, ...start }: From = {},
 ): Row {
   return (rule) => {
     const isRead = falls === 'linearizability';
-    const question: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property: falls };
+    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'breaks', property: falls };
     const run = runFrom({ servers: 3, ...start, unsafe: [rule] }, after);
-    const inquiry = { run, question, bounds: { ...ELECTIONS_ONLY, ...within, steps } };
-    return { kind: 'search', inquiry, property: isRead ? 'Linearizability' : checkOf(falls).label, steps, from: says };
+    const problem = { run, query, bounds: { ...ELECTIONS_ONLY, ...within, steps } };
+    return {
+      kind: 'search',
+      problem,
+      property: isRead ? 'Linearizability' : checkOf(falls).label,
+      steps,
+      from: description,
+    };
   };
 }
 
@@ -41,7 +47,7 @@ function unsearched(kind: 'progress' | 'beyond', why: string, shown: string): Ro
   return () => (shown.endsWith('.ts') ? { kind, why, scenario: null, file: shown } : { kind, why, scenario: shown });
 }
 
-const IN_ONE_PART: From = { says: 'three new servers; a snapshot travels in one part', snapshotParts: 1 };
+const IN_ONE_PART: From = { description: 'three new servers; a snapshot travels in one part', snapshotParts: 1 };
 const STALLING = 'raft/testing/stalling.ts';
 const TRAPS = 'raft/paper/traps.test.ts';
 const NO_TIME = 'A read by lease can be stale. Leases rest on clocks, and the search has no time.';
@@ -56,7 +62,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     7,
     { term: 3, writes: 1 },
     {
-      says: 'five servers; S2 has replaced S1 as leader, and an acknowledgement to S1 is still in flight',
+      description: 'five servers; S2 has replaced S1 as leader, and an acknowledgement to S1 is still in flight',
       servers: 5,
       after: [
         ...campaign(1, 2, 3),
@@ -72,7 +78,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
   votesForAnyLog: breaks('leaderCompleteness', 6, { term: 2, writes: 1 }),
   comparesLength: breaks('leaderCompleteness', 10, { term: 3, writes: 2 }),
   comparesTerm: breaks('leaderCompleteness', 8, { term: 2, writes: 2 }),
-  halfIsEnough: breaks('electionSafety', 4, { term: 1 }, { says: 'four new servers', servers: 4 }),
+  halfIsEnough: breaks('electionSafety', 4, { term: 1 }, { description: 'four new servers', servers: 4 }),
   acceptsOldLeader: breaks('leaderCompleteness', 10, { term: 3, writes: 2 }),
   skipsCheckOnHeartbeat: breaks('commitRule', 8, { term: 2, writes: 2 }),
   appendsUnchecked: breaks('logMatching', 8, { term: 2, writes: 2 }),
@@ -83,7 +89,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     12,
     { term: 4, writes: 1, flights: 1 },
     {
-      says: 'the logs 1 1, 1 and 1; a message carries one entry',
+      description: 'the logs 1 1, 1 and 1; a message carries one entry',
       logs: ['1 1', '1', '1'],
       maxEntries: 1,
     },
@@ -100,7 +106,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     6,
     { term: 3, changes: 2 },
     {
-      says: 'four servers; S1 leads term 1 and S2 term 2',
+      description: 'four servers; S1 leads term 1 and S2 term 2',
       servers: 4,
       after: [...campaign(1, 2, 3), ...campaign(2, 3, 4)],
     },
@@ -111,7 +117,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     'linearizability',
     9,
     { term: 2, writes: 1, reads: 1 },
-    { says: 'three new servers; a new leader appends a no-op', noop: true },
+    { description: 'three new servers; a new leader appends a no-op', noop: true },
   ),
 
   countsUnwrittenCopy: unsearched(

@@ -4,24 +4,24 @@ import type { ModelBounds, SearchGoal, RaftModel } from './engine/types.ts';
 import type { ServerId } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 
-type Needs = 'observer' | 'named' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'way' | 'avoids';
+type Needs = 'observer' | 'named' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'readMode' | 'avoids';
 
 /** What to look for, and what the model must keep for that. */
 export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, Needs> {
   readonly goal: SearchGoal<Ghost>;
   /** Bounds that are a part of the question. */
-  readonly narrows?: Pick<ModelBounds, 'entries' | 'among'>;
+  readonly extraBounds?: Pick<ModelBounds, 'entries' | 'among'>;
   /** What a "no" must say of them. */
-  readonly assumes?: readonly string[];
+  readonly assumptions?: readonly string[];
 }
 
 /** For a question that the start already answers. */
-export const ALREADY_TRUE: SearchTarget<null> = { observer: NO_GHOST, goal: { reached: () => true } };
+export const ALREADY_TRUE: SearchTarget<null> = { observer: NO_GHOST, goal: { matchesState: () => true } };
 
 /** The question cannot be put to this world. The message is a sentence for whoever asked. */
 export class UnsupportedQueryError extends Error {}
 
-export function requireServer({ nodes }: World, server: ServerId, newcomers = 0): void {
-  if (Number.isInteger(server) && server >= 1 && server <= nodes.length + newcomers) return;
+export function requireServer({ nodes }: World, server: ServerId, newServers = 0): void {
+  if (Number.isInteger(server) && server >= 1 && server <= nodes.length + newServers) return;
   throw new UnsupportedQueryError(`There is no S${server}: the last server is S${nodes.length}.`);
 }

@@ -47,7 +47,7 @@ function running(preset: PresetId = 'paper', servers = 3): World {
 const withLogs = (...logs: string[]) => worldAfter(runFrom({ servers: logs.length, logs }));
 const logsIn = ({ nodes }: World) =>
   nodes.map(({ durable: { log } }) => log.entries.slice(0, log.length).map(({ term }) => term));
-const endingOf = (...asked: Parameters<typeof checkQuery>) => checkQuery(...asked).ending?.kind;
+const endingOf = (...asked: Parameters<typeof checkQuery>) => checkQuery(...asked).result?.kind;
 
 function condition(name: ConditionName, args: CommandArgs = {}) {
   const parsed = parseCondition({ name, args });
@@ -126,7 +126,7 @@ describe('conditions', () => {
   test('runs in which another one comes true can be left out', () => {
     const behind = withLogs('1', '1', '');
     const played = findRun(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
-    expect(played.steps[1]!.says).toContain('so S2 leads');
+    expect(played.steps[1]!.description).toContain('so S2 leads');
     const without = condition('messageArrives', { kind: 'append', server: 3 });
     expect(endingOf(behind, { kind: 'wins', server: 3, without }, { steps: 8 })).toBe('none');
   });
@@ -155,8 +155,8 @@ describe('reads', () => {
   });
 
   test.each(['readIndex', 'follower'] as const)('a read by %s cannot, however long the run', (way) => {
-    const { ending } = checkQuery(running(), { kind: 'staleRead', way }, { steps: Infinity, term: 2, crashes: 0 });
-    expect(ending).toEqual({ kind: 'none', exhausted: true });
+    const { result } = checkQuery(running(), { kind: 'staleRead', way }, { steps: Infinity, term: 2, crashes: 0 });
+    expect(result).toEqual({ kind: 'none', exhausted: true });
   });
 });
 
@@ -170,26 +170,26 @@ test.each([
   ],
 ])('the logs %s come about', (text, shortest) => {
   const logs = text.split(', ').map((log) => log.split(' ').map(Number));
-  const { run, question, bounds } = problemForLogs(logs);
-  const opened = startModelCheck(worldAfter(run), question, bounds, shortest ? {} : { mostStates: 1 });
-  const ending = opened.ok ? opened.search.advance(Infinity).ending : null;
-  expect(ending?.kind === 'found' && [logsIn(replayFromStart(ending.found)), ending.shortest]).toEqual([
+  const { run, query, bounds } = problemForLogs(logs);
+  const opened = startModelCheck(worldAfter(run), query, bounds, shortest ? {} : { maxStates: 1 });
+  const ending = opened.ok ? opened.search.advance(Infinity).result : null;
+  expect(ending?.kind === 'found' && [logsIn(replayFromStart(ending.witness)), ending.shortest]).toEqual([
     logs,
     shortest,
   ]);
 });
 
 test.each(Object.keys(CLAIMS) as ClaimId[])('the claim %s fares in the simulator as in its test', (id) => {
-  const { run, question, bounds, holds } = problemForClaim(id);
-  const within = holds === 'can' ? bounds : { ...bounds, steps: 4 };
-  expect(endingOf(worldAfter(run), question, within)).toBe(holds === 'can' ? 'found' : 'none');
+  const { run, query, bounds, kind } = problemForClaim(id);
+  const within = kind === 'can' ? bounds : { ...bounds, steps: 4 };
+  expect(endingOf(worldAfter(run), query, within)).toBe(kind === 'can' ? 'found' : 'none');
 });
 
 test('State Machine Safety takes a longer run than the commit rule: two different entries must be applied', () => {
   const world = worldAfter(runFrom({ servers: 3, logs: ['1', '2', ''], unsafe: ['commitsByCount'] }));
   const shortest = (property: CheckId | 'any') => {
-    const question: ModelCheckQuery = { kind: 'breaks', property };
-    const played = findRun(world, question, { ...defaultBoundsFor(world, question), term: 4, writes: 0, steps: 14 });
+    const query: ModelCheckQuery = { kind: 'breaks', property };
+    const played = findRun(world, query, { ...defaultBoundsFor(world, query), term: 4, writes: 0, steps: 14 });
     return [...new Set(toArray(replayFromStart(played).violations).map(({ check }) => check))];
   };
   expect(shortest('any')).toEqual(['commitRule']);
@@ -199,21 +199,18 @@ test('State Machine Safety takes a longer run than the commit rule: two differen
 
 test('whoever follows the hints is there after the shortest number of steps', () => {
   const world = worldAfter(runFrom({ servers: 3, unsafe: ['countsLateVotes'] }));
-  const question: ModelCheckQuery = { kind: 'breaks', property: 'any' };
-  const bounds = { ...defaultBoundsFor(world, question), flights: 1 };
+  const query: ModelCheckQuery = { kind: 'breaks', property: 'any' };
+  const bounds = { ...defaultBoundsFor(world, query), flights: 1 };
   const after: ModelChoice[] = [{ do: 'timeout', server: 3 }];
   for (;;) {
-    const [walked, opened] = [
-      walkSteps(world, question, bounds, after),
-      startModelCheck(world, question, bounds, { after }),
-    ];
+    const [walked, opened] = [walkSteps(world, query, bounds, after), startModelCheck(world, query, bounds, { after })];
     if (!walked.ok || !opened.ok) throw new Error('A hint cannot be followed.');
-    if (walked.walk.shows) break;
+    if (walked.walk.reachesGoal) break;
     const { next } = walked.walk;
-    expect(new Set(next.map(({ says }) => says)).size).toBe(next.length);
-    const { ending } = opened.search.advance(Infinity);
-    const hint = ending?.kind === 'found' ? ending.found.steps[after.length]! : null;
-    after.push(structuredClone(next.find(({ says }) => says === hint?.says)!.choice));
+    expect(new Set(next.map(({ description }) => description)).size).toBe(next.length);
+    const { result } = opened.search.advance(Infinity);
+    const hint = result?.kind === 'found' ? result.witness.steps[after.length]! : null;
+    after.push(structuredClone(next.find(({ description }) => description === hint?.description)!.choice));
   }
   expect(after).toHaveLength(6);
 });
@@ -222,10 +219,7 @@ test('what could come next is grouped by what differs, and can be played', () =>
   const world = withLogs('1', '1', '');
   const next = listNextOutcomes(world);
   const leading = next.ok ? next.prospects.filter(({ about }) => about === 'leader') : [];
-  expect(leading.map(({ differs, runs }) => `${differs}: ${runs}`)).toEqual([
-    'S1 leads term 2: 2',
-    'S2 leads term 2: 2',
-  ]);
+  expect(leading.map(({ change, runs }) => `${change}: ${runs}`)).toEqual(['S1 leads term 2: 2', 'S2 leads term 2: 2']);
   const choices = leading[1]!.steps.map(({ choice }) => choice);
   expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
 });
@@ -234,7 +228,7 @@ test('a leader that is down runs again, and has no leadership to lose', () => {
   const world = worldAfter(runFrom({ servers: 3 }, campaign(1, 2)));
   executeCommand(world, 'crash', { server: 1 });
   const next = listNextOutcomes(world);
-  const ofS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ differs }) => differs) : [];
+  const ofS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ change }) => change) : [];
   expect(ofS1).toEqual(['S1 runs again', 'S1 stands for term 2']);
 });
 
@@ -242,7 +236,7 @@ test('what a search takes for granted about its start is said', () => {
   const world = running();
   executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
   const opened = startModelCheck(world, { kind: 'committedLost' }, defaultBoundsFor(world, { kind: 'committedLost' }));
-  expect(opened.ok && opened.search.assumes).toEqual([expect.stringContaining('Disks finish their writes first')]);
+  expect(opened.ok && opened.search.assumptions).toEqual([expect.stringContaining('Disks finish their writes first')]);
 });
 
 test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
@@ -257,6 +251,6 @@ test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
   ['cuts no links', { kind: 'condition', condition: condition('networkParts') }],
   ['Steps must be a whole number', { kind: 'committedLost' }, { steps: 1.5 }],
   ['up to 9 servers', { kind: 'committedLost' }, {}, running('paper', 10)],
-])('refused: %s', (problem, question, bounds = {}, world = running()) => {
-  expect(() => checkQuery(world, question, bounds)).toThrow(problem);
+])('refused: %s', (problem, query, bounds = {}, world = running()) => {
+  expect(() => checkQuery(world, query, bounds)).toThrow(problem);
 });

@@ -27,7 +27,7 @@ export interface ModelCheckOptions {
   /** Steps that are taken already. A found run begins with them; `bounds.steps` counts from their end. */
   readonly after?: readonly ModelChoice[];
   /** It ends unfinished at so many states, and in any case before it takes a gigabyte. */
-  readonly mostStates?: number;
+  readonly maxStates?: number;
 }
 
 /** Where a run to given logs is known, a shortest one is looked for among so many states. */
@@ -35,36 +35,36 @@ const STATES_FOR_SHORTER = 200_000;
 
 export function startModelCheck(
   world: World,
-  question: ModelCheckQuery,
+  query: ModelCheckQuery,
   bounds: ModelCheckBounds,
-  { after = [], mostStates = Infinity }: ModelCheckOptions = {},
+  { after = [], maxStates = Infinity }: ModelCheckOptions = {},
 ): ParseResult<{ search: ModelCheck }> {
-  const opened = open(world, question, bounds, after);
+  const opened = open(world, query, bounds, after);
   if (!opened.ok) return opened;
   const { prepared, space, goal, run, state } = opened;
-  const exploration = new BreadthFirstSearch(space, goal, bounds.steps, state);
-  const built = question.kind === 'logs' ? executePlan(space, state, question.logs, bounds, world.options) : null;
+  const search = new BreadthFirstSearch(space, goal, bounds.steps, state);
+  const built = query.kind === 'logs' ? executePlan(space, state, query.logs, bounds, world.options) : null;
   const found = (rest: readonly ModelStep[], shortest: boolean): ModelCheckResult => {
-    return { kind: 'found', found: replaySteps(prepared, [...run, ...rest]), shortest };
+    return { kind: 'found', witness: replaySteps(prepared, [...run, ...rest]), shortest };
   };
 
-  function endingAfter(states: number): ModelCheckResult | null {
+  function resultAfter(states: number): ModelCheckResult | null {
     for (let left = states; left > 0; left -= BETWEEN_LOOKS) {
-      const outcome = exploration.advance(Math.min(left, BETWEEN_LOOKS));
+      const outcome = search.advance(Math.min(left, BETWEEN_LOOKS));
       if (outcome !== null) return outcome.kind === 'found' ? found(outcome.run, true) : outcome;
-      if (built !== null && exploration.states >= Math.min(STATES_FOR_SHORTER, mostStates)) return found(built, false);
-      if (exploration.states >= mostStates || exploration.bytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
+      if (built !== null && search.states >= Math.min(STATES_FOR_SHORTER, maxStates)) return found(built, false);
+      if (search.states >= maxStates || search.bytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
     }
     return null;
   }
 
-  let ending: ModelCheckResult | null = null;
+  let result: ModelCheckResult | null = null;
   const advance: ModelCheck['advance'] = (more) => {
-    ending ??= endingAfter(more);
-    const { states, depth, share } = exploration;
-    return { states, depth, share, ending };
+    result ??= resultAfter(more);
+    const { states, depth, share } = search;
+    return { states, depth, depthFraction: share, result };
   };
-  return { ok: true, search: { ...opened.resolved, assumes: prepared.assumes, advance } };
+  return { ok: true, search: { ...opened.resolved, assumptions: prepared.assumptions, advance } };
 }
 
 /** After so many states the limits are looked at. */
@@ -73,18 +73,18 @@ const BETWEEN_LOOKS = 100;
 /** `bounds.steps` is left to the caller. */
 export function walkSteps(
   world: World,
-  question: ModelCheckQuery,
+  query: ModelCheckQuery,
   bounds: ModelCheckBounds,
   choices: readonly ModelChoice[],
 ): ParseResult<{ walk: ManualWalk }> {
-  const opened = open(world, question, bounds, choices);
+  const opened = open(world, query, bounds, choices);
   if (!opened.ok) return opened;
   const { prepared, space, goal, run, state } = opened;
   const next = successors(space, state)
-    .filter(({ taken }) => taken.after !== taken.before || reachesGoal(goal, taken))
-    .map(({ taken }) => describeStep(taken, world.options));
-  const played = replaySteps(prepared, run, { kept: space.cluster(state).flights });
-  return { ok: true, walk: { played, shows: run.length > 0 && reachesGoal(goal, run.at(-1)!), next } };
+    .filter(({ step }) => step.after !== step.before || reachesGoal(goal, step))
+    .map(({ step }) => describeStep(step, world.options));
+  const witness = replaySteps(prepared, run, { kept: space.cluster(state).flights });
+  return { ok: true, walk: { witness, reachesGoal: run.length > 0 && reachesGoal(goal, run.at(-1)!), next } };
 }
 
 interface Opened extends ScriptResult<unknown> {
@@ -96,24 +96,24 @@ interface Opened extends ScriptResult<unknown> {
 
 function open(
   world: World,
-  question: ModelCheckQuery,
+  query: ModelCheckQuery,
   bounds: ModelCheckBounds,
   choices: readonly ModelChoice[],
 ): ParseResult<Opened> {
   const problem = boundsProblem(bounds) ?? sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
   try {
-    const { down = [] } = question;
+    const { down = [] } = query;
     for (const server of down) requireServer(world, server);
     const prepared = prepareWorld(world, down);
-    const resolved = resolveQuery(prepared.world, question);
-    const aim = targetForQuery(prepared.world, resolved.question, bounds);
-    const space = new StateSpace(modelFromWorld(prepared.world, bounds, aim));
+    const resolved = resolveQuery(prepared.world, query);
+    const target = targetForQuery(prepared.world, resolved.query, bounds);
+    const space = new StateSpace(modelFromWorld(prepared.world, bounds, target));
     const { run, state } = followScript(space, choices);
     if (run.length < choices.length)
       return { ok: false, problem: `Step ${run.length + 1} cannot happen within these bounds.` };
-    const assumes = [...prepared.assumes, ...(aim.assumes ?? [])];
-    return { ok: true, resolved, prepared: { ...prepared, assumes }, space, goal: aim.goal, run, state };
+    const assumptions = [...prepared.assumptions, ...(target.assumptions ?? [])];
+    return { ok: true, resolved, prepared: { ...prepared, assumptions }, space, goal: target.goal, run, state };
   } catch (error) {
     if (error instanceof UnsupportedQueryError) return { ok: false, problem: error.message };
     throw error;

@@ -43,28 +43,28 @@ export const SUPPORTED_EXPECTATIONS: readonly string[] = [
 ] satisfies readonly ExpectationName[];
 
 /** Null where it can be judged. */
-export function whyUnsupported(question: ModelCheckQuery): string | null {
-  const { without } = question;
+export function whyUnsupported(query: ModelCheckQuery): string | null {
+  const { without } = query;
   if (without?.name === 'violation')
     return 'To leave out runs that break a property, ask for an expectation with “holds”.';
-  return (without && whyNotCondition(without)) ?? whyNotSought(question);
+  return (without && whyNotCondition(without)) ?? whyNotSought(query);
 }
 
-function whyNotSought(question: ModelCheckQuery): string | null {
-  switch (question.kind) {
+function whyNotSought(query: ModelCheckQuery): string | null {
+  switch (query.kind) {
     case 'condition':
-      return whyNotCondition(question.condition);
+      return whyNotCondition(query.condition);
     case 'expect': {
-      const names = Object.keys(question.expect);
+      const names = Object.keys(query.expect);
       const other = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
       if (names.length > 0 && other === undefined) return null;
       const what = other === undefined ? 'an empty expectation' : `“${other}”`;
       return `The search cannot judge ${what}. It judges what a state shows: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
-      if (question.way === 'lease')
+      if (query.way === 'lease')
         return 'A lease rests on clocks, and the search has no time. Choose another way to read.';
-      return question.way === 'log'
+      return query.way === 'log'
         ? 'A read through the log is an entry like any other. Ask whether a safety property can be broken.'
         : null;
     default:

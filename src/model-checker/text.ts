@@ -11,13 +11,13 @@ import { boundsText } from './bounds.ts';
 import type { ModelCheckBounds, ModelCheckProgress, ModelCheckQuery, QueryGoal } from './types.ts';
 
 /** Put so that a run that is found answers it with "yes". */
-export function queryText(question: ModelCheckQuery): string {
-  const before = question.without ? ` before ${conditionText(question.without)}` : '';
-  const { down = [] } = question;
+export function queryText(query: ModelCheckQuery): string {
+  const before = query.without ? ` before ${conditionText(query.without)}` : '';
+  const { down = [] } = query;
   const during = down.length === 0 ? '' : ` while ${serverNames(down)} ${plural(down.length, 'is', 'are')} down`;
-  if (question.kind !== 'claim') return `Can ${soughtText(question)}${during}${before}?`;
-  const { says, holds } = getClaim(question.claim);
-  return `Does any run ${holds === 'can' ? 'show' : 'refute'} this${before}? “${says}”`;
+  if (query.kind !== 'claim') return `Can ${soughtText(query)}${during}${before}?`;
+  const { statement, kind } = getClaim(query.claim);
+  return `Does any run ${kind === 'can' ? 'show' : 'refute'} this${before}? “${statement}”`;
 }
 
 const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.words.sentence(args);
@@ -78,27 +78,27 @@ const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, st
 };
 
 /** Defines the term that the question uses, where readers could take it in more than one way; otherwise ''. */
-export const definitionFor = (question: ModelCheckQuery): string =>
-  DEFINITIONS[question.kind === 'condition' ? question.condition.name : question.kind] ?? '';
+export const definitionFor = (query: ModelCheckQuery): string =>
+  DEFINITIONS[query.kind === 'condition' ? query.condition.name : query.kind] ?? '';
 
 /** "3,141 states" */
 export const statesText = (states: number): string =>
   `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'}`;
 
 /** A search without an ending was stopped. */
-export function resultText({ ending, states, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
-  if (ending?.kind === 'found') {
-    const { length } = ending.found.steps;
+export function resultText({ result, states, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
+  if (result?.kind === 'found') {
+    const { length } = result.witness.steps;
     if (length === 0) return 'Yes. It is so already.';
     const steps = pluralize(length, 'step', 'steps');
-    return ending.shortest
+    return result.shortest
       ? `Yes. Here is the shortest run, of ${steps}.`
       : `Yes. Here is a run of ${steps}. There may be a shorter one.`;
   }
-  if (ending?.kind === 'none') {
-    const beyond = ending.exhausted ? 'more steps reach no other' : 'longer runs are not checked';
+  if (result?.kind === 'none') {
+    const beyond = result.exhausted ? 'more steps reach no other' : 'longer runs are not checked';
     return `No, within these bounds: ${boundsText(bounds)}. That covers ${statesText(states)}, and ${beyond}.`;
   }
-  const why = ending === null ? 'it was stopped after' : 'it has no room for more than';
+  const why = result === null ? 'it was stopped after' : 'it has no room for more than';
   return `Not finished: ${why} ${statesText(states)}. No run of up to ${pluralize(depth, 'step', 'steps')} shows it.`;
 }

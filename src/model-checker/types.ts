@@ -84,17 +84,17 @@ export interface ModelCheckBounds {
 /** A question with a start of its own: the moment after the last command of `run`. */
 export interface ModelCheckProblem {
   readonly run: Run;
-  readonly question: ModelCheckQuery;
+  readonly query: ModelCheckQuery;
   readonly bounds: ModelCheckBounds;
 }
 
 export interface ModelCheck {
   /** The question with its open details filled in from the start, such as the term of an entry. */
-  readonly question: ModelCheckQuery;
+  readonly query: ModelCheckQuery;
   /** Facts about the start that the reader needs to interpret any answer, a sentence or two each. */
   readonly notes: readonly string[];
   /** What it takes for granted about its start, a sentence each. They belong beside every "no". */
-  readonly assumes: readonly string[];
+  readonly assumptions: readonly string[];
   /** Goes on from so many more states. To stop, call it no more; to go on, call it again. */
   advance(states: number): ModelCheckProgress;
 }
@@ -105,14 +105,14 @@ export interface ModelCheckProgress {
   /** All runs of up to so many steps are checked. */
   readonly depth: number;
   /** How much of the next step is checked, from 0 to 1. */
-  readonly share: number;
+  readonly depthFraction: number;
   /** Null while it can go on. */
-  readonly ending: ModelCheckResult | null;
+  readonly result: ModelCheckResult | null;
 }
 
 export type ModelCheckResult =
   /** Without steps where it is so already. Only a run to given logs may be other than a `shortest` one. */
-  | { readonly kind: 'found'; readonly found: WitnessRun; readonly shortest: boolean }
+  | { readonly kind: 'found'; readonly witness: WitnessRun; readonly shortest: boolean }
   /** `exhausted`: more steps would reach no new state. */
   | { readonly kind: 'none'; readonly exhausted: boolean }
   /** It has seen as many states as it may keep. */
@@ -134,7 +134,7 @@ export interface WitnessRun {
 export interface DescribedStep {
   readonly choice: ModelChoice;
   /** What happens, without a full stop: "S1 votes for S2, so S2 leads term 5". */
-  readonly says: string;
+  readonly description: string;
 }
 
 export interface WitnessStep extends DescribedStep {
@@ -144,9 +144,9 @@ export interface WitnessStep extends DescribedStep {
 
 /** Where somebody stands who takes the steps of a search by hand. */
 export interface ManualWalk {
-  readonly played: WitnessRun;
+  readonly witness: WitnessRun;
   /** The last step shows what was asked. */
-  readonly shows: boolean;
+  readonly reachesGoal: boolean;
   /** Every step within the bounds that changes something. */
   readonly next: readonly DescribedStep[];
 }
@@ -154,7 +154,7 @@ export interface ManualWalk {
 /** One thing that can be different within two steps. */
 export interface NextOutcome {
   /** "S2 leads term 3". */
-  readonly differs: string;
+  readonly change: string;
   readonly about: 'leader' | 'commit' | 'log' | 'vote' | 'role' | 'term';
   readonly server: ServerId;
   /** How many runs of one or two steps bring it about. */
@@ -168,7 +168,7 @@ export type RuleNecessity =
   /** The search finds a run of `steps` steps that breaks `property`. `from` names its start. */
   | {
       readonly kind: 'search';
-      readonly inquiry: ModelCheckProblem;
+      readonly problem: ModelCheckProblem;
       readonly property: string;
       readonly steps: number;
       readonly from: string;

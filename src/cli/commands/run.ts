@@ -44,7 +44,7 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   const tell = ({ events, now }: Moment) => {
     terminal.progress(`Playing: ${events} events, ${timeText(now)}`);
   };
-  const { history, failures, notice } = playInput(source, { seed, on, until, tell });
+  const { history, failures, notice } = playInput(source, { seed, on, until, onProgress: tell });
   terminal.progress('');
   const title = source.kind === 'scenario' ? source.scenario.title : source.title;
   for (const line of [title, notice]) if (line !== '') terminal.out(line);

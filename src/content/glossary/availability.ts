@@ -2,13 +2,14 @@ import type { GlossarySection } from './types.ts';
 
 export const availability: GlossarySection = {
   title: 'Staying available',
-  topics: [
+  entries: [
     {
       name: 'Pre-vote',
-      also: ['prevote', 'pre-candidate', 'disruptive server', 'rejoin'],
-      says: 'A server first asks who would vote for it, and starts a new term after a majority has said yes. So a partitioned server does not increase its term, and rejoins without deposing the leader.',
+      aliases: ['prevote', 'pre-candidate', 'disruptive server', 'rejoin'],
+      definition:
+        'A server first asks who would vote for it, and starts a new term after a majority has said yes. So a partitioned server does not increase its term, and rejoins without deposing the leader.',
       section: 'diss. §9.6',
-      leads: [
+      links: [
         'lesson/back-with-term-17',
         'lesson/half-of-the-links',
         'scenario/back-with-term-17',
@@ -23,10 +24,11 @@ export const availability: GlossarySection = {
     },
     {
       name: 'CheckQuorum',
-      also: ['check quorum', 'leader lease timeout', 'deaf leader', 'asymmetric partition', 'one-way partition'],
-      says: 'A leader counts who has answered it lately, and steps down without a majority. Figure 2 does not ask that of it.',
+      aliases: ['check quorum', 'leader lease timeout', 'deaf leader', 'asymmetric partition', 'one-way partition'],
+      definition:
+        'A leader counts who has answered it lately, and steps down without a majority. Figure 2 does not ask that of it.',
       section: 'diss. §6.2',
-      leads: [
+      links: [
         'lesson/counting-leader',
         'lesson/deaf-leader',
         'scenario/isolated-leader-steps-down',
@@ -38,10 +40,11 @@ export const availability: GlossarySection = {
     },
     {
       name: 'Loyal voters',
-      also: ['leader stickiness', 'stickiness', 'sticky leader'],
-      says: 'A server that has heard a leader lately does not answer other candidates, unless that leader has sent them.',
+      aliases: ['leader stickiness', 'stickiness', 'sticky leader'],
+      definition:
+        'A server that has heard a leader lately does not answer other candidates, unless that leader has sent them.',
       section: '§6, diss. §4.2.3',
-      leads: [
+      links: [
         'lesson/deaf-leader/loyal-voters',
         'scenario/deaf-leader-loyal-voters',
         'scenario/transfer-ignored',
@@ -51,10 +54,11 @@ export const availability: GlossarySection = {
     },
     {
       name: 'Leadership transfer',
-      also: ['leader transfer', 'TimeoutNow', 'hand over', 'handover', 'rolling update'],
-      says: 'A leader can hand over to a server of its choice: it brings that log up to date and tells the server to start an election.',
+      aliases: ['leader transfer', 'TimeoutNow', 'hand over', 'handover', 'rolling update'],
+      definition:
+        'A leader can hand over to a server of its choice: it brings that log up to date and tells the server to start an election.',
       section: 'diss. §3.10',
-      leads: [
+      links: [
         'lesson/handing-over',
         'scenario/leadership-transfer',
         'scenario/transfer-target-crashes',

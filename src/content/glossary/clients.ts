@@ -2,13 +2,14 @@ import type { GlossarySection } from './types.ts';
 
 export const clients: GlossarySection = {
   title: 'Clients',
-  topics: [
+  entries: [
     {
       name: 'Unknown outcome',
-      also: ['client', 'no answer', 'redirect', 'lost write'],
-      says: 'A client that gets no answer cannot know whether its write was done: it may still be committed, or be gone.',
+      aliases: ['client', 'no answer', 'redirect', 'lost write'],
+      definition:
+        'A client that gets no answer cannot know whether its write was done: it may still be committed, or be gone.',
       section: '§8, diss. §6.3',
-      leads: [
+      links: [
         'lesson/leader-crashes',
         'scenario/leader-crash-before-append',
         'scenario/leader-crash-entry-survives',
@@ -20,10 +21,11 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Duplicate',
-      also: ['duplicated command', 'retry', 'at least once', 'idempotent'],
-      says: 'A message that comes twice does no harm in Raft. A command that a client sends twice may be carried out twice, unless servers recognise it.',
+      aliases: ['duplicated command', 'retry', 'at least once', 'idempotent'],
+      definition:
+        'A message that comes twice does no harm in Raft. A command that a client sends twice may be carried out twice, unless servers recognise it.',
       section: '§5.5, §8, diss. §6.3',
-      leads: [
+      links: [
         'lesson/send-it-again',
         'scenario/retry-twice',
         'question/q14',
@@ -36,10 +38,11 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Exactly once',
-      also: ['session', 'client session', 'serial number', 'sequence number', 'deduplication', 'at most once'],
-      says: 'In a session a client numbers its commands. The state machine keeps their answers, and does not execute a repeated one again.',
+      aliases: ['session', 'client session', 'serial number', 'sequence number', 'deduplication', 'at most once'],
+      definition:
+        'In a session a client numbers its commands. The state machine keeps their answers, and does not execute a repeated one again.',
       section: '§8, diss. §6.3',
-      leads: [
+      links: [
         'lesson/send-it-again',
         'scenario/retry-with-session',
         'scenario/two-copies',
@@ -52,10 +55,11 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Session expiry',
-      also: ['expired session', 'session timeout'],
-      says: 'Servers drop old sessions, all at the same entry. A command of such a session is refused, since it may be a repeat.',
+      aliases: ['expired session', 'session timeout'],
+      definition:
+        'Servers drop old sessions, all at the same entry. A command of such a session is refused, since it may be a repeat.',
       section: 'diss. §6.3',
-      leads: [
+      links: [
         'lesson/send-it-again/expired',
         'scenario/session-expired',
         'question/q39',
@@ -66,7 +70,7 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Linearizability',
-      also: [
+      aliases: [
         'linearizable',
         'linearisable',
         'linearisability',
@@ -74,16 +78,18 @@ export const clients: GlossarySection = {
         'strong consistency',
         'client history',
       ],
-      says: 'Each operation seems to take effect once, at one moment between its call and its answer, on a single copy of the data.',
+      definition:
+        'Each operation seems to take effect once, at one moment between its call and its answer, on a single copy of the data.',
       section: '§8, diss. §6.3',
-      leads: ['lesson/stale-read', 'scenario/stale-read', 'scenario/retry-twice', 'question/q34', 'act/read'],
+      links: ['lesson/stale-read', 'scenario/stale-read', 'scenario/retry-twice', 'question/q34', 'act/read'],
     },
     {
       name: 'Stale read',
-      also: ['read', 'read-only', 'old value', 'local read'],
-      says: 'A read is stale if it misses a write that was done before it began. That can happen at a follower, and at a leader that does not know of its successor.',
+      aliases: ['read', 'read-only', 'old value', 'local read'],
+      definition:
+        'A read is stale if it misses a write that was done before it began. That can happen at a follower, and at a leader that does not know of its successor.',
       section: '§8, diss. §6.4',
-      leads: [
+      links: [
         'lesson/stale-read',
         'lesson/ask-a-majority',
         'scenario/stale-read',
@@ -95,10 +101,11 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Read index',
-      also: ['ReadIndex', 'quorum read', 'linearizable read'],
-      says: 'A leader that has committed in its term notes its commitIndex, and asks a majority whether it still leads. It answers the read once it has applied up to that index.',
+      aliases: ['ReadIndex', 'quorum read', 'linearizable read'],
+      definition:
+        'A leader that has committed in its term notes its commitIndex, and asks a majority whether it still leads. It answers the read once it has applied up to that index.',
       section: '§8, diss. §6.4',
-      leads: [
+      links: [
         'lesson/ask-a-majority',
         'lesson/new-leader-waits',
         'scenario/read-index',
@@ -113,17 +120,18 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Follower read',
-      also: ['read replica', 'replica read'],
-      says: 'A follower asks its leader for a readIndex, applies up to there, and answers from its own store.',
+      aliases: ['read replica', 'replica read'],
+      definition: 'A follower asks its leader for a readIndex, applies up to there, and answers from its own store.',
       section: 'diss. §6.4',
-      leads: ['lesson/reading-at-followers/follower', 'scenario/follower-read', 'question/q37', 'rule/RI-5'],
+      links: ['lesson/reading-at-followers/follower', 'scenario/follower-read', 'question/q37', 'rule/RI-5'],
     },
     {
       name: 'Monotonic reads',
-      also: ['read your writes', 'sequential consistency', 'back in time'],
-      says: 'A client names the highest index it has seen, and gets no answer from an older state. It may still miss what other clients have written.',
+      aliases: ['read your writes', 'sequential consistency', 'back in time'],
+      definition:
+        'A client names the highest index it has seen, and gets no answer from an older state. It may still miss what other clients have written.',
       section: 'diss. §6.4.1',
-      leads: [
+      links: [
         'lesson/reading-at-followers',
         'scenario/monotonic-reads',
         'scenario/reads-go-back',
@@ -134,10 +142,11 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Lease',
-      also: ['leader lease', 'lease read'],
-      says: 'For the time of its lease a leader answers reads without asking anybody. That relies on loyal voters, and on clocks that run at nearly the same speed.',
+      aliases: ['leader lease', 'lease read'],
+      definition:
+        'For the time of its lease a leader answers reads without asking anybody. That relies on loyal voters, and on clocks that run at nearly the same speed.',
       section: '§8, diss. §6.4.1',
-      leads: [
+      links: [
         'lesson/leases',
         'scenario/lease-read',
         'scenario/lease-without-loyalty',
@@ -151,10 +160,11 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Clock drift',
-      also: ['clock skew', 'slow clock', 'suspended machine'],
-      says: 'Clocks run at different speeds, or stop. That endangers no committed entry, but it can make a lease read stale.',
+      aliases: ['clock skew', 'slow clock', 'suspended machine'],
+      definition:
+        'Clocks run at different speeds, or stop. That endangers no committed entry, but it can make a lease read stale.',
       section: 'diss. §6.4.1',
-      leads: [
+      links: [
         'lesson/leases/slow',
         'scenario/lease-slow-clock',
         'scenario/lease-fast-voters',

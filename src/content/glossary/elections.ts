@@ -2,13 +2,14 @@ import type { GlossarySection } from './types.ts';
 
 export const elections: GlossarySection = {
   title: 'Elections',
-  topics: [
+  entries: [
     {
       name: 'Leader election',
-      also: ['election', 'RequestVote', 'campaign', 'vote', 'voting', 'votedFor'],
-      says: 'A follower that hears from no leader in time starts a new term and asks for votes. A majority of votes makes it the leader.',
+      aliases: ['election', 'RequestVote', 'campaign', 'vote', 'voting', 'votedFor'],
+      definition:
+        'A follower that hears from no leader in time starts a new term and asks for votes. A majority of votes makes it the leader.',
       section: '§5.2, diss. §3.4',
-      leads: [
+      links: [
         'lesson/normal-election',
         'lesson/one-leader-per-term',
         'scenario/normal-election',
@@ -20,10 +21,11 @@ export const elections: GlossarySection = {
     },
     {
       name: 'Majority',
-      also: ['quorum', 'more than half', 'overlap', 'quorum intersection'],
-      says: 'A majority, or quorum, is more than half of all servers, those that are down included. Any two majorities share a server.',
+      aliases: ['quorum', 'more than half', 'overlap', 'quorum intersection'],
+      definition:
+        'A majority, or quorum, is more than half of all servers, those that are down included. Any two majorities share a server.',
       section: '§2, diss. §2.1',
-      leads: [
+      links: [
         'lesson/a-majority',
         'lesson/sizes',
         'scenario/three-servers',
@@ -36,14 +38,15 @@ export const elections: GlossarySection = {
     },
     {
       name: 'Split vote',
-      also: ['tie', 'tied vote', 'no winner'],
-      says: 'When no candidate gets a majority, the term has no leader. After a timeout a candidate tries again in a new term.',
+      aliases: ['tie', 'tied vote', 'no winner'],
+      definition:
+        'When no candidate gets a majority, the term has no leader. After a timeout a candidate tries again in a new term.',
       section: '§5.2, diss. §3.4',
-      leads: ['lesson/split-vote', 'scenario/split-vote', 'question/q02', 'rule/EL-4', 'rule/EL-2'],
+      links: ['lesson/split-vote', 'scenario/split-vote', 'question/q02', 'rule/EL-4', 'rule/EL-2'],
     },
     {
       name: 'Election timeout',
-      also: [
+      aliases: [
         'timeout',
         'random timeout',
         'randomized timeout',
@@ -51,9 +54,10 @@ export const elections: GlossarySection = {
         'election timer',
         'timing requirement',
       ],
-      says: 'Each server draws its election timeout at random from a range, so that two seldom ask for votes at once.',
+      definition:
+        'Each server draws its election timeout at random from a range, so that two seldom ask for votes at once.',
       section: '§5.2, §5.6, diss. §3.9',
-      leads: [
+      links: [
         'lesson/random-timeouts',
         'scenario/random-timeouts',
         'question/q03',
@@ -66,10 +70,11 @@ export const elections: GlossarySection = {
     },
     {
       name: 'Heartbeat',
-      also: ['keep-alive', 'keepalive', 'empty AppendEntries'],
-      says: 'A heartbeat is an AppendEntries that a leader sends at regular intervals. It keeps its followers from starting an election.',
+      aliases: ['keep-alive', 'keepalive', 'empty AppendEntries'],
+      definition:
+        'A heartbeat is an AppendEntries that a leader sends at regular intervals. It keeps its followers from starting an election.',
       section: '§5.2, diss. §3.4',
-      leads: [
+      links: [
         'lesson/losing-a-leader/heartbeats',
         'lesson/normal-election/next-election',
         'rule/AE-6',
@@ -79,17 +84,17 @@ export const elections: GlossarySection = {
     },
     {
       name: 'Term',
-      also: ['currentTerm', 'epoch', 'logical clock'],
-      says: 'Terms are numbered one after the other. Each begins with an election and has at most one leader.',
+      aliases: ['currentTerm', 'epoch', 'logical clock'],
+      definition: 'Terms are numbered one after the other. Each begins with an election and has at most one leader.',
       section: '§5.1, diss. §3.3',
-      leads: ['lesson/one-leader-per-term', 'scenario/normal-election', 'rule/TM-4', 'rule/TM-1'],
+      links: ['lesson/one-leader-per-term', 'scenario/normal-election', 'rule/TM-4', 'rule/TM-1'],
     },
     {
       name: 'Higher term',
-      also: ['newer term', 'later term', 'lower term', 'stale term', 'step down'],
-      says: 'A higher term makes whoever sees it a follower of that term. Requests of a lower term are refused.',
+      aliases: ['newer term', 'later term', 'lower term', 'stale term', 'step down'],
+      definition: 'A higher term makes whoever sees it a follower of that term. Requests of a lower term are refused.',
       section: '§5.1, diss. §3.3',
-      leads: [
+      links: [
         'lesson/deposed-leader/s1-steps-down',
         'lesson/losing-a-leader/whole-again',
         'scenario/leader-isolated',
@@ -99,10 +104,10 @@ export const elections: GlossarySection = {
     },
     {
       name: 'Roles',
-      also: ['follower', 'candidate', 'leader', 'server states'],
-      says: 'A server is a follower, a candidate or a leader. It starts as a follower.',
+      aliases: ['follower', 'candidate', 'leader', 'server states'],
+      definition: 'A server is a follower, a candidate or a leader. It starts as a follower.',
       section: '§5.1, diss. §3.3',
-      leads: ['lesson/normal-election', 'scenario/normal-election', 'rule/RO-1', 'rule/RO-3'],
+      links: ['lesson/normal-election', 'scenario/normal-election', 'rule/RO-1', 'rule/RO-3'],
     },
   ],
 };

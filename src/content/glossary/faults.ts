@@ -2,13 +2,14 @@ import type { GlossarySection } from './types.ts';
 
 export const faults: GlossarySection = {
   title: 'Faults',
-  topics: [
+  entries: [
     {
       name: 'Partition',
-      also: ['network partition', 'network split', 'netsplit', 'isolated', 'isolation', 'minority'],
-      says: 'While the network is cut, only a side with a majority of all servers can win a new election and commit new writes.',
+      aliases: ['network partition', 'network split', 'netsplit', 'isolated', 'isolation', 'minority'],
+      definition:
+        'While the network is cut, only a side with a majority of all servers can win a new election and commit new writes.',
       section: '§2, diss. §2.1',
-      leads: [
+      links: [
         'lesson/minority-partition',
         'lesson/leader-isolated',
         'scenario/minority-partition',
@@ -20,10 +21,11 @@ export const faults: GlossarySection = {
     },
     {
       name: 'Old leader',
-      also: ['stale leader', 'deposed leader', 'two leaders', 'split brain', 'former leader'],
-      says: 'Two leaders can live at once, in different terms. What the old one takes after the new one’s election it cannot commit in its term.',
+      aliases: ['stale leader', 'deposed leader', 'two leaders', 'split brain', 'former leader'],
+      definition:
+        'Two leaders can live at once, in different terms. What the old one takes after the new one’s election it cannot commit in its term.',
       section: '§5.1, diss. §6.2',
-      leads: [
+      links: [
         'lesson/losing-a-leader',
         'lesson/deposed-leader',
         'scenario/minority-partition',
@@ -36,17 +38,18 @@ export const faults: GlossarySection = {
     },
     {
       name: 'Number of servers',
-      also: ['odd number', 'even number', 'cluster size', 'how many servers', 'fault tolerance'],
-      says: 'Most clusters have an odd number of servers, because one more would not survive more failures: four survive one, as three do.',
+      aliases: ['odd number', 'even number', 'cluster size', 'how many servers', 'fault tolerance'],
+      definition:
+        'Most clusters have an odd number of servers, because one more would not survive more failures: four survive one, as three do.',
       section: '§5.1, diss. §3.3',
-      leads: ['lesson/sizes', 'lesson/a-majority', 'scenario/four-servers', 'scenario/three-servers', 'question/q22'],
+      links: ['lesson/sizes', 'lesson/a-majority', 'scenario/four-servers', 'scenario/three-servers', 'question/q22'],
     },
     {
       name: 'Crash',
-      also: ['fail-stop', 'failstop', 'crash failure', 'crash fault', 'crash recovery', 'restart'],
-      says: 'Raft assumes that a server fails by stopping. It may come back later with what its disk holds.',
+      aliases: ['fail-stop', 'failstop', 'crash failure', 'crash fault', 'crash recovery', 'restart'],
+      definition: 'Raft assumes that a server fails by stopping. It may come back later with what its disk holds.',
       section: '§2, diss. §2.1',
-      leads: [
+      links: [
         'lesson/heals-itself',
         'lesson/leader-crashes',
         'scenario/leader-crash-entry-survives',
@@ -59,24 +62,27 @@ export const faults: GlossarySection = {
     },
     {
       name: 'Lost messages',
-      also: ['message loss', 'packet loss', 'lossy', 'reordering', 'out of order', 'delay', 'unreliable network'],
-      says: 'Messages may come late, twice, in another order or not at all. That can cost time, but no committed entry.',
+      aliases: ['message loss', 'packet loss', 'lossy', 'reordering', 'out of order', 'delay', 'unreliable network'],
+      definition:
+        'Messages may come late, twice, in another order or not at all. That can cost time, but no committed entry.',
       section: '§2, diss. §2.1',
-      leads: ['lesson/heals-itself/lost-messages', 'question/q25', 'rule/LR-3', 'act/drop', 'act/delay', 'act/loss'],
+      links: ['lesson/heals-itself/lost-messages', 'question/q25', 'rule/LR-3', 'act/drop', 'act/delay', 'act/loss'],
     },
     {
       name: 'Byzantine fault',
-      also: ['Byzantine', 'Byzantine failure', 'Byzantine generals', 'malicious', 'lying'],
-      says: 'A Byzantine server may lie or do anything else. Raft is not made for that, and it cannot be seen here.',
+      aliases: ['Byzantine', 'Byzantine failure', 'Byzantine generals', 'malicious', 'lying'],
+      definition:
+        'A Byzantine server may lie or do anything else. Raft is not made for that, and it cannot be seen here.',
       section: '§2, diss. §11.1',
-      leads: [],
+      links: [],
     },
     {
       name: 'CAP',
-      also: ['CAP theorem', 'consistency or availability'],
-      says: 'While the network is cut, Raft chooses consistency: a side without a majority commits no new writes.',
+      aliases: ['CAP theorem', 'consistency or availability'],
+      definition:
+        'While the network is cut, Raft chooses consistency: a side without a majority commits no new writes.',
       section: '§2, diss. §2.1',
-      leads: [
+      links: [
         'lesson/minority-partition',
         'lesson/sizes/halves',
         'scenario/four-servers',

@@ -2,13 +2,14 @@ import type { GlossarySection } from './types.ts';
 
 export const membership: GlossarySection = {
   title: 'Changing the members',
-  topics: [
+  entries: [
     {
       name: 'Membership change',
-      also: ['configuration change', 'reconfiguration', 'cluster membership', 'add a server', 'remove a server'],
-      says: 'Who belongs to the cluster stands in the log. Each server goes by the latest members in its own log, committed or not.',
+      aliases: ['configuration change', 'reconfiguration', 'cluster membership', 'add a server', 'remove a server'],
+      definition:
+        'Who belongs to the cluster stands in the log. Each server goes by the latest members in its own log, committed or not.',
       section: '§6, diss. §4',
-      leads: [
+      links: [
         'lesson/members-in-two-minutes',
         'lesson/two-majorities',
         'scenario/one-by-one',
@@ -22,10 +23,11 @@ export const membership: GlossarySection = {
     },
     {
       name: 'Joint consensus',
-      also: ['joint configuration', 'Figure 11', 'C-old,new'],
-      says: 'Between two groups of members, every decision needs a majority of the old one and a majority of the new one.',
+      aliases: ['joint configuration', 'Figure 11', 'C-old,new'],
+      definition:
+        'Between two groups of members, every decision needs a majority of the old one and a majority of the new one.',
       section: '§6, diss. §4.3',
-      leads: [
+      links: [
         'lesson/both-must-agree',
         'scenario/figure-11',
         'scenario/other-members',
@@ -37,17 +39,18 @@ export const membership: GlossarySection = {
     },
     {
       name: 'The bug of 2015',
-      also: ['single-server change bug', 'raft-dev 2015', 'single-server changes'],
-      says: 'Two leaders could change the same old members in two ways, and a committed write could be lost. Since then a leader first commits an entry of its own term.',
+      aliases: ['single-server change bug', 'raft-dev 2015', 'single-server changes'],
+      definition:
+        'Two leaders could change the same old members in two ways, and a committed write could be lost. Since then a leader first commits an entry of its own term.',
       section: 'diss. §4.1',
-      leads: ['lesson/bug-of-2015', 'scenario/bug-of-2015', 'scenario/bug-of-2015-cured', 'question/q19', 'rule/MC-5'],
+      links: ['lesson/bug-of-2015', 'scenario/bug-of-2015', 'scenario/bug-of-2015-cured', 'question/q19', 'rule/MC-5'],
     },
     {
       name: 'Learner',
-      also: ['non-voting member', 'nonvoter', 'observer', 'promote', 'demote'],
-      says: 'A learner is sent all entries and counts for nothing. It can be promoted when it has the log.',
+      aliases: ['non-voting member', 'nonvoter', 'observer', 'promote', 'demote'],
+      definition: 'A learner is sent all entries and counts for nothing. It can be promoted when it has the log.',
       section: 'diss. §4.2.1',
-      leads: [
+      links: [
         'lesson/a-new-server',
         'scenario/learner',
         'scenario/catch-up-first',
@@ -61,10 +64,11 @@ export const membership: GlossarySection = {
     },
     {
       name: 'Replacing a server',
-      also: ['replace a node', 'dead server', 'new disk', 'disaster recovery'],
-      says: 'Add the new server before removing one that still runs; a dead server can be removed first. Use a new name: an empty disk under an old name can lose a committed entry.',
+      aliases: ['replace a node', 'dead server', 'new disk', 'disaster recovery'],
+      definition:
+        'Add the new server before removing one that still runs; a dead server can be removed first. Use a new name: an empty disk under an old name can lose a committed entry.',
       section: 'diss. §4.4',
-      leads: [
+      links: [
         'lesson/replacing-a-server',
         'scenario/replace-server',
         'scenario/old-name-empty-disk',
@@ -75,10 +79,11 @@ export const membership: GlossarySection = {
     },
     {
       name: 'Removed server',
-      also: ['remove the leader', 'decommission'],
-      says: 'A removed leader leads until that is committed. A removed follower is told nothing, and asks for votes unless it is switched off.',
+      aliases: ['remove the leader', 'decommission'],
+      definition:
+        'A removed leader leads until that is committed. A removed follower is told nothing, and asks for votes unless it is switched off.',
       section: 'diss. §4.2',
-      leads: [
+      links: [
         'lesson/removing-the-leader',
         'scenario/remove-leader',
         'scenario/removed-server',

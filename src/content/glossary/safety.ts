@@ -2,13 +2,14 @@ import type { GlossarySection } from './types.ts';
 
 export const safety: GlossarySection = {
   title: 'Safety',
-  topics: [
+  entries: [
     {
       name: 'Safety',
-      also: ['safety property', 'safety argument', 'state machine safety', 'correctness', 'invariant', 'Figure 3'],
-      says: 'Safety means that nothing wrong ever happens: no two servers apply different entries at the same index. The panel Safety checks it on every event.',
+      aliases: ['safety property', 'safety argument', 'state machine safety', 'correctness', 'invariant', 'Figure 3'],
+      definition:
+        'Safety means that nothing wrong ever happens: no two servers apply different entries at the same index. The panel Safety checks it on every event.',
       section: '§5.4, diss. §3.6',
-      leads: [
+      links: [
         'lesson/the-whole-log',
         'lesson/figure-8',
         'scenario/figure-8',
@@ -20,10 +21,11 @@ export const safety: GlossarySection = {
     },
     {
       name: 'Liveness',
-      also: ['progress', 'availability', 'available'],
-      says: 'Liveness means that something good happens in the end: somebody leads, and writes are committed. For that Raft needs a majority that is up and connected, and messages far faster than its timeouts.',
+      aliases: ['progress', 'availability', 'available'],
+      definition:
+        'Liveness means that something good happens in the end: somebody leads, and writes are committed. For that Raft needs a majority that is up and connected, and messages far faster than its timeouts.',
       section: '§5.6, diss. §3.9',
-      leads: [
+      links: [
         'lesson/random-timeouts',
         'lesson/sizes',
         'scenario/random-timeouts',
@@ -34,10 +36,11 @@ export const safety: GlossarySection = {
     },
     {
       name: 'Up-to-date',
-      also: ['uptodate', 'election restriction', 'log comparison', 'last log term'],
-      says: 'Of two logs, the one whose last entry has the later term is more up-to-date. With the same last term it is the longer one.',
+      aliases: ['uptodate', 'election restriction', 'log comparison', 'last log term'],
+      definition:
+        'Of two logs, the one whose last entry has the later term is more up-to-date. With the same last term it is the longer one.',
       section: '§5.4.1, diss. §3.6.1',
-      leads: [
+      links: [
         'lesson/the-whole-log',
         'lesson/figure-7/who-votes',
         'scenario/figure-7',
@@ -48,31 +51,32 @@ export const safety: GlossarySection = {
     },
     {
       name: 'Election Safety',
-      also: ['one leader per term', 'two leaders in one term'],
-      says: 'A term has at most one leader, because each server has one vote in it and a majority is needed.',
+      aliases: ['one leader per term', 'two leaders in one term'],
+      definition: 'A term has at most one leader, because each server has one vote in it and a majority is needed.',
       section: '§5.2, diss. §3.4',
-      leads: ['lesson/one-leader-per-term', 'scenario/forgotten-vote', 'question/q02', 'rule/RV-2', 'rule/EL-3'],
+      links: ['lesson/one-leader-per-term', 'scenario/forgotten-vote', 'question/q02', 'rule/RV-2', 'rule/EL-3'],
     },
     {
       name: 'Log Matching',
-      also: ['log matching property'],
-      says: 'Logs that hold an entry of the same index and term are identical up to that entry.',
+      aliases: ['log matching property'],
+      definition: 'Logs that hold an entry of the same index and term are identical up to that entry.',
       section: '§5.3, diss. §3.5',
-      leads: ['lesson/figure-7', 'scenario/figure-7', 'question/q08', 'rule/AE-2'],
+      links: ['lesson/figure-7', 'scenario/figure-7', 'question/q08', 'rule/AE-2'],
     },
     {
       name: 'Leader Completeness',
-      also: ['leader completeness property'],
-      says: 'An entry that was committed in some term is in the log of the leader of every later term.',
+      aliases: ['leader completeness property'],
+      definition: 'An entry that was committed in some term is in the log of the leader of every later term.',
       section: '§5.4, diss. §3.6',
-      leads: ['lesson/the-whole-log', 'lesson/deposed-leader/why-safe', 'question/q24', 'rule/RV-3'],
+      links: ['lesson/the-whole-log', 'lesson/deposed-leader/why-safe', 'question/q24', 'rule/RV-3'],
     },
     {
       name: 'Entries of earlier terms',
-      also: ['Figure 8', 'previous term', 'earlier term', 'older term', 'current-term rule', 'own term'],
-      says: 'Copies on a majority do not commit an entry of an earlier term. It is committed together with a later entry of the leader’s own term.',
+      aliases: ['Figure 8', 'previous term', 'earlier term', 'older term', 'current-term rule', 'own term'],
+      definition:
+        'Copies on a majority do not commit an entry of an earlier term. It is committed together with a later entry of the leader’s own term.',
       section: '§5.4.2, diss. §3.6.2',
-      leads: [
+      links: [
         'lesson/figure-8',
         'lesson/figure-8-rule',
         'scenario/figure-8',
@@ -84,10 +88,10 @@ export const safety: GlossarySection = {
     },
     {
       name: 'Persistent state',
-      also: ['stable storage', 'on disk', 'fsync', 'durability', 'durable', 'volatile state', 'recovery'],
-      says: 'currentTerm, votedFor and the log are on disk before a server answers. A crash takes all the rest.',
+      aliases: ['stable storage', 'on disk', 'fsync', 'durability', 'durable', 'volatile state', 'recovery'],
+      definition: 'currentTerm, votedFor and the log are on disk before a server answers. A crash takes all the rest.',
       section: '§5.1, diss. §3.8',
-      leads: [
+      links: [
         'lesson/lost-promises',
         'lesson/commit-index',
         'scenario/forgotten-vote',

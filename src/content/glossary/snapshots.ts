@@ -2,13 +2,14 @@ import type { GlossarySection } from './types.ts';
 
 export const snapshots: GlossarySection = {
   title: 'Snapshots',
-  topics: [
+  entries: [
     {
       name: 'Snapshot',
-      also: ['log compaction', 'compaction', 'lastIncludedIndex', 'log size'],
-      says: 'A snapshot stores the state machine on disk, with lastIncludedIndex and lastIncludedTerm. The server can then discard the entries that it covers.',
+      aliases: ['log compaction', 'compaction', 'lastIncludedIndex', 'log size'],
+      definition:
+        'A snapshot stores the state machine on disk, with lastIncludedIndex and lastIncludedTerm. The server can then discard the entries that it covers.',
       section: '§7, diss. §5',
-      leads: [
+      links: [
         'lesson/what-may-go',
         'lesson/entry-3-is-gone',
         'scenario/own-snapshots',
@@ -20,10 +21,11 @@ export const snapshots: GlossarySection = {
     },
     {
       name: 'InstallSnapshot',
-      also: ['install snapshot', 'snapshot transfer', 'chunk'],
-      says: 'Who lacks entries that its leader has dropped is sent the leader’s snapshot in parts. Then entries follow as usual.',
+      aliases: ['install snapshot', 'snapshot transfer', 'chunk'],
+      definition:
+        'Who lacks entries that its leader has dropped is sent the leader’s snapshot in parts. Then entries follow as usual.',
       section: '§7, diss. §5.1',
-      leads: [
+      links: [
         'lesson/entry-3-is-gone',
         'lesson/snapshot-meets-log',
         'scenario/install-snapshot',

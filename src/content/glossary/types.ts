@@ -6,13 +6,13 @@ export interface GlossaryEntry {
   /** As our texts call it. */
   readonly name: string;
   /** What else it is called, and what leads to it. */
-  readonly also: readonly string[];
+  readonly aliases: readonly string[];
   /** What is true of it, in one or two sentences; of what cannot be seen here, that too. */
-  readonly says: string;
+  readonly definition: string;
   /** As rules have it: the extended paper, and the dissertation ("diss."). */
   readonly section: string;
   /** What to open first, the most telling of each kind first. */
-  readonly leads: readonly GlossaryLink[];
+  readonly links: readonly GlossaryLink[];
 }
 
 /** A lesson or one of its steps, a scenario or a question by its id; a rule; a command, a dial or an option. */
@@ -27,5 +27,5 @@ export type GlossaryLink =
 /** Topics of one concept. */
 export interface GlossarySection {
   readonly title: string;
-  readonly topics: readonly GlossaryEntry[];
+  readonly entries: readonly GlossaryEntry[];
 }

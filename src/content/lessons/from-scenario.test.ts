@@ -12,18 +12,18 @@ function told(name: string) {
   const { text } = findLibraryScenario(name)!;
   const read = readScenario(text);
   if (!read.ok) throw new Error(name);
-  const { performance } = runScenarioWithHistory(read.scenario);
-  const { story, places, end } = performance;
-  const moments = new Map<string, Moment>([...Object.entries(places), ['end', end]]);
+  const { result } = runScenarioWithHistory(read.scenario);
+  const { story, markers, end } = result;
+  const moments = new Map<string, Moment>([...Object.entries(markers), ['end', end]]);
   story.forEach(({ moment }, i) => moments.set(stepMarker(i), moment));
   const about = readMetadata(JSON.parse(text) as FileMetadata);
-  return { lesson: lessonFromScenario(about, text, performance)!, momentAt: (place: string) => moments.get(place)! };
+  return { lesson: lessonFromScenario(about, text, result)!, momentAt: (place: string) => moments.get(place)! };
 }
 
 test.each(SCENARIO_LIBRARY.map(({ name }) => name))('%s never leads back in time', (name) => {
   const { lesson, momentAt } = told(name);
-  const places = lesson.steps.flatMap(({ at, question }) => [at!, ...(question ? [question.until] : [])]);
-  const moments = places.map(momentAt);
+  const markers = lesson.steps.flatMap(({ at, question }) => [at!, ...(question ? [question.until] : [])]);
+  const moments = markers.map(momentAt);
   expect(moments).not.toContain(undefined);
   expect(moments.filter((moment, i) => i > 0 && isBefore(moment, moments[i - 1]!))).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { correctExplanation, type MultipleChoiceQuestion } from '../../formats/m
 /** What a step's moment is called in such a lesson; `step` counts from 0. No label of a scenario has a space. */
 export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
 
-type Played = Pick<ScenarioResult, 'story' | 'places'>;
+type Played = Pick<ScenarioResult, 'story' | 'markers'>;
 
 /** What is asked by a link: nothing of the run lies beyond the question, which comes last. */
 export interface LinkedQuestion {
@@ -20,7 +20,7 @@ export interface LinkedQuestion {
 }
 
 export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesson {
-  const places = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
+  const markers = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
   return {
     id: 'question',
     part: 'first-steps',
@@ -30,7 +30,7 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
     minutes: 0,
     sections: [],
     teacher: '',
-    runs: { asked: { title, run, places } },
+    runs: { asked: { title, run, markers } },
     steps: story.map((step, i) => openOf(stepOf(step, i, stepMarker(i), defaultViewFor(run)))),
     quiz: [],
   };
@@ -60,17 +60,17 @@ export function lessonFromScenario(about: ScenarioMetadata, text: string, played
 }
 
 /** Where the question of a step is decided. */
-function decisive(i: number, { story, places }: Played): RunMarker {
+function decisive(i: number, { story, markers }: Played): RunMarker {
   const until = story[i]?.question?.until ?? '';
-  if (until === 'end' || until in places) return until;
+  if (until === 'end' || until in markers) return until;
   return i === story.length - 1 ? 'end' : stepMarker(i + 1);
 }
 
 /** The class watches past it, from a question to what decides it. */
-function isPassed(i: number, { story, places }: Played): boolean {
+function isPassed(i: number, { story, markers }: Played): boolean {
   const { moment, question } = story[i]!;
   const asks = story.slice(0, i).findLast((step) => step.question !== null);
-  const until = places[asks?.question?.until ?? ''];
+  const until = markers[asks?.question?.until ?? ''];
   return question === null && until !== undefined && isBefore(moment, until);
 }
 

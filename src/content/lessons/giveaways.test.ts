@@ -20,7 +20,7 @@ const MULTIPLE_CHOICE: readonly NamedQuestion[] = [
   ...LESSON_QUESTIONS.flatMap(({ name, prompt }) =>
     prompt.kind === 'choice' ? [{ name, answers: prompt.answers }] : [],
   ),
-  ...QUIZ.flatMap(({ id, forms }) => forms.map(({ text, answers }) => ({ name: `${id}: ${text}`, answers }))),
+  ...QUIZ.flatMap(({ id, variants }) => variants.map(({ text, answers }) => ({ name: `${id}: ${text}`, answers }))),
   ...SCENARIO_LIBRARY.flatMap(({ name, text }) =>
     scenarioOf(text)
       .steps.flatMap(({ question }) => question ?? [])

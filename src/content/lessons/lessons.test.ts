@@ -28,7 +28,7 @@ function textsOf({ text, question, task }: LessonStep): readonly string[] {
     observation?.text ?? '',
     ...(observation?.answers.map((option) => option.text) ?? []),
     ...(question ? wrongsOf(question).flatMap((wrong) => [wrong.misconception, wrong.because]) : []),
-    task?.does ?? '',
+    task?.instruction ?? '',
     task?.hint ?? '',
     task?.because ?? '',
   ].filter((one) => one !== '');
@@ -100,14 +100,14 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
       if (question === undefined) continue;
       expect(step.task, `${name} asks and has something done`).toBeUndefined();
       expect(stage.worldAt(question.until).events, `${name}: ${question.until}`).toBeGreaterThan(here);
-      const { hold } = playbackTargetFor(lesson, {
+      const { limit } = playbackTargetFor(lesson, {
         step: i,
         phase: 'explaining',
         jumped: false,
         answer: null,
         observed: [],
       });
-      const seen = hold === null ? Infinity : stage.worldAt(hold).events;
+      const seen = limit === null ? Infinity : stage.worldAt(limit).events;
       for (const proof of [question.proof, ...wrongsOf(question).map((wrong) => wrong.proof)]) {
         if (proof === undefined) continue;
         expect(stage.worldAt(proof).events, `${name}: its proof “${proof}” is not to be seen yet`).toBeLessThanOrEqual(

@@ -78,7 +78,7 @@ test('what nobody has written to be observed is explained at once', () => {
 });
 
 test('a task is done before one goes on', () => {
-  const task = { does: '', hint: '', until: { condition: 'leaderElected', args: {} } } as const;
+  const task = { instruction: '', hint: '', until: { condition: 'leaderElected', args: {} } } as const;
   const lesson = lessonOf({ task }, {});
   expect(after(lesson, ARRIVED, CONTINUE)).toMatchObject({ step: 0, phase: 'doing' });
   expect(after(lesson, ARRIVED, { kind: 'done' })).toMatchObject({ phase: 'reading' });
@@ -98,20 +98,20 @@ test('the run plays to a place, jumps where one came by a link, and stays where 
   expect(playbackTargetFor(lesson, startLesson(lesson, 1))).toMatchObject({
     run: 'one',
     to: 'b',
-    how: 'jump',
-    hold: null,
+    mode: 'jump',
+    limit: null,
   });
-  expect(playbackTargetFor(lesson, on(1))).toMatchObject({ to: 'b', how: 'play', from: null });
-  expect(playbackTargetFor(lesson, on(2))).toMatchObject({ to: 'c', how: 'jump' });
+  expect(playbackTargetFor(lesson, on(1))).toMatchObject({ to: 'b', mode: 'play', from: null });
+  expect(playbackTargetFor(lesson, on(2))).toMatchObject({ to: 'c', mode: 'jump' });
   expect(playbackTargetFor(lesson, on(3))).toMatchObject({ run: 'one', to: null });
   expect(playbackTargetFor(lesson, startLesson(lesson, 3)), 'where the step before ended').toMatchObject({
     to: 'c',
-    how: 'jump',
+    mode: 'jump',
   });
   expect(playbackTargetFor(lesson, on(4)), 'another run begins').toMatchObject({
     run: 'two',
     to: 'start',
-    how: 'jump',
+    mode: 'jump',
   });
 });
 
@@ -119,16 +119,16 @@ test('nobody looks beyond the next question of a run; the answer frees it up to 
   const lesson = lessonOf({ at: 'a' }, { at: 'b', question }, {}, { run: 'two', at: 'x' });
   const stand = (step: number, phase: LessonPosition['phase']) =>
     playbackTargetFor(lesson, { ...startLesson(lesson, step), phase });
-  expect(stand(0, 'going').hold).toBe('b');
-  expect(stand(0, 'reading').hold).toBe('b');
-  expect(stand(1, 'asking').hold).toBe('b');
-  expect(stand(1, 'watching')).toMatchObject({ from: 'b', to: 'decided', how: 'closely', hold: 'decided' });
-  expect(stand(1, 'replaying')).toMatchObject({ from: 'b', to: 'decided', how: 'slow', hold: 'decided' });
-  expect(stand(1, 'observing')).toMatchObject({ to: null, hold: 'decided' });
-  expect(stand(1, 'explaining')).toMatchObject({ to: null, hold: null });
+  expect(stand(0, 'going').limit).toBe('b');
+  expect(stand(0, 'reading').limit).toBe('b');
+  expect(stand(1, 'asking').limit).toBe('b');
+  expect(stand(1, 'watching')).toMatchObject({ from: 'b', to: 'decided', mode: 'closely', limit: 'decided' });
+  expect(stand(1, 'replaying')).toMatchObject({ from: 'b', to: 'decided', mode: 'slow', limit: 'decided' });
+  expect(stand(1, 'observing')).toMatchObject({ to: null, limit: 'decided' });
+  expect(stand(1, 'explaining')).toMatchObject({ to: null, limit: null });
   expect(playbackTargetFor(lesson, startLesson(lesson, 2)), 'where the question led').toMatchObject({
     to: 'decided',
-    hold: null,
+    limit: null,
   });
-  expect(stand(3, 'reading').hold).toBeNull();
+  expect(stand(3, 'reading').limit).toBeNull();
 });

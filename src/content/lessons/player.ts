@@ -48,11 +48,11 @@ export interface PlaybackTarget {
   /** Null: wherever it is. */
   readonly to: RunMarker | null;
   /** `closely`: what comes there is what was asked, and is looked at whatever it is. */
-  readonly how: 'play' | 'closely' | 'slow' | 'jump';
+  readonly mode: 'play' | 'closely' | 'slow' | 'jump';
   /** From where, when it is not from the present. */
   readonly from: RunMarker | null;
   /** Null: everything may be looked at. */
-  readonly hold: RunMarker | null;
+  readonly limit: RunMarker | null;
 }
 
 /** Somewhere that is no step is the nearest that is one. */
@@ -140,26 +140,26 @@ export function playbackTargetFor(lesson: Lesson, standing: LessonPosition): Pla
       const enters = step === 0 || runNameOfStep(lesson, step - 1) !== run;
       const stays = at === undefined && !jumped && !enters;
       const how = jumped || jump || at === undefined ? 'jump' : 'play';
-      return { run, to: stays ? null : here, how, from: null, hold: holdFrom(lesson, step) };
+      return { run, to: stays ? null : here, mode: how, from: null, limit: holdFrom(lesson, step) };
     }
     case 'watching':
     case 'replaying':
       return {
         run,
         to: question!.until,
-        how: phase === 'watching' ? 'closely' : 'slow',
+        mode: phase === 'watching' ? 'closely' : 'slow',
         from: here,
-        hold: question!.until,
+        limit: question!.until,
       };
     case 'observing':
-      return { run, to: null, how: 'jump', from: null, hold: question!.until };
+      return { run, to: null, mode: 'jump', from: null, limit: question!.until };
     case 'reading':
     case 'doing':
     case 'asking':
-      return { run, to: null, how: 'jump', from: null, hold: holdFrom(lesson, step) };
+      return { run, to: null, mode: 'jump', from: null, limit: holdFrom(lesson, step) };
     case 'explaining':
     case 'ended':
-      return { run, to: null, how: 'jump', from: null, hold: holdFrom(lesson, step + 1, run) };
+      return { run, to: null, mode: 'jump', from: null, limit: holdFrom(lesson, step + 1, run) };
   }
 }
 

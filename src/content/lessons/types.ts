@@ -59,7 +59,7 @@ export type LessonRunSource = { readonly scenario: string } | { readonly text: s
 export interface InlineLessonRun {
   readonly title: string;
   readonly run: Run;
-  readonly places: Readonly<Record<RunMarker, Moment>>;
+  readonly markers: Readonly<Record<RunMarker, Moment>>;
 }
 
 /** The label of a step of the scenario, just after it was done; or `start` or `end`. */
@@ -91,7 +91,7 @@ export interface LessonStep {
   /** A page of its own that goes further: a button of the step opens it. */
   readonly page?: 'experiment';
   /** For the lecturer's own window. */
-  readonly speaker?: string;
+  readonly speakerNotes?: string;
   /** What its words say of all runs of Raft; none where "always" and "never" are meant of this run. */
   readonly claims?: readonly ClaimId[];
 }
@@ -150,7 +150,7 @@ interface Missed<Answer> {
 
 export interface LessonTask {
   /** "Double-click S1." */
-  readonly does: string;
+  readonly instruction: string;
   /** It is done when this holds, of `sim/conditions`, looked at since the step began. */
   readonly until: { readonly condition: ConditionName; readonly args: CommandArgs };
   /** After some time without it. */
@@ -158,7 +158,7 @@ export interface LessonTask {
   /** Told once it is done: why that happened. */
   readonly because?: string;
   /** Dials of the network that it is done with: they stand below it. */
-  readonly dials?: readonly SettingId[];
+  readonly settings?: readonly SettingId[];
 }
 
 /** What was answered; by the whole class: no single answer. */

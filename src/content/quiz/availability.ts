@@ -5,7 +5,7 @@ export const availability: readonly QuizItem[] = [
   {
     id: 'q17',
     proof: { run: { scenario: 'back-with-term-17' }, at: 's5-refused' },
-    forms: [
+    variants: [
       {
         text: 'S5 was cut off for ten election timeouts and lacks a committed entry. PreVote is off. What can come of its return?',
         answers: [
@@ -56,7 +56,7 @@ export const availability: readonly QuizItem[] = [
   {
     id: 'q18',
     proof: { run: { scenario: 'deaf-leader' }, at: 'still-deaf' },
-    forms: [
+    variants: [
       {
         text: 'What a leader sends arrives, but it hears nobody. All servers do what Figure 2 says, and no more. What happens?',
         answers: [
@@ -98,7 +98,7 @@ export const availability: readonly QuizItem[] = [
   {
     id: 'q26',
     proof: { run: { scenario: 'prevote-alone' }, at: 'no-progress' },
-    forms: [
+    variants: [
       {
         text: 'Five servers, PreVote without CheckQuorum. S5 is down. The leader S4 reaches S2 alone. S1, S2 and S3 reach each other. What happens?',
         answers: [
@@ -145,7 +145,7 @@ export const availability: readonly QuizItem[] = [
   {
     id: 'q27',
     proof: { run: { scenario: 'leadership-transfer' }, at: 's2-leads' },
-    forms: [
+    variants: [
       {
         text: 'A leader hands over to S3. Why is the time without a leader so much shorter than after a crash?',
         answers: [

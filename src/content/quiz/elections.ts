@@ -9,7 +9,7 @@ export const elections: readonly QuizItem[] = [
     id: 'q01',
     proof: { run: { text: fourVotes }, at: 'third-vote' },
     claims: ['majority-goes-on'],
-    forms: [
+    variants: [
       {
         text: 'Five servers. A candidate has asked all others. How many answers with a vote make it the leader?',
         answers: [
@@ -59,7 +59,7 @@ export const elections: readonly QuizItem[] = [
       'one-leader-per-term',
       'half-decides-nothing',
     ],
-    forms: [
+    variants: [
       {
         text: 'Four servers. Two candidates of term 1 have two votes each. Who leads term 1?',
         answers: [
@@ -111,7 +111,7 @@ export const elections: readonly QuizItem[] = [
     id: 'q03',
     proof: { run: { text: equalTimeouts }, at: 'term-4' },
     claims: ['one-vote-per-term', 'one-leader-per-term'],
-    forms: [
+    variants: [
       {
         text: 'The Raft paper recommends election timeouts of 150 to 300 ms, but it measured others too. Which of these had the shortest median time without a leader?',
         answers: [
@@ -164,7 +164,7 @@ export const elections: readonly QuizItem[] = [
     id: 'q25',
     proof: { run: { text: farApart }, at: 'stays' },
     claims: ['one-leader-per-term', 'one-vote-per-term', 'votes-for-no-log-behind', 'committed-stays'],
-    forms: [
+    variants: [
       {
         text: 'A cluster moves from one room to five continents. Its election timeouts are 150 to 300 ms, and now a message takes 200 ms. What must change?',
         answers: [

@@ -5,7 +5,7 @@ export const leases: readonly QuizItem[] = [
   {
     id: 'q16',
     proof: { run: { scenario: 'lease-without-loyalty' }, at: 'stale' },
-    forms: [
+    variants: [
       {
         text: 'All clocks are perfect. The leader reads by lease, and followers vote as Figure 2 says. Can a read be stale?',
         answers: [
@@ -47,7 +47,7 @@ export const leases: readonly QuizItem[] = [
   {
     id: 'q40',
     proof: { run: { scenario: 'lease-slow-clock' }, at: 'stale' },
-    forms: [
+    variants: [
       {
         text: 'Which fault of the leader’s clock can make a lease read stale?',
         answers: [

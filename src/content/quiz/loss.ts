@@ -7,7 +7,7 @@ export const loss: readonly QuizItem[] = [
     hard: true,
     proof: { run: { scenario: 'forgotten-vote' }, at: 'two-leaders' },
     claims: ['two-leaders-at-once'],
-    forms: [
+    variants: [
       {
         text: 'S3 restarts and has lost its vote and nothing else. May it go on?',
         answers: [
@@ -95,7 +95,7 @@ export const loss: readonly QuizItem[] = [
       'followers-learn-of-commits',
       'commits-older-entries-with-its-own',
     ],
-    forms: [
+    variants: [
       {
         text: 'All servers restart at once, and commitIndex is lost everywhere. Is that safe?',
         answers: [
@@ -149,7 +149,7 @@ export const loss: readonly QuizItem[] = [
     id: 'q22',
     proof: { run: { scenario: 'four-servers' }, at: 'no-winner' },
     claims: ['half-decides-nothing'],
-    forms: [
+    variants: [
       {
         text: 'Does a cluster of four servers survive more failures than one of three?',
         answers: [

@@ -6,7 +6,7 @@ export const membership: readonly QuizItem[] = [
   {
     id: 'q31',
     proof: { run: { scenario: 'figure-10' }, at: 'two-leaders' },
-    forms: [
+    variants: [
       {
         text: 'A leader turns three members into five in a single step. Why is that dangerous?',
         answers: [
@@ -53,7 +53,7 @@ export const membership: readonly QuizItem[] = [
   {
     id: 'q20',
     proof: { run: { text: threeToNine }, at: 'both' },
-    forms: [
+    variants: [
       {
         text: 'Three members become nine, by way of a time in which both groups must agree. What does an entry need in that time?',
         answers: [
@@ -100,7 +100,7 @@ export const membership: readonly QuizItem[] = [
     id: 'q19',
     proof: { run: { scenario: 'bug-of-2015' }, at: 's1-leads-again' },
     hard: true,
-    forms: [
+    variants: [
       {
         text: 'Members change one server at a time, so old and new majorities overlap. What could still go wrong under the rules of 2014?',
         answers: [
@@ -168,7 +168,7 @@ export const membership: readonly QuizItem[] = [
   {
     id: 'q21',
     proof: { run: { scenario: 'learner-votes' }, at: 's2-leads' },
-    forms: [
+    variants: [
       {
         text: 'A learner is asked for its vote. What does it do?',
         answers: [
@@ -215,7 +215,7 @@ export const membership: readonly QuizItem[] = [
   {
     id: 'q32',
     proof: { run: { scenario: 'remove-before-add' }, at: 'stuck' },
-    forms: [
+    variants: [
       {
         text: 'Three servers work. One of them is old and is to be replaced by a new one. What comes first?',
         answers: [
@@ -261,7 +261,7 @@ export const membership: readonly QuizItem[] = [
   {
     id: 'q23',
     proof: { run: { scenario: 'remove-leader' }, at: 'steps-down' },
-    forms: [
+    variants: [
       {
         text: 'A leader has removed itself from the members. When does it stop leading?',
         answers: [
@@ -308,7 +308,7 @@ export const membership: readonly QuizItem[] = [
   {
     id: 'q33',
     proof: { run: { scenario: 'removed-server' }, at: 'asks' },
-    forms: [
+    variants: [
       {
         text: 'A follower has been removed and goes on running. What does it do?',
         answers: [

@@ -14,7 +14,7 @@ export const partitions: readonly QuizItem[] = [
       'leaders-only-append',
       'old-leaders-are-refused',
     ],
-    forms: [
+    variants: [
       {
         text: 'S2 was elected for term 2. Can S1, leader of term 1, still commit an entry?',
         answers: [
@@ -92,7 +92,7 @@ export const partitions: readonly QuizItem[] = [
     id: 'q13',
     proof: { run: { scenario: 'minority-partition' }, at: 's3-commits' },
     claims: ['two-leaders-at-once', 'one-leader-per-term', 'nothing-new-in-the-old-term'],
-    forms: [
+    variants: [
       {
         text: 'Two servers say “leader” at the same moment. Is that a bug?',
         answers: [
@@ -149,7 +149,7 @@ export const partitions: readonly QuizItem[] = [
     id: 'q24',
     proof: { run: { text: voteForTheLoser }, at: 's1-knows' },
     claims: ['a-voter-of-the-loser-knows-more'],
-    forms: [
+    variants: [
       {
         text: 'S1 voted for S2 in this term and knows that x=1 is committed. Must S2’s log hold x=1?',
         answers: [

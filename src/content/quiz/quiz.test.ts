@@ -24,9 +24,9 @@ test('whoever opens the run that proves an answer reads what to look at, in two 
 test.each(QUIZ.map((item) => [item.id, item] as const))(
   '%s is asked in several guises, and a run proves it',
   (id, item) => {
-    expect(item.forms.length).toBeGreaterThanOrEqual(item.hard ? 3 : 2);
-    expect(new Set(item.forms.map(({ text }) => text)).size).toBe(item.forms.length);
-    for (const { text, answers } of item.forms) {
+    expect(item.variants.length).toBeGreaterThanOrEqual(item.hard ? 3 : 2);
+    expect(new Set(item.variants.map(({ text }) => text)).size).toBe(item.variants.length);
+    for (const { text, answers } of item.variants) {
       expect(answers.length, text).toBeGreaterThanOrEqual(2);
       expect(answers.length, text).toBeLessThanOrEqual(4);
       expect(correctOptions({ answers }), `${id}: ${text}`).toHaveLength(1);

@@ -5,7 +5,7 @@ export const reads: readonly QuizItem[] = [
   {
     id: 'q34',
     proof: { run: { scenario: 'stale-read' }, at: 'reads-1' },
-    forms: [
+    variants: [
       {
         text: 'x is 3. C1 sends x=4 at 10 ms, and hears “done” at 50 ms. C2 reads from 20 to 30 ms, and gets 3. Is that linearizable?',
         answers: [
@@ -47,7 +47,7 @@ export const reads: readonly QuizItem[] = [
     id: 'q35',
     claims: ['two-leaders-at-once', 'one-leader-per-term'],
     proof: { run: { scenario: 'stale-read' }, at: 'stale' },
-    forms: [
+    variants: [
       {
         text: 'A leader answers reads from its store, without asking anybody. Can it return a value that a finished write has replaced?',
         answers: [
@@ -84,7 +84,7 @@ export const reads: readonly QuizItem[] = [
   {
     id: 'q36',
     proof: { run: { scenario: 'read-index' }, at: 'waits' },
-    forms: [
+    variants: [
       {
         text: 'Five servers read by ReadIndex. The leader is cut off with one follower, and a read comes. What does it do?',
         answers: [
@@ -126,7 +126,7 @@ export const reads: readonly QuizItem[] = [
     id: 'q15',
     claims: ['later-leaders-hold-it', 'commits-older-entries-with-its-own'],
     proof: { run: { scenario: 'new-leader-reads-early' }, at: 'stale' },
-    forms: [
+    variants: [
       {
         text: 'A new leader holds every committed entry. Why may it not serve a read at once, even if a majority confirms it?',
         answers: [
@@ -169,7 +169,7 @@ export const reads: readonly QuizItem[] = [
   {
     id: 'q37',
     proof: { run: { scenario: 'monotonic-reads' }, at: 'fresh' },
-    forms: [
+    variants: [
       {
         text: 'Any server answers reads, but not from a state older than the client has seen. C1 reads the new value and phones C2. Can C2 then read the old one?',
         answers: [

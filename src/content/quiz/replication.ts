@@ -12,7 +12,7 @@ export const replication: readonly QuizItem[] = [
       'commits-by-its-own-term',
       'commits-older-entries-with-its-own',
     ],
-    forms: [
+    variants: [
       {
         text: 'S1 leads term 1 of five servers. S2 and S3 have confirmed its entry of term 1. Is the entry committed?',
         answers: [
@@ -79,7 +79,7 @@ export const replication: readonly QuizItem[] = [
     id: 'q14',
     proof: { run: { scenario: 'leader-crash-entry-survives' }, at: 'both-committed' },
     claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
-    forms: [
+    variants: [
       {
         text: 'A client got no answer to x=1, because the leader crashed. Did x=1 happen?',
         answers: [

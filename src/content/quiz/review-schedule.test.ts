@@ -6,7 +6,7 @@ import { quizVariantKey, dueQuizItems } from './review-schedule.ts';
 const item = (id: string, hard = false): QuizItem => ({
   id,
   ...(hard && { hard: true }),
-  forms: [
+  variants: [
     { text: 'One?', answers: [] },
     { text: 'Two?', answers: [] },
   ],

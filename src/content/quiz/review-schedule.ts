@@ -40,8 +40,8 @@ export function dueQuizItems(
 function due(item: QuizItem, { done, answers }: Known): readonly DueQuizItem[] {
   const mine = answers.filter(({ question }) => subject(question) === item.id);
   if (mine.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
-  const form = mine.length % item.forms.length;
-  const asked: readonly DueQuizItem[] = [{ item, form, asked: item.forms[form]! }];
+  const form = mine.length % item.variants.length;
+  const asked: readonly DueQuizItem[] = [{ item, form, asked: item.variants[form]! }];
   const last = mine.at(-1);
   if (last === undefined) return asked;
   const since = answers.slice(answers.lastIndexOf(last) + 1).map(({ question }) => subject(question));

@@ -8,7 +8,7 @@ export const safety: readonly QuizItem[] = [
     hard: true,
     proof: { run: { text: fourCopies }, at: 'overwritten' },
     claims: ['four-of-five-can-be-lost', 'its-own-entry-protects-older-ones', 'a-voter-may-hold-more'],
-    forms: [
+    variants: [
       {
         text: 'An entry of an older term is on four of five servers, and it is not committed. Can it still be lost?',
         answers: [
@@ -81,7 +81,7 @@ export const safety: readonly QuizItem[] = [
       'a-shorter-voter-is-enough',
       'the-last-log-cannot-win',
     ],
-    forms: [
+    variants: [
       {
         text: 'A candidate’s log ends with term 6 at index 10. Which voter refuses it?',
         answers: [
@@ -140,7 +140,7 @@ export const safety: readonly QuizItem[] = [
       'removes-only-by-replacing',
       'what-follows-a-conflict-goes-too',
     ],
-    forms: [
+    variants: [
       {
         text: 'Can a follower hold more entries than the newest leader?',
         answers: [
@@ -188,7 +188,7 @@ export const safety: readonly QuizItem[] = [
     id: 'q08',
     proof: { run: { scenario: 'figure-7' }, at: 'six-logs' },
     claims: ['terms-grow-along-a-log', 'same-entry-same-log'],
-    forms: [
+    variants: [
       {
         text: 'Which log can exist? The numbers are the terms of its entries.',
         answers: [
@@ -231,7 +231,7 @@ export const safety: readonly QuizItem[] = [
     id: 'q11',
     proof: { run: { scenario: 'figure-7' }, at: 'f-repaired' },
     claims: ['same-entry-same-log', 'removes-only-by-replacing'],
-    forms: [
+    variants: [
       {
         text: 'A leader’s nextIndex for one follower is wrong. What can happen?',
         answers: [

@@ -5,7 +5,7 @@ export const sessions: readonly QuizItem[] = [
   {
     id: 'q38',
     proof: { run: { scenario: 'retry-with-session' }, at: 'once' },
-    forms: [
+    variants: [
       {
         text: 'A client with a session gets no answer to its command number 7. How does it retry safely?',
         answers: [
@@ -46,7 +46,7 @@ export const sessions: readonly QuizItem[] = [
   {
     id: 'q39',
     proof: { run: { scenario: 'session-expired' }, at: 'refused' },
-    forms: [
+    variants: [
       {
         text: 'A client retries a write, and is told that its session has expired. Was the write executed?',
         answers: [

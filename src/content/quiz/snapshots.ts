@@ -5,7 +5,7 @@ export const snapshots: readonly QuizItem[] = [
   {
     id: 'q28',
     proof: { run: { scenario: 'own-snapshots' }, at: 's3-snapshot' },
-    forms: [
+    variants: [
       {
         text: 'A follower has stored 90 entries and applied 70. Its leader has a snapshot of 50. Up to which entry may the follower take one?',
         answers: [
@@ -51,7 +51,7 @@ export const snapshots: readonly QuizItem[] = [
   {
     id: 'q29',
     proof: { run: { scenario: 'install-snapshot' }, at: 'installed' },
-    forms: [
+    variants: [
       {
         text: 'After a snapshot a leader’s log begins with entry 501. A follower has 100 entries. What does the leader send?',
         answers: [
@@ -97,7 +97,7 @@ export const snapshots: readonly QuizItem[] = [
   {
     id: 'q30',
     proof: { run: { scenario: 'snapshot-keeps-suffix' }, at: 'kept' },
-    forms: [
+    variants: [
       {
         text: 'A follower holds entries 1 to 20, the same as its leader. A snapshot of 1 to 15 arrives, because its answer was late. What becomes of entries 16 to 20?',
         answers: [

@@ -6,7 +6,7 @@ import type { LessonRunSource, RunMarker } from '../lessons/types.ts';
 export interface QuizItem {
   /** Such as "q07". It is stored with the reader's answers. */
   readonly id: string;
-  readonly forms: readonly [MultipleChoiceQuestion, MultipleChoiceQuestion, ...MultipleChoiceQuestion[]];
+  readonly variants: readonly [MultipleChoiceQuestion, MultipleChoiceQuestion, ...MultipleChoiceQuestion[]];
   /** Most people get it wrong, so it is asked three times. */
   readonly hard?: true;
   /** The moment of a run that proves the answer. */

@@ -24,10 +24,10 @@ function brokenWorld(name: string, on: readonly OptionId[], seed: number): World
   const bare = steps.slice(0, fault + 1).map(({ expect: _, ask: __, ...step }) => step);
   const options = { preVote: false, checkQuorum: false, stickiness: false, noop: true };
   const switches = { ...options, ...Object.fromEntries(on.map((id) => [id, true])) };
-  const { performance } = play({ ...cluster, ...switches, seed }, bare);
-  expect(performance.failures).toEqual([]);
-  const world = createWorld(performance.run);
-  advanceTo(world, performance.end.now);
+  const { result } = play({ ...cluster, ...switches, seed }, bare);
+  expect(result.failures).toEqual([]);
+  const world = createWorld(result.run);
+  advanceTo(world, result.end.now);
   return world;
 }
 

@@ -27,9 +27,9 @@ function outcomeOf(name: string, changed: Partial<Run['options']> = {}): [verdic
 }
 
 function worldAt(name: string, label: string): World {
-  const { run, places } = played(name);
+  const { run, markers } = played(name);
   const history = createHistory(run);
-  advance(history, places[label]!.now, { maxEvents: places[label]!.events });
+  advance(history, markers[label]!.now, { maxEvents: markers[label]!.events });
   return history.world;
 }
 

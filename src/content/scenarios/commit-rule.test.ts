@@ -11,11 +11,11 @@ const figure8 = JSON.parse(findLibraryScenario('figure-8')!.text) as { cluster: 
 function playTo(label: string, ...more: readonly object[]) {
   const steps = figure8.steps.slice(0, figure8.steps.findIndex((step) => step.label === label) + 1);
   const file = { raftarium: 1, title: 'Figure 8', cluster: figure8.cluster, steps: [...steps, ...more] };
-  const { history, performance } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
+  const { history, result } = runScenarioWithHistory(scenarioOf(JSON.stringify(file)));
   return {
     world: history.world,
     violations: toArray(history.world.violations),
-    problems: performance.failures.map(({ problem }) => problem),
+    problems: result.failures.map(({ problem }) => problem),
   };
 }
 

@@ -16,22 +16,22 @@ const wordsOf = (sentence: string): number => sentence.split(/\s+/).length;
 
 describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, text, claims }) => {
   const scenario = scenarioOf(text);
-  const { performance, history } = runScenarioWithHistory(scenario);
+  const { result, history } = runScenarioWithHistory(scenario);
 
   test('every step is taken, and every expectation holds', () => {
-    expect(performance.failures).toEqual([]);
+    expect(result.failures).toEqual([]);
     expect(scenario.expect.length).toBeGreaterThan(0);
   });
 
   test('what it did is a run: played again, it is the same to the bit', () => {
-    const again = createHistory(performance.run);
-    advance(again, performance.end.now, { maxEvents: performance.end.events });
-    expect([again.world.events, again.world.now]).toEqual([performance.end.events, performance.end.now]);
+    const again = createHistory(result.run);
+    advance(again, result.end.now, { maxEvents: result.end.events });
+    expect([again.world.events, again.world.now]).toEqual([result.end.events, result.end.now]);
     expect(stateHash(again.world)).toBe(stateHash(history.world));
   });
 
   test('golden transcript', async () => {
-    const lines = [`${number}. ${scenario.title}`, '', transcript({ performance, history }), ''];
+    const lines = [`${number}. ${scenario.title}`, '', transcript({ result, history }), ''];
     await expect(lines.join('\n')).toMatchFileSnapshot(`golden/${name}.txt`);
   });
 
@@ -82,7 +82,7 @@ describe('the list', () => {
   });
 
   test('pack by pack, and no pack is empty', () => {
-    const packs = SCENARIO_LIBRARY.map(({ pack }) => pack);
+    const packs = SCENARIO_LIBRARY.map(({ group }) => group);
     expect(packs.filter((pack, i) => pack !== packs[i - 1])).toEqual(SCENARIO_GROUPS.map(({ id }) => id));
   });
 

@@ -52,7 +52,7 @@ test.each<readonly [name: string, rule: MutantId]>([
 ])('%s goes as it says because of the broken rule %s alone', (name, rule) => {
   const file = JSON.parse(findLibraryScenario(name)!.text) as File;
   const failures = (unsafe: readonly MutantId[]) =>
-    runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).performance
+    runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).result
       .failures;
   expect(failures([rule])).toEqual([]);
   expect(failures([])).not.toEqual([]);

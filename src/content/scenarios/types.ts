@@ -6,7 +6,7 @@ export interface LibraryScenario {
   readonly name: string;
   /** As the catalogue of canonical scenarios counts them: 8 is Figure 8. Variants share it. */
   readonly number: number;
-  readonly pack: ScenarioGroupId;
+  readonly group: ScenarioGroupId;
   /** The file as it stands in the repository; `readScenario` reads it. */
   readonly text: string;
   /** What its words say of all runs of Raft; none where "always" and "never" are meant of this run. */

@@ -21,7 +21,7 @@ export interface Scenario extends ScenarioMetadata {
 export interface ScenarioStep {
   /** Null: at once, after the step before it. */
   readonly wait: StepWait | null;
-  readonly act: StepAction | null;
+  readonly action: StepAction | null;
   /** What there is to see here; '' for nothing. */
   readonly note: string;
   readonly question: ScenarioQuestion | null;
@@ -90,7 +90,7 @@ export interface ScenarioResult {
   readonly end: Moment;
   readonly story: readonly StoryStep[];
   /** The moments of labelled steps, just after them, by their labels; without those that were not reached. */
-  readonly places: Readonly<Record<string, Moment>>;
+  readonly markers: Readonly<Record<string, Moment>>;
   /** Steps that were refused or waited in vain, and expectations that do not hold; empty when all is well. */
   readonly failures: readonly ScenarioFailure[];
 }

@@ -5,9 +5,9 @@ import type { StandaloneQuery } from '../engine/standalone-search.ts';
 
 export interface Claim extends StandaloneQuery {
   /** The claim in one sentence. */
-  readonly says: string;
+  readonly statement: string;
   /** `never`: a run that shows `is` refutes it. `can`: such a run proves it. */
-  readonly holds: 'never' | 'can';
+  readonly kind: 'never' | 'can';
 }
 
 /** What one server has to ask of another arrives, and so does the answer. */

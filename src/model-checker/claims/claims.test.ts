@@ -14,7 +14,7 @@ describe('what always holds', { tags: ['slow'] }, () => {
   const all = Object.entries(INVARIANT_CLAIMS);
   /** The first of them that a choice refutes. One that changes nothing refutes none. */
   const refuted = (taken: ModelStep<CommitGhost>): string | undefined =>
-    taken.after === taken.before ? undefined : all.find(([, { broken }]) => broken(taken))?.[0];
+    taken.after === taken.before ? undefined : all.find(([, { isViolatedBy }]) => isViolatedBy(taken))?.[0];
 
   test.each([
     ['four terms, as Figure 8 needs them', { term: 4, entries: 1 }],
@@ -24,7 +24,7 @@ describe('what always holds', { tags: ['slow'] }, () => {
     const { run } = runStandaloneSearch({
       start,
       bounds: extendedBounds(bounds),
-      is: (taken) => refuted(taken) !== undefined,
+      matchesStep: (taken) => refuted(taken) !== undefined,
     });
     expect(run && `${refuted(run.at(-1)!)}: ${runText(run)}`).toBeNull();
   });
@@ -49,12 +49,12 @@ describe('what always holds', { tags: ['slow'] }, () => {
   };
 
   test.each(Object.entries(HELD_BY))('%s: refuted with %s', (claim, rule) => {
-    const is = INVARIANT_CLAIMS[claim as keyof typeof INVARIANT_CLAIMS].broken;
+    const is = INVARIANT_CLAIMS[claim as keyof typeof INVARIANT_CLAIMS].isViolatedBy;
     const servers = rule === 'halfIsEnough' ? 4 : 3;
     const { run } = runStandaloneSearch({
       start: { servers, unsafe: [rule] },
       bounds: { term: 3, entries: 2, steps: 10 },
-      is,
+      matchesStep: is,
     });
     expect(run).not.toBeNull();
   });
@@ -73,12 +73,12 @@ describe('what always holds', { tags: ['slow'] }, () => {
     ['leaders-only-append', changes(leader, { ...leader, log: [1] })],
     ['followers-learn-of-commits', changes({ log: [1] }, { log: [1], commitIndex: 1 })],
   ] as const)('%s: refuted by a step that no rule takes', (claim, step) => {
-    expect(INVARIANT_CLAIMS[claim].broken(step)).toBe(true);
+    expect(INVARIANT_CLAIMS[claim].isViolatedBy(step)).toBe(true);
   });
 });
 
 test.each(Object.entries(CLAIMS))('%s', (_, claim) => {
   const { run } = runStandaloneSearch({ ...claim, bounds: extendedBounds(claim.bounds) });
-  if (claim.holds === 'can') expect(run, claim.says).not.toBeNull();
-  else expect(run && runText(run), claim.says).toBeNull();
+  if (claim.kind === 'can') expect(run, claim.statement).not.toBeNull();
+  else expect(run && runText(run), claim.statement).toBeNull();
 });

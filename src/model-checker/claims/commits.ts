@@ -32,42 +32,43 @@ const isLostAfter =
 
 export const COMMIT_CLAIMS = {
   'a-minority-may-lack-it': {
-    says: 'An entry can be committed while a minority of the servers lacks it.',
-    holds: 'can',
+    statement: 'An entry can be committed while a minority of the servers lacks it.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 1, entries: 1 },
-    reached: (after) =>
+    matchesState: (after) =>
       after.ghost.committed.length > 0 && after.servers.some(({ persistent }) => persistent.log.length === 0),
   },
   'stored-after-its-commit': {
-    says: 'A server can store an entry after it was committed.',
-    holds: 'can',
+    statement: 'A server can store an entry after it was committed.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 1, entries: 1 },
-    is: ({ before, after }) =>
+    matchesStep: ({ before, after }) =>
       before.ghost.committed.length > 0 &&
       after.servers.some(({ persistent }, i) => persistent.log.length > before.servers[i]!.persistent.log.length),
   },
   'commits-older-entries-with-its-own': {
-    says: 'With an entry of its own term, a leader commits those of earlier terms before it.',
-    holds: 'can',
+    statement: 'With an entry of its own term, a leader commits those of earlier terms before it.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 2 },
-    reached: (after) =>
+    matchesState: (after) =>
       lastIndex(after.ghost.committed) === 2 && termAt(after.ghost.committed, 1) < termAt(after.ghost.committed, 2),
   },
   'four-of-five-can-be-lost': {
-    says: 'An entry of an older term on four of five servers can still be replaced.',
-    holds: 'can',
+    statement: 'An entry of an older term on four of five servers can still be replaced.',
+    kind: 'can',
     start: { servers: 5 },
     after: [...FIGURE_8, ...replicate(1, 2, 3, 4)],
     bounds: { term: 4, entries: 1 },
-    reached: (after) => newestLeader(after)?.id === 5,
+    matchesState: (after) => newestLeader(after)?.id === 5,
     named: true,
   },
   'counting-fails-with-three-servers': {
-    says: 'If leaders advance commitIndex just by counting replicas, three servers are enough to lose an applied entry.',
-    holds: 'can',
+    statement:
+      'If leaders advance commitIndex just by counting replicas, three servers are enough to lose an applied entry.',
+    kind: 'can',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [
       ...campaign(1, 3),
@@ -81,19 +82,21 @@ export const COMMIT_CLAIMS = {
       ...replicate(1, 3),
     ],
     bounds: { term: 4, entries: 1 },
-    reached: isLostAfter(4),
+    matchesState: isLostAfter(4),
   },
   'counting-fails-after-four-elections': {
-    says: 'If leaders advance commitIndex just by counting replicas, three servers lose no applied entry within three successful elections.',
-    holds: 'never',
+    statement:
+      'If leaders advance commitIndex just by counting replicas, three servers lose no applied entry within three successful elections.',
+    kind: 'never',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [...campaign(1, 3), ...clientWrite(1)],
     bounds: { term: 4, entries: 1 },
-    reached: isLostAfter(3),
+    matchesState: isLostAfter(3),
   },
   'confirmed-by-all-stays': {
-    says: 'An entry that every server has confirmed to one leader, in its term, is in the log of every later leader.',
-    holds: 'never',
+    statement:
+      'An entry that every server has confirmed to one leader, in its term, is in the log of every later leader.',
+    kind: 'never',
     start: { servers: 3 },
     after: [
       ...campaign(1, 3),
@@ -107,11 +110,13 @@ export const COMMIT_CLAIMS = {
       ...replicate(1, 2, 3),
     ],
     bounds: { term: 5, entries: 2, flights: 1, steps: 7 },
-    reached: (after) => after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
+    matchesState: (after) =>
+      after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'held-by-all-can-be-lost': {
-    says: 'An entry that all servers hold at one moment can be lost: a late message of an older leader may replace it.',
-    holds: 'can',
+    statement:
+      'An entry that all servers hold at one moment can be lost: a late message of an older leader may replace it.',
+    kind: 'can',
     start: { servers: 5 },
     after: [
       ...campaign(1, 2, 3),
@@ -127,51 +132,54 @@ export const COMMIT_CLAIMS = {
       ...replicate(1, 2, 3, 5),
     ],
     bounds: { term: 4, entries: 1, flights: 1 },
-    reached: (after) => {
+    matchesState: (after) => {
       const leader = newestLeader(after);
       return leader !== undefined && termAt(leader.persistent.log, 1) !== 1;
     },
   },
   'its-own-entry-protects-older-ones': {
-    says: 'Once a majority has an entry of the leader’s own term, nobody who lacks the entries before it can win a later term.',
-    holds: 'never',
+    statement:
+      'Once a majority has an entry of the leader’s own term, nobody who lacks the entries before it can win a later term.',
+    kind: 'never',
     start: { servers: 5 },
     after: [...FIGURE_8, ...clientWrite(1), ...replicate(1, 2, 3)],
     bounds: { term: 4, entries: 2, steps: 6 },
-    reached: (after) => after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
+    matchesState: (after) =>
+      after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'a-write-can-outlive-its-leader': {
-    says: 'An entry that its leader could not commit before it crashed can be committed by a later one.',
-    holds: 'can',
+    statement: 'An entry that its leader could not commit before it crashed can be committed by a later one.',
+    kind: 'can',
     start: { servers: 3 },
     after: [...campaign(1, 2, 3), ...clientWrite(1)],
     bounds: { term: 2, entries: 2 },
-    reached: (after) => termAt(after.ghost.committed, 1) === 1 && isLeading(after.servers[1]!),
+    matchesState: (after) => termAt(after.ghost.committed, 1) === 1 && isLeading(after.servers[1]!),
     named: true,
   },
   'a-write-can-die-with-its-leader': {
-    says: 'An entry that its leader could not commit before it crashed can be replaced.',
-    holds: 'can',
+    statement: 'An entry that its leader could not commit before it crashed can be replaced.',
+    kind: 'can',
     start: { servers: 3 },
     after: [...campaign(1, 2, 3), ...clientWrite(1)],
     bounds: { term: 2, entries: 2 },
-    reached: (after) => termAt(after.ghost.committed, 1) === 2,
+    matchesState: (after) => termAt(after.ghost.committed, 1) === 2,
   },
   'restarted-servers-wait-for-a-new-entry': {
-    says: 'After all servers have restarted, with no old message on its way, every commitIndex stays 0 until an entry of a new leader’s term is committed.',
-    holds: 'never',
+    statement:
+      'After all servers have restarted, with no old message on its way, every commitIndex stays 0 until an entry of a new leader’s term is committed.',
+    kind: 'never',
     start: { servers: 3, logs: ['1 1', '1 1', '1 1'], committed: 2 },
     after: [...restart(1), ...restart(2), ...restart(3)],
     bounds: { term: 3, entries: 3 },
-    reached: (after) =>
+    matchesState: (after) =>
       after.servers.some(({ volatile }) => volatile.commitIndex > 0) && after.ghost.committed.length < 3,
   },
   'followers-can-have-more': {
-    says: 'A follower can hold entries that its leader lacks.',
-    holds: 'can',
+    statement: 'A follower can hold entries that its leader lacks.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 1 },
-    reached: (after) => {
+    matchesState: (after) => {
       const leader = newestLeader(after);
       return after.servers.some(
         ({ persistent }) =>
@@ -181,11 +189,11 @@ export const COMMIT_CLAIMS = {
     },
   },
   'what-follows-a-conflict-goes-too': {
-    says: 'With the first entry that conflicts go all after it, even where the leader has none.',
-    holds: 'can',
+    statement: 'With the first entry that conflicts go all after it, even where the leader has none.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 2 },
-    is: ({ before, after }) =>
+    matchesStep: ({ before, after }) =>
       after.servers.some(({ persistent }, i) => {
         const was = before.servers[i]!.persistent.log;
         return persistent.log.length < was.length && !sameEntry(entryAt(persistent.log, 1), entryAt(was, 1));

@@ -8,32 +8,34 @@ const REPLACED = [...campaign(1, 2, 3), ...clientWrite(1), ...replicate(1, 2), .
 
 export const DEPOSED_LEADER_CLAIMS = {
   'a-deposed-leader-can-commit': {
-    says: 'A leader can advance commitIndex to an entry of its term after another server was elected in a later one.',
-    holds: 'can',
+    statement:
+      'A leader can advance commitIndex to an entry of its term after another server was elected in a later one.',
+    kind: 'can',
     start: { servers: 5 },
     after: REPLACED,
     bounds: { term: 2, entries: 1 },
-    reached: (after) => isLeading(after.servers[0]!) && after.servers[0]!.volatile.commitIndex > 0,
+    matchesState: (after) => isLeading(after.servers[0]!) && after.servers[0]!.volatile.commitIndex > 0,
     named: true,
   },
   'two-leaders-can-commit': {
-    says: 'Two servers that are leaders at the same time can both advance commitIndex, but never over different entries at the same index.',
-    holds: 'can',
+    statement:
+      'Two servers that are leaders at the same time can both advance commitIndex, but never over different entries at the same index.',
+    kind: 'can',
     start: { servers: 5 },
     after: [...REPLACED, ...clientWrite(2), ...replicate(2, 4, 5)],
     bounds: { term: 2, entries: 2 },
-    is: ({ before, after }) =>
+    matchesStep: ({ before, after }) =>
       after.servers.every(({ volatile }, i) => i > 1 || volatile.role.name === 'leader') &&
       after.servers[0]!.volatile.commitIndex > before.servers[0]!.volatile.commitIndex,
     named: true,
   },
   'nothing-new-in-the-old-term': {
-    says: 'What a leader takes after a majority has gone on to a later term is never committed in its own.',
-    holds: 'never',
+    statement: 'What a leader takes after a majority has gone on to a later term is never committed in its own.',
+    kind: 'never',
     start: { servers: 5 },
     after: [...REPLACED, ...clientWrite(1)],
     bounds: { term: 2, entries: 2, steps: 8 },
-    reached: (after) =>
+    matchesState: (after) =>
       after.servers.some(
         ({ persistent, volatile }) =>
           volatile.role.name === 'leader' && persistent.currentTerm === 1 && volatile.commitIndex > 1,
@@ -41,12 +43,12 @@ export const DEPOSED_LEADER_CLAIMS = {
     named: true,
   },
   'a-later-leader-can-commit-it': {
-    says: 'What a leader takes after it was replaced can be committed by a later leader that holds it.',
-    holds: 'can',
+    statement: 'What a leader takes after it was replaced can be committed by a later leader that holds it.',
+    kind: 'can',
     start: { servers: 5 },
     after: [...REPLACED, ...clientWrite(1), ...replicate(1, 3)],
     bounds: { term: 3, entries: 3, among: [3, 4, 5] },
-    reached: (after) => termAt(after.ghost.committed, 2) === 1,
+    matchesState: (after) => termAt(after.ghost.committed, 2) === 1,
     named: true,
   },
 } as const satisfies Record<string, Claim>;

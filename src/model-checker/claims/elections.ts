@@ -7,58 +7,58 @@ const TIE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...camp
 
 export const ELECTION_CLAIMS = {
   'half-decides-nothing': {
-    says: 'Half of the servers, by themselves, elect nobody and commit no new entry.',
-    holds: 'never',
+    statement: 'Half of the servers, by themselves, elect nobody and commit no new entry.',
+    kind: 'never',
     start: { servers: 4 },
     after: campaign(1, 2, 3),
     bounds: { term: 3, entries: 2, among: [1, 2] },
-    is: (taken) => electedIn(taken).length > 0 || taken.after.ghost.committed.length > 0,
+    matchesStep: (taken) => electedIn(taken).length > 0 || taken.after.ghost.committed.length > 0,
   },
   'majority-goes-on': {
-    says: 'With two of five servers gone, the leader among them, the others can elect one, and it can commit.',
-    holds: 'can',
+    statement: 'With two of five servers gone, the leader among them, the others can elect one, and it can commit.',
+    kind: 'can',
     start: { servers: 5 },
     after: campaign(1, 2, 3),
     bounds: { term: 2, entries: 1, among: [3, 4, 5] },
-    reached: (after) => after.ghost.committed.length > 0,
+    matchesState: (after) => after.ghost.committed.length > 0,
   },
   'a-tie-has-no-leader': {
-    says: 'Where four servers have given their votes two and two, that term never has a leader.',
-    holds: 'never',
+    statement: 'Where four servers have given their votes two and two, that term never has a leader.',
+    kind: 'never',
     start: { servers: 4 },
     after: TIE,
     bounds: { term: 2, entries: 0 },
-    reached: (after) => after.ghost.leaders[1] !== undefined && after.ghost.leaders[1] !== NOBODY,
+    matchesState: (after) => after.ghost.leaders[1] !== undefined && after.ghost.leaders[1] !== NOBODY,
   },
   'a-later-term-ends-a-tie': {
-    says: 'After a tie, the next term can have a leader.',
-    holds: 'can',
+    statement: 'After a tie, the next term can have a leader.',
+    kind: 'can',
     start: { servers: 4 },
     after: TIE,
     bounds: { term: 2, entries: 0 },
-    reached: (after) => after.ghost.leaders.length > 2,
+    matchesState: (after) => after.ghost.leaders.length > 2,
   },
   'a-free-vote-ends-a-tie': {
-    says: 'Where two candidates have two votes each, a fifth server can still make one of them leader.',
-    holds: 'can',
+    statement: 'Where two candidates have two votes each, a fifth server can still make one of them leader.',
+    kind: 'can',
     start: { servers: 5 },
     after: TIE,
     bounds: { term: 1, entries: 0 },
-    is: (taken) => electedIn(taken).length > 0,
+    matchesStep: (taken) => electedIn(taken).length > 0,
   },
   'two-leaders-at-once': {
-    says: 'Two servers can lead at the same time, in different terms.',
-    holds: 'can',
+    statement: 'Two servers can lead at the same time, in different terms.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 0 },
-    reached: (after) => after.servers.filter(isLeading).length > 1,
+    matchesState: (after) => after.servers.filter(isLeading).length > 1,
   },
   'a-voter-may-hold-more': {
-    says: 'A server can vote for a log that lacks an entry of its own.',
-    holds: 'can',
+    statement: 'A server can vote for a log that lacks an entry of its own.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 3, entries: 1 },
-    is: ({ before, after }) =>
+    matchesStep: ({ before, after }) =>
       after.servers.some(({ persistent }, i) => {
         const { votedFor, log } = persistent;
         if (votedFor === NOBODY || votedFor === before.servers[i]!.persistent.votedFor) return false;
@@ -66,23 +66,23 @@ export const ELECTION_CLAIMS = {
       }),
   },
   'a-late-yes-elects-a-server-behind': {
-    says: 'Votes that come late can make a leader of an old term that lacks what a later term has committed.',
-    holds: 'can',
+    statement: 'Votes that come late can make a leader of an old term that lacks what a later term has committed.',
+    kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 1, flights: 1 },
-    is: (taken) =>
+    matchesStep: (taken) =>
       electedIn(taken).some(
         ({ persistent }) =>
           !sharePrefix(persistent.log, taken.after.ghost.committed, taken.after.ghost.committed.length),
       ),
   },
   'a-voter-of-the-loser-knows-more': {
-    says: 'A server’s commitIndex can cover an entry that is missing from the log of the candidate it voted for.',
-    holds: 'can',
+    statement: 'A server’s commitIndex can cover an entry that is missing from the log of the candidate it voted for.',
+    kind: 'can',
     start: { servers: 5 },
     after: [...campaign(2, 1), ...campaign(3, 4, 5)],
     bounds: { term: 1, entries: 1 },
-    reached: (after) =>
+    matchesState: (after) =>
       after.servers.some(({ id, persistent, volatile }) => {
         const { votedFor, log } = persistent;
         return (
@@ -93,19 +93,19 @@ export const ELECTION_CLAIMS = {
       }),
   },
   'a-shorter-voter-is-enough': {
-    says: 'Of the logs 1 1 2, 1 1 1 1 1 and 1 1, the second can win with the vote of the third.',
-    holds: 'can',
+    statement: 'Of the logs 1 1 2, 1 1 1 1 1 and 1 1, the second can win with the vote of the third.',
+    kind: 'can',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 3, entries: 0 },
-    is: (taken) => electedIn(taken).some(({ id }) => id === 2),
+    matchesStep: (taken) => electedIn(taken).some(({ id }) => id === 2),
     named: true,
   },
   'the-last-log-cannot-win': {
-    says: 'Of the logs 1 1 2, 1 1 1 1 1 and 1 1, the third cannot win before another one has led.',
-    holds: 'never',
+    statement: 'Of the logs 1 1 2, 1 1 1 1 1 and 1 1, the third cannot win before another one has led.',
+    kind: 'never',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 4, entries: 0 },
-    reached: (after) => after.ghost.leaders.find((leader) => leader !== NOBODY) === 3,
+    matchesState: (after) => after.ghost.leaders.find((leader) => leader !== NOBODY) === 3,
     named: true,
   },
 } as const satisfies Record<string, Claim>;

@@ -17,8 +17,8 @@ const termsOf = (log: Log): string => Array.from({ length: log.length }, (_, i) 
 
 export const FIGURE_7_CLAIMS = {
   'figure-7-can-happen': {
-    says: 'The seven logs of Figure 7 can stand beside each other.',
-    holds: 'can',
+    statement: 'The seven logs of Figure 7 can stand beside each other.',
+    kind: 'can',
     start: { servers: 7 },
     after: [
       ...campaign(1, 2, 3, 4),
@@ -45,7 +45,7 @@ export const FIGURE_7_CLAIMS = {
       ...clientWrite(5),
     ],
     bounds: { term: 7, entries: 12, steps: 1 },
-    is: ({ after }) => after.servers.every(({ persistent }, i) => termsOf(persistent.log) === LOGS[i]),
+    matchesStep: ({ after }) => after.servers.every(({ persistent }, i) => termsOf(persistent.log) === LOGS[i]),
     named: true,
   },
 } as const satisfies Record<string, Claim>;

@@ -19,6 +19,12 @@ export type ClaimId = keyof typeof INVARIANT_CLAIMS | keyof typeof claims;
 /** What always holds gets a start and bounds here that a reader can wait for. */
 export function getClaim(id: ClaimId): Claim {
   if (id in CLAIMS) return CLAIMS[id as keyof typeof claims];
-  const { says, broken } = INVARIANT_CLAIMS[id as keyof typeof INVARIANT_CLAIMS];
-  return { says, holds: 'never', start: { servers: 3 }, bounds: { term: 3, entries: 2 }, is: broken };
+  const { statement, isViolatedBy } = INVARIANT_CLAIMS[id as keyof typeof INVARIANT_CLAIMS];
+  return {
+    statement,
+    kind: 'never',
+    start: { servers: 3 },
+    bounds: { term: 3, entries: 2 },
+    matchesStep: isViolatedBy,
+  };
 }

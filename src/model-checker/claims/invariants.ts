@@ -5,9 +5,9 @@ import type { ModelStep } from '../engine/types.ts';
 import { sharePrefix, countCopies, survivesStep, isUpToDate, isLeading, newestLeader } from '../engine/predicates.ts';
 
 export interface InvariantClaim {
-  readonly says: string;
+  readonly statement: string;
   /** What would refute it. */
-  readonly broken: (taken: ModelStep<CommitGhost>) => boolean;
+  readonly isViolatedBy: (taken: ModelStep<CommitGhost>) => boolean;
 }
 
 /** Whether it is so of any server, before and after. */
@@ -19,15 +19,15 @@ const ofAny = (
 
 export const INVARIANT_CLAIMS = {
   'one-leader-per-term': {
-    says: 'No term ever has two leaders.',
-    broken: ({ after }) =>
+    statement: 'No term ever has two leaders.',
+    isViolatedBy: ({ after }) =>
       after.servers.some(
         (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
       ),
   },
   'one-vote-per-term': {
-    says: 'A server votes for one candidate in a term, whatever crashes.',
-    broken: (taken) =>
+    statement: 'A server votes for one candidate in a term, whatever crashes.',
+    isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent: before }, { persistent: after }) => {
         return (
           before.currentTerm === after.currentTerm && before.votedFor !== NOBODY && before.votedFor !== after.votedFor
@@ -35,12 +35,13 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'terms-only-grow': {
-    says: 'A server never goes back to an earlier term.',
-    broken: (taken) => ofAny(taken, (before, after) => after.persistent.currentTerm < before.persistent.currentTerm),
+    statement: 'A server never goes back to an earlier term.',
+    isViolatedBy: (taken) =>
+      ofAny(taken, (before, after) => after.persistent.currentTerm < before.persistent.currentTerm),
   },
   'votes-for-no-log-behind': {
-    says: 'A server never votes for a log that is behind its own.',
-    broken: (taken) =>
+    statement: 'A server never votes for a log that is behind its own.',
+    isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent: before }, { id, persistent }) => {
         const { currentTerm, votedFor } = persistent;
         const voted = votedFor !== before.votedFor || currentTerm !== before.currentTerm;
@@ -49,16 +50,16 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'leads-until-a-later-term': {
-    says: 'In Figure 2, a leader that runs stays one until it hears of a later term.',
-    broken: (taken) =>
+    statement: 'In Figure 2, a leader that runs stays one until it hears of a later term.',
+    isViolatedBy: (taken) =>
       ofAny(taken, (before, after) => {
         const sameTerm = before.persistent.currentTerm === after.persistent.currentTerm;
         return isLeading(before) && !isLeading(after) && sameTerm && survivesStep(taken, after.id);
       }),
   },
   'commits-with-a-majority': {
-    says: 'A leader advances commitIndex only to an entry that a majority of all servers has stored.',
-    broken: (taken) =>
+    statement: 'A leader advances commitIndex only to an entry that a majority of all servers has stored.',
+    isViolatedBy: (taken) =>
       ofAny(taken, (before, after) => {
         const { commitIndex } = after.volatile;
         if (!isLeading(after) || commitIndex <= before.volatile.commitIndex) return false;
@@ -69,16 +70,16 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'commits-by-its-own-term': {
-    says: 'A leader does not advance commitIndex until a majority has stored an entry of the leader’s own term.',
-    broken: (taken) =>
+    statement: 'A leader does not advance commitIndex until a majority has stored an entry of the leader’s own term.',
+    isViolatedBy: (taken) =>
       ofAny(taken, (before, { persistent, volatile }) => {
         if (volatile.role.name !== 'leader' || volatile.commitIndex <= before.volatile.commitIndex) return false;
         return termAt(persistent.log, volatile.commitIndex) !== persistent.currentTerm;
       }),
   },
   'later-leaders-hold-it': {
-    says: 'Whoever leads the newest term holds all that was committed.',
-    broken: ({ after }) => {
+    statement: 'Whoever leads the newest term holds all that was committed.',
+    isViolatedBy: ({ after }) => {
       const leader = newestLeader(after);
       return (
         leader !== undefined &&
@@ -87,34 +88,34 @@ export const INVARIANT_CLAIMS = {
     },
   },
   'committed-stays': {
-    says: 'No two servers ever advance commitIndex over different entries at the same index.',
-    broken: ({ after }) =>
+    statement: 'No two servers ever advance commitIndex over different entries at the same index.',
+    isViolatedBy: ({ after }) =>
       after.servers.some(
         ({ persistent, volatile }) => !sharePrefix(persistent.log, after.ghost.committed, volatile.commitIndex),
       ),
   },
   'commit-index-grows': {
-    says: 'While a server runs, its commitIndex never goes back.',
-    broken: (taken) =>
+    statement: 'While a server runs, its commitIndex never goes back.',
+    isViolatedBy: (taken) =>
       ofAny(taken, (before, after) => {
         return after.volatile.commitIndex < before.volatile.commitIndex && survivesStep(taken, after.id);
       }),
   },
   'applies-what-is-committed': {
-    says: 'A server never applies an entry beyond its commitIndex.',
-    broken: (taken) => ofAny(taken, (_, { volatile }) => volatile.lastApplied > volatile.commitIndex),
+    statement: 'A server never applies an entry beyond its commitIndex.',
+    isViolatedBy: (taken) => ofAny(taken, (_, { volatile }) => volatile.lastApplied > volatile.commitIndex),
   },
   'followers-learn-of-commits': {
-    says: 'A follower’s commitIndex never exceeds the highest commitIndex that a leader has had.',
-    broken: (taken) =>
+    statement: 'A follower’s commitIndex never exceeds the highest commitIndex that a leader has had.',
+    isViolatedBy: (taken) =>
       ofAny(
         taken,
         (_, after) => !isLeading(after) && after.volatile.commitIndex > lastIndex(taken.before.ghost.committed),
       ),
   },
   'leaders-only-append': {
-    says: 'A leader never removes or changes an entry of its own log.',
-    broken: (taken) =>
+    statement: 'A leader never removes or changes an entry of its own log.',
+    isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent, ...before }, after) => {
         return (
           isLeading({ persistent, ...before }) &&
@@ -124,8 +125,8 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'same-entry-same-log': {
-    says: 'Two logs that have an entry of the same index and term are equal up to it.',
-    broken: ({ after }) =>
+    statement: 'Two logs that have an entry of the same index and term are equal up to it.',
+    isViolatedBy: ({ after }) =>
       after.servers.some(({ persistent: { log: a } }, i) =>
         after.servers.slice(i + 1).some(({ persistent: { log: b } }) => {
           for (let index = Math.min(lastIndex(a), lastIndex(b)); index > 0; index--) {
@@ -136,8 +137,8 @@ export const INVARIANT_CLAIMS = {
       ),
   },
   'terms-grow-along-a-log': {
-    says: 'Along a log terms never fall.',
-    broken: (taken) =>
+    statement: 'Along a log terms never fall.',
+    isViolatedBy: (taken) =>
       ofAny(taken, (_, { persistent: { log } }) => {
         for (let index = 2; index <= lastIndex(log); index++)
           if (termAt(log, index) < termAt(log, index - 1)) return true;
@@ -145,8 +146,8 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'only-leaders-change-logs': {
-    says: 'Only a message of a leader with entries changes the log of another server.',
-    broken: (taken) => {
+    statement: 'Only a message of a leader with entries changes the log of another server.',
+    isViolatedBy: (taken) => {
       const { choice } = taken;
       return ofAny(taken, (was, { id, persistent: { log } }) => {
         if (
@@ -161,15 +162,16 @@ export const INVARIANT_CLAIMS = {
     },
   },
   'removes-only-by-replacing': {
-    says: 'A server removes entries only when another one takes the place of the first of them.',
-    broken: (taken) =>
+    statement: 'A server removes entries only when another one takes the place of the first of them.',
+    isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent: { log: was } }, { persistent: { log } }) => {
         return lastIndex(log) < lastIndex(was) && sharePrefix(log, was, lastIndex(log));
       }),
   },
   'old-leaders-are-refused': {
-    says: 'A server takes nothing from a leader or a candidate of an earlier term than its own, however late it comes.',
-    broken: ({ choice, before, after }) => {
+    statement:
+      'A server takes nothing from a leader or a candidate of an earlier term than its own, however late it comes.',
+    isViolatedBy: ({ choice, before, after }) => {
       if (!('answer' in choice)) return false;
       const { to, message } = choice.flight;
       return (

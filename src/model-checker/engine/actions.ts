@@ -38,9 +38,9 @@ export function enabledActions({ server, down }: ModelNode, model: RaftModel<unk
     const command = model.signsEntries ? { ...PLACEHOLDER_WRITE, by: id } : PLACEHOLDER_WRITE;
     acts.push(act('write', { type: 'clientRequest', request: 0, command }, 'writes'));
   }
-  const { way = 'readIndex' } = model;
-  if (bounds.reads && (leads || way === 'any' || (way === 'follower' && volatile.leaderId !== NOBODY))) {
-    acts.push(act('read', { type: 'read', request: 0, way }, 'reads'));
+  const { readMode = 'readIndex' } = model;
+  if (bounds.reads && (leads || readMode === 'any' || (readMode === 'follower' && volatile.leaderId !== NOBODY))) {
+    acts.push(act('read', { type: 'read', request: 0, way: readMode }, 'reads'));
   }
   if (bounds.snapshots && lastApplied > log.base.index && lastApplied <= lastIndex(log)) {
     const data = model.stateAt?.(log, lastApplied) ?? '';

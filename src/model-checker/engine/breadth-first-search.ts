@@ -42,7 +42,7 @@ export class BreadthFirstSearch<Ghost> {
     this.first = first;
     this.recent = new RecentRows(first.length);
     this.admit(first);
-    if (goal.reached?.(space.cluster(first))) this.outcome = { kind: 'found', run: [] };
+    if (goal.matchesState?.(space.cluster(first))) this.outcome = { kind: 'found', run: [] };
     else if (steps === 0) this.outcome = { kind: 'none', exhausted: false };
   }
 
@@ -80,8 +80,8 @@ export class BreadthFirstSearch<Ghost> {
     if (this.hit !== null) return;
     const { space, goal, origin } = this;
     const isNew = space.changes() && this.admit(space.next);
-    const happens = goal.happens !== undefined && space.someEvent(goal.happens);
-    if (happens || goal.is?.(space.taken()) || (isNew && goal.reached?.(space.cluster(space.next))))
+    const matchesEvent = goal.matchesEvent !== undefined && space.someEvent(goal.matchesEvent);
+    if (matchesEvent || goal.matchesStep?.(space.taken()) || (isNew && goal.matchesState?.(space.cluster(space.next))))
       this.hit = origin.slice();
     origin[1]!++;
   };
@@ -116,7 +116,7 @@ export class BreadthFirstSearch<Ghost> {
     return turns.map((turn) => {
       const next = successors(this.space, state)[turn]!;
       state = next.state;
-      return next.taken;
+      return next.step;
     });
   }
 }

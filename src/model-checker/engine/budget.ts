@@ -7,9 +7,9 @@ export interface ActionBudget extends Readonly<Record<BudgetKind, number>> {
   readonly servers: number;
 }
 
-export function initialBudget({ bounds, nodes, newcomers = 0 }: RaftModel<unknown>): ActionBudget {
+export function initialBudget({ bounds, nodes, newServers = 0 }: RaftModel<unknown>): ActionBudget {
   const { writes = Infinity, crashes = Infinity, snapshots = 0, changes = 0, transfers = 0, reads = 0 } = bounds;
-  return { writes, crashes, snapshots, changes, transfers, reads, servers: nodes.length - newcomers };
+  return { writes, crashes, snapshots, changes, transfers, reads, servers: nodes.length - newServers };
 }
 
 /** What is left after an act; null where it is one too many. New servers take the next numbers, without a gap. */

@@ -12,8 +12,8 @@ export interface CommitGhost {
 }
 
 export const commitObserver = (first: CommitGhost): GhostObserver<CommitGhost> => ({
-  first,
-  gistOf: ({ id, before: { server: before }, after: { server: after } }) => {
+  initial: first,
+  eventKey: ({ id, before: { server: before }, after: { server: after } }) => {
     const isElected = after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader';
     return isElected || after.volatile.commitIndex > before.volatile.commitIndex ? id : null;
   },
@@ -29,7 +29,12 @@ export const commitObserver = (first: CommitGhost): GhostObserver<CommitGhost> =
 });
 
 /** For questions that look at the servers alone. */
-export const NO_GHOST: GhostObserver<null> = { first: null, gistOf: () => null, after: () => null, describe: () => {} };
+export const NO_GHOST: GhostObserver<null> = {
+  initial: null,
+  eventKey: () => null,
+  after: () => null,
+  describe: () => {},
+};
 
 /** The first to lead a term stays in the list: Election Safety is about all who ever led it. */
 function led(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {

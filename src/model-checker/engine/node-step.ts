@@ -9,7 +9,7 @@ import type { ModelEvent, ModelNode } from './types.ts';
 export interface NodeStepResult {
   /** The very same node where nothing has changed. */
   readonly after: ModelNode;
-  readonly answer: ModelMessage | undefined;
+  readonly response: ModelMessage | undefined;
 }
 
 /** PS-4: a restart begins with what the disk holds. */
@@ -22,7 +22,7 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
   const down = input.type === 'crash';
   const answer = sent.find((flight) => isResponseTo(flight, input));
   const others = sent.filter((flight) => flight !== answer && !isRepeatedByHeartbeat(flight, server));
-  if (server === was && !down && others.length === 0) return { after: before, answer };
+  if (server === was && !down && others.length === 0) return { after: before, response: answer };
 
   const { persistent, volatile } = server;
   const goesOn =
@@ -33,6 +33,6 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
   const durable = volatile.writes.issued > was.volatile.writes.issued ? persistent : (before.disk ?? was.persistent);
   return {
     after: { server, down, outbox: [...outbox.values()], disk: durable === persistent ? undefined : durable },
-    answer,
+    response: answer,
   };
 }

@@ -15,13 +15,13 @@ export interface ScriptResult<Ghost> {
 }
 
 export interface SuccessorState<Ghost> {
-  readonly taken: ModelStep<Ghost>;
+  readonly step: ModelStep<Ghost>;
   readonly state: StateRow;
 }
 
 export function successors<Ghost>(space: StateSpace<Ghost>, state: StateRow): readonly SuccessorState<Ghost>[] {
   const found: SuccessorState<Ghost>[] = [];
-  space.each(state, () => found.push({ taken: space.taken(), state: space.next.slice() }));
+  space.each(state, () => found.push({ step: space.taken(), state: space.next.slice() }));
   return found;
 }
 
@@ -33,9 +33,9 @@ export function followScript<Ghost>(
   const run: ModelStep<Ghost>[] = [];
   let state = from;
   for (const cue of cues) {
-    const next = successors(space, state).find(({ taken }) => fits(cue, taken.choice));
+    const next = successors(space, state).find(({ step }) => fits(cue, step.choice));
     if (next === undefined) break;
-    run.push(next.taken);
+    run.push(next.step);
     state = next.state;
   }
   return { run, state };
@@ -50,8 +50,11 @@ export function followWholeScript<Ghost>(space: StateSpace<Ghost>, cues: readonl
 }
 
 /** Whether a step shows what is looked for. */
-export const reachesGoal = <Ghost>({ reached, happens, is }: SearchGoal<Ghost>, taken: ModelStep<Ghost>): boolean =>
-  Boolean(reached?.(taken.after) || is?.(taken) || (happens && taken.events.some(happens)));
+export const reachesGoal = <Ghost>(
+  { matchesState, matchesEvent, matchesStep }: SearchGoal<Ghost>,
+  taken: ModelStep<Ghost>,
+): boolean =>
+  Boolean(matchesState?.(taken.after) || matchesStep?.(taken) || (matchesEvent && taken.events.some(matchesEvent)));
 
 /** Whether all that `said` says is so in `whole`. */
 function fits(said: unknown, whole: unknown): boolean {

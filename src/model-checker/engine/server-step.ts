@@ -8,12 +8,12 @@ export interface ServerStepResult {
   readonly server: Server;
   readonly sent: readonly ModelMessage[];
   /** What clients are told. */
-  readonly told: readonly { readonly request: RequestId; readonly answer: Answer }[];
+  readonly clientResponses: readonly { readonly request: RequestId; readonly answer: Answer }[];
 }
 
 export function stepServer(before: Server, input: ModelEvent['input'], options: Options): ServerStepResult {
   const sent: ModelMessage[] = [];
-  const told: ServerStepResult['told'][number][] = [];
+  const told: ServerStepResult['clientResponses'][number][] = [];
   const inputs = input.type === 'crash' ? [] : [input];
   let server = before;
   // The list grows while it is gone through: a step may write, and the disk's report is the next input.
@@ -26,7 +26,7 @@ export function stepServer(before: Server, input: ModelEvent['input'], options: 
       else if (effect.type === 'answer') told.push(effect);
     }
   }
-  return { server, sent, told };
+  return { server, sent, clientResponses: told };
 }
 
 /** Whether the sender's next heartbeat says this again, or something newer. */

@@ -17,7 +17,7 @@ test('the first run that it finds is a shortest one', () => {
   const { run } = runStandaloneSearch({
     start,
     bounds: { term: 2, entries: 0 },
-    is: ({ after }) => after.servers.some(isLeading),
+    matchesStep: ({ after }) => after.servers.some(isLeading),
   });
   expect(runText(run!)).toBe('timeout S1, request S1 S2');
 });
@@ -43,7 +43,7 @@ test.each<[string, Partial<RaftModel<unknown>>]>([
   ],
   ['changes of the members', within({ changes: 1, steps: 6 })],
   ['snapshots and transfers', within({ snapshots: 1, transfers: 1, steps: 6 })],
-  ['reads at a follower', { way: 'follower', ...within({ reads: 1, term: 1 }) }],
+  ['reads at a follower', { readMode: 'follower', ...within({ reads: 1, term: 1 }) }],
 ])('symmetry loses no state with %s', (_, changed) => {
   const model = { ...plain, ...changed };
   const outline = ({ servers }: ModelCluster) =>
@@ -81,9 +81,9 @@ test('a broken rule is the rule of every server in the search', () => {
     after.servers.some(
       (server) => isLeading(server) && after.ghost.leaders[server.persistent.currentTerm] !== server.id,
     );
-  const question = { bounds: { term: 1, entries: 0 }, is: twoLeaders };
-  expect(runStandaloneSearch({ ...question, start }).run).toBeNull();
-  expect(runStandaloneSearch({ ...question, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
+  const query = { bounds: { term: 1, entries: 0 }, matchesStep: twoLeaders };
+  expect(runStandaloneSearch({ ...query, start }).run).toBeNull();
+  expect(runStandaloneSearch({ ...query, start: { servers: 3, unsafe: ['votesTwice'] } }).run).not.toBeNull();
 });
 
 test('what begins in a state that no server can ask from is a mistake, and is told', () => {

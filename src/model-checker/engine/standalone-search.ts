@@ -23,11 +23,11 @@ export interface StandaloneResult {
   readonly states: number;
 }
 
-export function runStandaloneSearch(question: StandaloneQuery): StandaloneResult {
-  const space = new StateSpace(modelOf(question, clusterAfterScript(question)));
-  const exploration = new BreadthFirstSearch(space, question, question.bounds.steps);
-  const outcome = exploration.advance(Infinity);
-  return { run: outcome?.kind === 'found' ? outcome.run : null, states: exploration.states };
+export function runStandaloneSearch(query: StandaloneQuery): StandaloneResult {
+  const space = new StateSpace(modelOf(query, clusterAfterScript(query)));
+  const bfs = new BreadthFirstSearch(space, query, query.bounds.steps);
+  const outcome = bfs.advance(Infinity);
+  return { run: outcome?.kind === 'found' ? outcome.run : null, states: bfs.states };
 }
 
 /** The cluster after what has happened already. No bound holds for that. */
@@ -41,7 +41,7 @@ export function clusterAfterScript({
 }
 
 function modelOf(
-  { start, bounds, named, is, happens }: StandaloneQuery,
+  { start, bounds, named, matchesStep, matchesEvent }: StandaloneQuery,
   { nodes, flights, ghost }: ModelCluster<CommitGhost>,
 ): RaftModel<CommitGhost> {
   const options = initialOptions(start);
@@ -54,6 +54,6 @@ function modelOf(
     observer: commitObserver(ghost),
     named: named ? options.voters : [],
     signsEntries,
-    seesMessages: (is ?? happens) !== undefined,
+    seesMessages: (matchesStep ?? matchesEvent) !== undefined,
   };
 }

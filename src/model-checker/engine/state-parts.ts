@@ -19,7 +19,7 @@ import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 
 export interface NodePart extends ModelNode {
   readonly id: number;
-  offers: EnabledSteps | null;
+  enabled: EnabledSteps | null;
   /** By the number of a message. */
   arrivals: Map<number, NodeTransition> | null;
 }
@@ -47,21 +47,21 @@ export interface BudgetPart {
 export interface NodeTransition extends ModelEvent {
   readonly after: NodePart;
   /** Of its node in a state. */
-  readonly place: number;
-  readonly answer: MessagePart | null;
+  readonly slot: number;
+  readonly response: MessagePart | null;
   /** The number of the first event with the same gist for the observer; -1 where it has none. */
-  readonly gist: number;
+  readonly eventKey: number;
   readonly isWithinBounds: boolean;
 }
 
 /** What can begin at a node. */
 export interface EnabledSteps {
-  readonly acts: readonly EnabledStep[];
+  readonly actions: readonly EnabledStep[];
   /** `heartbeat`: what makes it leave; null where it has left already. */
   readonly requests: readonly { readonly request: MessagePart; readonly heartbeat: NodeTransition | null }[];
 }
 export interface EnabledStep extends EnabledAction {
-  readonly price: string;
+  readonly costKey: string;
   readonly transition: NodeTransition;
 }
 
@@ -76,7 +76,7 @@ export class StateParts<Ghost> {
   private readonly byNumber: (Part<Ghost> | null)[] = [null, null];
   private readonly byKey = new Map<string, Part<Ghost>>();
   private readonly logs = new Map<string, Log>();
-  private readonly gists = new Map<string | number, number>();
+  private readonly eventKeys = new Map<string | number, number>();
   private events = 0;
 
   constructor(model: RaftModel<Ghost>) {
@@ -93,7 +93,7 @@ export class StateParts<Ghost> {
   node({ server: whole, down, disk, outbox }: ModelNode): NodePart {
     const server = this.forget(whole);
     return this.once(nodeShape({ server, down, disk, outbox }), (id) => {
-      return { id, server: this.withKnownLog(server), down, disk, outbox, offers: null, arrivals: null };
+      return { id, server: this.withKnownLog(server), down, disk, outbox, enabled: null, arrivals: null };
     });
   }
 
@@ -121,11 +121,11 @@ export class StateParts<Ghost> {
     return this.once(shape, (id) => ({ id, budget, next: new Map() }));
   }
 
-  offers(node: NodePart): EnabledSteps {
-    if (node.offers !== null) return node.offers;
+  enabledSteps(node: NodePart): EnabledSteps {
+    if (node.enabled !== null) return node.enabled;
     const acts = enabledActions(node, this.model).map((act): EnabledStep => {
       const { choice, input, cost } = act;
-      return { choice, input, cost, price: costKey(act), transition: this.transition(node, input) };
+      return { choice, input, cost, costKey: costKey(act), transition: this.transition(node, input) };
     });
     const beats = !node.down && node.server.volatile.role.name === 'leader';
     const heartbeat = beats ? this.transition(node, HEARTBEAT) : null;
@@ -134,7 +134,7 @@ export class StateParts<Ghost> {
       ...node.outbox.map((flight) => ({ request: this.flight(flight), heartbeat: null })),
       ...repeated.map((flight) => ({ request: this.flight(flight), heartbeat })),
     ];
-    return (node.offers = { acts: acts.filter(({ transition }) => transition.isWithinBounds), requests });
+    return (node.enabled = { actions: acts.filter(({ transition }) => transition.isWithinBounds), requests });
   }
 
   arrival(node: NodePart, { id, input }: MessagePart): NodeTransition {
@@ -145,10 +145,10 @@ export class StateParts<Ghost> {
 
   ghostAfter(id: number, event: NodeTransition): number {
     const { ghost, next } = this.numbered<GhostPart<Ghost>>(id);
-    let after = next.get(event.gist);
+    let after = next.get(event.eventKey);
     if (after === undefined) {
       const changed = this.model.observer.after(ghost, event);
-      next.set(event.gist, (after = changed === ghost ? id : this.ghost(changed).id));
+      next.set(event.eventKey, (after = changed === ghost ? id : this.ghost(changed).id));
       this.bytes += BYTES.memo;
     }
     return after;
@@ -157,10 +157,10 @@ export class StateParts<Ghost> {
   /** 0 where the budget does not allow it. */
   budgetAfter({ id, budget, next }: BudgetPart, offer: EnabledStep): number {
     if (offer.cost === null) return id;
-    let after = next.get(offer.price);
+    let after = next.get(offer.costKey);
     if (after === undefined) {
       const left = spendBudget(budget, offer);
-      next.set(offer.price, (after = left === null ? 0 : this.budget(left).id));
+      next.set(offer.costKey, (after = left === null ? 0 : this.budget(left).id));
     }
     return after;
   }
@@ -169,22 +169,22 @@ export class StateParts<Ghost> {
     const { options, bounds } = this.model;
     const happened = stepNode(before, input, options);
     const after = happened.after === before ? before : this.node(happened.after);
-    const answer = happened.answer === undefined ? null : this.flight(happened.answer);
+    const answer = happened.response === undefined ? null : this.flight(happened.response);
     const id = this.events++;
-    const gist = this.gistOf({ id, input, before, after, answer });
+    const eventKey = this.eventKeyOf({ id, input, before, after, response: answer });
     const { server } = after;
     const { currentTerm, votedFor } = server.persistent;
     const campaigns = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
     const isWithinBounds = (!campaigns || currentTerm <= bounds.term) && isInFirstRound(server);
     this.bytes += BYTES.transition;
-    return { id, input, before, after, place: server.id - 1, answer, gist, isWithinBounds };
+    return { id, input, before, after, slot: server.id - 1, response: answer, eventKey, isWithinBounds };
   }
 
-  private gistOf(event: ModelEvent): number {
-    const gist = this.model.observer.gistOf(event);
-    if (gist === null) return -1;
-    if (!this.gists.has(gist)) this.gists.set(gist, event.id);
-    return this.gists.get(gist)!;
+  private eventKeyOf(event: ModelEvent): number {
+    const eventKey = this.model.observer.eventKey(event);
+    if (eventKey === null) return -1;
+    if (!this.eventKeys.has(eventKey)) this.eventKeys.set(eventKey, event.id);
+    return this.eventKeys.get(eventKey)!;
   }
 
   /** Equal logs are one object: a long one is neither kept nor described again. */

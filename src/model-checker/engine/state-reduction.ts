@@ -10,10 +10,10 @@ export function createStateReducer({
   bounds,
   nodes,
   seesClients,
-  way,
+  readMode,
 }: RaftModel<unknown>): (server: Server) => Server {
   // PV-2 and RI-5 ask who leads. Otherwise that serves redirects alone, and the clients of a search go to a leader.
-  const keepsLeader = options.preVote === true || way === 'follower';
+  const keepsLeader = options.preVote === true || readMode === 'follower';
   // What was sent lately only spares messages that a heartbeat repeats. But it can decide which snapshot sets out (SN-5).
   const keepsSent = Boolean(bounds.snapshots) || nodes.some(({ server }) => server.persistent.log.base.index > 0);
 

@@ -55,7 +55,7 @@ export class StateSpace<Ghost> {
     this.flights = nodes.length + 2;
     const given = [
       ...nodes.map((node) => parts.node(node)),
-      parts.ghost(observer.first),
+      parts.ghost(observer.initial),
       parts.budget(initialBudget(model)),
       ...flights.map((flight) => parts.flight(flight)),
     ];
@@ -127,7 +127,7 @@ export class StateSpace<Ghost> {
   }
 
   private beginAt(node: NodePart, budget: BudgetPart): void {
-    const { acts, requests } = this.parts.offers(node);
+    const { actions, requests } = this.parts.enabledSteps(node);
     for (const { request, heartbeat } of requests) {
       if (!this.takesPart[request.to]) continue;
       this.deliver('request', request, heartbeat, NOWHERE);
@@ -138,7 +138,7 @@ export class StateSpace<Ghost> {
       this.next[room] = request.id;
       this.end();
     }
-    for (const offer of acts) {
+    for (const offer of actions) {
       const left = this.parts.budgetAfter(budget, offer);
       if (left === 0 || (offer.cost === 'transfers' && this.handsToNobody(offer.choice))) continue;
       this.begin(offer.choice, null);
@@ -163,26 +163,26 @@ export class StateSpace<Ghost> {
     const arrival = this.arrivalOf(flight);
     if (arrival === null) return;
     this.happen(arrival);
-    const { answer } = arrival;
-    if (answer === null) return this.end();
-    const heard = this.arrivalOf(answer);
+    const { response } = arrival;
+    if (response === null) return this.end();
+    const heard = this.arrivalOf(response);
     const isTelling = heard === null || this.hear(heard);
     if (isTelling || this.model.avoids !== undefined) this.end('lost');
-    const room = this.roomFor(answer, next);
+    const room = this.roomFor(response, next);
     if (room === NOWHERE) return;
-    next[room] = answer.id;
+    next[room] = response.id;
     this.end('late');
   }
 
   /** Visits the step with its answer, and takes the answer back. Says whether it made a difference. */
   private hear(heard: NodeTransition): boolean {
     const { next } = this;
-    const node = next[heard.place]!;
+    const node = next[heard.slot]!;
     const ghost = next[this.ghost]!;
     this.happen(heard);
     this.end();
-    const isTelling = next[heard.place] !== node || next[this.ghost] !== ghost;
-    next[heard.place] = node;
+    const isTelling = next[heard.slot] !== node || next[this.ghost] !== ghost;
+    next[heard.slot] = node;
     next[this.ghost] = ghost;
     this.count--;
     return isTelling;
@@ -217,8 +217,8 @@ export class StateSpace<Ghost> {
 
   private happen(transition: NodeTransition): void {
     const { next, ghost } = this;
-    next[transition.place] = transition.after.id;
-    if (transition.gist >= 0) next[ghost] = this.parts.ghostAfter(next[ghost]!, transition);
+    next[transition.slot] = transition.after.id;
+    if (transition.eventKey >= 0) next[ghost] = this.parts.ghostAfter(next[ghost]!, transition);
     this.events[this.count++] = transition;
   }
 

@@ -7,12 +7,12 @@ import type { ServerId } from '../../raft/index.ts';
 
 /** Says the same about two servers only if the model is the same with their names exchanged. */
 export function symmetryClasses(model: RaftModel<unknown>): HashShape {
-  const { options, bounds, nodes, named = [], earlier = [], newcomers = 0 } = model;
+  const { options, bounds, nodes, named = [], earlier = [], newServers = 0 } = model;
   const shape = emptyShape();
   addServers(shape, ...options.voters);
   addServers(shape, ...(bounds.among ?? []));
   // New servers come in the order of their numbers.
-  const unborn = nodes.slice(nodes.length - newcomers).map(({ server }) => server.id);
+  const unborn = nodes.slice(nodes.length - newServers).map(({ server }) => server.id);
   for (const id of [...named, ...unborn]) addServers(shape, id);
   // One end of each earlier message keeps its name. Those to whom it has sent the same can still change places.
   for (const id of new Set(earlier.map(askerOf))) addServers(shape, id);

@@ -30,7 +30,7 @@ export interface ModelEvent {
   readonly before: ModelNode;
   readonly after: ModelNode;
   /** To the request that arrives in it. */
-  readonly answer: { readonly flight: ModelMessage } | null;
+  readonly response: { readonly flight: ModelMessage } | null;
 }
 
 /** One choice, its events, and the cluster before and after it. */
@@ -43,9 +43,9 @@ export interface ModelStep<Ghost = unknown> {
 
 /** Keeps the ghost: what a question must remember of a run, and no server does. The less that is, the fewer states. */
 export interface GhostObserver<Ghost> {
-  readonly first: Ghost;
+  readonly initial: Ghost;
   /** Events with the same gist do the same to every ghost; null for one that changes none. Its `id` is always a safe gist. */
-  gistOf(event: ModelEvent): string | number | null;
+  eventKey(event: ModelEvent): string | number | null;
   /** Pure: it is asked once for each ghost and gist. */
   after(ghost: Ghost, event: ModelEvent): Ghost;
   /** Ghosts of one shape count as one. */
@@ -83,7 +83,7 @@ export interface RaftModel<Ghost> {
   /** Sent before the start. Each may arrive at any time, and again: so they take no room in a state. */
   readonly earlier?: readonly ModelMessage[];
   /** So many of the last nodes do not exist until a change of the members names them. */
-  readonly newcomers?: number;
+  readonly newServers?: number;
   /** Servers that the question tells apart. Runs that differ in the names of the others count once. */
   readonly named?: readonly ServerId[];
   /** A term may get two leaders, so an entry must say who made it. */
@@ -93,7 +93,7 @@ export interface RaftModel<Ghost> {
   /** The question sees messages arrive, even those that change nothing. */
   readonly seesMessages?: boolean;
   /** How a client reads. */
-  readonly way?: ReadMode;
+  readonly readMode?: ReadMode;
   /** The question sees what clients are told, so leaders keep who waits. */
   readonly seesClients?: boolean;
   /** The state machine after entry `index`, for a snapshot. */
@@ -104,8 +104,8 @@ export interface RaftModel<Ghost> {
 
 /** What is looked for. `reached` is asked once of each state; `is` of each step, which is some ten times as often. */
 export interface SearchGoal<Ghost> {
-  reached?(cluster: ModelCluster<Ghost>): boolean;
+  matchesState?(cluster: ModelCluster<Ghost>): boolean;
   /** Of each event of a step: cheaper than `is`, where one server is enough to tell. */
-  happens?(event: ModelEvent): boolean;
-  is?(taken: ModelStep<Ghost>): boolean;
+  matchesEvent?(event: ModelEvent): boolean;
+  matchesStep?(taken: ModelStep<Ghost>): boolean;
 }

@@ -50,27 +50,28 @@ function comesTrue(prepared: World, condition: NamedCondition): SearchTarget {
 }
 
 /** The same aim, for the runs in which a condition does not come true. */
-export function avoidCondition(aim: SearchTarget, prepared: World, condition: NamedCondition): SearchTarget {
+export function avoidCondition(target: SearchTarget, prepared: World, condition: NamedCondition): SearchTarget {
   const avoided = comesTrue(prepared, condition);
   return {
-    ...aim,
-    avoids: (taken) => reachesGoal(avoided.goal, taken) || aim.avoids?.(taken) === true,
-    named: [...(aim.named ?? []), ...(avoided.named ?? [])],
-    seesCrashes: Boolean(aim.seesCrashes || avoided.seesCrashes),
-    seesClients: Boolean(aim.seesClients || avoided.seesClients),
+    ...target,
+    avoids: (taken) => reachesGoal(avoided.goal, taken) || target.avoids?.(taken) === true,
+    named: [...(target.named ?? []), ...(avoided.named ?? [])],
+    seesCrashes: Boolean(target.seesCrashes || avoided.seesCrashes),
+    seesClients: Boolean(target.seesClients || avoided.seesClients),
   };
 }
 
 function goalOf(prepared: World, { name, args }: NamedCondition): SearchGoal<unknown> {
   if (SUPPORTED_CONDITIONS[name] === 'clients') {
-    const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, prepared.options).told;
-    return { happens: once((event) => toldIn(event).some(({ answer }) => answer.status === 'applied')) };
+    const toldIn = ({ before, input }: ModelEvent) =>
+      stepServer(before.server, input, prepared.options).clientResponses;
+    return { matchesEvent: once((event) => toldIn(event).some(({ answer }) => answer.status === 'applied')) };
   }
   const world = createProxyWorld(prepared);
   const ghost = world.ghost!;
   const { holds } = findCondition(name)!;
   if (SUPPORTED_CONDITIONS[name] !== 'cluster')
-    return { happens: once((event) => holds(world, replayEvent(world, ghost, event), args)) };
+    return { matchesEvent: once((event) => holds(world, replayEvent(world, ghost, event), args)) };
 
   const retaken = once((event): SimEvent | null => {
     const simulated = replayEvent(world, ghost, event);
@@ -84,7 +85,7 @@ function goalOf(prepared: World, { name, args }: NamedCondition): SearchGoal<unk
       return simulated !== null && holds(withServers(world, nodes), simulated, args);
     });
   };
-  return { is };
+  return { matchesStep: is };
 }
 
 function once<Answer>(ask: (event: ModelEvent) => Answer): (event: ModelEvent) => Answer {

@@ -24,7 +24,12 @@ export function winsTarget(
   }
   const hasOtherWin = ({ events }: ModelStep): boolean =>
     events.some((event) => isElection(event) && !isAskedWin(event));
-  return { observer: NO_GHOST, named: [server], goal: { happens: isAskedWin }, ...(next && { avoids: hasOtherWin }) };
+  return {
+    observer: NO_GHOST,
+    named: [server],
+    goal: { matchesEvent: isAskedWin },
+    ...(next && { avoids: hasOtherWin }),
+  };
 }
 
 export function votesTarget({ server, candidate, term }: VoteQuery): SearchTarget<null> {
@@ -32,5 +37,5 @@ export function votesTarget({ server, candidate, term }: VoteQuery): SearchTarge
     const voter = servers[server - 1]?.persistent;
     return voter?.votedFor === candidate && (term === undefined || voter.currentTerm === term);
   };
-  return { observer: NO_GHOST, named: [server, candidate], goal: { reached: hasVoted } };
+  return { observer: NO_GHOST, named: [server, candidate], goal: { matchesState: hasVoted } };
 }

@@ -16,7 +16,7 @@ export function entryLost(world: World, { index, term }: EntryQuery): SearchTarg
   // A snapshot does not show what it covers.
   const covering = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
   const isReplaced = covering.some((log) => !sameEntry(entryHeldAt(world, log, index) ?? entry, entry));
-  return { observer: NO_GHOST, goal: { reached: ({ servers }) => isReplaced || isLost(entry, servers) } };
+  return { observer: NO_GHOST, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
 }
 
 /** With a rule off, this includes an uncommitted entry that a commitIndex covered: a client may have seen it succeed. */
@@ -24,7 +24,7 @@ export function committedLost(world: World): SearchTarget<SafetyGhost> {
   return {
     observer: safetyObserver(world, [], ['ledger']),
     goal: {
-      reached({ servers, ghost: { ghost } }) {
+      matchesState({ servers, ghost: { ghost } }) {
         const { items, length } = ghost.ledger;
         for (let i = length - 1; i >= 0; i--) {
           const { entry } = items[i]!;
@@ -38,9 +38,9 @@ export function committedLost(world: World): SearchTarget<SafetyGhost> {
   };
 }
 
-export function entryOverwritten(world: World, question: EntryQuery): SearchTarget<null> {
-  const entry = existingEntry(world, question.index, question.term);
-  return eventAt(question, (event) => overwrites(event, entry));
+export function entryOverwritten(world: World, query: EntryQuery): SearchTarget<null> {
+  const entry = existingEntry(world, query.index, query.term);
+  return eventAt(query, (event) => overwrites(event, entry));
 }
 
 export function committedOverwritten(world: World): SearchTarget<SafetyGhost> {
@@ -50,7 +50,7 @@ export function committedOverwritten(world: World): SearchTarget<SafetyGhost> {
         event.before.server.persistent.log !== event.after.server.persistent.log &&
         toArray(before.ghost.ghost.ledger).some(({ entry }) => overwrites(event, entry)),
     );
-  return { observer: safetyObserver(world, [], ['ledger']), goal: { is } };
+  return { observer: safetyObserver(world, [], ['ledger']), goal: { matchesStep: is } };
 }
 
 const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean =>
@@ -58,11 +58,11 @@ const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean
   holdsEntry(before.server.persistent.log, entry) &&
   !holdsEntry(after.server.persistent.log, entry);
 
-export function entryCommitted(world: World, question: EntryQuery): SearchTarget {
-  const { index, server } = question;
-  const isEntry = matcherFor(world, question);
+export function entryCommitted(world: World, query: EntryQuery): SearchTarget {
+  const { index, server } = query;
+  const isEntry = matcherFor(world, query);
   if (server !== undefined) {
-    return eventAt(question, ({ before: { server: before }, after: { server: after } }) => {
+    return eventAt(query, ({ before: { server: before }, after: { server: after } }) => {
       // A leader that commits its own removal steps down in the same event.
       const asLeader =
         isLeading(after) || (isLeading(before) && before.persistent.currentTerm === after.persistent.currentTerm);
@@ -73,7 +73,7 @@ export function entryCommitted(world: World, question: EntryQuery): SearchTarget
   const committed: SearchTarget<SafetyGhost> = {
     observer: safetyObserver(world, [], ['ledger']),
     goal: {
-      reached({ ghost: { ghost } }) {
+      matchesState({ ghost: { ghost } }) {
         const entry = itemAt(ghost.ledger, index - 1)?.entry;
         return isEntry(entry) && isCommitted({ ...world, ghost }, entry!);
       },
@@ -82,9 +82,9 @@ export function entryCommitted(world: World, question: EntryQuery): SearchTarget
   return committed;
 }
 
-export function entryApplied(world: World, question: EntryQuery): SearchTarget<null> {
-  const { index, server: asked } = question;
-  const isEntry = matcherFor(world, question);
+export function entryApplied(world: World, query: EntryQuery): SearchTarget<null> {
+  const { index, server: asked } = query;
+  const isEntry = matcherFor(world, query);
   const hasApplied = ({ id, status, server: { persistent, volatile } }: World['nodes'][number]): boolean =>
     (asked ?? id) === id &&
     status === 'up' &&
@@ -92,7 +92,7 @@ export function entryApplied(world: World, question: EntryQuery): SearchTarget<n
     isEntry(entryHeldAt(world, persistent.log, index));
   if (world.nodes.some(hasApplied)) return ALREADY_TRUE;
   return eventAt(
-    question,
+    query,
     ({ before: { server: before }, after: { server: after } }) =>
       before.volatile.lastApplied < index &&
       after.volatile.lastApplied >= index &&
@@ -101,9 +101,9 @@ export function entryApplied(world: World, question: EntryQuery): SearchTarget<n
 }
 
 /** Looks for an event at the server that the question names, or at any server if it names none. */
-function eventAt({ server }: EntryQuery, happens: (event: ModelEvent) => boolean): SearchTarget<null> {
-  if (server === undefined) return { observer: NO_GHOST, goal: { happens } };
-  const goal = { happens: (event: ModelEvent) => event.after.server.id === server && happens(event) };
+function eventAt({ server }: EntryQuery, matchesEvent: (event: ModelEvent) => boolean): SearchTarget<null> {
+  if (server === undefined) return { observer: NO_GHOST, goal: { matchesEvent } };
+  const goal = { matchesEvent: (event: ModelEvent) => event.after.server.id === server && matchesEvent(event) };
   return { observer: NO_GHOST, named: [server], goal };
 }
 

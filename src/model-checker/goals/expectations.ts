@@ -47,7 +47,7 @@ export function expectationTarget(
 
   return {
     observer: safetyObserver(prepared, [...holds, ...breaks], memory),
-    goal: { reached: (cluster) => isSo(cluster) !== not },
+    goal: { matchesState: (cluster) => isSo(cluster) !== not },
     named,
     seesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in others),
   };

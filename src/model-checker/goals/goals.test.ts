@@ -28,7 +28,7 @@ const withCommittedEntry = (): World =>
 function parse(text: string): ModelCheckQuery {
   const read = parseQuery(text);
   if (!read.ok) throw new Error(read.problem);
-  return read.question;
+  return read.query;
 }
 
 function open(world: World, text: string): ModelCheck {
@@ -39,7 +39,7 @@ function open(world: World, text: string): ModelCheck {
 
 const endOf = (world: World, text: string): World => replayFromStart(findRun(world, parse(text)));
 const can = (world: World, text: string, bounds: Partial<ModelCheckBounds> = {}): boolean =>
-  checkQuery(world, parse(text), { steps: 7, ...bounds }).ending?.kind === 'found';
+  checkQuery(world, parse(text), { steps: 7, ...bounds }).result?.kind === 'found';
 const committedTerms = ({ ghost }: World): number[] => toArray(ghost!.ledger).map(({ entry }) => entry.term);
 
 describe('entries', () => {
@@ -138,8 +138,8 @@ test.each([
   ['S3 vote for S1', 'Can S3 vote for S1?', 'keeps S3 from voting for S1', FIGURE_8],
   ['S1 be leader', 'Can S1 still win an election?', 'Only a new election counts', withCommittedEntry()],
 ])('restates “%s” as “%s”', (text, restated, note, world) => {
-  const { question, notes } = open(world, text);
-  expect([queryText(question), notes]).toEqual([restated, [expect.stringContaining(note)]]);
+  const { query, notes } = open(world, text);
+  expect([queryText(query), notes]).toEqual([restated, [expect.stringContaining(note)]]);
 });
 
 test.each(['S3 win if S4 is down', 'S1 vote for S4', 'S4 vote for S1', 'S4 commit entry 2', 'S4 apply entry 9'])(

@@ -27,26 +27,24 @@ import { staleReadTarget } from './stale-read.ts';
 import { type SafetyGhost, safetyObserver } from './safety-observer.ts';
 
 /** Takes a question from `resolveQuestion`. Throws `Unaskable`. */
-export function targetForQuery(world: World, question: ModelCheckQuery, bounds: ModelCheckBounds): SearchTarget {
-  const reason = whyUnsupported(question);
+export function targetForQuery(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): SearchTarget {
+  const reason = whyUnsupported(query);
   if (reason !== null) throw new UnsupportedQueryError(reason);
-  const aim = aimAt(world, question, bounds);
-  const limited = question.down === undefined ? aim : keepingDown(aim, world, question.down, bounds);
-  return question.without === undefined
-    ? limited
-    : avoidCondition(limited, world, valid(world, question.without, bounds));
+  const target = aimAt(world, query, bounds);
+  const limited = query.down === undefined ? target : keepingDown(target, world, query.down, bounds);
+  return query.without === undefined ? limited : avoidCondition(limited, world, valid(world, query.without, bounds));
 }
 
 /** The servers have already crashed. Taking no part in the search keeps them from restarting. */
 function keepingDown(
-  aim: SearchTarget,
+  target: SearchTarget,
   { nodes }: World,
   down: readonly ServerId[],
   bounds: ModelCheckBounds,
 ): SearchTarget {
   const all = Array.from({ length: nodes.length + newServersWithin(bounds) }, (_, i) => i + 1);
-  const among = (aim.narrows?.among ?? all).filter((id) => !down.includes(id));
-  return { ...aim, narrows: { ...aim.narrows, among } };
+  const among = (target.extraBounds?.among ?? all).filter((id) => !down.includes(id));
+  return { ...target, extraBounds: { ...target.extraBounds, among } };
 }
 
 function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
@@ -92,18 +90,18 @@ function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): Searc
 
 function claimed({ options: { voters } }: World, claim: Claim): SearchTarget {
   const { entries = Infinity, among = voters } = claim.bounds;
-  const assumes = [];
+  const assumptions = [];
   if (entries > 0 && entries < Infinity)
-    assumes.push(`No write makes a log longer than ${pluralize(entries, 'entry', 'entries')}.`);
-  if (among !== voters) assumes.push(`Only ${serverNames(among)} take part.`);
+    assumptions.push(`No write makes a log longer than ${pluralize(entries, 'entry', 'entries')}.`);
+  if (among !== voters) assumptions.push(`Only ${serverNames(among)} take part.`);
   const observer = commitObserver(clusterAfterScript(claim).ghost);
   return {
     observer,
     goal: claim,
     named: claim.named ? voters : [],
     seesMessages: true,
-    narrows: { entries, among },
-    assumes,
+    extraBounds: { entries, among },
+    assumptions,
   };
 }
 
@@ -111,7 +109,10 @@ function breaks(world: World, property: CheckId | 'any'): SearchTarget<SafetyGho
   // The commit rule fails no later than State Machine Safety does, and it needs no record of the applied entries.
   const properties =
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
-  return { observer: safetyObserver(world, properties), goal: { reached: ({ ghost }) => ghost.broken.length > 0 } };
+  return {
+    observer: safetyObserver(world, properties),
+    goal: { matchesState: ({ ghost }) => ghost.broken.length > 0 },
+  };
 }
 
 function valid(world: World, given: NamedCondition, bounds: ModelCheckBounds): NamedCondition {

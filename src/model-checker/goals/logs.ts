@@ -23,18 +23,18 @@ export function logsTarget(
       'A snapshot does not show the terms of its entries. Ask for whole logs in a run without snapshots.',
     );
   }
-  const reached = ({ servers }: ModelCluster) =>
+  const matchesState = ({ servers }: ModelCluster) =>
     logs.every(
       (terms, i) => servers[i]!.persistent.log.length === terms.length && begins(servers[i]!.persistent.log, terms),
     );
-  const aim = { observer: NO_GHOST, named: nodes.map(({ id }) => id), goal: { reached } };
+  const target = { observer: NO_GHOST, named: nodes.map(({ id }) => id), goal: { matchesState } };
 
   // Where each entry takes a write and none is to spare, a run that writes any other entry cannot get there.
   const isByWrites =
     !options.noop && !astray && changes === 0 && nodes.every(({ durable }) => durable.log.length === 0);
   const wastes = ({ choice, after }: ModelStep) =>
     choice.do === 'write' && !logs.some((terms) => begins(after.servers[choice.server - 1]!.persistent.log, terms));
-  return isByWrites && writes <= countDistinctEntries(logs) ? { ...aim, avoids: wastes } : aim;
+  return isByWrites && writes <= countDistinctEntries(logs) ? { ...target, avoids: wastes } : target;
 }
 
 /** Whether `terms` begin with the whole log. */

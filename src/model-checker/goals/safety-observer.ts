@@ -54,8 +54,8 @@ export function safetyObserver(
   const terms = prepared.nodes.map(({ durable }) => durable.currentTerm);
   const firstTerm = prepared.astray ? 0 : Math.min(...terms);
   return {
-    first: { ghost: world.ghost!, broken: brokenNow([]) },
-    gistOf: (event) => (keeps.size + properties.length === 0 ? null : gistOf(event, prepared)),
+    initial: { ghost: world.ghost!, broken: brokenNow([]) },
+    eventKey: (event) => (keeps.size + properties.length === 0 ? null : eventKey(event, prepared)),
     after({ ghost, broken }, event) {
       replayEvent(world, ghost, event, keeps.has('applied'));
       return { ghost: world.ghost!, broken: brokenNow(broken) };
@@ -81,11 +81,11 @@ export function safetyObserver(
 const comparesStates = ({ facts }: Violation): boolean => facts['snapshot'] !== undefined;
 
 /** All of an event that the checks look at. An acknowledgement counts even where it changes nothing at its sender. */
-function gistOf(
-  { id, input, before: { server: before }, after: { server: after }, answer }: ModelEvent,
+function eventKey(
+  { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
   start: World,
 ): string | number | null {
-  const { to, message } = answer?.flight ?? {};
+  const { to, message } = response?.flight ?? {};
   const matchIndex = message?.type === 'AppendEntriesResponse' ? message.matchIndex : 0;
   const acknowledges = matchIndex > start.ghost!.ledger.length;
   const isPublic =

@@ -21,7 +21,7 @@ export function staleReadTarget(world: World, way: ReadMode): SearchTarget<Readi
   if (world.options.monotonicReads === true && world.clients.all.length === MAX_CLIENTS) {
     throw new UnsupportedQueryError(`The search reads as a new client, and this run has all ${MAX_CLIENTS} already.`);
   }
-  const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, world.options).told;
+  const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, world.options).clientResponses;
 
   function after({ write, read }: Reading, event: ModelEvent): Reading {
     const { log } = event.after.server.persistent;
@@ -39,15 +39,15 @@ export function staleReadTarget(world: World, way: ReadMode): SearchTarget<Readi
   }
 
   return {
-    way,
+    readMode: way,
     seesClients: true,
     observer: {
-      first: { write: lastAnswered(world), read: 'toCome' },
-      gistOf: (event) => (event.input.type === 'read' || toldIn(event).length > 0 ? event.id : null),
+      initial: { write: lastAnswered(world), read: 'toCome' },
+      eventKey: (event) => (event.input.type === 'read' || toldIn(event).length > 0 ? event.id : null),
       after,
       describe: (shape, { write, read }) => addValue(shape, write.index, write.term, read),
     },
-    goal: { reached: ({ ghost }) => ghost.read === 'stale' },
+    goal: { matchesState: ({ ghost }) => ghost.read === 'stale' },
   };
 }
 

@@ -18,5 +18,5 @@ export function problemForLogs(logs: readonly PlannedLog[]): ModelCheckProblem {
   const bounds = boundsForLogs(logs);
   // With one entry a message more logs can come about, by longer runs.
   const batches = planLogs(logs, bounds.term, false) === null ? { maxEntries: 1 } : {};
-  return { run: runFrom({ servers: logs.length, ...batches }), question: { kind: 'logs', logs }, bounds };
+  return { run: runFrom({ servers: logs.length, ...batches }), query: { kind: 'logs', logs }, bounds };
 }

@@ -6,12 +6,12 @@ import { parseQuery } from './query-parser.ts';
 
 function restated(text: string): string | null {
   const read = parseQuery(text);
-  return read.ok ? queryText(read.question) : null;
+  return read.ok ? queryText(read.query) : null;
 }
 
 function rejection(text: string): { readonly problem: string; readonly suggestions?: readonly string[] } {
   const read = parseQuery(text);
-  if (read.ok) throw new Error(`Accepted as: ${queryText(read.question)}`);
+  if (read.ok) throw new Error(`Accepted as: ${queryText(read.query)}`);
   return read;
 }
 
@@ -75,8 +75,8 @@ const WORDINGS: Readonly<Record<string, readonly string[]>> = {
   'Can {"leader":"S3"} fail before S2 crashes?': ['not {"leader": "S3"} before S2 crashes'],
 };
 
-describe.each(Object.entries(WORDINGS))('%s', (question, wordings) => {
-  test.each([question, ...wordings])('is how %j is understood', (text) => expect(restated(text)).toBe(question));
+describe.each(Object.entries(WORDINGS))('%s', (query, wordings) => {
+  test.each([query, ...wordings])('is how %j is understood', (text) => expect(restated(text)).toBe(query));
 });
 
 test.each([0, 2])('accepts the sentence of every condition (server %i)', (server) => {

@@ -7,7 +7,7 @@ import { normalize } from './normalization.ts';
 import { suggestionsFor } from './suggestions.ts';
 
 type Read =
-  | { readonly ok: true; readonly question: ModelCheckQuery }
+  | { readonly ok: true; readonly query: ModelCheckQuery }
   | { readonly ok: false; readonly problem: string; readonly suggestions?: readonly string[] };
 
 const MAX_LENGTH = 10_000;
@@ -40,8 +40,8 @@ export function parseQuery(typed: string): Read {
   if (typed.length > MAX_LENGTH) return { ok: false, problem: `A question has ${MAX_LENGTH} characters at most.` };
   if (typed.includes('{')) return readExpectation(typed);
   const normalized = normalize(typed);
-  const question = matchQuery(normalized);
-  if (question !== null) return { ok: true, question };
+  const query = matchQuery(normalized);
+  if (query !== null) return { ok: true, query };
   const hint = HINTS.find(([pattern]) => pattern.test(normalized))?.[1];
   const problem = hint === undefined ? rejection(typed) : `${rejection(typed)} ${hint}`;
   return { ok: false, problem, suggestions: suggestionsFor(normalized) };
@@ -67,8 +67,8 @@ function readExpectation(typed: string): Read {
     if (/^\{ \}(?: come true| holds?)?$/.test(main)) return { kind: 'expect', expect, not: false };
     return /^(?:not \{ \}|\{ \} fails?)$/.test(main) ? { kind: 'expect', expect, not: true } : null;
   }
-  const question = matchQuery(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
-  if (question !== null) return { ok: true, question };
+  const query = matchQuery(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
+  if (query !== null) return { ok: true, query };
   const forms = ['{...}', 'not {...}', '{...} before S1 crashes'].map((form) => `“${form}”`);
   return { ok: false, problem: `${rejection(typed)} Ask about one expectation, as in ${formatList(forms, 'or')}.` };
 }

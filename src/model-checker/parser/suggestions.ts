@@ -43,8 +43,8 @@ export function suggestionsFor(normalized: string): readonly string[] {
   return [...new Set(questions.map(queryText))].slice(0, MAX_SUGGESTIONS);
 }
 
-const isSupported = (question: ModelCheckQuery | null): question is ModelCheckQuery =>
-  question !== null && whyUnsupported(question) === null;
+const isSupported = (query: ModelCheckQuery | null): query is ModelCheckQuery =>
+  query !== null && whyUnsupported(query) === null;
 
 /** The questions that remain when the spelling is corrected and as few adjacent words as possible are left out. */
 function closeQuestions(words: readonly string[]): readonly ModelCheckQuery[] {
@@ -88,18 +88,18 @@ function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
     ...conditionsWith({ server, number }).map((condition): ModelCheckQuery => ({ kind: 'condition', condition })),
   ];
   const typed = new Set(words.filter((word) => word.length > 3 || /\d/.test(word)).map(stem));
-  const shared = (question: ModelCheckQuery): number =>
+  const shared = (query: ModelCheckQuery): number =>
     new Set(
-      normalize(queryText(question))
+      normalize(queryText(query))
         .split(' ')
         .map(stem)
         .filter((word) => typed.has(word)),
     ).size;
   return examples
     .filter(isSupported)
-    .map((question) => ({ question, shared: shared(question) }))
+    .map((query) => ({ query, shared: shared(query) }))
     .sort((a, b) => b.shared - a.shared)
-    .map(({ question }) => question);
+    .map(({ query }) => query);
 }
 
 const stem = (word: string): string => word.slice(0, 4);

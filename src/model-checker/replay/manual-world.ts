@@ -24,7 +24,7 @@ export interface PreparedWorld {
   /** How many commands its run had before. */
   readonly commandsBefore: number;
   /** What that has taken for granted, a sentence each. */
-  readonly assumes: readonly string[];
+  readonly assumptions: readonly string[];
 }
 
 /** The moment after the last command of a run, when all its servers have started. */
@@ -49,35 +49,36 @@ export function applyManualCommand(world: World, name: CommandName, args: Comman
 export function prepareWorld(present: World, down: readonly ServerId[] = []): PreparedWorld {
   const world = forkWorld(present);
   world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
-  const assumes: string[] = [];
+  const assumptions: string[] = [];
   if (world.manual) advanceTo(world, world.now);
   else applyManualCommand(world, 'setClock', { clock: 'manual' });
   // A cut needs no word: the search may lose any message.
   if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll');
-  if (!world.options.noop) assumes.push('A new leader appends no no-op.');
+  if (!world.options.noop) assumptions.push('A new leader appends no no-op.');
   if (world.dials.compactAfter > 0) {
     applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
-    assumes.push('Servers take no snapshots but those that the bounds allow.');
+    assumptions.push('Servers take no snapshots but those that the bounds allow.');
   }
   if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {
     if (world.dials.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
     for (const node of world.nodes)
       while (node.writes.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
-    assumes.push('Disks finish their writes first, and write at once from then on.');
+    assumptions.push('Disks finish their writes first, and write at once from then on.');
   }
   const paused = world.nodes.filter(({ status }) => status === 'paused');
   const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
   for (const { id } of paused) applyManualCommand(world, 'resume', { server: id });
-  if (behind.length > 0) assumes.push(`What has waited at ${serverNames(behind)} during the pause is handled first.`);
+  if (behind.length > 0)
+    assumptions.push(`What has waited at ${serverNames(behind)} during the pause is handled first.`);
   for (const server of down)
     if (nodeOf(world, server).status !== 'down') applyManualCommand(world, 'crash', { server });
   if (world.options.sessions === true) {
     applyManualCommand(world, 'setOption', { option: 'sessions', state: 'off' });
-    assumes.push('Clients write without sessions.');
+    assumptions.push('Clients write without sessions.');
   }
   const isReading = world.nodes.some(({ status, server }) => status === 'up' && server.volatile.reads !== undefined);
   if (isReading || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
-    assumes.push('Reads and messages of clients that are under way now are lost.');
+    assumptions.push('Reads and messages of clients that are under way now are lost.');
   }
-  return { world, commandsBefore: present.nextCommand, assumes };
+  return { world, commandsBefore: present.nextCommand, assumptions };
 }

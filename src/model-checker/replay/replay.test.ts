@@ -32,13 +32,13 @@ function someWorld(seed: number, dice: RandomSource): World {
 function someRun(space: StateSpace<unknown>, dice: RandomSource): readonly ModelStep<SafetyGhost>[] {
   const run: ModelStep<SafetyGhost>[] = [];
   for (let state = space.first; run.length < 40 && !run.at(-1)?.after.ghost.broken.length;) {
-    const all = successors(space, state).filter(({ taken }) => taken.after !== taken.before);
-    const kinds = [...new Set(all.map(({ taken }) => taken.choice.do))];
+    const all = successors(space, state).filter(({ step }) => step.after !== step.before);
+    const kinds = [...new Set(all.map(({ step }) => step.choice.do))];
     if (kinds.length === 0) break;
     const kind = dice(1) === 0 && kinds.includes('request') ? 'request' : kinds[dice(kinds.length - 1)];
-    const some = all.filter(({ taken }) => taken.choice.do === kind);
+    const some = all.filter(({ step }) => step.choice.do === kind);
     const next = some[dice(some.length - 1)]!;
-    run.push(next.taken as ModelStep<SafetyGhost>);
+    run.push(next.step as ModelStep<SafetyGhost>);
     state = next.state;
   }
   return run;
@@ -53,13 +53,13 @@ test.each(Array.from({ length: cases(30) }, (_, i) => i + 1))('life %i', (seed) 
   const bounds = { steps: Infinity, term: Infinity, writes: 5, crashes: 3, ...extras };
   const properties = CHECKS.map(({ id }) => id);
   const way = (['any', 'readIndex', 'follower'] as const)[dice(2)]!;
-  const aim = { observer: safetyObserver(prepared.world, properties), goal: {}, seesCrashes: dice(1) === 0, way };
-  const run = someRun(new StateSpace(modelFromWorld(prepared.world, bounds, aim)), dice);
+  const target = { observer: safetyObserver(prepared.world, properties), goal: {}, seesCrashes: dice(1) === 0, way };
+  const run = someRun(new StateSpace(modelFromWorld(prepared.world, bounds, target)), dice);
 
   // `replay` compares the servers after every event.
   const violations = toArray(replayFromStart(replaySteps(prepared, run)).violations);
   const broken = properties.filter((id) => violations.some(({ check }) => check === id));
-  expect((run.at(-1)?.after.ghost ?? aim.observer.first).broken).toEqual(broken);
+  expect((run.at(-1)?.after.ghost ?? target.observer.initial).broken).toEqual(broken);
   expect(stateHash(present)).toBe(before);
 });
 

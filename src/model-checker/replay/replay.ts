@@ -68,12 +68,12 @@ const isNeedless = ({ input, before, after }: ModelEvent, { choice }: ModelStep,
 
 function play(world: World, post: MessageMap, event: ModelEvent, later: readonly MessageUse[]): SimEvent {
   const { input, before, after } = event;
-  const { sent, told } = stepServer(before.server, input, world.options);
+  const { sent, clientResponses } = stepServer(before.server, input, world.options);
   const played = commandFor(world, post, event, later);
   post.note(played, sent);
   const [found, simulated] = [after.server, nodeOf(world, after.server.id).server].map(outline);
   if (found !== simulated) throw new Error(`The search comes to ${found}, and the simulator to ${simulated}.`);
-  const reads = told.some(({ answer }) => answer.status === 'read');
+  const reads = clientResponses.some(({ answer }) => answer.status === 'read');
   for (const { id, sentBy, body } of world.held.slice()) {
     const status = sentBy === played.id && body.type === 'ClientAnswer' ? body.answer.status : null;
     if (status === 'applied' || (status === 'read' && reads)) applyManualCommand(world, 'deliver', { message: id });

@@ -5,7 +5,7 @@ import type { NextOutcome } from '../types.ts';
 
 export interface ServerDifference {
   readonly about: NextOutcome['about'];
-  readonly does: string;
+  readonly description: string;
 }
 
 export const entriesText = (first: Index, last: Index): string =>
@@ -14,7 +14,7 @@ export const entriesText = (first: Index, last: Index): string =>
 /** The most telling first. */
 export function serverDifferences(before: Server, after: Server): readonly ServerDifference[] {
   const found: ServerDifference[] = [];
-  const add = (about: ServerDifference['about'], does: string) => found.push({ about, does });
+  const add = (about: ServerDifference['about'], does: string) => found.push({ about, description: does });
   const { currentTerm, votedFor, log } = after.persistent;
   const { commitIndex } = after.volatile;
   const [was, is] = [before.volatile.role.name, after.volatile.role.name];

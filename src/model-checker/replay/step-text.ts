@@ -10,7 +10,7 @@ import type { DescribedStep } from '../types.ts';
 
 export const describeStep = (taken: ModelStep, options: Options): DescribedStep => ({
   choice: taken.choice,
-  says: sentenceOf(taken, options),
+  description: sentenceOf(taken, options),
 });
 
 function sentenceOf({ choice, events }: ModelStep, options: Options): string {
@@ -93,9 +93,9 @@ function reception(arrival: ModelEvent, late: string | null, flight: ModelMessag
 }
 
 function effectOf({ before, after, input }: ModelEvent, options: Options): string | undefined {
-  if (stepServer(before.server, input, options).told.some(({ answer }) => answer.status === 'read'))
+  if (stepServer(before.server, input, options).clientResponses.some(({ answer }) => answer.status === 'read'))
     return 'answers the read';
-  return serverDifferences(before.server, after.server)[0]?.does;
+  return serverDifferences(before.server, after.server)[0]?.description;
 }
 
 const sortOf = ({ from, to, message }: ModelMessage) => ({ from, to, kind: messageKind({ body: message }) });

@@ -11,18 +11,18 @@ import {
 /** Searches to the end, within the usual bounds unless said. Throws what is refused. */
 export function checkQuery(
   world: World,
-  question: ModelCheckQuery,
+  query: ModelCheckQuery,
   bounds: Partial<ModelCheckBounds> = {},
 ): ModelCheckProgress {
-  const opened = startModelCheck(world, question, { ...defaultBoundsFor(world, question), ...bounds });
+  const opened = startModelCheck(world, query, { ...defaultBoundsFor(world, query), ...bounds });
   if (!opened.ok) throw new Error(opened.problem);
   return opened.search.advance(Infinity);
 }
 
-export function findRun(world: World, question: ModelCheckQuery, bounds: Partial<ModelCheckBounds> = {}): WitnessRun {
-  const { ending } = checkQuery(world, question, bounds);
-  if (ending?.kind !== 'found') throw new Error(`No run was found: ${JSON.stringify(ending)}`);
-  return ending.found;
+export function findRun(world: World, query: ModelCheckQuery, bounds: Partial<ModelCheckBounds> = {}): WitnessRun {
+  const { result } = checkQuery(world, query, bounds);
+  if (result?.kind !== 'found') throw new Error(`No run was found: ${JSON.stringify(result)}`);
+  return result.witness;
 }
 
 /** Lives the run from its beginning, as whoever opens its link does. `watch` sees the events of the last step. */

@@ -51,7 +51,7 @@ test('all who can win now may have an entry that a later leader lacks', () => {
     // S1 repairs the logs of S2 and S3 by one entry: they end in term 2 then, and can vote for S5.
     after: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
     bounds: { term: 7, entries: 4, steps: 1 },
-    is: ({ after }) => after.ghost.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
+    matchesStep: ({ after }) => after.ghost.leaders.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,
     named: true,
   });
   expect(run).not.toBeNull();
@@ -66,7 +66,7 @@ function exhaustively(logs: readonly string[], entries: readonly { index: number
   runStandaloneSearch({
     start: { servers: logs.length, logs, maxEntries: 1 },
     bounds: { term: latest + 1, entries: 3 },
-    is: (taken) => {
+    matchesStep: (taken) => {
       const { servers, ghost } = taken.after;
       for (const [i, { index, term }] of entries.entries()) {
         if (!servers.some(({ persistent }) => isIn(persistent.log, index, term))) gone.add(i);
@@ -117,7 +117,7 @@ test('exactly those who are said to win are elected first in some run', () => {
     runStandaloneSearch({
       start: { servers: 5, logs },
       bounds: { term, entries: 0, among, steps: 4 },
-      is: (taken) => (note(taken.after.ghost.leaders), false),
+      matchesStep: (taken) => (note(taken.after.ghost.leaders), false),
       named: true,
     });
     expect([...first].sort()).toEqual(winners);

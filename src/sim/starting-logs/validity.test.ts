@@ -71,7 +71,7 @@ test.each([
     reached.add(nameOf(servers));
     return false;
   };
-  runStandaloneSearch({ start: { servers: 3, maxEntries: 1 }, bounds, reached: note });
+  runStandaloneSearch({ start: { servers: 3, maxEntries: 1 }, bounds, matchesState: note });
 
   const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.entries);
   const ones = logs.flatMap((log) => Array.from({ length: bounds.term + 1 }, (_, term) => ({ log, term })));

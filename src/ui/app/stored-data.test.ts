@@ -41,7 +41,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     const { progress } = state();
     expect(progress).toEqual(JSON.parse(text));
     const steps = lessons.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`));
-    const questions = quiz.flatMap(({ id, forms }) => forms.map((_, i) => `${id}/${i + 1}`));
+    const questions = quiz.flatMap(({ id, variants }) => variants.map((_, i) => `${id}/${i + 1}`));
     for (const [id, { step }] of Object.entries(progress.lessons)) expect(steps).toContain(`${id}/${step}`);
     for (const { question } of progress.answers) expect([...steps, ...questions]).toContain(question);
     expect(playlists.map(({ id }) => id)).toContain(progress.plan);

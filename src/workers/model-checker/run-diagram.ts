@@ -30,7 +30,7 @@ export function buildRunDiagram(from: World, { run, start, steps, decisive }: Wi
   world.run = run;
   takeUntil(world, start);
   const before = buildDiagramCluster(world);
-  const drawn = steps.map(({ choice, says, end }): RunDiagramStep => {
+  const drawn = steps.map(({ choice, description, end }): RunDiagramStep => {
     const events = takeUntil(world, end);
     const violations = toArray(world.violations);
     const rows = events
@@ -41,7 +41,7 @@ export function buildRunDiagram(from: World, { run, start, steps, decisive }: Wi
         ),
       )
       .filter(({ fired }) => fired.length > 0);
-    return { choice, says, end, rows, messages: events.flatMap(arrivalIn), after: buildDiagramCluster(world) };
+    return { choice, description, end, rows, messages: events.flatMap(arrivalIn), after: buildDiagramCluster(world) };
   });
   const violation = mainViolation(
     toArray(world.violations)

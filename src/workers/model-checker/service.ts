@@ -53,8 +53,8 @@ function createModelCheckerService(wall: () => number): ModelCheckerService {
   return {
     propose(start, asked) {
       const { searched, inquiry } = at(start);
-      const question = asked ?? inquiry?.question ?? { kind: 'committedLost' };
-      const isOwn = inquiry !== null && JSON.stringify(question) === JSON.stringify(inquiry.question);
+      const question = asked ?? inquiry?.query ?? { kind: 'committedLost' };
+      const isOwn = inquiry !== null && JSON.stringify(question) === JSON.stringify(inquiry.query);
       const bounds = isOwn ? inquiry.bounds : defaultBoundsFor(searched, question);
       return { cluster: buildDiagramCluster(searched), unsafe: searched.unsafe, question, bounds };
     },
@@ -64,16 +64,16 @@ function createModelCheckerService(wall: () => number): ModelCheckerService {
       opened = { search, start, question, took: 0 };
       const need = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
       const begins = need?.kind === 'search' ? [`It begins with ${need.from}.`] : [];
-      return [...begins, ...search.notes, ...search.assumes];
+      return [...begins, ...search.notes, ...search.assumptions];
     },
     advance(budget) {
       if (opened === null) throw new Error('No search is open.');
       const began = wall();
       let progress = opened.search.advance(PER_LOOK);
-      while (progress.ending === null && wall() - began < budget) progress = opened.search.advance(PER_LOOK);
+      while (progress.result === null && wall() - began < budget) progress = opened.search.advance(PER_LOOK);
       opened.took += wall() - began;
-      const { ending } = progress;
-      const found = ending?.kind === 'found' ? buildRunDiagram(at(opened.start).world, ending.found) : null;
+      const { result } = progress;
+      const found = result?.kind === 'found' ? buildRunDiagram(at(opened.start).world, result.witness) : null;
       // On the way to given logs no step matters more than another.
       const drawn = found && opened.question.kind === 'logs' ? { ...found, decisive: null } : found;
       return { progress, took: opened.took, found: drawn };
@@ -87,13 +87,13 @@ function createModelCheckerService(wall: () => number): ModelCheckerService {
       BREAK_IT_LEVELS.flatMap((rule): GameLevel[] => {
         const need = getRuleNecessity(rule);
         if (need.kind !== 'search') return [];
-        const { question, bounds } = need.inquiry;
-        return [{ rule, property: need.property, par: need.steps, question, bounds }];
+        const { query, bounds } = need.problem;
+        return [{ rule, property: need.property, par: need.steps, question: query, bounds }];
       }),
     walk({ start, question, bounds, after = [] }) {
       const { world, searched } = at(start);
-      const { played, shows, next } = accepted(walkSteps(searched, question, bounds, after)).walk;
-      return { run: buildRunDiagram(world, played), isBroken: shows, next };
+      const { witness, reachesGoal, next } = accepted(walkSteps(searched, question, bounds, after)).walk;
+      return { run: buildRunDiagram(world, witness), isBroken: reachesGoal, next };
     },
   };
 }

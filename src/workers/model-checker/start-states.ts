@@ -52,7 +52,7 @@ function inquiryOf(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelCh
     case 'rule': {
       const need = getRuleNecessity(start.rule);
       if (need.kind !== 'search') throw new Error(need.why);
-      return start.on ? withAllRules(need.inquiry) : need.inquiry;
+      return start.on ? withAllRules(need.problem) : need.problem;
     }
   }
 }

@@ -185,7 +185,7 @@ async function rehearse(
 ): Promise<SimulationResponse> {
   try {
     const { answerRehearsal } = await import('./scenarios/scenario-methods.ts');
-    return answerRehearsal(request, { ...options, exhausted: within(LONGEST_REPLAY) });
+    return answerRehearsal(request, { ...options, isOutOfTime: within(LONGEST_REPLAY) });
   } catch (error) {
     return failed(request.n, { ...crash(error).problem, kind: 'badRequest' });
   }

@@ -47,12 +47,12 @@ function openingSteps(steps: readonly ScenarioStep[]): readonly ScenarioStep[] {
   const question = steps.findLastIndex((step) => step.question !== null);
   const given = question >= 0 ? steps.slice(0, question + 1) : steps;
   const opening = given.slice(0, given.findLastIndex((step) => !isEndMarker(step)) + 1);
-  return opening.some(({ wait, act }) => wait !== null || act !== null) ? opening : [];
+  return opening.some(({ wait, action }) => wait !== null || action !== null) ? opening : [];
 }
 
 /** The page ends a saved scenario with a bare time, which only records how far the run had been played. */
-const isEndMarker = ({ wait, act, note, question, expect }: ScenarioStep): boolean =>
-  wait?.kind === 'at' && act === null && note === '' && question === null && expect.length === 0;
+const isEndMarker = ({ wait, action, note, question, expect }: ScenarioStep): boolean =>
+  wait?.kind === 'at' && action === null && note === '' && question === null && expect.length === 0;
 
 /** The task's expectations that do not hold at the end of a submission. */
 export function unmetExpectations(history: History, { scenario }: HomeworkTask): TaskFailure[] {

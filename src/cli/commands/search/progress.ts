@@ -21,17 +21,17 @@ const SLICE = 10_000;
 
 export function searchToEnd(
   world: World,
-  question: ModelCheckQuery,
+  query: ModelCheckQuery,
   bounds: ModelCheckBounds,
   terminal: Terminal,
-  mostStates = Infinity,
+  maxStates = Infinity,
 ): CompletedSearch {
   const began = process.cpuUsage();
-  const opened = startModelCheck(world, question, bounds, { mostStates });
+  const opened = startModelCheck(world, query, bounds, { maxStates });
   if (!opened.ok) throw new UsageError(opened.problem);
   const { advance, ...about } = opened.search;
   let progress = advance(SLICE);
-  for (; progress.ending === null; progress = advance(SLICE)) {
+  for (; progress.result === null; progress = advance(SLICE)) {
     terminal.progress(`Searching: step ${progress.depth + 1}, ${statesText(progress.states)}`);
   }
   terminal.progress('');

@@ -26,12 +26,12 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
   yield* head('Shown by the search', 'rule off', 'breaks', 'steps', 'states', 'seconds', 'start', 'bounds');
   for (const { rule, need } of needs) {
     if (need.kind !== 'search') continue;
-    const { run, question, bounds } = need.inquiry;
+    const { run, query, bounds } = need.problem;
     const {
-      progress: { ending, states },
+      progress: { result, states },
       seconds,
-    } = searchToEnd(worldAfter(run), question, bounds, terminal);
-    const steps = ending?.kind === 'found' ? ending.found.steps.length : 'none found';
+    } = searchToEnd(worldAfter(run), query, bounds, terminal);
+    const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(
       rule,
       need.property,

@@ -100,13 +100,13 @@ export async function searchCommand(args: readonly string[], terminal: Terminal)
   if (text === undefined)
     throw new UsageError('search wants a question, such as --can "entry 2 be lost". --help lists more.');
   const world = await readSearchStart(given, terminal);
-  const question = questionIn(text);
-  return ask(world, question, defaultBoundsFor(world, question), given, terminal);
+  const query = questionIn(text);
+  return ask(world, query, defaultBoundsFor(world, query), given, terminal);
 }
 
 function questionIn(text: string): ModelCheckQuery {
   const read = parseQuery(text);
-  if (read.ok) return read.question;
+  if (read.ok) return read.query;
   const { problem, suggestions = [] } = read;
   if (suggestions.length === 0) throw new UsageError(problem);
   const heading = `The closest supported ${plural(suggestions.length, 'question', 'questions')} (--help lists more):`;
@@ -132,8 +132,8 @@ function isNeeded(name: string, given: ParsedArguments, terminal: Terminal): num
     return 0;
   }
   terminal.out(`The start: ${need.from}.`);
-  const { run, question, bounds } = need.inquiry;
-  return ask(worldAfter(run), question, bounds, given, terminal);
+  const { run, query, bounds } = need.problem;
+  return ask(worldAfter(run), query, bounds, given, terminal);
 }
 
 function comeAbout(text: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
@@ -145,8 +145,8 @@ function comeAbout(text: string, given: ParsedArguments, terminal: Terminal): nu
     for (const line of ['No run of Raft leads to these logs.', ...reasons]) terminal.out(line);
     return 1;
   }
-  const { run, question, bounds } = problemForLogs(logs);
-  return ask(worldAfter(run), question, bounds, given, terminal);
+  const { run, query, bounds } = problemForLogs(logs);
+  return ask(worldAfter(run), query, bounds, given, terminal);
 }
 
 function demandAlone(what: string, { names, values }: ParsedArguments, others: readonly string[]): void {
@@ -163,29 +163,29 @@ async function ask(
   terminal: Terminal,
 ): Promise<number> {
   const bounds = { ...usual, ...boundsIn(values) };
-  const mostStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
-  const { question, notes, progress, assumes, seconds } = searchToEnd(world, asked, bounds, terminal, mostStates);
-  const { ending, states } = progress;
+  const maxStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
+  const { query, notes, progress, assumptions, seconds } = searchToEnd(world, asked, bounds, terminal, maxStates);
+  const { result, states } = progress;
   printStartingLogs(world, terminal);
-  terminal.out(queryText(question));
-  for (const note of [definitionFor(question), ...notes]) if (note !== '') terminal.out(`  ${note}`);
+  terminal.out(queryText(query));
+  for (const note of [definitionFor(query), ...notes]) if (note !== '') terminal.out(`  ${note}`);
   terminal.out(resultText(progress, bounds));
-  if (ending?.kind === 'found') await tell(ending.found, question, values['page'] ?? DEFAULT_PAGE_URL, terminal);
+  if (result?.kind === 'found') await tell(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
-    for (const sentence of assumes) terminal.out(sentence);
+    for (const sentence of assumptions) terminal.out(sentence);
     if (bounds.flights === 0) terminal.out('Some runs need messages that overlap: --flights 1 tries those, too.');
   }
   terminal.out(`${statesText(states)} in ${seconds.toFixed(1)} s.`);
-  if (ending?.kind === 'unfinished') return 3;
-  return (ending?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
+  if (result?.kind === 'unfinished') return 3;
+  return (result?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
 }
 
 function boundsIn(values: ParsedArguments['values']): Partial<ModelCheckBounds> {
-  const said = BOUNDS.flatMap(({ id, min, max, endless }) => {
+  const said = BOUNDS.flatMap(({ id, min, max, allowsInfinity }) => {
     const text = values[id]?.trim().toLowerCase();
     return text === undefined
       ? []
-      : [[id, endless && text === 'any' ? Infinity : readNumber(`--${id}`, text, min, max)]];
+      : [[id, allowsInfinity && text === 'any' ? Infinity : readNumber(`--${id}`, text, min, max)]];
   });
   return Object.fromEntries(said);
 }
@@ -193,14 +193,14 @@ function boundsIn(values: ParsedArguments['values']): Partial<ModelCheckBounds> 
 /** The link opens at the end of the run, so that `check` and another search go on from there. */
 async function tell(
   { run, start, steps }: WitnessRun,
-  question: ModelCheckQuery,
+  query: ModelCheckQuery,
   page: string,
   terminal: Terminal,
 ): Promise<void> {
-  steps.forEach(({ says }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${says}.`));
+  steps.forEach(({ description }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${description}.`));
   const broken = toArray(worldAfter(run).violations).filter(({ event }) => event >= start.events);
   for (const sentence of new Set(broken.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
-  const title = question.kind === 'expect' ? '' : queryText(question);
+  const title = query.kind === 'expect' ? '' : queryText(query);
   terminal.out(`${page}${await writeRunLink({ run, branches: null, moment: end, end, look: {}, title })}`);
 }

@@ -47,12 +47,12 @@ test('a trial can be opened at its crash, and ends where it was measured to end'
   const { text, from } = buildTrialScenario(setting, 7);
   const read = readScenario(text);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { performance } = runScenarioWithHistory(read.scenario, {});
-  expect(performance.failures).toEqual([]);
-  expect(performance.run.options).toEqual(createTrialRun(setting, 7).options);
-  expect(performance.run.commands.at(-1)).toMatchObject({ at: from.now, name: 'crash', args: { server: 1 } });
-  expect(performance.end.now - from.now).toBe(measureTrial(setting, 7));
-  expect(performance.story.map(({ note }) => note)).toEqual([
+  const { result } = runScenarioWithHistory(read.scenario, {});
+  expect(result.failures).toEqual([]);
+  expect(result.run.options).toEqual(createTrialRun(setting, 7).options);
+  expect(result.run.commands.at(-1)).toMatchObject({ at: from.now, name: 'crash', args: { server: 1 } });
+  expect(result.end.now - from.now).toBe(measureTrial(setting, 7));
+  expect(result.story.map(({ note }) => note)).toEqual([
     expect.stringMatching(/^S1 crashes\./),
     expect.stringMatching(/^All three have heard the new leader, \d+ ms after the crash\.$/),
   ]);

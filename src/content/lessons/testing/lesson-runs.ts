@@ -14,7 +14,7 @@ import type { Lesson, RunMarker, LessonRunSource } from '../types.ts';
 export interface LessonRun {
   readonly problems: readonly string[];
   readonly servers: number;
-  readonly places: ReadonlyMap<RunMarker, Moment>;
+  readonly markers: ReadonlyMap<RunMarker, Moment>;
   worldAt(place: RunMarker): World;
 }
 
@@ -26,18 +26,18 @@ export function playLessonRun(source: LessonRunSource): LessonRun {
   return staged(runScenarioWithHistory(read.scenario));
 }
 
-function staged({ performance, history }: ScenarioWithHistory): LessonRun {
+function staged({ result, history }: ScenarioWithHistory): LessonRun {
   const servers = history.world.nodes.length;
-  const places = new Map(Object.entries(performance.places));
-  places.set('start', { events: performance.run.options.servers, now: 0 });
-  places.set('end', endMoment(history));
+  const markers = new Map(Object.entries(result.markers));
+  markers.set('start', { events: result.run.options.servers, now: 0 });
+  markers.set('end', endMoment(history));
   return {
-    problems: performance.failures.map(({ problem }) => problem),
+    problems: result.failures.map(({ problem }) => problem),
     servers,
-    places,
+    markers,
     worldAt(place) {
-      const moment = places.get(place);
-      if (moment === undefined) throw new Error(`The run has no place “${place}”: ${[...places.keys()].join(', ')}.`);
+      const moment = markers.get(place);
+      if (moment === undefined) throw new Error(`The run has no place “${place}”: ${[...markers.keys()].join(', ')}.`);
       return worldAt(history, moment);
     },
   };

@@ -22,18 +22,19 @@ export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly Le
     const stand = playbackTargetFor(lesson, standing);
     const stage = stages.get(stand.run)!;
     const eventsAt = (place: string) => stage.worldAt(place).events;
-    const held = stand.hold === null ? Infinity : eventsAt(stand.hold);
+    const held = stand.limit === null ? Infinity : eventsAt(stand.limit);
     const from = stand.run === run ? present : -1;
     run = stand.run;
     if (stand.from !== null) present = eventsAt(stand.from);
     if (stand.to !== null) {
       const target = eventsAt(stand.to);
-      if (stand.how !== 'jump' && stand.from === null && target < from) {
+      if (stand.mode !== 'jump' && stand.from === null && target < from) {
         throw new Error(`${where(lesson, standing)}: “${stand.to}” lies before where the run stands; it needs a jump.`);
       }
       present = target;
     }
-    if (present > held) throw new Error(`${where(lesson, standing)}: it stands beyond “${stand.hold}”, which is held.`);
+    if (present > held)
+      throw new Error(`${where(lesson, standing)}: it stands beyond “${stand.limit}”, which is held.`);
     const next = onwards(lesson, standing, reader, stage.servers);
     if (next.phase === standing.phase && next.step === standing.step) {
       throw new Error(`${where(lesson, standing)}: it does not go on.`);

@@ -29,13 +29,13 @@ function timed(count: () => number): ModelCheckerTiming {
 function statesOf(world: World, question: ModelCheckQuery, bounds: ModelCheckBounds): number {
   const opened = startModelCheck(world, question, bounds);
   if (!opened.ok) throw new Error(opened.problem);
-  const { states, ending } = opened.search.advance(Infinity);
-  if (ending?.kind !== 'none') throw new Error(`The search has ended as ${ending?.kind}.`);
+  const { states, result } = opened.search.advance(Infinity);
+  if (result?.kind !== 'none') throw new Error(`The search has ended as ${result?.kind}.`);
   return states;
 }
 
 const complete = timed(() =>
-  statesOf(worldAfter(SMALL_CLUSTER_PROBLEM.run), SMALL_CLUSTER_PROBLEM.question, SMALL_CLUSTER_PROBLEM.bounds),
+  statesOf(worldAfter(SMALL_CLUSTER_PROBLEM.run), SMALL_CLUSTER_PROBLEM.query, SMALL_CLUSTER_PROBLEM.bounds),
 );
 const peakBytes = process.resourceUsage().maxRSS * 1024;
 

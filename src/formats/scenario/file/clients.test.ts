@@ -16,7 +16,7 @@ test.each(['C0', 'C21', 'S2', '', 1.5, null])('%j is no client', (client) => {
 
 test('a dial of one client is turned in the unit of that dial', () => {
   const turned = (dial: string, value: number): unknown =>
-    scenarioWith({}, [{ do: 'setClientDial', dial, value }]).steps[0]!.act!.args['value'];
+    scenarioWith({}, [{ do: 'setClientDial', dial, value }]).steps[0]!.action!.args['value'];
   expect([turned('clientTimeout', 250), turned('retries', 3)]).toEqual([250_000, 3]);
   expect(() => turned('clientTimeout', 5)).toThrow('between 10 ms and 10000 ms');
 });
@@ -99,6 +99,6 @@ test('a run with every command for clients and clocks plays back from its record
   const recording = recordScenario({ run: world.run, end: { at: world.now, after: world.takenNow }, title: 'Again' });
   const again = runScenarioWithHistory(scenarioOf(writeScenario(recording)));
   expect(problemsOf(first)).toEqual([]);
-  expect(again.performance.run).toEqual(world.run);
+  expect(again.result.run).toEqual(world.run);
   expect(stateHash(again.history.world)).toBe(stateHash(world));
 });

@@ -20,7 +20,7 @@ export interface ScenarioRecording {
 /** Played, it gives the very run again: the same commands and, at its end, the same state. */
 export function recordScenario({ run, end, title, notes = [] }: ScenarioRecording): Scenario {
   const { commands, ...bare } = run;
-  const acts = commands.map(({ at, after, name, args }) => step({ at, after }, { act: { verb: name, args } }));
+  const acts = commands.map(({ at, after, name, args }) => step({ at, after }, { action: { verb: name, args } }));
   const spoken = notes.map(({ at, after, note, question = null }) => step({ at, after }, { note, question }));
   return {
     title,
@@ -46,7 +46,7 @@ export const defaultViewFor = ({ initial, commands }: Run): Scenario['shows'] =>
 type Placed = ScenarioStep & { readonly wait: Extract<ScenarioStep['wait'], { readonly kind: 'at' }> };
 
 function step({ at, after }: RunPosition, what: Partial<ScenarioStep>): Placed {
-  return { act: null, note: '', question: null, label: '', expect: [], ...what, wait: { kind: 'at', at, after } };
+  return { action: null, note: '', question: null, label: '', expect: [], ...what, wait: { kind: 'at', at, after } };
 }
 
 /** What happens at the same place keeps its order: first what was done, then what is said of it. */

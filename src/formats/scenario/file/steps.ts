@@ -52,7 +52,7 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
       report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);
     }
     const read = readStep(step, started, path, report);
-    started = serverCountAfter(read.act, started);
+    started = serverCountAfter(read.action, started);
     return read;
   });
 }
@@ -72,7 +72,7 @@ function readStep(step: FileStep, servers: number, path: JsonPath, report: Probl
   }
   return {
     wait: readWait(step, servers, path, report),
-    act: readAct(step, servers, path, report),
+    action: readAct(step, servers, path, report),
     note: step.note ?? '',
     question: step.ask === undefined ? null : readQuestion(step.ask, [...path, 'ask'], report),
     label: step.label ?? '',

@@ -99,9 +99,9 @@ describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('what was done in lif
   const text = writeScenario(recordScenario({ run: world.run, end, title: 'A life' }));
 
   test('plays back from its file to the bit', () => {
-    const { performance, history } = runScenarioWithHistory(read(text));
-    expect(performance.run).toEqual(world.run);
-    expect(performance.end).toEqual(currentMoment(lived));
+    const { result, history } = runScenarioWithHistory(read(text));
+    expect(result.run).toEqual(world.run);
+    expect(result.end).toEqual(currentMoment(lived));
     expect(stateHash(history.world)).toBe(stateHash(world));
   });
 
@@ -120,7 +120,7 @@ test('notes lie at their moments, behind what was done there', () => {
       { at: first!.at, after: first!.after + 1, note: 'this' },
     ],
   });
-  const said = scenario.steps.filter(({ act, note }) => act === null && note !== '').map(({ note }) => note);
+  const said = scenario.steps.filter(({ action, note }) => action === null && note !== '').map(({ note }) => note);
   expect(said).toEqual(['this', 'then this']);
   expect(read(writeScenario(scenario))).toEqual(scenario);
 });

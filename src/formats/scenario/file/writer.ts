@@ -25,10 +25,10 @@ export function writeScenario(scenario: Scenario): string {
   });
 }
 
-function writeStep({ wait, act, note, question, label, expect }: ScenarioStep): object {
+function writeStep({ wait, action, note, question, label, expect }: ScenarioStep): object {
   return {
     ...writeWait(wait),
-    ...(act === null ? {} : { do: act.verb, ...writeArgs(STEP_KIND_BY_NAME.get(act.verb)!, act.args) }),
+    ...(action === null ? {} : { do: action.verb, ...writeArgs(STEP_KIND_BY_NAME.get(action.verb)!, action.args) }),
     ...said({ note }),
     ...(question === null ? {} : { ask: writeQuestion(question) }),
     ...said({ label }),

@@ -33,7 +33,7 @@ function stageOf(play: ScenarioRunState): VerbContext {
 /** What is refused by the world is an event all the same; what cannot even be asked for is none. */
 function command(play: ScenarioRunState, name: string, args: StepActionArgs): string {
   awaitTurn(play);
-  if (play.over !== '') return play.over;
+  if (play.stopReason !== '') return play.stopReason;
   const named = resolved(play.history.world, args);
   if (typeof named === 'string') return named;
   const parsed = parseCommand({ name, args: named });

@@ -72,10 +72,10 @@ test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', (seed) => {
   const empty = scenarioWith({ servers: SERVERS, seed, clock, dials }, [{ after: 1 }]);
   const steps = Array.from({ length: 40 }, (): ScenarioStep => {
     const act = dice(5) === 0 ? null : oddAct(dice);
-    return { wait: oddWait(dice), act, note: 'Something.', question: null, label: '', expect: [] };
+    return { wait: oddWait(dice), action: act, note: 'Something.', question: null, label: '', expect: [] };
   });
-  const { performance, history } = runScenarioWithHistory({ ...empty, steps }, { mostEvents: 20_000 });
-  const { run, end, story, failures } = performance;
+  const { result, history } = runScenarioWithHistory({ ...empty, steps }, { maxEvents: 20_000 });
+  const { run, end, story, failures } = result;
   expect(parseRun(run).ok).toBe(true);
   expect(run.commands.length).toBeGreaterThan(10);
   expect(story.length).toBe(steps.length);

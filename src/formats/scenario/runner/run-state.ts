@@ -6,45 +6,45 @@ import type { Scenario } from '../types.ts';
 
 export interface ScenarioRunOptions extends HistoryOptions {
   /** Events after which a scenario is given up. */
-  readonly mostEvents?: number;
+  readonly maxEvents?: number;
   /** Asked now and then: true once whoever waits for the end waits no longer. */
-  readonly exhausted?: () => boolean;
+  readonly isOutOfTime?: () => boolean;
 }
 
 export interface ScenarioRunState {
   readonly history: History;
-  readonly mostEvents: number;
-  readonly exhausted: () => boolean;
+  readonly maxEvents: number;
+  readonly isOutOfTime: () => boolean;
   /** Each step has its exact place: what is refused was refused in the run that it was taken from. */
   readonly recorded: boolean;
   /** Why nothing more is played; '' while it goes on. */
-  over: string;
+  stopReason: string;
   /** The next act takes place at this very instant, whatever the clock. */
   exact: boolean;
 }
 
 /** No scenario that a class goes through comes near. */
-const MOST_EVENTS = 2_000_000;
+const MAX_EVENTS = 2_000_000;
 const LONGEST: Micros = HOUR;
 
 export function createRunState(
   { start, steps }: Scenario,
-  { mostEvents = MOST_EVENTS, exhausted = () => false, ...options }: ScenarioRunOptions,
+  { maxEvents = MAX_EVENTS, isOutOfTime = () => false, ...options }: ScenarioRunOptions,
 ): ScenarioRunState {
   const recorded = steps.every(({ wait }) => wait?.kind === 'at');
-  return { history: createHistory(start, options), mostEvents, exhausted, recorded, over: '', exact: false };
+  return { history: createHistory(start, options), maxEvents, isOutOfTime, recorded, stopReason: '', exact: false };
 }
 
 /** Lets time pass up to `time`, with all that happens until then. */
-export function advanceTo(play: ScenarioRunState, time: Micros, maxEvents = Infinity): void {
-  const { history, mostEvents, exhausted } = play;
+export function advanceTo(play: ScenarioRunState, time: Micros, eventsToTake = Infinity): void {
+  const { history, maxEvents, isOutOfTime } = play;
   const { world } = history;
-  const last = Math.min(mostEvents, world.events + maxEvents);
-  const goesOn = !exhausted() && catchUp(history, { events: last, now: Math.min(time, LONGEST) }, exhausted);
-  if (!goesOn) play.over = takesTooLong(history.world.events);
-  else if (history.world.events >= mostEvents) play.over = tooManyEvents(mostEvents);
+  const last = Math.min(maxEvents, world.events + eventsToTake);
+  const goesOn = !isOutOfTime() && catchUp(history, { events: last, now: Math.min(time, LONGEST) }, isOutOfTime);
+  if (!goesOn) play.stopReason = takesTooLong(history.world.events);
+  else if (history.world.events >= maxEvents) play.stopReason = tooManyEvents(maxEvents);
   else if (time > LONGEST && history.world.now >= LONGEST) {
-    play.over = 'The scenario ends here: an hour has passed, and no scenario may last longer.';
+    play.stopReason = 'The scenario ends here: an hour has passed, and no scenario may last longer.';
   }
 }
 
@@ -57,8 +57,8 @@ const tooManyEvents = (most: number): string =>
 /** Under the manual clock, where time does not pass by itself, an act comes a little later than the one before. */
 export function awaitTurn(play: ScenarioRunState): void {
   const { world } = play.history;
-  if (world.events >= play.mostEvents) play.over = tooManyEvents(play.mostEvents);
-  else if (play.exhausted()) play.over = takesTooLong(world.events);
+  if (world.events >= play.maxEvents) play.stopReason = tooManyEvents(play.maxEvents);
+  else if (play.isOutOfTime()) play.stopReason = takesTooLong(world.events);
   else if (world.manual && !play.exact) advanceTo(play, world.now + MANUAL_STEP_TIME);
   play.exact = false;
 }
@@ -66,5 +66,5 @@ export function awaitTurn(play: ScenarioRunState): void {
 /** Nothing is done before the servers have started: the first ones at time 0, others when they are added. */
 export function awaitStart(play: ScenarioRunState): void {
   const { world } = play.history;
-  while (play.over === '' && world.nodes.some(({ booted }) => !booted)) advanceTo(play, world.now, 1);
+  while (play.stopReason === '' && world.nodes.some(({ booted }) => !booted)) advanceTo(play, world.now, 1);
 }

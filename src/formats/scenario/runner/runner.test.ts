@@ -8,8 +8,8 @@ import { type ScenarioWithHistory, runScenario } from './runner.ts';
 const AUTO = { servers: 3, seed: 1, noop: false } as const;
 const CRASH = { do: 'crash', server: 'S3' } as const;
 
-const commands = ({ performance }: ScenarioWithHistory) =>
-  performance.run.commands.map(({ at, after, name }) => [at / 1000, after, name]);
+const commands = ({ result }: ScenarioWithHistory) =>
+  result.run.commands.map(({ at, after, name }) => [at / 1000, after, name]);
 const events = ({ history }: ScenarioWithHistory): SimEvent[] => [...eventsFrom(history, 0)];
 
 test('labels give moments just after their steps a name, and change no run', () => {
@@ -19,16 +19,16 @@ test('labels give moments just after their steps a name, and change no run', () 
     { do: 'elect', server: 'S1', via: ['S2'], label: 'elected-by-hand' },
   ];
   const labelled = play({ ...AUTO, seed: 4 }, steps);
-  const { places, run, end } = labelled.performance;
-  expect(Object.keys(places)).toEqual(['down', 'elected', 'elected-by-hand']);
-  expect(places['down']).toEqual({ events: 4, now: 0 });
-  expect(events(labelled)[places['elected']!.events - 1]).toMatchObject({ at: places['elected']!.now });
-  expect(places['elected-by-hand']).toEqual(end);
+  const { markers, run, end } = labelled.result;
+  expect(Object.keys(markers)).toEqual(['down', 'elected', 'elected-by-hand']);
+  expect(markers['down']).toEqual({ events: 4, now: 0 });
+  expect(events(labelled)[markers['elected']!.events - 1]).toMatchObject({ at: markers['elected']!.now });
+  expect(markers['elected-by-hand']).toEqual(end);
   const bare = play(
     { ...AUTO, seed: 4 },
     steps.map((step) => ({ ...step, label: undefined })),
   );
-  expect(bare.performance).toMatchObject({ run, end, places: {} });
+  expect(bare.result).toMatchObject({ run, end, markers: {} });
 });
 
 describe('waits', () => {
@@ -70,18 +70,18 @@ describe('waits', () => {
   });
 
   test('after: so long after the step before, with all that happens meanwhile', () => {
-    const { performance } = play(AUTO, [{ after: 20, ...CRASH }, { after: 30 }]);
-    expect(performance.run.commands[0]!.at).toBe(20_000);
-    expect(performance.end.now).toBe(50_000);
+    const { result } = play(AUTO, [{ after: 20, ...CRASH }, { after: 30 }]);
+    expect(result.run.commands[0]!.at).toBe(20_000);
+    expect(result.end.now).toBe(50_000);
   });
 
   test('when: until the condition holds, and not an event longer', () => {
     const leads = { when: { condition: 'leaderElected', within: 2000 } };
-    const { performance, history } = play(AUTO, [{ ...leads, ...CRASH }]);
-    const elected = performance.run.commands[0]!;
+    const { result, history } = play(AUTO, [{ ...leads, ...CRASH }]);
+    const elected = result.run.commands[0]!;
     expect(history.world.nodes.some(({ server }) => server.volatile.role.name === 'leader')).toBe(true);
-    expect(history.world.events).toBe(performance.end.events);
-    expect(events({ performance, history }).at(-2)!.at).toBe(elected.at);
+    expect(history.world.events).toBe(result.end.events);
+    expect(events({ result, history }).at(-2)!.at).toBe(elected.at);
   });
 
   test('when: what the step before has just done counts, what an earlier wait has met does not', () => {
@@ -97,7 +97,7 @@ describe('acts', () => {
   test('a refused command is an event of the run, and its reason is told', () => {
     const played = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S3' }, CRASH]);
     expect(problemsOf(played)).toEqual(['Step 1: S3 is running already.']);
-    expect(played.performance.failures[0]).toMatchObject({ step: 0, event: 3 });
+    expect(played.result.failures[0]).toMatchObject({ step: 0, event: 3 });
     expect(events(played).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
     expect(played.history.world.nodes[2]!.status).toBe('down');
   });
@@ -115,7 +115,7 @@ describe('acts', () => {
     const request = { type: 'RequestVote', from: 'S1', to: 'S2' };
     const timeout = { do: 'timeout', server: 'S1' };
     const played = play(MANUAL_CLUSTER, [timeout, timeout, { do: 'deliver', message: request }]);
-    expect(played.performance.run.commands[2]).toMatchObject({ name: 'deliver', args: { message: 1 } });
+    expect(played.result.run.commands[2]).toMatchObject({ name: 'deliver', args: { message: 1 } });
     const none = play(MANUAL_CLUSTER, [{ do: 'deliver', message: { ...request, type: 'AppendEntriesResponse' } }]);
     expect(problemsOf(none)).toEqual(['Step 1: No AppendEntriesResponse from S1 to S2 is on its way.']);
   });
@@ -141,15 +141,15 @@ describe('what comes of it', () => {
   const played = play(MANUAL_CLUSTER, steps, { leader: 'S3' });
 
   test('a run that gives the same history again, to the bit', () => {
-    const { performance, history } = played;
-    const again = createHistory(performance.run);
-    advance(again, performance.end.now, { maxEvents: performance.end.events });
+    const { result, history } = played;
+    const again = createHistory(result.run);
+    advance(again, result.end.now, { maxEvents: result.end.events });
     expect(stateHash(again.world)).toBe(stateHash(history.world));
-    expect([again.world.events, again.world.now]).toEqual([performance.end.events, performance.end.now]);
+    expect([again.world.events, again.world.now]).toEqual([result.end.events, result.end.now]);
   });
 
   test('the steps that say or ask something, each at the moment just after it', () => {
-    const { story, run, end } = played.performance;
+    const { story, run, end } = played.result;
     expect(story.map(({ index, note, question }) => [index, note, question?.text])).toEqual([
       [0, 'S1 leads.', undefined],
       [4, '', 'Who leads?'],
@@ -164,36 +164,36 @@ describe('what comes of it', () => {
       'Step 2: The log of S1 should be “1 1”, and is “1”.',
       'At the end: The leader should be S3, and is S1.',
     ]);
-    expect(played.performance.failures.map(({ step, path }) => [step, path])).toEqual([
+    expect(played.result.failures.map(({ step, path }) => [step, path])).toEqual([
       [1, ['steps', 1, 'expect', 'log', 'S1']],
       [-1, ['expect', 'leader']],
     ]);
   });
 
   test('of several servers each is told by itself, where the file speaks of it', () => {
-    const { failures } = play(MANUAL_CLUSTER, [], { log: { S1: '1', S2: '', S3: '3' }, fires: ['CM-1'] }).performance;
+    const { failures } = play(MANUAL_CLUSTER, [], { log: { S1: '1', S2: '', S3: '3' }, fires: ['CM-1'] }).result;
     expect(failures.map(({ path }) => path.join(' '))).toEqual(['expect log S1', 'expect log S3', 'expect fires']);
     expect(failures[1]!.problem).toBe('At the end: The log of S3 should be “3”, and is empty.');
   });
 
   test('a step that fails is told as such', () => {
-    const { failures } = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S1' }]).performance;
+    const { failures } = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S1' }]).result;
     expect(failures).toMatchObject([{ step: 0, path: ['steps', 0] }]);
   });
 
   test('of no steps at all: the servers start', () => {
-    const { performance } = play(AUTO, []);
-    expect(performance).toMatchObject({ story: [], failures: [], end: { events: 3, now: 0 } });
+    const { result } = play(AUTO, []);
+    expect(result).toMatchObject({ story: [], failures: [], end: { events: 3, now: 0 } });
   });
 });
 
 describe('bounds', () => {
   test('events', () => {
-    const played = play(AUTO, [{ after: 60_000 }, CRASH], { leader: 'S9' }, { mostEvents: 500 });
+    const played = play(AUTO, [{ after: 60_000 }, CRASH], { leader: 'S9' }, { maxEvents: 500 });
     expect(problemsOf(played)).toEqual([
       'Step 1: The scenario ends here: it has taken 500 events, and no scenario may take more.',
     ]);
-    expect(played.performance.end.events).toBe(500);
+    expect(played.result.end.events).toBe(500);
   });
 
   test('the patience of whoever waits, whatever keeps it waiting', () => {
@@ -206,7 +206,7 @@ describe('bounds', () => {
     for (const step of waits) {
       let asked = 0;
       const exhausted = () => ++asked > 3;
-      const { failures, end } = play(AUTO, [step, CRASH], { leader: 'S3' }, { exhausted }).performance;
+      const { failures, end } = play(AUTO, [step, CRASH], { leader: 'S3' }, { isOutOfTime: exhausted }).result;
       expect(failures.map(({ problem }) => problem)).toEqual([expect.stringMatching(tooLong)]);
       expect(end.events).toBeLessThan(20_000);
     }
@@ -215,8 +215,8 @@ describe('bounds', () => {
   test('acts count too, under either clock', () => {
     for (const cluster of [AUTO, MANUAL_CLUSTER]) {
       const turns = Array.from({ length: 50 }, (_, i) => ({ do: i % 2 === 0 ? 'crash' : 'restart', server: 'S1' }));
-      const played = play(cluster, turns, {}, { mostEvents: 20 });
-      expect(played.performance.end.events).toBe(20);
+      const played = play(cluster, turns, {}, { maxEvents: 20 });
+      expect(played.result.end.events).toBe(20);
       expect(problemsOf(played)).toHaveLength(1);
     }
   });
@@ -233,7 +233,7 @@ describe('bounds', () => {
       expect(problemsOf(played).at(-1)).toBe(
         'Step 4: The scenario ends here: an hour has passed, and no scenario may last longer.',
       );
-      expect(played.performance.end.now).toBe(3600 * 1_000_000);
+      expect(played.result.end.now).toBe(3600 * 1_000_000);
     }
   });
 });

@@ -15,20 +15,20 @@ import { awaitStart, createRunState, type ScenarioRunState, type ScenarioRunOpti
 import { waitForStep } from './waits.ts';
 
 export interface ScenarioWithHistory {
-  readonly performance: ScenarioResult;
+  readonly result: ScenarioResult;
   /** At its end. */
   readonly history: History;
 }
 
 export const runScenario = (scenario: Scenario, options: ScenarioRunOptions = {}): ScenarioResult =>
-  runScenarioWithHistory(scenario, options).performance;
+  runScenarioWithHistory(scenario, options).result;
 
 /** A step that fails does not end it: the next ones are taken as if it had not been there. */
 export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunOptions = {}): ScenarioWithHistory {
   const play = createRunState(scenario, options);
   const { history } = play;
   const story: StoryStep[] = [];
-  const places: Record<string, Moment> = {};
+  const markers: Record<string, Moment> = {};
   const failures: ScenarioFailure[] = [];
   const fail = (step: number, problem: string, within: ScenarioFailure['path'] = []) => {
     if (problem === '') return;
@@ -48,36 +48,36 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
     done = take(play, step, done, (problem) => {
       fail(i, problem);
     });
-    if (play.over !== '') {
-      fail(i, play.over);
+    if (play.stopReason !== '') {
+      fail(i, play.stopReason);
       break;
     }
     if (step.note !== '' || step.question !== null) {
       story.push({ index: i, moment: currentMoment(history), note: step.note, question: step.question });
     }
-    if (step.label !== '') places[step.label] = currentMoment(history);
+    if (step.label !== '') markers[step.label] = currentMoment(history);
     hold(i, step.expect);
   }
-  if (play.over === '') {
+  if (play.stopReason === '') {
     awaitStart(play);
     hold(-1, scenario.expect);
   }
-  return { performance: { run: history.end.run, end: endMoment(history), story, places, failures }, history };
+  return { result: { run: history.end.run, end: endMoment(history), story, markers, failures }, history };
 }
 
 /** Waits and acts. The answer is the first event that it has done itself. */
 function take(
   play: ScenarioRunState,
-  { wait, act }: ScenarioStep,
+  { wait, action }: ScenarioStep,
   done: EventId,
   fail: (problem: string) => void,
 ): EventId {
   fail(waitForStep(play, wait, done));
   const { world } = play.history;
   const first = world.events;
-  if (act !== null && play.over === '') {
-    const problem = runAction(play, act);
-    if (play.over === '') fail(problem);
+  if (action !== null && play.stopReason === '') {
+    const problem = runAction(play, action);
+    if (play.stopReason === '') fail(problem);
   }
   return first;
 }

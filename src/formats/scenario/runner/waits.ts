@@ -36,9 +36,9 @@ function awaitPlace(play: ScenarioRunState, at: Micros, after: number): string {
   }
   if (at > world.now) {
     advanceTo(play, at - 1);
-    if (play.over === '') passTimeTo(world, at);
+    if (play.stopReason === '') passTimeTo(world, at);
   }
-  if (play.over === '' && after > world.takenNow) advanceTo(play, at, after - world.takenNow);
+  if (play.stopReason === '' && after > world.takenNow) advanceTo(play, at, after - world.takenNow);
   return '';
 }
 
@@ -63,12 +63,12 @@ function awaitCondition(play: ScenarioRunState, { condition: name, args, within 
   const last = history.world.events - 1;
   if (last >= done && meets(eventById(history, last), history.world)) return '';
   const deadline = history.world.now + within;
-  while (play.over === '') {
+  while (play.stopReason === '') {
     const { events } = history.world;
     advanceTo(play, deadline, 1);
     if (history.world.events === events) break;
     if (meets(history.world.draft, history.world)) return '';
   }
   // What ends the scenario is told instead: it has not waited so long.
-  return play.over !== '' ? '' : `It waited ${within / MS} ms until ${words.sentence(condition.args)}, in vain.`;
+  return play.stopReason !== '' ? '' : `It waited ${within / MS} ms until ${words.sentence(condition.args)}, in vain.`;
 }

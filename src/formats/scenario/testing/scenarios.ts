@@ -26,5 +26,4 @@ export const play = (
   options: ScenarioRunOptions = {},
 ): ScenarioWithHistory => runScenarioWithHistory(scenarioWith(cluster, steps, expect), options);
 
-export const problemsOf = ({ performance }: ScenarioWithHistory): string[] =>
-  performance.failures.map(({ problem }) => problem);
+export const problemsOf = ({ result }: ScenarioWithHistory): string[] => result.failures.map(({ problem }) => problem);

@@ -9,10 +9,10 @@ import { configurationText } from '../../../sim/analysis/configuration.ts';
 import { logTermsText } from '../expectations/helpers.ts';
 import type { ScenarioResult } from '../types.ts';
 
-export function transcript({ performance, history }: { performance: ScenarioResult; history: History }): string {
+export function transcript({ result, history }: { result: ScenarioResult; history: History }): string {
   const lines: string[] = [];
   const violations = toArray(history.world.violations);
-  const story = performance.story.slice();
+  const story = result.story.slice();
   const tell = (events: number) => {
     while (story.length > 0 && story[0]!.moment.events <= events) {
       const { note, question } = story.shift()!;

@@ -80,7 +80,7 @@ describe('elect', () => {
   test('under a running clock all of it is one instant, and the rest is held', () => {
     const played = play({ servers: 3, noop: false }, [{ after: 10, ...ELECT }, { after: 50 }], { leader: 'S1' });
     expect(problemsOf(played)).toEqual([]);
-    expect(new Set(played.performance.run.commands.map(({ at }) => at))).toEqual(new Set([10_000]));
+    expect(new Set(played.result.run.commands.map(({ at }) => at))).toEqual(new Set([10_000]));
     expect(waiting(played)).toContain('RequestVoteRequest 1-3');
     expect(played.history.world.nodes[2]!.server.persistent.currentTerm).toBe(0);
   });

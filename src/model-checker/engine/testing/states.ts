@@ -5,8 +5,8 @@ import type { ModelCluster, RaftModel } from '../types.ts';
 /** Every state that a search sees, as a text each. */
 export function statesOf(model: RaftModel<unknown>, textOf: (cluster: ModelCluster) => string): readonly string[] {
   const texts: string[] = [];
-  const reached = (cluster: ModelCluster) => (texts.push(textOf(cluster)), false);
-  new BreadthFirstSearch(new StateSpace(model), { reached }, model.bounds.steps).advance(Infinity);
+  const matchesState = (cluster: ModelCluster) => (texts.push(textOf(cluster)), false);
+  new BreadthFirstSearch(new StateSpace(model), { matchesState }, model.bounds.steps).advance(Infinity);
   return texts;
 }
 

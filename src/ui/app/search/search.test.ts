@@ -8,7 +8,7 @@ import { type SearchFunction, createSearch } from '../../views/search/results.ts
 import { searchText } from '../../views/search/text.ts';
 import { searchableActions } from './searchable-actions.ts';
 
-const TOPICS = GLOSSARY.flatMap(({ topics }) => topics);
+const TOPICS = GLOSSARY.flatMap(({ entries }) => entries);
 let entries: readonly SearchEntry[];
 let find: SearchFunction;
 
@@ -88,20 +88,20 @@ describe('the words of the textbook lead', () => {
   ])('%s, which is not to be seen here: to %s', (typed, section) => {
     const { topic } = find(typed);
     expect(topic?.section).toBe(section);
-    expect(topic?.says).toMatch(/\b(here|Here)\b/);
+    expect(topic?.definition).toMatch(/\b(here|Here)\b/);
   });
 
   test('each by one name alone', { tags: ['slow'] }, () => {
-    const names = TOPICS.flatMap(({ name, also }) => [name, ...also]).map((name) => name.toLowerCase());
+    const names = TOPICS.flatMap(({ name, aliases }) => [name, ...aliases]).map((name) => name.toLowerCase());
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
-    expect(TOPICS.filter((topic) => [topic.name, ...topic.also].some((name) => find(name).topic !== topic))).toEqual(
+    expect(TOPICS.filter((topic) => [topic.name, ...topic.aliases].some((name) => find(name).topic !== topic))).toEqual(
       [],
     );
   });
 
   test('to what there is', () => {
     const ids = new Set(entries.map(({ id }) => id));
-    expect(TOPICS.flatMap(({ leads }) => leads).filter((lead) => !ids.has(lead))).toEqual([]);
+    expect(TOPICS.flatMap(({ links }) => links).filter((lead) => !ids.has(lead))).toEqual([]);
   });
 });
 

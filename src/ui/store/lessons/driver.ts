@@ -82,17 +82,17 @@ export function createLessonDriver(
     [run, line] = [stand.run, its];
     const problem = isOther ? await opened(its, open) : moment !== null ? await returnTo(its) : '';
     if (problem !== '' || !isWanted()) return problem;
-    held = momentIn(its, stand.hold);
+    held = momentIn(its, stand.limit);
     if (isOnLine()) await control.hold(held);
     const from = momentIn(its, stand.from);
     if (isWanted() && from !== null && !isAtMoment(getState(), from)) await control.jumpTo(from);
-    if (!isWanted() || (moment !== null && !(await stands(moment, stand.how, isWanted)))) return '';
+    if (!isWanted() || (moment !== null && !(await stands(moment, stand.mode, isWanted)))) return '';
     if (isWanted()) arrived();
     return '';
   }
 
   /** False where the reader has left the line on the way: then he says when to go on. */
-  async function stands(moment: Moment, how: PlaybackTarget['how'], isWanted: () => boolean): Promise<boolean> {
+  async function stands(moment: Moment, how: PlaybackTarget['mode'], isWanted: () => boolean): Promise<boolean> {
     const { events, clock } = getState();
     if (isAtMoment({ events, clock }, moment)) return true;
     const isAhead = isBefore({ events, now: clock }, moment);

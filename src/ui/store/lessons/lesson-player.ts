@@ -299,7 +299,7 @@ export function createLessonPlayer({
     const { lesson } = getState();
     const phase = lesson?.standing.phase;
     // Who does not want to wait is put there at once; who has stopped it to look goes on.
-    if (phase === 'going') void lead((stand) => ({ ...stand, how: 'jump' }));
+    if (phase === 'going') void lead((stand) => ({ ...stand, mode: 'jump' }));
     else if (phase === 'watching' || phase === 'replaying') void lead((stand) => ({ ...stand, from: null }));
     else tell({ kind: 'continue' });
   }

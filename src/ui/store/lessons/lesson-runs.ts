@@ -25,7 +25,7 @@ export async function loadLessonRun(
   if (played === null) return null;
   const { performance, title, text } = played;
   const { scenario, ...stored } = toScenarioRun(performance, { name: '', title, text });
-  const places = new Map(Object.entries(performance.places));
+  const places = new Map(Object.entries(performance.markers));
   performance.story.forEach(({ moment }, i) => places.set(stepMarker(i), moment));
   places.set('start', { events: stored.events ?? 0, now: stored.at });
   places.set('end', performance.end);
@@ -35,13 +35,13 @@ export async function loadLessonRun(
   };
 }
 
-function fromGivenRun({ title, run, places }: InlineLessonRun): LoadedLessonRun {
+function fromGivenRun({ title, run, markers }: InlineLessonRun): LoadedLessonRun {
   const start: Moment = { events: run.options.servers, now: 0 };
-  const known = Object.values(places).at(-1) ?? start;
+  const known = Object.values(markers).at(-1) ?? start;
   const scenario = { name: '', title, story: [], acts: run.commands, text: '' };
   return {
     stored: { ...toStoredRun(run), events: start.events, known, scenario },
-    momentOf: (place) => (place === 'start' ? start : places[place]),
+    momentOf: (place) => (place === 'start' ? start : markers[place]),
   };
 }
 

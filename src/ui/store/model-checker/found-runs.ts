@@ -36,7 +36,7 @@ const fitted = (title: string): string =>
 const endOf = ({ start, steps }: RunDiagram): Moment => steps.at(-1)?.end ?? start;
 /** `opening`: what is said at the start, before the first step. */
 function storyOf({ start, steps }: RunDiagram, opening = '') {
-  const notes = steps.map(({ end, says }) => ({ moment: end, note: `${says}.` }));
+  const notes = steps.map(({ end, description }) => ({ moment: end, note: `${description}.` }));
   if (opening !== '') notes.unshift({ moment: start, note: opening });
   return notes.map((note, index) => ({ index, ...note, question: null }));
 }

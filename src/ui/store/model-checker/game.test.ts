@@ -43,7 +43,7 @@ test('with all rules on the search tries in vain, and the reader has two steps m
   const { game, state, round, searched } = await enter();
   const level = state().levels.find(({ rule }) => rule === 'votesForAnyLog')!;
   await game.begin(level, true);
-  expect((await searched()).progress.ending?.kind).toBe('none');
+  expect((await searched()).progress.result?.kind).toBe('none');
   for (let step = 0; step < level.par + 3; step++) {
     const [first] = round().next;
     if (first) await game.take(first.choice);

@@ -20,7 +20,11 @@ export interface RunningModelCheck {
 
 /** Wall milliseconds: counts that change more often cannot be read. */
 const SLICE = 500;
-const NOT_BEGUN: ModelCheckUpdate = { progress: { states: 0, depth: 0, share: 0, ending: null }, took: 0, found: null };
+const NOT_BEGUN: ModelCheckUpdate = {
+  progress: { states: 0, depth: 0, depthFraction: 0, result: null },
+  took: 0,
+  found: null,
+};
 
 /** `onChange` is called at once, and with every change. */
 export function startModelCheck(
@@ -46,7 +50,7 @@ export function startModelCheck(
     isWorking = true;
     while (state.phase === 'searching') {
       const advanced = await client.ask('advance', SLICE);
-      change({ ...advanced, ...(advanced.progress.ending && { phase: 'ended' }) });
+      change({ ...advanced, ...(advanced.progress.result && { phase: 'ended' }) });
     }
     isWorking = false;
   }

@@ -27,7 +27,7 @@ const lesson: Lesson = {
     {
       id: 'one',
       text: 'Look at S4.',
-      speaker: 'Wait for the room.',
+      speakerNotes: 'Wait for the room.',
       question: {
         text: 'Who votes?',
         prompt: {

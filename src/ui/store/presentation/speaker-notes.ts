@@ -44,7 +44,7 @@ function ofLesson(open: OpenLesson, size: number, following: string): Told {
     of: lesson.steps.length,
     text: textOf(step, phase === 'explaining'),
     phase,
-    own: step?.speaker ?? '',
+    own: step?.speakerNotes ?? '',
     teacher: lesson.teacher,
     next: next
       ? next.text

@@ -28,13 +28,13 @@ interface Shown extends FileMetadata {
 const SERVERS = 5;
 
 /** `rules`: the ids of all, in the order of Figure 2. */
-function cardOf({ name, number, pack, text }: LibraryScenario, rules: readonly string[]): LibraryCard {
+function cardOf({ name, number, group, text }: LibraryScenario, rules: readonly string[]): LibraryCard {
   const file = JSON.parse(text) as Shown;
   const spoken = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
   return {
     name,
     number,
-    pack,
+    pack: group,
     ...readMetadata(file),
     rules: rules.filter((id) => spoken.has(id)),
     servers: file.cluster?.servers ?? SERVERS,

@@ -65,7 +65,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
             ),
             task && (
               <li key={`${id}-does`}>
-                <b>{lessonCatalogText.act}</b> {task.does}
+                <b>{lessonCatalogText.act}</b> {task.instruction}
               </li>
             ),
           ])}

@@ -134,7 +134,7 @@ export function lessonAnnouncement(open: OpenLesson): string {
       // Of a task that is done the text was heard before.
       return task?.because === undefined ? step.text : `${lessonPlayerText.done}. ${task.because}`;
     case 'doing':
-      return `${kicker} ${step.text} ${task?.does ?? ''}`;
+      return `${kicker} ${step.text} ${task?.instruction ?? ''}`;
     case 'asking': {
       // What is picked on the picture is nowhere else heard: the focus stays where it is.
       if (question && draft !== null && PICKED.has(draft.kind))

@@ -13,12 +13,12 @@ export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
           const claim = getClaim(id);
           return (
             <li key={id}>
-              <p id={`claim-${id}`}>{claim.says}</p>
+              <p id={`claim-${id}`}>{claim.statement}</p>
               <Button
                 aria-describedby={`claim-${id}`}
                 onClick={() => actions.askAllRuns({ start: { kind: 'claim', claim: id } })}
               >
-                {claim.holds === 'can' ? 'Find such a run' : 'Look for a counterexample'}
+                {claim.kind === 'can' ? 'Find such a run' : 'Look for a counterexample'}
               </Button>
             </li>
           );

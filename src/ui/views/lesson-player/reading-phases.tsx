@@ -21,7 +21,7 @@ export function ReadingPhase({ open, step: { text, task, why, page }, children }
   const done = useStore((state) => state.came);
   return (
     <>
-      {task && done && <AnswerVerdict right label={lessonPlayerText.done} text={task.does} />}
+      {task && done && <AnswerVerdict right label={lessonPlayerText.done} text={task.instruction} />}
       <p className={styles.text}>
         {/* What stood here while it was to be done has been read. */}
         <Prose text={(done && task?.because) || text} />
@@ -66,9 +66,9 @@ export function TaskPhase({ open: { standing }, step: { text, task }, children }
         <Prose text={text} />
       </p>
       <h3 className={styles.ask}>
-        <Prose text={task.does} />
+        <Prose text={task.instruction} />
       </h3>
-      {task.dials && <TaskDials ids={task.dials} />}
+      {task.settings && <TaskDials ids={task.settings} />}
       <div role="status">
         {hinted && (
           <p className={styles.hint}>

@@ -8,15 +8,15 @@ const MOST_BARS = 40;
 
 /** A bar for each step, full where all runs of that length are checked; and the counts. */
 export function DepthProgress({ search }: { readonly search: ModelCheckState }) {
-  const { depth, share, ending } = search.progress;
+  const { depth, depthFraction, result } = search.progress;
   const { steps } = search.query.bounds;
-  const bars = ending?.kind === 'none' ? depth : steps <= MOST_BARS ? steps : depth + 1;
+  const bars = result?.kind === 'none' ? depth : steps <= MOST_BARS ? steps : depth + 1;
   return (
     <div className={styles.depth}>
-      {ending?.kind !== 'found' && (
+      {result?.kind !== 'found' && (
         <div aria-hidden="true">
           {range(bars).map((i) => (
-            <progress key={i} value={i < depth ? 1 : i === depth ? share : 0} />
+            <progress key={i} value={i < depth ? 1 : i === depth ? depthFraction : 0} />
           ))}
         </div>
       )}

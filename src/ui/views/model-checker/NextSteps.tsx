@@ -12,7 +12,7 @@ export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput
   return (
     <>
       <ResultHeading kicker={modelCheckerText.next} title={modelCheckerText.prospects(prospects.length)}>
-        {chosen && <RunActions start={start} run={chosen.run} title={chosen.prospect.differs} />}
+        {chosen && <RunActions start={start} run={chosen.run} title={chosen.prospect.change} />}
       </ResultHeading>
       {chosen && <RunPicture run={chosen.run} isOpen />}
       <div className={styles.groups}>
@@ -21,11 +21,11 @@ export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput
             <h3>{modelCheckerText.about[about]}</h3>
             {some.map((prospect) => (
               <Button
-                key={prospect.differs}
+                key={prospect.change}
                 aria-pressed={prospect === chosen?.prospect}
                 onClick={() => void asking.choose(prospect)}
               >
-                {prospect.differs}
+                {prospect.change}
               </Button>
             ))}
           </div>

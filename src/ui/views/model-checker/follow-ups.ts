@@ -26,8 +26,8 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
   if (phase === 'searching') return [{ label: modelCheckerText.stop, act: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped') return [{ label: modelCheckerText.goOn, act: () => modelCheckResults.goOn(id) }, ...lower];
   if (phase === 'released') return [within(modelCheckerText.anew, {}), ...lower];
-  if (progress.ending?.kind === 'found') return [];
-  if (progress.ending?.kind !== 'none') return lower;
+  if (progress.result?.kind === 'found') return [];
+  if (progress.result?.kind !== 'none') return lower;
   const raise = within(modelCheckerText.raise, { steps: raised('steps', 2), term: raised('term', 1) });
   return bounds.flights === 0 ? [raise, within(modelCheckerText.overlap, { flights: 1 })] : [raise];
 }

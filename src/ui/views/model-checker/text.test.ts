@@ -7,10 +7,10 @@ const search = (phase: ModelCheckState['phase'], ending: ModelCheckResult | null
   phase,
   query: {
     start: { kind: 'small' },
-    question: SMALL_CLUSTER_PROBLEM.question,
+    question: SMALL_CLUSTER_PROBLEM.query,
     bounds: { ...SMALL_CLUSTER_PROBLEM.bounds, steps: 12 },
   },
-  progress: { states: 40_671, depth: 8, share: 0.5, ending },
+  progress: { states: 40_671, depth: 8, depthFraction: 0.5, result: ending },
   took: 900,
   found: null,
   assumes: [],

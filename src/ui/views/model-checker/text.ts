@@ -82,7 +82,7 @@ export interface SearchOutcomeText {
 }
 
 export function describeOutcome({ phase, progress, query, problem, found }: ModelCheckState): SearchOutcomeText {
-  const { ending, depth } = progress;
+  const { result, depth } = progress;
   const most = query.bounds.steps;
   const step = most === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${most}`;
   const checked =
@@ -99,23 +99,23 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
       ? unfinished(problem)
       : { kind: 'unfinished', title: modelCheckerText.noSearch, detail: problem };
   if (phase === 'searching') return { kind: 'searching', title: `Searching: ${step}`, detail: 'None found so far.' };
-  if (ending === null) return unfinished(`It was stopped in ${step}.`);
-  switch (ending.kind) {
+  if (result === null) return unfinished(`It was stopped in ${step}.`);
+  switch (result.kind) {
     case 'unfinished':
       return unfinished(`In ${step} it had no room for more states.`);
     case 'none': {
-      const detail = ending.exhausted
+      const detail = result.exhausted
         ? 'Every state within the bounds is checked: more steps reach no new one. That is no proof for wider bounds.'
         : `Every run of up to ${stepCountText(most)} is checked. That is no proof for longer runs.`;
       return { kind: 'none', title: 'No, within these bounds.', detail };
     }
     case 'found': {
-      const { length } = ending.found.steps;
-      const run = ending.shortest ? 'Here is the shortest run' : 'Here is a run';
+      const { length } = result.witness.steps;
+      const run = result.shortest ? 'Here is the shortest run' : 'Here is a run';
       return {
         kind: 'found',
         title: length === 0 ? 'Yes. It is so already.' : `Yes. ${run}: ${stepCountText(length)}.`,
-        detail: found?.broken || (ending.shortest ? definitionFor(query.question) : 'There may be a shorter one.'),
+        detail: found?.broken || (result.shortest ? definitionFor(query.question) : 'There may be a shorter one.'),
       };
     }
   }

@@ -53,7 +53,7 @@ export const handoutStepsOfLesson = ({ steps }: Pick<Lesson, 'steps'>): readonly
 function stepOfLesson({ text, task, question }: LessonStep): HandoutStep {
   return {
     time: '',
-    note: proseToPlainText([text, task?.does].filter(Boolean).join(' ')),
+    note: proseToPlainText([text, task?.instruction].filter(Boolean).join(' ')),
     question: question ? toHandoutQuestion(question) : null,
   };
 }

@@ -22,7 +22,9 @@ function selectCaption({ lesson }: State): string {
   if (lesson === null || (lesson.ofScenario && lesson.standing.phase === 'going')) return '';
   const step = currentLessonStep(lesson);
   if (step.question !== undefined) return '';
-  return step.task !== undefined && lesson.standing.phase === 'doing' ? `${step.text} ${step.task.does}` : step.text;
+  return step.task !== undefined && lesson.standing.phase === 'doing'
+    ? `${step.text} ${step.task.instruction}`
+    : step.text;
 }
 
 /** What is true now, and below it what there is to see; the code of this moment at the right. */

@@ -14,7 +14,7 @@ import {
 
 const item = (id: string): QuizItem => ({
   id,
-  forms: [
+  variants: [
     { text: `${id} one`, answers: [] },
     { text: `${id} two`, answers: [] },
   ],
@@ -33,7 +33,7 @@ const syllabus: Syllabus = {
 };
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
 const answered = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
-const due = (id: string, form: number): Due => ({ item: item(id), form, asked: item(id).forms[form]! });
+const due = (id: string, form: number): Due => ({ item: item(id), form, asked: item(id).variants[form]! });
 const sections = quizSections(syllabus, []);
 
 describe('questions', () => {

@@ -32,7 +32,7 @@ export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly D
 
 /** Each guise is a question of its own; those of one item stand far from each other. */
 function guisesOf(items: readonly QuizItem[]): readonly Due[] {
-  const all = items.flatMap((item) => item.forms.map((asked, form): Due => ({ item, form, asked })));
+  const all = items.flatMap((item) => item.variants.map((asked, form): Due => ({ item, form, asked })));
   return all.sort((a, b) => a.form - b.form);
 }
 

@@ -24,7 +24,7 @@ const word = (one: string): SearchOption => ({ kind: 'word', word: one });
 
 /** Before anything is typed. */
 export const topicOptions = (concepts: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
-  concepts.map(({ title, topics }) => ({ title, choices: topics.map(({ name }) => word(name)) }));
+  concepts.map(({ title, entries }) => ({ title, choices: entries.map(({ name }) => word(name)) }));
 
 /** @param room for so many results; `only`: all of this kind, however many */
 export function optionsForResults(

@@ -14,7 +14,7 @@ export function SearchSummary({ typed, results }: { readonly typed: string; read
       {topic && (
         <div className={styles.topic}>
           <b>{topic.name}</b>
-          <p>{topic.says}</p>
+          <p>{topic.definition}</p>
           <p className={styles.section}>{searchText.readIn(topic.section)}</p>
         </div>
       )}

@@ -100,8 +100,8 @@ const ofScenario = ({ name, title, goal, minutes, correction, sections, rules }:
 });
 
 /** Every guise in which it is asked. */
-const ofQuestion = ({ id, forms }: QuizItem): readonly SearchEntry[] =>
-  forms.map(({ text }, form) => ({
+const ofQuestion = ({ id, variants }: QuizItem): readonly SearchEntry[] =>
+  variants.map(({ text }, form) => ({
     kind: 'question',
     id: form === 0 ? `question/${id}` : `question/${id}/${form + 1}`,
     title: text,

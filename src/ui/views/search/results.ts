@@ -51,7 +51,7 @@ const SET_LOGS = 'act/setLogs';
 const MOST_CORRECTED = 4;
 
 export function createSearch(entries: readonly SearchEntry[], concepts: readonly GlossarySection[]): SearchFunction {
-  const topics = concepts.flatMap((concept) => concept.topics);
+  const topics = concepts.flatMap((concept) => concept.entries);
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
   const names = topics.flatMap(namesOf);
   const spelling = createSpeller(names, [...names, ...entries.flatMap(({ title, texts }) => [title, ...texts])]);
@@ -66,7 +66,7 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
     const ways = topic ? [terms, searchTermsOf(topic.name)] : [terms];
     const isNamed = topic !== null && namesOf(topic).some((name) => startsWithTerms(name, terms));
     // What has all the words of a question says more than the topic of some of them.
-    const leads = new Map<string, number>((topic?.leads ?? []).map((id) => [id, isNamed ? 0 : 2]));
+    const leads = new Map<string, number>((topic?.links ?? []).map((id) => [id, isNamed ? 0 : 2]));
     if (isQuestionAboutLogs(typed)) leads.set(SET_LOGS, -1);
     const led = [...leads].flatMap(([id, rank]) => {
       const entry = byId.get(id);
@@ -102,7 +102,7 @@ export function createSearch(entries: readonly SearchEntry[], concepts: readonly
 /** A word of a sentence without the marks around it. */
 const bare = (term: string): string => term.replaceAll(/^["'“‘`]+|["'”’`.,;:!?]+$/g, '') || term;
 
-const namesOf = ({ name, also }: GlossaryEntry): readonly string[] => [name, ...also];
+const namesOf = ({ name, aliases }: GlossaryEntry): readonly string[] => [name, ...aliases];
 
 /** The one that is called so, else one whose name begins so, else one that some of the words name. */
 function topicOf(topics: readonly GlossaryEntry[], terms: readonly string[]): GlossaryEntry | null {

@@ -32,9 +32,9 @@ export function answerRehearsal(request: ScenarioRequest, options: ScenarioRunOp
     case 'check':
       return { type: 'checked', n, problems: [] };
     case 'perform': {
-      const { performance } = runScenarioWithHistory(scenario, options);
-      const unmet = locateFailure(request.text, performance.failures);
-      return { type: 'performed', n, ...readMetadata(scenario), performance, unmet };
+      const { result } = runScenarioWithHistory(scenario, options);
+      const unmet = locateFailure(request.text, result.failures);
+      return { type: 'performed', n, ...readMetadata(scenario), performance: result, unmet };
     }
     case 'preview':
       return { type: 'preview', n, preview: previewOf(runScenarioWithHistory(scenario, options)) };

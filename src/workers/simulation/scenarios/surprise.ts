@@ -40,7 +40,7 @@ export function createSurpriseRun(seed: number): ScenarioResult {
   }
   mend(world);
   advanceTo(world, world.now + AFTERMATH);
-  return { run: world.run, end: { events: world.events, now: world.now }, story: [], places: {}, failures: [] };
+  return { run: world.run, end: { events: world.events, now: world.now }, story: [], markers: {}, failures: [] };
 }
 
 /** What a reader would try: half of the time something is written. */

@@ -121,7 +121,8 @@ export const backWithTerm17: Lesson = {
         },
         because: 'S5 asked first, in term 18, and was refused. Then S2 won term 19.',
       },
-      speaker: 'S5 cannot win, and still it has cost the others their leader. Let somebody say that in one sentence.',
+      speakerNotes:
+        'S5 cannot win, and still it has cost the others their leader. Let somebody say that in one sentence.',
       claims: ['votes-for-no-log-behind'],
     },
     {

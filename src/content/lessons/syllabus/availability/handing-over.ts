@@ -161,7 +161,7 @@ export const handingOver: Lesson = {
       text: 'Now it is your cluster, with all rules on. S1 leads term 3, and S2 is down.',
       highlight: [{ kind: 'server', server: 1 }],
       task: {
-        does: 'Right-click S1 or press it long. Choose “Hand over”, and then the server that is to lead.',
+        instruction: 'Right-click S1 or press it long. Choose “Hand over”, and then the server that is to lead.',
         until: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'Or select S1 and press Shift+T. If the clock stands still, press Play.',
         because: 'S1 told it to start at once, and the others let it through.',

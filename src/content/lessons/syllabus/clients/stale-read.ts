@@ -53,7 +53,7 @@ export const staleRead: Lesson = {
       id: 'linearizable',
       at: 'reads-1',
       text: 'C2 asks again after the write is done, and must get 1. Each operation has to seem to happen at one point of its bar, on a single copy of the data. The marks on the bars are such points. If they exist, the history is linearizable.',
-      speaker: 'The history is all calls and answers with their times. The definition says nothing of servers.',
+      speakerNotes: 'The history is all calls and answers with their times. The definition says nothing of servers.',
     },
     {
       id: 'cut',
@@ -155,7 +155,8 @@ export const staleRead: Lesson = {
       text: 'Back to the moment when x=2 is done. Even on the majority side, some stores are still behind. Get a stale answer there yourself.',
       highlight: [{ kind: 'server', server: 4 }],
       task: {
-        does: 'Right-click or long-press S4, and choose “Read here”. Send it with the way “Any server”, and let the run play.',
+        instruction:
+          'Right-click or long-press S4, and choose “Read here”. Send it with the way “Any server”, and let the run play.',
         until: { condition: 'notLinearizable', args: {} },
         hint: 'Read before the next heartbeat of S3 tells S4 of the commit. If you are late, go back a step.',
         because: 'That server had not applied x=2 yet, and it asked nobody.',

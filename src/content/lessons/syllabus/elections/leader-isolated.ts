@@ -68,7 +68,7 @@ export const leaderIsolated: Lesson = {
       at: 's2-leads',
       text: 'S2 has not heard a heartbeat in time. It wins term 2 with the votes of S3 and S4.',
       highlight: [{ kind: 'server', server: 2 }],
-      speaker: 'Two servers say “leader” now. Ask whether that is a bug: the terms differ, so it is none.',
+      speakerNotes: 'Two servers say “leader” now. Ask whether that is a bug: the terms differ, so it is none.',
       claims: ['two-leaders-at-once'],
     },
     {
@@ -130,7 +130,7 @@ export const leaderIsolated: Lesson = {
         },
         because: 'Entry 3 was the first conflict. S1 removed it and all after it, then stored S2’s entries (AE-3).',
       },
-      speaker: 'Compare logs in pairs before the reveal.',
+      speakerNotes: 'Compare logs in pairs before the reveal.',
       claims: ['leaders-only-append', 'terms-grow-along-a-log', 'removes-only-by-replacing'],
     },
     {

@@ -19,7 +19,7 @@ export const normalElection: Lesson = {
       run: 'election',
       at: 'followers',
       text: 'Five servers start as followers in term 0. Nobody leads. Each waits for an election timeout of its own length.',
-      speaker: 'No server knows the timers of the others. Point at the rings: each is drawn at random.',
+      speakerNotes: 'No server knows the timers of the others. Point at the rings: each is drawn at random.',
     },
     {
       id: 'who-campaigns',
@@ -69,7 +69,7 @@ export const normalElection: Lesson = {
       at: 'first-voter',
       text: 'The first request reaches S5. S5 adopts term 1 and gives S4 its one vote of that term (RV-2).',
       highlight: [{ kind: 'server', server: 5 }],
-      speaker: 'S5 compares nobody. It votes for the first candidate that asks and whose log is not behind.',
+      speakerNotes: 'S5 compares nobody. It votes for the first candidate that asks and whose log is not behind.',
       claims: ['one-vote-per-term'],
     },
     {
@@ -99,7 +99,7 @@ export const normalElection: Lesson = {
         },
         because: 'S2’s vote was the third of five. A majority is enough, so S4 led at once (EL-3).',
       },
-      speaker: 'Count hands for the first, second, third and last vote before anyone explains.',
+      speakerNotes: 'Count hands for the first, second, third and last vote before anyone explains.',
       claims: ['majority-goes-on'],
     },
     {

@@ -111,7 +111,7 @@ export const randomTimeouts: Lesson = {
         },
         because: 'Term 3 begins as term 2 did. Nothing makes one server earlier than the others.',
       },
-      speaker: 'Leave time here. Ask what one would change, before the next step tells.',
+      speakerNotes: 'Leave time here. Ask what one would change, before the next step tells.',
       claims: ['one-vote-per-term', 'majority-goes-on'],
     },
     {
@@ -120,10 +120,10 @@ export const randomTimeouts: Lesson = {
       jump: true,
       text: 'Term 3 has ended in the same tie. Now it is your cluster: give chance a little room.',
       task: {
-        does: 'Raise “Election timeout, longest” above 150 ms, and let the clock run.',
+        instruction: 'Raise “Election timeout, longest” above 150 ms, and let the clock run.',
         until: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'Try 300 ms, then press Play. The new range holds from the next timeout on that a server draws.',
-        dials: ['electionTimeoutMax'],
+        settings: ['electionTimeoutMax'],
       },
     },
     {
@@ -134,7 +134,7 @@ export const randomTimeouts: Lesson = {
       id: 'how-much',
       text: 'More chance means fewer ties, but longer timeouts. The experiment tries six ranges, most of them a thousand times.',
       page: 'experiment',
-      speaker: 'Ask the class which range has the fastest median before the experiment runs.',
+      speakerNotes: 'Ask the class which range has the fastest median before the experiment runs.',
     },
   ],
   quiz: ['q03', 'q25'],

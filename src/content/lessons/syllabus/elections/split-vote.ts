@@ -79,7 +79,7 @@ export const splitVote: Lesson = {
         },
         because: 'Each candidate has two of four votes, and no vote is left. Term 1 never has a leader.',
       },
-      speaker: 'Whoever says “both” has found why a majority must be more than half.',
+      speakerNotes: 'Whoever says “both” has found why a majority must be more than half.',
       claims: ['a-tie-has-no-leader', 'half-decides-nothing', 'one-vote-per-term'],
     },
     {

@@ -18,7 +18,7 @@ export const aMajority: Lesson = {
       text: 'Five servers hold x=1. S1 leads them.',
       at: 'all-five',
       shows: 'logs',
-      speaker: 'Point at the five logs: one entry each.',
+      speakerNotes: 'Point at the five logs: one entry each.',
     },
     {
       id: 'two-down',
@@ -128,7 +128,7 @@ export const aMajority: Lesson = {
         because: 'A majority is three of all five servers. S1 waits for a third copy, and the client waits too.',
         proof: 'two-copies',
       },
-      speaker:
+      speakerNotes:
         'Most hands go to the first answer. Ask what would happen if S3, S4 and S5 were alive behind a cut cable.',
       claims: ['commits-with-a-majority', 'leads-until-a-later-term'],
     },

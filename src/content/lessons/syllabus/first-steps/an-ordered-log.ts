@@ -54,7 +54,7 @@ export const anOrderedLog: Lesson = {
         because: 'S1 gave x=2 index 1, because it arrived first. S2 and S3 follow that order.',
         proof: 'x2-arrives',
       },
-      speaker: 'Two messages, one leader: its log alone decides the order.',
+      speakerNotes: 'Two messages, one leader: its log alone decides the order.',
       claims: [],
     },
     {
@@ -129,7 +129,7 @@ export const anOrderedLog: Lesson = {
     {
       id: 'one-order',
       text: 'One leader gives every write an index. The same log, applied in the same order, gives the same state.',
-      speaker: 'This is a replicated state machine. The next lesson asks who the leader is.',
+      speakerNotes: 'This is a replicated state machine. The next lesson asks who the leader is.',
       claims: ['committed-stays'],
     },
   ],

@@ -74,7 +74,7 @@ export const catchingUpLesson: Lesson = {
         },
         because: 'S1 remembers for each follower which entry comes next. It sends S5 all from entry 2 on.',
       },
-      speaker: 'What S1 remembers is called nextIndex: one number for each follower.',
+      speakerNotes: 'What S1 remembers is called nextIndex: one number for each follower.',
       claims: ['only-leaders-change-logs'],
     },
     {
@@ -127,7 +127,7 @@ export const catchingUpLesson: Lesson = {
         },
         because: 'S5 takes entries only if it has the one before them. So its log gets no gap.',
       },
-      speaker: 'The check has a name: the consistency check, AE-2. Log Matching rests on it.',
+      speakerNotes: 'The check has a name: the consistency check, AE-2. Log Matching rests on it.',
       claims: [],
     },
     {

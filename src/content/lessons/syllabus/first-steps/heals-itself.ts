@@ -64,7 +64,7 @@ export const healsItselfLesson: Lesson = {
         because: 'S4 heard no heartbeat until its timer ran out. Then it asked for votes and won term 2.',
         proof: 'first-candidate',
       },
-      speaker: 'Point at the clock: how long was the cluster without a leader?',
+      speakerNotes: 'Point at the clock: how long was the cluster without a leader?',
       claims: [],
     },
     {
@@ -149,7 +149,7 @@ export const healsItselfLesson: Lesson = {
         },
         because: 'S4 sends the entry again and again, until each follower has answered that it has stored it.',
       },
-      speaker: 'Sending twice does no harm: the lesson on the ordered log showed why.',
+      speakerNotes: 'Sending twice does no harm: the lesson on the ordered log showed why.',
     },
     {
       id: 'all-agree',
@@ -163,7 +163,7 @@ export const healsItselfLesson: Lesson = {
       shows: 'timeline',
       highlight: [{ kind: 'server', server: 4 }],
       task: {
-        does: 'Double-click S4, the leader, or double-tap it.',
+        instruction: 'Double-click S4, the leader, or double-tap it.',
         until: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'S4 has to crash first: double-click it. If the clock stands still, press Play.',
       },

@@ -69,7 +69,7 @@ export const losingALeaderLesson: Lesson = {
       text: 'S4’s timer is the first to end. S4 starts term 4, votes for itself and asks the others.',
       at: 's4-starts',
       highlight: [{ kind: 'server', server: 4 }],
-      speaker: 'Two of its four requests end at the cut. Ask whether that matters.',
+      speakerNotes: 'Two of its four requests end at the cut. Ask whether that matters.',
     },
     {
       id: 'first-vote',
@@ -119,7 +119,7 @@ export const losingALeaderLesson: Lesson = {
         },
         because: 'S1 cannot know that it was replaced, and two copies of five commit nothing.',
       },
-      speaker:
+      speakerNotes:
         'Two leaders, but in different terms. Ask: is this split brain? It would be if they could commit different entries at one index.',
       claims: [
         'commits-with-a-majority',
@@ -179,7 +179,7 @@ export const losingALeaderLesson: Lesson = {
         },
         because: 'x=8 was never committed, so it may be lost. x=9 was, so it stays for ever.',
       },
-      speaker: 'The client of x=8 is told that the outcome is unknown. It was never told that x=8 is done.',
+      speakerNotes: 'The client of x=8 is told that the outcome is unknown. It was never told that x=8 is done.',
       claims: ['old-leaders-are-refused', 'committed-stays'],
     },
     {

@@ -26,7 +26,7 @@ export const oneLeaderPerTerm: Lesson = {
         { kind: 'server', server: 1 },
         { kind: 'server', server: 5 },
       ],
-      speaker: 'A term is a number that only grows. Both have counted from 0 to 1.',
+      speakerNotes: 'A term is a number that only grows. Both have counted from 0 to 1.',
       claims: ['terms-only-grow'],
     },
     {
@@ -111,7 +111,7 @@ export const oneLeaderPerTerm: Lesson = {
         },
         because: 'S5 has three of five votes. What is left are two, so nobody else can have three in term 1.',
       },
-      speaker:
+      speakerNotes:
         'Draw two circles of three servers on the board. They always overlap, and the server in both has one vote.',
       claims: ['one-leader-per-term'],
     },

@@ -64,7 +64,8 @@ export const severalCopies: Lesson = {
         },
         because: 'Each request that reached S1 was lost, and there is no other server to ask.',
       },
-      speaker: 'Let the class say what is worse: losing data, or losing the service. Here only the service is lost.',
+      speakerNotes:
+        'Let the class say what is worse: losing data, or losing the service. Here only the service is lost.',
       claims: [],
     },
     {
@@ -142,7 +143,7 @@ export const severalCopies: Lesson = {
       at: 'done-again',
       shows: 'timeline',
       highlight: [{ kind: 'server', server: 2 }],
-      speaker: 'Compare the two runs: one server was down for as long as nobody restarted it, three for a blink.',
+      speakerNotes: 'Compare the two runs: one server was down for as long as nobody restarted it, three for a blink.',
     },
     {
       id: 'agree',

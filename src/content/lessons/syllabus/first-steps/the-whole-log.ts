@@ -74,7 +74,7 @@ export const theWholeLog: Lesson = {
         },
         because: 'A server votes only for a candidate whose log is not behind its own. S4’s log is empty too.',
       },
-      speaker: 'Most of the class will have S2, S3 and S4: first come, first served. That rule has a second half.',
+      speakerNotes: 'Most of the class will have S2, S3 and S4: first come, first served. That rule has a second half.',
       claims: ['votes-for-no-log-behind'],
     },
     {
@@ -148,7 +148,7 @@ export const theWholeLog: Lesson = {
     {
       id: 'two-majorities',
       text: 'One majority stored S1’s entry, and another one votes. They share a server, and it refuses a log that is behind.',
-      speaker:
+      speakerNotes:
         'This is Leader Completeness. The part on safety shows the one case in which counting copies is not enough.',
       claims: ['later-leaders-hold-it', 'votes-for-no-log-behind'],
     },

@@ -19,7 +19,7 @@ export const tour: Lesson = {
       text: 'Five servers start as followers. The ring around each is a timer: the first to run out asks for votes.',
       at: 'start',
       task: {
-        does: 'Press Play, and watch until a server leads.',
+        instruction: 'Press Play, and watch until a server leads.',
         until: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'Play is below the picture. The space bar does the same.',
         because:
@@ -30,7 +30,7 @@ export const tour: Lesson = {
       id: 'crash',
       text: 'A crown marks the leader. The number on a server is its term, which only grows.',
       task: {
-        does: 'Double-click the leader, or double-tap it. It crashes.',
+        instruction: 'Double-click the leader, or double-tap it. It crashes.',
         until: { condition: 'serverCrashes', args: { server: 0 } },
         hint: 'Or select it and press C.',
         because: 'A crashed server sends nothing, so the heartbeats of a leader stop with it.',
@@ -41,7 +41,7 @@ export const tour: Lesson = {
       id: 'new-leader',
       text: 'When the leader is silent, a follower’s timer runs out. It starts a new term and asks for votes.',
       task: {
-        does: 'Press Play again, and watch until there is a new leader.',
+        instruction: 'Press Play again, and watch until there is a new leader.',
         until: { condition: 'leaderElected', args: { server: 0 } },
         hint: 'If a follower crashed instead of the leader, crash the leader too.',
         because: 'Its timer ran out before a heartbeat came, and a majority voted for it.',
@@ -52,7 +52,7 @@ export const tour: Lesson = {
       id: 'restart',
       text: 'Three of five servers are a majority. So the cluster goes on while one is down.',
       task: {
-        does: 'Double-click the server that is down, or double-tap it. It restarts.',
+        instruction: 'Double-click the server that is down, or double-tap it. It restarts.',
         until: { condition: 'serverRestarts', args: { server: 0 } },
         hint: 'Or select it and press C. It comes back as a follower.',
         because: 'Its term, its vote and its log were on its disk, so it goes on from there.',
@@ -62,7 +62,7 @@ export const tour: Lesson = {
       id: 'write',
       text: 'Clients write to the cluster. The leader sends each write to all, and answers once a majority has it.',
       task: {
-        does: 'Choose Write, send x=1, and watch it go round.',
+        instruction: 'Choose Write, send x=1, and watch it go round.',
         until: { condition: 'clientHears', args: { outcome: 'done' } },
         hint: 'The key W opens it as well. If the clock stands still, press Play.',
         because: 'A majority had stored the entry, so it was committed, and the leader answered the client.',

@@ -105,7 +105,7 @@ export const commitIndex: Lesson = {
         because: 'The logs came from disk. commitIndex starts again from 0, and the store is built again.',
         proof: 's1-restarts',
       },
-      speaker: 'Ask: what is x now? No server may answer yet.',
+      speakerNotes: 'Ask: what is x now? No server may answer yet.',
       claims: [],
     },
     {

@@ -60,7 +60,7 @@ export const lostPromises: Lesson = {
         },
         because: 'S2 voted twice in one term. Two majorities of term 1 exist, and Election Safety is broken.',
       },
-      speaker: 'In other lessons two leaders were no bug, because their terms differed. Here they do not.',
+      speakerNotes: 'In other lessons two leaders were no bug, because their terms differed. Here they do not.',
       claims: ['leads-until-a-later-term'],
     },
     {
@@ -132,7 +132,7 @@ export const lostPromises: Lesson = {
         because: 'S2 checks its own log only (RV-3). It has forgotten x=1, so S3 leads term 2 without it.',
         proof: 's2-votes',
       },
-      speaker: 'S2’s acknowledgement was a promise to keep the entry. The disk broke it.',
+      speakerNotes: 'S2’s acknowledgement was a promise to keep the entry. The disk broke it.',
       claims: ['two-leaders-at-once'],
     },
     {

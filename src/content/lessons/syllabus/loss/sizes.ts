@@ -191,7 +191,7 @@ export const sizes: Lesson = {
         { kind: 'server', server: 3 },
         { kind: 'server', server: 4 },
       ],
-      speaker:
+      speakerNotes:
         'A fourth server made a majority larger. No more servers may fail than before. It also splits votes more often.',
       claims: ['half-decides-nothing'],
     },

@@ -154,7 +154,7 @@ export const aNewServer: Lesson = {
       text: 'Now it is your cluster. S2 leads four members, and four survive no more crashes than three. Give it a fifth.',
       highlight: [{ kind: 'server', server: 2 }],
       task: {
-        does: 'Press Shift+I, or choose “Members” below the stage. Then choose “Add a server”.',
+        instruction: 'Press Shift+I, or choose “Members” below the stage. Then choose “Add a server”.',
         until: { condition: 'commits', args: { server: 2, index: 4 } },
         hint: 'If the clock stands still, press Play: the new server has to catch up.',
         because: 'S5 received the log. Then S2 wrote the five members, and a majority of them stored that.',

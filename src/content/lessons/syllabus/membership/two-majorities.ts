@@ -95,7 +95,8 @@ export const twoMajorities: Lesson = {
         { kind: 'server', server: 2 },
         { kind: 'server', server: 4 },
       ],
-      speaker: 'Ask for any other pair of such groups. Then ask for one when a single server is added: there is none.',
+      speakerNotes:
+        'Ask for any other pair of such groups. Then ask for one when a single server is added: there is none.',
     },
     {
       id: 'two-histories',

@@ -30,7 +30,7 @@ export const deposedLeader: Lesson = {
       at: 's2-leads',
       text: 'S2 times out and wins term 2 with S4 and S5. Nothing of term 2 has reached S1 and S3 yet.',
       highlight: [{ kind: 'server', server: 2 }],
-      speaker: 'Write on the board: in term 1 are S1 and S3; in term 2 are S2, S4 and S5.',
+      speakerNotes: 'Write on the board: in term 1 are S1 and S3; in term 2 are S2, S4 and S5.',
     },
     {
       id: 'what-becomes-of-x',
@@ -80,7 +80,7 @@ export const deposedLeader: Lesson = {
         because:
           'S2 confirmed x=1 while it was in term 1. With S3’s copy that makes three of five, so x=1 is committed (CM-1).',
       },
-      speaker: 'Let neighbours argue for two minutes before the reveal.',
+      speakerNotes: 'Let neighbours argue for two minutes before the reveal.',
       claims: ['a-deposed-leader-can-commit', 'later-leaders-hold-it', 'leaders-only-append'],
     },
     {

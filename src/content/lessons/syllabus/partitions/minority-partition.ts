@@ -69,7 +69,7 @@ export const minorityPartition: Lesson = {
         because: 'S3 won term 2 with three of five votes. Nothing of that reached S1.',
         proof: 's5-votes',
       },
-      speaker: 'Ask for a show of hands: is S1 still a leader? Most say no.',
+      speakerNotes: 'Ask for a show of hands: is S1 still a leader? Most say no.',
       claims: ['majority-goes-on'],
     },
     {
@@ -147,7 +147,7 @@ export const minorityPartition: Lesson = {
         },
         because: 'S1 saw term 2 and became a follower (TM-1). Its x=1 conflicted with x=2 and was removed (AE-3).',
       },
-      speaker: 'This is the first message of term 2 that S1 gets. Until now it could not know.',
+      speakerNotes: 'This is the first message of term 2 that S1 gets. Until now it could not know.',
       claims: ['old-leaders-are-refused'],
     },
     {

@@ -115,7 +115,7 @@ export const leaderCrashes: Lesson = {
         },
         because: 'S2 leads term 2 and may count copies of entries of term 2 alone (CM-1). The part Safety shows why.',
       },
-      speaker: 'Do not explain the rule yet: Figure 8 does. Collect guesses.',
+      speakerNotes: 'Do not explain the rule yet: Figure 8 does. Collect guesses.',
       claims: ['commits-by-its-own-term', 'commits-older-entries-with-its-own'],
     },
     {

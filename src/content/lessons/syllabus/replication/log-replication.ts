@@ -74,7 +74,8 @@ export const logReplication: Lesson = {
         because:
           'S1, S2 and S3 are a majority of five. Entry 1 is committed once S3 stores it. S1 learns that from S3’s response, and advances commitIndex (CM-1).',
       },
-      speaker: 'Whoever says two forgets that S3, S4 and S5 are a majority without x=1. S1’s crash alone can lose it.',
+      speakerNotes:
+        'Whoever says two forgets that S3, S4 and S5 are a majority without x=1. S1’s crash alone can lose it.',
       claims: ['commits-with-a-majority', 'a-minority-may-lack-it'],
     },
     {

@@ -64,7 +64,7 @@ export const figure7: Lesson = {
         },
         because: 'S4 and S5 have more up-to-date logs and refuse (RV-3). The other four vote, so S1 has five of seven.',
       },
-      speaker: 'S7 is the one to discuss: eleven entries, and still behind.',
+      speakerNotes: 'S7 is the one to discuss: eleven entries, and still behind.',
       claims: ['votes-for-no-log-behind', 'a-voter-may-hold-more'],
     },
     {

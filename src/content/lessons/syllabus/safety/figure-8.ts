@@ -129,7 +129,7 @@ export const figure8: Lesson = {
         },
         because: 'S5’s log ends in term 3, those of S2 and S3 in term 2. So both vote for S5 (RV-3).',
       },
-      speaker: 'The heart of the lesson. The vote looks at the last term, not at what is committed.',
+      speakerNotes: 'The heart of the lesson. The vote looks at the last term, not at what is committed.',
       claims: ['leaders-only-append', 'votes-for-no-log-behind', 'a-voter-may-hold-more'],
     },
     {

@@ -20,7 +20,7 @@ export const logRepair: Lesson = {
       jump: true,
       shows: 'logs',
       text: 'The six logs again. S1 leads term 8. A refusal now tells more (LR-6). It names the conflicting term and where that term begins. If a log is too short, the refusal says where it ends.',
-      speaker: 'In the last lesson a refusal said no, and nothing else. Ask what S1 can do with the new answers.',
+      speakerNotes: 'In the last lesson a refusal said no, and nothing else. Ask what S1 can do with the new answers.',
     },
     {
       id: 'too-short',

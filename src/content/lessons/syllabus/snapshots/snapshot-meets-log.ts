@@ -65,7 +65,7 @@ export const snapshotMeetsLog: Lesson = {
         },
         because: 'S3’s log does not match the snapshot, so all of it goes (SN-8). Nothing is lost that was committed.',
       },
-      speaker: 'Compare with Back from isolation: there the entries were replaced one by one.',
+      speakerNotes: 'Compare with Back from isolation: there the entries were replaced one by one.',
     },
     {
       id: 'further',

@@ -51,7 +51,7 @@ export const whatMayGo: Lesson = {
         because:
           'The snapshot covers the four applied entries (SN-1). It is on disk, with lastIncludedIndex and lastIncludedTerm, so S3 can discard them (SN-2). Entry 5 stays in the log.',
       },
-      speaker: 'Whoever clicks entry 5: ask what a is in S3’s store. It is 2, so a=3 would be lost.',
+      speakerNotes: 'Whoever clicks entry 5: ask what a is in S3’s store. It is 2, so a=3 would be lost.',
     },
     {
       id: 'own-snapshot',

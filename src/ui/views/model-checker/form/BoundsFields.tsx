@@ -15,7 +15,7 @@ const GRAINS = (['single', 'overlap'] as const).map((value) => ({ value, label: 
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
   const grain = bounds.flights === 0 ? 'single' : 'overlap';
   const field = (id: Id) => {
-    const { label, min, max, endless = false } = BOUNDS.find((bound) => bound.id === id)!;
+    const { label, min, max, allowsInfinity = false } = BOUNDS.find((bound) => bound.id === id)!;
     return (
       <label key={id} className={styles.bound}>
         <span>{label}</span>
@@ -24,7 +24,7 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
           value={bounds[id]}
           min={id === 'flights' ? 1 : min}
           max={max}
-          mayBeEmpty={endless}
+          mayBeEmpty={allowsInfinity}
           onChange={(value) => asking.setBounds({ [id]: value })}
         />
       </label>

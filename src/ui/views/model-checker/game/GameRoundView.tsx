@@ -97,13 +97,13 @@ function Choices({
           {next.every((step) => placeOf(step) !== id) && <p className={styles.idle}>{gameText.idle}</p>}
           {next
             .filter((step) => placeOf(step) === id)
-            .map(({ choice, says }, i) => (
+            .map(({ choice, description }, i) => (
               <Button
                 key={i}
                 look={deepEqual(choice, hint?.choice) ? 'primary' : 'plain'}
                 onClick={() => void game.take(choice)}
               >
-                {deepEqual(choice, hint?.choice) ? `${gameText.hint}: ${says}` : says}
+                {deepEqual(choice, hint?.choice) ? `${gameText.hint}: ${description}` : description}
               </Button>
             ))}
         </div>

@@ -74,7 +74,7 @@ export function describeRound(round: GameRound): { readonly title: string; reado
 export function hintText(search: ModelCheckState): string {
   const { kind, title, detail } = describeOutcome(search);
   const ahead = search.found?.steps.slice(search.query.after?.length) ?? [];
-  if (ahead[0]) return `Hint: ${ahead[0].says}. From here it takes ${stepCountText(ahead.length)}.`;
+  if (ahead[0]) return `Hint: ${ahead[0].description}. From here it takes ${stepCountText(ahead.length)}.`;
   if (kind === 'searching') return 'Looking for a way from here…';
   return kind === 'none'
     ? `No way from here breaks it in ${stepCountText(search.query.bounds.steps)}. Take a step back.`

@@ -60,7 +60,9 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
         <b>
           {i + 1} {i === decisive?.step && !board && <small>{runPictureText.decides}</small>}
         </b>{' '}
-        <span className={board && !isList ? 'visually-hidden' : undefined}>{runPictureText.caption(step.says)}</span>
+        <span className={board && !isList ? 'visually-hidden' : undefined}>
+          {runPictureText.caption(step.description)}
+        </span>
         <StepDiagram before={clusters[i]!} step={step} rows={rows} />
       </label>
     );

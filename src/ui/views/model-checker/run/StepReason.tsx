@@ -24,7 +24,7 @@ export function StepReason({ step, number, decisive }: ReasonProps) {
   return (
     <p aria-live="polite" aria-atomic="true">
       <b>
-        {runPictureText.step(number, decisive !== null)}: {step.says}
+        {runPictureText.step(number, decisive !== null)}: {step.description}
         {told && ` · ${told.fired.rule} (${ruleText(told.fired.rule)!.section})`}
       </b>{' '}
       {told && <NarrationText parts={ruleSentence(told.fired, told.row)} bullets />}
