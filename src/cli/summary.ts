@@ -42,7 +42,9 @@ function optionsOf(run: Run): string[] {
   const switches = optionValuesOf(run);
   const preset = presetOf(switches);
   // A preset says nothing of the options for clients.
-  const others = OPTIONS.filter((option) => switches[option.id] && (preset === undefined || 'of' in option));
+  const others = OPTIONS.filter(
+    (option) => switches[option.id] && (preset === undefined || option.group === 'clients'),
+  );
   const names = [
     ...(preset === undefined || preset.id === 'paper' ? [] : [preset.id]),
     ...others.map(({ label }) => label),

@@ -1,4 +1,5 @@
 /** Questions that bring their own start, as a run that the page can open. */
+import { paperOptionsOf } from '../sim/settings/options.ts';
 import { type ClaimId, getClaim } from './claims/index.ts';
 import type { Claim } from './claims/claim.ts';
 import { type ScriptedStep, followWholeScript } from './engine/scripted-steps.ts';
@@ -23,7 +24,7 @@ const ANYTHING: ModelCheckBounds = {
 
 /** Under the manual clock. What the steps `after` have sent and may still arrive stays in flight. */
 export function runFrom(start: InitialCluster, after: readonly ScriptedStep[] = []): Run {
-  const { noop, fastBacktrack, maxEntries, snapshotParts } = initialOptions(start);
+  const { maxEntries, snapshotParts, ...given } = initialOptions(start);
   const { servers, unsafe, logs } = start;
   const usual = defaultRun(1, servers);
   const initial = createInitialCluster(start).servers.map(({ id, persistent: { currentTerm, votedFor, log } }) => {
@@ -31,8 +32,7 @@ export function runFrom(start: InitialCluster, after: readonly ScriptedStep[] = 
   });
   const options = {
     ...usual.options,
-    noop,
-    fastBacktrack,
+    ...paperOptionsOf(given),
     maxEntries,
     ...(unsafe && { unsafe }),
     ...(snapshotParts && { snapshotParts }),

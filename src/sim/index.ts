@@ -29,6 +29,7 @@ export {
   type OptionPreset,
   type PresetId,
   presetNamed,
+  needsCheckQuorum,
   presetOf,
   protectsLeader,
   PRESETS,

@@ -6,7 +6,7 @@ import { sortMutants, isMutantId, MUTANT_IDS, type MutantId, conflictingMutant }
 import { SETTINGS, settingProblem, settingsProblem, toRunSettings } from './settings/settings.ts';
 import { MAX_RUN_TIME, SECOND } from './util/time.ts';
 import { findLogMatchingViolation } from './starting-logs/validity.ts';
-import { OPTION_IDS } from './settings/options.ts';
+import { OPTION_IDS, PAPER_OPTION_IDS, paperOptionsOf } from './settings/options.ts';
 import { describeAllowed } from './util/spelling.ts';
 import {
   type Settings,
@@ -63,15 +63,18 @@ function readRun(raw: unknown): Run {
 
 function readOptions(raw: unknown): RunOptions {
   if (!isRecord(raw)) throw new Problem('The options of the run must be an object.');
-  const { servers, noop, fastBacktrack, maxEntries } = raw;
+  const { servers, maxEntries } = raw;
   if (!isInteger(servers, 1, MAX_SERVER_ID))
     throw new Problem(`A cluster has 1 to ${MAX_SERVER_ID} servers, not “${showValue(servers)}”.`);
-  if (typeof noop !== 'boolean') throw new Problem('The option noop must be true or false.');
-  if (typeof fastBacktrack !== 'boolean') throw new Problem('The option fastBacktrack must be true or false.');
+  for (const name of PAPER_OPTION_IDS) {
+    if (typeof raw[name] !== 'boolean') throw new Problem(`The option ${name} must be true or false.`);
+  }
   if (!isInteger(maxEntries, 1, 10_000))
     throw new Problem('The option maxEntries must be a whole number from 1 to 10000.');
   const options: { -readonly [Name in keyof RunOptions]: RunOptions[Name] } = {
-    ...{ servers, noop, fastBacktrack, maxEntries },
+    servers,
+    ...paperOptionsOf(raw),
+    maxEntries,
     dials: readDials(raw['dials']),
   };
   for (const [name, min, max] of NUMBERS) {

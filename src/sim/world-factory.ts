@@ -11,7 +11,7 @@ import { DEFAULT_SETTINGS, toRunSettings } from './settings/settings.ts';
 import { createEventDraft } from './state/event-draft.ts';
 import { createApplyCache } from './state/state-machine.ts';
 import { createNode } from './state/node.ts';
-import { PRESET_OPTIONS, type PresetId, presetNamed, toRunOptions } from './settings/options.ts';
+import { optionValuesOf, PRESET_OPTIONS, type PresetId, presetNamed, toRunOptions } from './settings/options.ts';
 import { createQueue, DueKind, enqueue } from './state/event-queue.ts';
 import { emptyList } from './util/append-only-list.ts';
 import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
@@ -81,30 +81,10 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
   return world;
 }
 
-/** What servers ask for at every step, hence made without a detour: in one shape for the engine. */
+/** Every option gets a value, so that the engine always sees the same object shape. */
 function optionsOf(given: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
-  const { noop, fastBacktrack, maxEntries, snapshotParts } = given;
-  const preVote = given.preVote === true;
-  const checkQuorum = given.checkQuorum === true;
-  const stickiness = given.stickiness === true;
-  const membersAtApply = given.membersAtApply === true;
-  const sessions = given.sessions === true;
-  const leases = given.leases === true;
-  const monotonicReads = given.monotonicReads === true;
-  const options = {
-    voters,
-    noop,
-    fastBacktrack,
-    maxEntries,
-    preVote,
-    checkQuorum,
-    stickiness,
-    membersAtApply,
-    sessions,
-    leases,
-    monotonicReads,
-    rules,
-  };
+  const { maxEntries, snapshotParts } = given;
+  const options = { voters, maxEntries, rules, ...optionValuesOf({ options: given }) };
   return snapshotParts === undefined ? options : { ...options, snapshotParts };
 }
 

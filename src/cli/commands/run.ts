@@ -7,6 +7,7 @@ import { pluralize } from '../../sim/util/english.ts';
 import type { History, Moment } from '../../history/index.ts';
 import { traceLines } from '../../formats/trace/index.ts';
 import { clientLines } from '../client-report.ts';
+import { optionsFlagHelp } from '../option-help.ts';
 import { UsageError, readDuration, readNumber, readOptions, readSwitches } from '../options.ts';
 import { playInput } from '../playback.ts';
 import { resolveUserPath, readSource } from '../input.ts';
@@ -20,9 +21,7 @@ and the hash of the state at its end. Where clients read or retry, it says wheth
 their history is linearizable. Quote links: a shell takes # for a comment.
 
   --seed N           another seed than its own (0 to 4294967295)
-  --options A,B      with these on and the others off, whatever its own are: preVote, checkQuorum,
-                     stickiness, noop, fastBacktrack, membersAtApply, sessions, leases,
-                     monotonicReads, or all of paper, etcd or hashicorp
+${optionsFlagHelp(100, 'with these on and the others off, whatever its own are')}
   --until 60s        go on to this simulated time (ms, s, min, h)
   --trace out.ndjson write every event and every changed server, a line each
   --history FILE     write what clients asked and were told, as raftarium history reads it

@@ -27,6 +27,7 @@ import {
   type RandomRunResult,
   type RandomRunOptions,
 } from '../../sim/random-runs/fault-runs.ts';
+import { optionsFlagHelp } from '../option-help.ts';
 import {
   UsageError,
   DEFAULT_PAGE_URL,
@@ -53,9 +54,7 @@ once and busy clients, whose history must be linearizable. With --reads, --retri
   --minutes M        run for this many minutes instead, from the first seed on
   --only KIND        basic or combined: one run of this kind for every seed
   --servers N        clusters of this size (1 to 51) instead of 1 to 7
-  --options A,B      with these on and the others off: preVote, checkQuorum, stickiness,
-                     noop, fastBacktrack, membersAtApply, sessions, leases, monotonicReads,
-                     or all of paper, etcd or hashicorp; without it each run picks its own
+${optionsFlagHelp(92, 'with these on and the others off', '; without it each run picks its own')}
   --unsafe A,B       with these rules off, to see that it is noticed
   --reads A,B        how clients read: any, leader, log, readIndex, lease, follower,
                      or safe for the last four

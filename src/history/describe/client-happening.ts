@@ -1,4 +1,5 @@
 /** What an event can mean to a client, and to the server that serves it. A `value` of null: the key has none. */
+import type { SkipRule } from '../../raft/clients/sessions.ts';
 import type { Index, ServerId, WaitingRead } from '../../raft/core/types.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
 import type { Micros } from '../../sim/state/types.ts';
@@ -112,7 +113,7 @@ export type ServingHappening =
       readonly index: Index;
       readonly command: string;
       readonly session: Index;
-      readonly rule: 'CL-3' | 'CL-4' | 'CL-7';
+      readonly rule: SkipRule;
     };
 
 /** Why a leader could not answer a read from its lease. */

@@ -2,6 +2,7 @@
 import type { Facts } from '../../raft/core/reports.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
+import type { ChangeBlocker, ConfigurationStep } from '../../raft/membership/changes.ts';
 import type { ClientHappening, ServingHappening } from './client-happening.ts';
 import type {
   CommandArgs,
@@ -152,7 +153,7 @@ export type Happening =
   | { readonly what: 'letsLead'; readonly to: ServerId }
   | { readonly what: 'leadsOn'; readonly to: ServerId }
   /** MC-4, MC-5, LT-1: a leader that was asked to change the members does not begin yet. `index`: the last change. */
-  | { readonly what: 'waitsToChange'; readonly rule: 'MC-4' | 'MC-5' | 'LT-1'; readonly index: Index }
+  | { readonly what: 'waitsToChange'; readonly rule: ChangeBlocker; readonly index: Index }
   /** MC-7: future voters are to get all up to entry `upTo`; they have got it in time; they never did. */
   | {
       readonly what: 'beginsRound' | 'endsRounds';
@@ -172,7 +173,7 @@ export type Happening =
       readonly what: 'changesMembers';
       readonly index: Index;
       readonly configuration: Configuration;
-      readonly step: 'single' | 'both' | 'new';
+      readonly step: ConfigurationStep;
     }
   /** MC-2: who the members are by the log of another server than the leader; `index` 0: as before an entry that has gone. */
   | { readonly what: 'learnsMembers'; readonly index: Index; readonly configuration: Configuration }

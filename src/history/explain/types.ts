@@ -1,5 +1,7 @@
 /** What can be asked about a history, and the answers as data. Words are made from them elsewhere. */
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
+import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
+import type { ChangeBlocker, ChangeCommitRule } from '../../raft/membership/changes.ts';
 import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
 import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
 import type { IsolationReason } from '../../sim/analysis/reachability.ts';
@@ -257,7 +259,7 @@ export interface MembershipChangeWait {
    * The rule that lets it not begin; while it is under way, the one by which it is committed: by old and new members (JC-1),
    * or by the new ones (MC-3).
    */
-  readonly rule: 'MC-4' | 'MC-5' | 'MC-7' | 'LT-1' | 'JC-1' | 'MC-3' | 'noLeader';
+  readonly rule: ChangeBlocker | CatchUpBlocker | ChangeCommitRule | 'noLeader';
   /** The entry that must be committed, or that future voters must reach; 0 where there is none yet. */
   readonly index: Index;
   /** MC-7: who catches up, and in which round. */

@@ -1,7 +1,8 @@
 /** Why a server could answer from a stale store: the way of reading, a rule that is off, or a lease that outlasted its ground. */
+import { isLeaseRead } from '../../raft/clients/reads.ts';
 import type { Entry } from '../../raft/core/log.ts';
 import type { MutantId } from '../../raft/mutants/index.ts';
-import type { RuleId } from '../../raft/catalog/index.ts';
+import { isLeaseRenewal } from '../../raft/replication/heartbeat-rounds.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { readModeOf } from '../../sim/settings/read-modes.ts';
 import { eventOf } from '../explain/lookup/events.ts';
@@ -26,14 +27,14 @@ export function findStaleReadReason(
   if (lacked.term <= answer.after!.persistent.currentTerm) {
     return ifOff(world, 'readsBeforeCommit') ?? ifOff(world, 'readsUnconfirmed');
   }
-  return hasActed(answer, 'LL-3') ? whyLeaseFailed(history, world, answer) : ifOff(world, 'readsUnconfirmed');
+  return answer.fired.some(isLeaseRead) ? whyLeaseFailed(history, world, answer) : ifOff(world, 'readsUnconfirmed');
 }
 
 /** LL-1, LL-2: another leader was elected while the lease lasted. */
 function whyLeaseFailed(history: History, world: World, answer: SimEvent): AnomalyReason {
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
   let renewal = answer;
-  while (!hasActed(renewal, 'LL-1')) renewal = eventOf(history, renewal.previous)!;
+  while (!renewal.fired.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previous)!;
   const then = worldAfter(history, renewal);
   const began = renewal.at - leaseDuration(then.dials);
   const acts = history.commandEvents
@@ -67,5 +68,3 @@ const endsLoyalty = ({ name, args }: RunCommand): boolean =>
 const worldAfter = (history: History, { id, at }: SimEvent): World => worldAt(history, { events: id + 1, now: at });
 const ifOff = ({ unsafe }: World, rule: MutantId): AnomalyReason | null =>
   unsafe.includes(rule) ? { kind: 'rule', rule } : null;
-const hasActed = ({ fired }: SimEvent, id: RuleId): boolean =>
-  fired.some(({ rule, verdict }) => rule === id && verdict === 'acted');

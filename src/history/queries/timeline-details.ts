@@ -1,5 +1,5 @@
 /** Messages and events of a stretch of time, one by one, while they are few enough to be drawn. */
-import type { Fired } from '../../raft/core/reports.ts';
+import { isIgnoredVoteRequest } from '../../raft/roles/leader-stickiness.ts';
 import { clientStatusChange } from '../../sim/clients/knowledge.ts';
 import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
 import { messagesInFlight } from '../../sim/network/network.ts';
@@ -91,11 +91,9 @@ function strokeOf(envelope: Envelope, end: SimEvent | null): TimelineMessage {
     sentBy,
     endedBy: end === null ? NO_EVENT : end.id,
     ...('client' in body && { client: body.client }),
-    ...(end?.fired.some(isIgnored) && { ignored: true }),
+    ...(end?.fired.some(isIgnoredVoteRequest) && { ignored: true }),
   };
 }
-
-const isIgnored = ({ rule, verdict }: Fired): boolean => rule === 'CQ-3' && verdict === 'refused';
 
 /** The first event at `time` or later, or one at most a stretch before it. */
 function firstEvent({ checkpoints }: History, time: Micros): EventId {

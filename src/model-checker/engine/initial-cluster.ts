@@ -10,11 +10,12 @@ import {
   type Term,
   truncate,
 } from '../../raft/index.ts';
+import { paperOptionsOf, type PaperOptionValues } from '../../sim/settings/options.ts';
 import { type CommitGhost, NO_GHOST } from './commit-ghost.ts';
 import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';
 
 /** A cluster at the start of a run: what is not said is as on servers that have just been installed. */
-export interface InitialCluster {
+export interface InitialCluster extends Partial<PaperOptionValues> {
   readonly servers: number;
   /** By server, the terms of its entries: '1 1 4'. */
   readonly logs?: readonly string[];
@@ -24,12 +25,10 @@ export interface InitialCluster {
   readonly committed?: number;
   /** Rules that are off. */
   readonly unsafe?: readonly MutantId[];
-  /** Whether a new leader appends an entry that does nothing (EL-6). */
+  /** Whether a new leader appends an entry that does nothing (EL-6). Unlike in a run, off by default. */
   readonly noop?: boolean;
   /** How many entries a message carries at most. */
   readonly maxEntries?: number;
-  /** LR-6; on unless said. */
-  readonly fastBacktrack?: boolean;
   readonly snapshotParts?: number;
 }
 
@@ -37,14 +36,13 @@ export function initialOptions({
   servers,
   unsafe = [],
   noop = false,
-  fastBacktrack = true,
   maxEntries = 64,
   snapshotParts,
+  ...given
 }: InitialCluster): Options {
   return {
     ...defaultOptions(servers),
-    noop,
-    fastBacktrack,
+    ...paperOptionsOf({ ...given, noop }),
     maxEntries,
     ...(snapshotParts && { snapshotParts }),
     rules: rulesWith(unsafe),

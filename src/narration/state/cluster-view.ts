@@ -8,9 +8,12 @@ import {
   type Term,
   type WaitingRead,
 } from '../../raft/core/types.ts';
+import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
+import type { ChangeBlocker } from '../../raft/membership/changes.ts';
 import { type MutantId, rulesWith } from '../../raft/mutants/index.ts';
 import { type QuorumStatus, quorumStatusOf } from '../../sim/analysis/quorum-status.ts';
 import type { ClientVerdict } from '../../history/client-verdict.ts';
+import type { OptionValues } from '../../sim/settings/options.ts';
 import type { MessageId, MessageKind, Micros, Violation } from '../../sim/state/types.ts';
 
 export interface ServerView {
@@ -93,7 +96,7 @@ interface ChangeView {
   readonly leader: ServerId;
   readonly wanted: readonly Configuration[];
   readonly catchUp: { readonly servers: readonly ServerId[]; readonly round: number; readonly upTo: Index } | null;
-  readonly waitsFor: 'MC-4' | 'MC-5' | 'MC-7' | 'LT-1' | null;
+  readonly waitsFor: ChangeBlocker | CatchUpBlocker | null;
 }
 
 export interface ClusterView {
@@ -109,7 +112,7 @@ export interface ClusterView {
     readonly cuts: readonly (readonly [ServerId, ServerId])[];
     readonly sides: readonly (readonly ServerId[])[];
     /** What servers follow beyond Figure 2; left out, nothing. */
-    readonly options?: { readonly preVote?: boolean; readonly checkQuorum: boolean; readonly stickiness: boolean };
+    readonly options?: Partial<OptionValues>;
   };
   readonly logs: LogView;
   readonly violations: readonly Violation[];

@@ -1,6 +1,6 @@
 /** A read arrives that is to get by without an entry (§8, diss. §6.4). Its way decides what it must wait for. */
 import { redirectClient } from './requests.ts';
-import { actedOn, refused } from '../core/reports.ts';
+import { actedOn, type Fired, refused } from '../core/reports.ts';
 import { requestReadIndex } from './follower-reads.ts';
 import { enqueueRead, beginReadIndex, knowsCommitIndex } from './read-index.ts';
 import { roundsOf, usesLeases } from '../replication/heartbeat-rounds.ts';
@@ -38,3 +38,6 @@ function holdsLease(turn: Turn, options: Options): boolean {
   report(turn, holds ? actedOn('LL-3', facts) : refused('LL-1', facts));
   return holds;
 }
+
+/** Whether a report says that a leader served a read from its lease. */
+export const isLeaseRead = ({ rule, verdict }: Fired): boolean => rule === 'LL-3' && verdict === 'acted';

@@ -71,3 +71,30 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
     fired: stored ? refused('CL-3', facts) : actedOn('CL-3', facts),
   };
 }
+
+/** The rules by which a server applies an entry without executing its command. */
+export type SkipRule = 'CL-3' | 'CL-4' | 'CL-7';
+
+/**
+ * A session opens or expires. A numbered command is executed, repeats an earlier one, is refused because its session has
+ * expired, or was abandoned by its client.
+ */
+export type SessionEvent = 'opens' | 'expires' | 'executes' | 'repeat' | 'refuses' | 'abandoned';
+
+/** What a report of `registerClient` or `executeOnce` means; undefined for any other report. */
+export function sessionEventOf({ rule, verdict }: Pick<Fired, 'rule' | 'verdict'>): SessionEvent | undefined {
+  switch (rule) {
+    case 'CL-2':
+      return 'opens';
+    case 'CL-3':
+      return verdict === 'acted' ? 'executes' : 'repeat';
+    case 'CL-4':
+      return 'refuses';
+    case 'CL-5':
+      return 'expires';
+    case 'CL-7':
+      return 'abandoned';
+    default:
+      return undefined;
+  }
+}

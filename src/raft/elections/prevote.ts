@@ -12,6 +12,7 @@ import { preCandidateOf, withSlot } from '../core/state.ts';
 import { dropStaleResponse } from '../roles/terms.ts';
 import { changeLeaderId, changeRole, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type ServerId } from '../core/types.ts';
+import { passesElectionRestriction } from './voter.ts';
 
 const ASKED = acted('PV-1');
 const TIMER_RESTARTED = acted('PV-4');
@@ -49,9 +50,9 @@ export function handlePreVoteRequest(turn: Turn, from: ServerId, request: PreVot
   sendAfterTermWrite(turn, from, preVoteResponse(term, granted), options);
 }
 
-function wouldVote(turn: Turn, request: PreVoteRequest, { rules }: Options): boolean {
-  const { term, candidateId, lastLogTerm, lastLogIndex } = request;
-  const { currentTerm, votedFor, log } = turn.server.persistent;
+function wouldVote(turn: Turn, request: PreVoteRequest, options: Options): boolean {
+  const { term, candidateId } = request;
+  const { currentTerm, votedFor } = turn.server.persistent;
   const { leaderId } = turn.server.volatile;
   // An asker that lags behind asks about a term that has begun here, and may have its leader.
   if (hasRecentLeaderContact(turn.server) || (term === currentTerm && leaderId !== NOBODY)) {
@@ -62,17 +63,11 @@ function wouldVote(turn: Turn, request: PreVoteRequest, { rules }: Options): boo
     report(turn, refused('PV-2', { term, currentTerm }));
     return false;
   }
-  if (term === currentTerm && !rules.mayVote(votedFor, candidateId)) {
+  if (term === currentTerm && !options.rules.mayVote(votedFor, candidateId)) {
     report(turn, refused('PV-2', { term, votedFor }));
     return false;
   }
-  const ownLastLogTerm = lastTerm(log);
-  const ownLastLogIndex = lastIndex(log);
-  if (!rules.upToDate(lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex)) {
-    report(turn, refused('RV-3', { lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex }));
-    return false;
-  }
-  return true;
+  return passesElectionRestriction(turn, request, options);
 }
 
 /** PV-3: a yes names the term that was asked about, and that is not begun by it. */

@@ -4,7 +4,7 @@
  */
 import { changeTerm, sendAfterTermWrite, sendVote } from '../core/durability.ts';
 import { restartElectionTimer } from '../roles/election-timer.ts';
-import { acted, refused } from '../core/reports.ts';
+import { acted, type Fired, refused } from '../core/reports.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import { requestVoteResponse, type RequestVoteRequest } from '../core/messages.ts';
 import { report, type Turn } from '../core/turn.ts';
@@ -41,8 +41,8 @@ export function handleRequestVoteRequest(
 /** The three questions of Figure 2 in their order; the first "no" is the reason. */
 function grantsVote(turn: Turn, request: RequestVoteRequest, options: Options): boolean {
   const { rules } = options;
-  const { term, candidateId, lastLogTerm, lastLogIndex } = request;
-  const { currentTerm, votedFor, log } = turn.server.persistent;
+  const { term, candidateId } = request;
+  const { currentTerm, votedFor } = turn.server.persistent;
   if (rules.refusesOldCandidate(term, currentTerm)) {
     report(turn, refused('RV-1', { term, currentTerm }));
     return false;
@@ -51,13 +51,26 @@ function grantsVote(turn: Turn, request: RequestVoteRequest, options: Options): 
     report(turn, refused('RV-2', { votedFor, term: currentTerm }));
     return false;
   }
-  const ownLastLogTerm = lastTerm(log);
-  const ownLastLogIndex = lastIndex(log);
-  if (!rules.upToDate(lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex)) {
-    report(turn, refused('RV-3', { lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex }));
-    return false;
-  }
+  if (!passesElectionRestriction(turn, request, options)) return false;
   report(turn, VOTE_FREE);
   report(turn, UP_TO_DATE);
   return true;
 }
+
+/** RV-3: whether the candidate's log is at least as up-to-date as this server's. Reports the rejection if it is not. */
+export function passesElectionRestriction(
+  turn: Turn,
+  { lastLogTerm, lastLogIndex }: Pick<RequestVoteRequest, 'lastLogTerm' | 'lastLogIndex'>,
+  { rules }: Options,
+): boolean {
+  const { log } = turn.server.persistent;
+  const ownLastLogTerm = lastTerm(log);
+  const ownLastLogIndex = lastIndex(log);
+  if (rules.upToDate(lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex)) return true;
+  report(turn, refused('RV-3', { lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex }));
+  return false;
+}
+
+/** Whether a report says that a candidate failed one of the three checks above. */
+export const isVoteRejection = ({ rule, verdict }: Fired): boolean =>
+  verdict === 'refused' && (rule === 'RV-1' || rule === 'RV-2' || rule === 'RV-3');

@@ -1,7 +1,7 @@
 /** Future voters first come level with the log, in rounds (diss. §4.2.1): a voter that lacks most of it would hold all up. */
 import { snapshotInFlightTo } from '../replication/snapshot-chunks.ts';
 import { membersOf } from '../core/configuration.ts';
-import { actedOn, refused } from '../core/reports.ts';
+import { actedOn, type Fired, refused } from '../core/reports.ts';
 import { lastIndex } from '../core/log.ts';
 import { sendAppendEntries } from '../replication/leader.ts';
 import { extrasIn, leaderRoleOf, slotsFor, withExtras, withSlots } from '../core/state.ts';
@@ -113,3 +113,15 @@ export function withNewServers(leader: Leader, newcomers: readonly ServerId[], l
   );
   return withExtras(known, { sending: extras.sending.filter(({ to }) => !newcomers.includes(to)) });
 }
+
+/** The rule that delays a membership change while new servers are behind. */
+export type CatchUpBlocker = 'MC-7';
+
+/** Null if no new server is still catching up with this leader. */
+export function catchUpBlockerOf(leader: Leader): CatchUpBlocker | null {
+  const { catchUp } = extrasIn(leader);
+  return catchUp !== null && !catchUp.isLevel ? 'MC-7' : null;
+}
+
+/** Whether a report says that a round of catching up began, succeeded or was aborted. */
+export const isCatchUpStep = ({ rule }: Fired): boolean => rule === 'MC-7';

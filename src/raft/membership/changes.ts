@@ -16,7 +16,7 @@ import {
   union,
 } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
-import { acted, actedOn, refused } from '../core/reports.ts';
+import { acted, actedOn, type Fired, refused } from '../core/reports.ts';
 import { append, lastIndex, sameConfiguration, termAt } from '../core/log.ts';
 import { replicate } from '../replication/leader.ts';
 import { extrasIn, withExtras } from '../core/state.ts';
@@ -114,8 +114,11 @@ function appendConfiguration(turn: Turn, configuration: Configuration, options: 
   replicate(turn, before, options);
 }
 
-/** The rule that lets no change begin now; null when it may. */
-export function changeBlockerOf({ persistent, volatile }: Server, { rules }: Options): 'LT-1' | 'MC-4' | 'MC-5' | null {
+/** The rules that keep a leader from starting a membership change. */
+export type ChangeBlocker = 'LT-1' | 'MC-4' | 'MC-5';
+
+/** The rule that keeps a change from starting now; null if it may start. */
+export function changeBlockerOf({ persistent, volatile }: Server, { rules }: Options): ChangeBlocker | null {
   const { currentTerm, log } = persistent;
   const { commitIndex, role } = volatile;
   // A successor could not come level with a log that grows (LT-2).
@@ -130,4 +133,26 @@ function reportWaiting(turn: Turn, options: Options): void {
   const { commitIndex } = volatile;
   if (rule === 'MC-4') report(turn, refused('MC-4', { index: changeIndexOf(persistent.log), commitIndex }));
   if (rule === 'MC-5') report(turn, refused('MC-5', { currentTerm: persistent.currentTerm, commitIndex }));
+}
+
+/** The entry that must be committed to lift a blocker: the latest configuration entry, or one from the leader's term. */
+export function awaitedEntryOf(blocker: ChangeBlocker): 'configuration' | 'ownTerm' | null {
+  if (blocker === 'LT-1') return null;
+  return blocker === 'MC-4' ? 'configuration' : 'ownTerm';
+}
+
+/** The rules that say whose majority must store a configuration entry before it is committed. */
+export type ChangeCommitRule = 'JC-1' | 'MC-3';
+
+export const commitRuleOf = (configuration: Configuration): ChangeCommitRule =>
+  isJoint(configuration) ? 'JC-1' : 'MC-3';
+
+/** The entry that a leader appends: a single-server change, C_old,new ('both') or C_new ('new'). */
+export type ConfigurationStep = 'single' | 'both' | 'new';
+
+/** Undefined unless the report says that a leader appended a configuration entry. */
+export function configurationStepOf({ rule }: Fired): ConfigurationStep | undefined {
+  if (rule === 'MC-1') return 'single';
+  if (rule === 'JC-1') return 'both';
+  return rule === 'JC-2' ? 'new' : undefined;
 }

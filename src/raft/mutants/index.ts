@@ -1,18 +1,23 @@
 /**
- * The rules that can be switched off, each by the name of what servers do instead. To add one, add it to its list in
- * `mutants/`: menus, commands, links, scenario files and tests take it from there.
+ * The mutants: deliberately broken rules, each named after what servers do instead. To add one, add it to its feature's
+ * file in this folder. Menus, commands, links, scenario files and tests pick it up from here.
  */
-import { BEYOND_FIGURE_2 } from './beyond-figure-2.ts';
+import { AVAILABILITY_MUTANTS } from './availability.ts';
 import { CLIENT_MUTANTS } from './clients.ts';
 import type { Mutant } from './define.ts';
 import { FIGURE_2_MUTANTS } from './figure-2.ts';
 import { type Rules, rules } from '../core/rules.ts';
+import { MEMBERSHIP_MUTANTS } from './membership.ts';
+import { SNAPSHOT_MUTANTS } from './snapshots.ts';
 
 /** In the order of the rules' boxes: a list of them is always sorted so. */
-export const MUTANTS = { ...FIGURE_2_MUTANTS, ...BEYOND_FIGURE_2, ...CLIENT_MUTANTS } as const satisfies Record<
-  string,
-  Mutant
->;
+export const MUTANTS = {
+  ...FIGURE_2_MUTANTS,
+  ...SNAPSHOT_MUTANTS,
+  ...AVAILABILITY_MUTANTS,
+  ...MEMBERSHIP_MUTANTS,
+  ...CLIENT_MUTANTS,
+} as const satisfies Record<string, Mutant>;
 
 export type MutantId = keyof typeof MUTANTS;
 

@@ -3,7 +3,7 @@ import { respondToApplied } from '../core/client-responses.ts';
 import { configurationOf } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
 import { syncElectionTimer } from '../roles/election-timer.ts';
-import { acted, actedOn, refused } from '../core/reports.ts';
+import { acted, actedOn, type Fired, refused } from '../core/reports.ts';
 import { configurationEntryUpTo, entryAt, lastIndex, type Log, termAt, withApplied } from '../core/log.ts';
 import { agreedByAll, countQuorum, hasQuorum, withGroup } from '../core/quorum.ts';
 import { leaderRoleOf, withSlot } from '../core/state.ts';
@@ -98,3 +98,17 @@ function keepAppliedChange(turn: Turn, lastApplied: Index, options: Options): vo
 
 const changesAtApply = (before: Log, after: Log, { membersAtApply }: Options): boolean =>
   membersAtApply === true && before.applied !== after.applied;
+
+/** Whether a report comes from a leader counting the copies of an entry. It then has one of the three outcomes below. */
+export const isCopyCount = ({ rule }: Fired): boolean => rule === 'CM-1';
+
+/** The leader advanced commitIndex. */
+export const advancesCommit = (fired: Fired): boolean => isCopyCount(fired) && fired.verdict === 'acted';
+
+/** The entry is not on a majority yet. */
+export const lacksCopies = (fired: Fired): boolean =>
+  isCopyCount(fired) && fired.verdict === 'refused' && fired.facts['currentTerm'] === undefined;
+
+/** The entry is on a majority, but is from an earlier term (Figure 8). */
+export const lacksOwnTermEntry = (fired: Fired): boolean =>
+  isCopyCount(fired) && fired.verdict === 'refused' && fired.facts['currentTerm'] !== undefined;

@@ -2,7 +2,7 @@
 import { commitTo } from './commitment.ts';
 import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
 import { syncElectionTimer, restartElectionTimer } from '../roles/election-timer.ts';
-import { acted, actedOn, refused } from '../core/reports.ts';
+import { acted, actedOn, type Fired, refused } from '../core/reports.ts';
 import { extend, lastIndex, termAt, truncate } from '../core/log.ts';
 import { recordLeaderContact } from '../roles/leader-stickiness.ts';
 import { appendEntriesResponse, type AppendEntriesRequest, inRound } from '../core/messages.ts';
@@ -130,3 +130,6 @@ function learnCommitIndex(turn: Turn, request: AppendEntriesRequest, verified: n
     report(turn, refused('CM-3', { leaderCommit, commitIndex }));
   }
 }
+
+/** Whether a report says that AppendEntries failed the consistency check. */
+export const isLogMismatch = ({ rule, verdict }: Fired): boolean => rule === 'AE-2' && verdict === 'refused';

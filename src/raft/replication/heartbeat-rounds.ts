@@ -3,7 +3,7 @@
  * when it began. ReadIndex asks for that proof after each read; a lease trusts the last one for a while.
  */
 import { configurationOf } from '../core/configuration.ts';
-import { acted, actedOn } from '../core/reports.ts';
+import { acted, actedOn, type Fired } from '../core/reports.ts';
 import { type QuorumCount, countQuorum, hasQuorum } from '../core/quorum.ts';
 import { extrasIn, withExtras, withSlots } from '../core/state.ts';
 import { changeRole, report, type Turn, turnOf } from '../core/turn.ts';
@@ -86,3 +86,6 @@ function changeRounds(turn: Turn, changed: Partial<Rounds>): void {
   const { role } = turn.server.volatile;
   if (role.name === 'leader') changeRole(turn, withExtras(role, { rounds: { ...roundsOf(turn.server), ...changed } }));
 }
+
+/** Whether a report says that a leader acquired or renewed its lease. */
+export const isLeaseRenewal = ({ rule, verdict }: Fired): boolean => rule === 'LL-1' && verdict === 'acted';

@@ -1,6 +1,6 @@
 /** A leader that no majority answers steps down (diss. §6.2): it could commit nothing and would not know. */
 import { configurationOf } from '../core/configuration.ts';
-import { actedOn, refused } from '../core/reports.ts';
+import { actedOn, type Fired, refused } from '../core/reports.ts';
 import { countQuorum, withGroup } from '../core/quorum.ts';
 import { extrasIn, NO_EXTRAS, withExtras } from '../core/state.ts';
 import { stepDown } from './terms.ts';
@@ -35,3 +35,6 @@ export function checkQuorum(turn: Turn, leader: Leader, options: Options): void 
   changeRole(turn, withExtras(leader, { heard: NO_EXTRAS.heard }));
   emit(turn, SET_ELECTION_TIMER);
 }
+
+/** Whether a report says that a leader stepped down because no majority replied. */
+export const isQuorumLoss = ({ rule, verdict }: Fired): boolean => rule === 'CQ-1' && verdict === 'refused';

@@ -1,5 +1,5 @@
 /** Who hears a leader needs no other (§6, diss. §4.2.3). The silence after a leader's last word is a timer of its own. */
-import { acted, refused } from '../core/reports.ts';
+import { acted, type Fired, refused } from '../core/reports.ts';
 import type { Message } from '../core/messages.ts';
 import { FOLLOWER, followerOf } from '../core/state.ts';
 import { CLEAR_SILENCE_TIMER, SET_SILENCE_TIMER } from '../core/timers.ts';
@@ -61,3 +61,6 @@ export function ignoresVoteRequest(turn: Turn, message: Message, options: Option
   report(turn, refused('CQ-3', { term: message.term, currentTerm, leaderId: turn.server.volatile.leaderId }));
   return true;
 }
+
+/** Whether a report says that a server ignored a candidate because it has a leader. */
+export const isIgnoredVoteRequest = ({ rule, verdict }: Fired): boolean => rule === 'CQ-3' && verdict === 'refused';

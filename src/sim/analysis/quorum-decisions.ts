@@ -3,6 +3,7 @@ import { changeIndexOf, configurationOf } from '../../raft/core/configuration.ts
 import { lastIndex } from '../../raft/core/log.ts';
 import { withSlot } from '../../raft/core/state.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
+import { advancesCommit, isCopyCount } from '../../raft/replication/commitment.ts';
 import type { EventId, SimEvent } from '../state/types.ts';
 
 export interface QuorumDecision {
@@ -41,8 +42,7 @@ export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
 }
 
 /** CM-1: whether a leader has committed something here, and was not told so. */
-export const leaderAdvancesCommit = ({ fired }: Pick<SimEvent, 'fired'>): boolean =>
-  fired.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'acted');
+export const leaderAdvancesCommit = ({ fired }: Pick<SimEvent, 'fired'>): boolean => fired.some(advancesCommit);
 
 /**
  * By server id: how far a leader knows that logs agree with its own. One that steps down with the very commit that ends its
@@ -72,7 +72,8 @@ export function configurationUsedFor(
 ): Configuration {
   // With a voter less, the copies of older entries may be enough at once.
   const changesFirst =
-    fired.find(({ rule }) => rule === 'MC-1' || rule === 'CM-1')?.rule === 'MC-1' && leaderAdvancesCommit({ fired });
+    fired.find((report) => report.rule === 'MC-1' || isCopyCount(report))?.rule === 'MC-1' &&
+    leaderAdvancesCommit({ fired });
   const own =
     index > 0 && options.membersAtApply !== true && (changesFirst || changeIndexOf(after!.persistent.log) <= index);
   return configurationOf(own ? after! : before!, options);

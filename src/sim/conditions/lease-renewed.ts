@@ -1,5 +1,6 @@
+import { isLeaseRenewal } from '../../raft/replication/heartbeat-rounds.ts';
 import { defineCondition } from './define.ts';
-import { isAt, serverOrAny, firesRule, SERVER } from './parts.ts';
+import { isAt, serverOrAny, SERVER } from './parts.ts';
 
 export const leaseRenewed = defineCondition({
   id: 'leaseRenewed',
@@ -8,5 +9,5 @@ export const leaseRenewed = defineCondition({
     label: 'a leader gets or renews its lease',
     sentence: ({ server }) => `${serverOrAny(server, 'a leader')} gets or renews its lease`,
   },
-  holds: (_, event, { server }) => isAt(event, server) && firesRule(event, 'LL-1', 'acted'),
+  holds: (_, event, { server }) => isAt(event, server) && event.fired.some(isLeaseRenewal),
 });

@@ -1,5 +1,4 @@
 /** What several conditions ask of an event, and the parameters they share. */
-import type { Fired } from '../../raft/core/reports.ts';
 import type { CommandParam } from '../commands/define.ts';
 import type { CommandName } from '../commands/index.ts';
 import { configurationAt } from '../../raft/core/configuration.ts';
@@ -31,9 +30,6 @@ export const isAt = ({ server }: SimEvent, wanted: ServerId): boolean => wanted 
 /** One of these commands was carried out. */
 export const executes = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>
   command !== null && refusal === null && (names as readonly string[]).includes(command.name);
-
-export const firesRule = ({ fired }: SimEvent, rule: Fired['rule'], verdict: Fired['verdict']): boolean =>
-  fired.some((report) => report.rule === rule && report.verdict === verdict);
 
 export const leads = (server: Server | null): boolean => server?.volatile.role.name === 'leader';
 

@@ -1,3 +1,4 @@
+import { isVoteRejection } from '../../raft/elections/voter.ts';
 import { defineCondition } from './define.ts';
 import { isAt, serverOrAny, SERVER } from './parts.ts';
 
@@ -9,9 +10,5 @@ export const voteRefused = defineCondition({
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} refuses its vote`,
   },
   /** For an older term (RV-1), another candidate (RV-2) or a log that ends too early (RV-3). */
-  holds: (_, event, { server }) =>
-    isAt(event, server) &&
-    event.fired.some(
-      ({ rule, verdict }) => verdict === 'refused' && (rule === 'RV-1' || rule === 'RV-2' || rule === 'RV-3'),
-    ),
+  holds: (_, event, { server }) => isAt(event, server) && event.fired.some(isVoteRejection),
 });

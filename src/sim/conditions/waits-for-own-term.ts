@@ -1,3 +1,4 @@
+import { lacksOwnTermEntry } from '../../raft/replication/commitment.ts';
 import { defineCondition } from './define.ts';
 
 export const waitsForOwnTerm = defineCondition({
@@ -8,8 +9,5 @@ export const waitsForOwnTerm = defineCondition({
     sentence: () => 'a majority holds an entry from an earlier term, and commitIndex must wait',
   },
   /** Figure 8: the entry is of an older term, so the leader waits for one of its own (CM-1). */
-  holds: (_, { fired }) =>
-    fired.some(
-      ({ rule, verdict, facts }) => rule === 'CM-1' && verdict === 'refused' && facts['currentTerm'] !== undefined,
-    ),
+  holds: (_, { fired }) => fired.some(lacksOwnTermEntry),
 });

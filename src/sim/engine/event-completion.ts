@@ -2,6 +2,7 @@
 import type { Fired } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
+import { lacksCopies } from '../../raft/replication/commitment.ts';
 import { checkServer } from '../checks/monitor.ts';
 import { entryHeldAt } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
@@ -75,13 +76,14 @@ function volatileChanges(before: Volatile, after: Volatile): number {
 
 /** Refusals worth a look; the others are the small change of every election and every acknowledgement. */
 function isRefusal(fired: readonly Fired[]): boolean {
-  for (const { rule, verdict, facts } of fired) {
+  for (const report of fired) {
+    const { rule, verdict } = report;
     if (verdict !== 'refused') continue;
     if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') continue;
     // A follower is nearly always a little behind the readIndex.
     if (rule === 'RI-4') continue;
     // CM-1 refuses for want of copies after most acknowledgements; for the entry's older term only in Figure 8.
-    if (rule === 'CM-1' && facts['currentTerm'] === undefined) continue;
+    if (lacksCopies(report)) continue;
     return true;
   }
   return false;

@@ -32,7 +32,7 @@ import {
 import { findElectionDeadlock } from '../analysis/election-deadlock.ts';
 import { currentConfiguration, newestLeader } from '../analysis/configuration.ts';
 import { ACCURATE_CLOCK } from '../state/node.ts';
-import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
+import { OPTION_IDS, protectsLeader, toRunOptions } from '../settings/options.ts';
 import { drawRandom, scaleRandom } from '../util/random.ts';
 import { SECOND } from '../util/time.ts';
 import { requiredServers, hasDisruptiveServer, isMembershipSettled, dispensableServers } from './liveness.ts';
@@ -122,8 +122,7 @@ export function checkLiveness(world: World, dice: RandomSource, changesMembers: 
  * Returns the members.
  */
 function settle(world: World, dice: RandomSource): readonly ServerId[] {
-  const { preVote, stickiness } = world.options;
-  const leavesOthers = (preVote === true || stickiness === true) && dice(1) === 0;
+  const leavesOthers = protectsLeader(world.options) && dice(1) === 0;
   const partWithOthers = (): readonly ServerId[] => {
     const members = requiredServers(world);
     if (leavesOthers) return members;

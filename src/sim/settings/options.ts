@@ -1,6 +1,8 @@
-/** What servers do beyond Figure 2, or may leave out of it: each a switch, with its words. The five safety properties never depend on them. */
+/**
+ * The protocol options: features that servers add to Figure 2. The five safety properties never depend on them. The option
+ * types, run validation, the scenario schema, the CLI's help and the Options panel are all derived from this table.
+ */
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { RunOptions } from '../state/types.ts';
 
 interface Definition {
   readonly id: string;
@@ -8,11 +10,11 @@ interface Definition {
   readonly rule: RuleId;
   readonly label: string;
   /** What a server does when the option is on. */
-  readonly words: string;
+  readonly help: string;
   /** On in a new cluster: what the paper describes. */
   readonly default: boolean;
-  /** It concerns what clients can rely on, and presets leave it as it is. */
-  readonly of?: 'clients';
+  /** Options of one group are shown together. Presets leave the `clients` group unchanged. */
+  readonly group: 'leadership' | 'log' | 'clients';
 }
 
 /** In the order in which they are shown. */
@@ -21,68 +23,73 @@ export const OPTIONS = [
     id: 'preVote',
     rule: 'PV-1',
     label: 'PreVote',
-    words: 'Ask first, and start a new term only if a majority says yes.',
+    help: 'Ask first, and start a new term only if a majority says yes.',
     default: false,
+    group: 'leadership',
   },
   {
     id: 'checkQuorum',
     rule: 'CQ-1',
     label: 'CheckQuorum',
-    words: 'A leader that no majority answers steps down.',
+    help: 'A leader that no majority answers steps down.',
     default: false,
+    group: 'leadership',
   },
   {
     id: 'stickiness',
     rule: 'CQ-3',
     label: 'Loyal voters',
-    words: 'Who hears a leader ignores other candidates.',
+    help: 'Who hears a leader ignores other candidates.',
     default: false,
+    group: 'leadership',
   },
   {
     id: 'noop',
     rule: 'EL-6',
     label: 'No-op',
-    words: 'A new leader begins its term with an empty entry.',
+    help: 'A new leader begins its term with an empty entry.',
     default: true,
+    group: 'log',
   },
   {
     id: 'fastBacktrack',
     rule: 'LR-6',
     label: 'Fast back-off',
-    words: 'A refusal names the conflict, so the leader steps back a term at a time.',
+    help: 'A refusal names the conflict, so the leader steps back a term at a time.',
     default: true,
+    group: 'log',
   },
   {
     id: 'membersAtApply',
     rule: 'LN-4',
     label: 'Members at apply',
-    words:
-      'A configuration takes effect when it is applied, not when it is appended. Risk: if the leader removes itself and the others never learn that this is committed, elections can deadlock.',
+    help: 'A configuration takes effect when it is applied, not when it is appended. Risk: if the leader removes itself and the others never learn that this is committed, elections can deadlock.',
     default: false,
+    group: 'log',
   },
   {
     id: 'sessions',
     rule: 'CL-3',
     label: 'Sessions',
-    words: 'Clients number their writes, and each number is executed at most once.',
+    help: 'Clients number their writes, and each number is executed at most once.',
     default: false,
-    of: 'clients',
+    group: 'clients',
   },
   {
     id: 'leases',
     rule: 'LL-1',
     label: 'Leases',
-    words: 'Answered heartbeats give the leader a lease, if voters are loyal.',
+    help: 'Answered heartbeats give the leader a lease, if voters are loyal.',
     default: false,
-    of: 'clients',
+    group: 'clients',
   },
   {
     id: 'monotonicReads',
     rule: 'RI-6',
     label: 'Monotonic reads',
-    words: 'No server shows a client an older state than it has seen.',
+    help: 'No server shows a client an older state than it has seen.',
     default: false,
-    of: 'clients',
+    group: 'clients',
   },
 ] as const satisfies readonly Definition[];
 
@@ -97,11 +104,23 @@ export interface OptionDefinition extends Definition {
 /** What is on, of all options. */
 export type OptionValues = Readonly<Record<OptionId, boolean>>;
 
-type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly of: 'clients' }>;
+/** The options that are on by default. The paper describes them as optional additions to Figure 2. */
+export type PaperOptionId = Extract<(typeof OPTIONS)[number], { readonly default: true }>['id'];
+export const PAPER_OPTION_IDS = OPTIONS.flatMap((option): PaperOptionId[] => (option.default ? [option.id] : []));
+export type PaperOptionValues = Pick<OptionValues, PaperOptionId>;
+
+/** The options as a run stores them. An option that is off by default is absent while it is off. */
+export type RunOptionValues = PaperOptionValues & Partial<OptionValues>;
+
+/** Picks the options that are on by default. One that is missing is on. */
+export const paperOptionsOf = (given: Partial<PaperOptionValues>): PaperOptionValues =>
+  Object.fromEntries(PAPER_OPTION_IDS.map((id) => [id, given[id] ?? true])) as PaperOptionValues;
+
+type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly group: 'clients' }>;
 type PresetSwitches = Pick<OptionValues, PresetOption['id']>;
 
 /** Those that presets set: what servers do among themselves. */
-export const PRESET_OPTIONS = OPTIONS.filter((option): option is PresetOption => !('of' in option));
+export const PRESET_OPTIONS = OPTIONS.filter((option): option is PresetOption => option.group !== 'clients');
 
 /** In a new cluster. */
 export const DEFAULT_OPTIONS = Object.fromEntries(OPTIONS.map((option) => [option.id, option.default])) as OptionValues;
@@ -111,10 +130,10 @@ export const optionValuesOf = ({ options }: { readonly options: Partial<OptionVa
   Object.fromEntries(OPTION_IDS.map((id) => [id, options[id] === true])) as OptionValues;
 
 /** The options of a run with these on: what came later than the first runs is absent where it is off. */
-export function toRunOptions(on: readonly OptionId[]): Pick<RunOptions, OptionId> {
+export function toRunOptions(on: readonly OptionId[]): RunOptionValues {
   const given = OPTIONS.map(({ id, default: usual }) => [id, on.includes(id), usual] as const);
   const told = given.filter(([, isOn, usual]) => isOn || usual);
-  return Object.fromEntries(told) as unknown as Pick<RunOptions, OptionId>;
+  return Object.fromEntries(told) as RunOptionValues;
 }
 
 /** Whoever hears a leader turns other candidates down: then no server that was cut off or removed deposes it (MC-12). */
@@ -122,6 +141,9 @@ export const protectsLeader = ({
   preVote,
   stickiness,
 }: Partial<Pick<OptionValues, 'preVote' | 'stickiness'>>): boolean => preVote === true || stickiness === true;
+
+/** CQ-4: without CheckQuorum, a leader that reaches only a minority keeps the servers that it reaches from electing another. */
+export const needsCheckQuorum = (values: OptionValues): boolean => protectsLeader(values) && !values.checkQuorum;
 
 export const optionOf = (id: OptionId): OptionDefinition => OPTIONS.find((option) => option.id === id)!;
 
@@ -131,14 +153,14 @@ export const PRESETS = [
     id: 'paper',
     label: 'As in the paper',
     short: 'Paper',
-    words: 'Figure 2, without leader stickiness (§6). The no-op (§8) and fast log backtracking (§5.3) are optional.',
+    help: 'Figure 2, without leader stickiness (§6). The no-op (§8) and fast log backtracking (§5.3) are optional.',
     switches: Object.fromEntries(PRESET_OPTIONS.map((option) => [option.id, option.default])) as PresetSwitches,
   },
   {
     id: 'etcd',
     label: 'As in etcd',
     short: 'etcd',
-    words: 'Sets only the options below. It is not a full model of etcd.',
+    help: 'Sets only the options below. It is not a full model of etcd.',
     switches: {
       preVote: true,
       checkQuorum: true,
@@ -152,7 +174,7 @@ export const PRESETS = [
     id: 'hashicorp',
     label: 'As in hashicorp/raft',
     short: 'hashicorp/raft',
-    words: 'Sets only the options below. It is not a full model of hashicorp/raft.',
+    help: 'Sets only the options below. It is not a full model of hashicorp/raft.',
     switches: {
       preVote: true,
       checkQuorum: true,
@@ -167,7 +189,7 @@ export const PRESETS = [
   readonly label: string;
   /** Among others of its kind. */
   readonly short: string;
-  readonly words: string;
+  readonly help: string;
   readonly switches: PresetSwitches;
 }[];
 

@@ -2,6 +2,7 @@
  * The words of the simulated world: the run (the one object everything else is derived from), what happens in it,
  * and what is told about it. Times are integer microseconds of simulated time since the start of the run.
  */
+import type { RunOptionValues } from '../settings/options.ts';
 import type { SimOperation } from './operation.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 import type { CheckId } from '../checks/index.ts';
@@ -38,20 +39,10 @@ export interface Run {
   readonly commands: readonly RunCommand[];
 }
 
-export interface RunOptions {
+export interface RunOptions extends RunOptionValues {
   /** 1 to 51 (the page offers 1 to 9). */
   readonly servers: number;
-  readonly noop: boolean;
-  readonly fastBacktrack: boolean;
   readonly maxEntries: number;
-  /** Beyond Figure 2: on where true, absent where off; `options.ts` says what each does. */
-  readonly preVote?: boolean;
-  readonly checkQuorum?: boolean;
-  readonly stickiness?: boolean;
-  readonly membersAtApply?: boolean;
-  readonly sessions?: boolean;
-  readonly leases?: boolean;
-  readonly monotonicReads?: boolean;
   /** How clients read; absent for ReadIndex. */
   readonly reads?: ReadModeId;
   /** A snapshot travels in so many parts; absent for as many as Raft's own default. */

@@ -44,6 +44,7 @@ export {
   isFault,
   MAX_SERVER_ID,
   MAX_CLIENTS,
+  needsCheckQuorum,
   presetOf,
   protectsLeader,
 } from './catalog.ts';

@@ -1,10 +1,8 @@
 /** What can be expected: each kind holds where it is so, and says what is where it is not. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { RULES } from '../../../raft/catalog/index.ts';
 import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
 import { EXPECTATIONS, type ExpectationName } from './index.ts';
-import { RULE_NAMES } from './rule-names.ts';
 
 /** S1 leads term 1 and has committed x=1 with S2; S3 has heard of nothing, and S4 and S5 neither. */
 const STEPS = [
@@ -107,8 +105,4 @@ test('what a broken rule made somebody take for committed is not', () => {
     committed: '',
   });
   expect(problemsOf(played)).toEqual([]);
-});
-
-test('the ids of rules are those of the registry, in its order', () => {
-  expect(RULE_NAMES).toEqual(Object.keys(RULES));
 });

@@ -1,4 +1,5 @@
 import { eventsFrom } from '../../../history/index.ts';
+import { isLogMismatch } from '../../../raft/replication/follower.ts';
 import { integerSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, checkEachServer } from './helpers.ts';
@@ -16,7 +17,7 @@ export const mismatches = defineExpectation({
     const refusals = new Map<number, number>();
     for (const { server, fired, id } of eventsFrom(history, 0)) {
       if (id >= history.world.events) break;
-      if (!fired.some(({ rule, verdict }) => rule === 'AE-2' && verdict === 'refused')) continue;
+      if (!fired.some(isLogMismatch)) continue;
       refusals.set(server, (refusals.get(server) ?? 0) + 1);
     }
     return checkEachServer(history, wanted, ({ id }, expected, name) =>

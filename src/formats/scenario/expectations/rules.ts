@@ -2,15 +2,17 @@
 import * as v from 'valibot';
 import type { RuleCount } from '../../../history/index.ts';
 import { countRuleFirings } from '../../../history/queries/rule-firings.ts';
+import { type RuleId, RULES } from '../../../raft/catalog/index.ts';
 import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
-import { RULE_NAMES } from './rule-names.ts';
+
+const RULE_IDS = Object.keys(RULES) as readonly RuleId[];
 
 function rules<const Id extends string>(id: Id, verdict: keyof RuleCount & ('acted' | 'refused'), description: string) {
   return defineExpectation({
     id,
     schema: v.pipe(
-      listSchema(`“${id}”`, keywordSchema('A rule', RULE_NAMES), RULE_NAMES.length),
+      listSchema(`“${id}”`, keywordSchema('A rule', RULE_IDS), RULE_IDS.length),
       v.description(description),
     ),
     check(history, wanted) {

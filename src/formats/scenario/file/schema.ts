@@ -1,10 +1,11 @@
 /** What a scenario file may say. Steps come from the registries: a new command, verb or expectation is here at once. */
 import * as v from 'valibot';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
-import { DEFAULT_READ_MODE, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
+import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
 import { showValue } from '../../../sim/commands/parse.ts';
 import { type ConditionName, findCondition, CONDITIONS } from '../../../sim/conditions/index.ts';
 import { COMMANDS, OPTIONS, PRESETS, type SettingDefinition, SETTINGS } from '../../../sim/index.ts';
+import { formatList } from '../../../sim/util/english.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
 import type { ScenarioVerb } from '../verbs/define.ts';
@@ -198,9 +199,9 @@ const initialSchema = recordSchema(
 );
 
 const optionEntries = Object.fromEntries(
-  OPTIONS.map(({ id, words, default: usual }) => [
+  OPTIONS.map(({ id, help, default: usual }) => [
     id,
-    optional(described(`${words} ${usual ? 'True' : 'False'} where not said.`, booleanSchema(`“${id}”`))),
+    optional(described(`${help} ${usual ? 'True' : 'False'} where not said.`, booleanSchema(`“${id}”`))),
   ]),
 );
 
@@ -225,7 +226,7 @@ export const clusterSchema = objectSchema('“cluster”', {
   ...optionEntries,
   reads: optional(
     described(
-      `How clients read; ${DEFAULT_READ_MODE} where not said. With lease, the options leases, stickiness and checkQuorum are true where not said.`,
+      `How clients read; ${DEFAULT_READ_MODE} where not said. With lease, the options ${formatList(Object.keys(optionsRequiredBy('lease')), 'and')} are true where not said.`,
       keywordSchema('“reads”', READ_MODE_IDS),
     ),
   ),

@@ -2,6 +2,7 @@
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';
+import { protectsLeader } from '../../../sim/settings/options.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, VerbParam } from './define.ts';
 import { deliverMessage, finishWrites, firstProblem, onTheWay, whyUnavailable } from './messages.ts';
@@ -72,8 +73,7 @@ function holdRest(stage: VerbContext, server: ServerId, since: MessageId): strin
 
 /** It hears a leader, and so wants no other (PV-2, CQ-3). */
 export const hearsFromLeader = (world: World, server: ServerId): boolean =>
-  (world.options.preVote === true || world.options.stickiness === true) &&
-  hasRecentLeaderContact(nodeOf(world, server).server);
+  protectsLeader(world.options) && hasRecentLeaderContact(nodeOf(world, server).server);
 
 export const roleOf = (world: World, server: ServerId): string => nodeOf(world, server).server.volatile.role.name;
 export const termOf = (world: World, server: ServerId): Term => nodeOf(world, server).server.persistent.currentTerm;

@@ -1,12 +1,13 @@
 /** What an answer, a retry or a command that is not executed rests on, besides the messages that brought it about. */
+import { isLeaseRead } from '../../../raft/clients/reads.ts';
+import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { termAt } from '../../../raft/core/log.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
-import { hasSentTimeoutNow } from '../../../raft/replication/heartbeat-rounds.ts';
+import { hasSentTimeoutNow, isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { describeEvent } from '../../describe/event-row.ts';
 import { noLeaseIn } from '../../describe/clients/reads.ts';
-import { acted } from '../../describe/core/scene.ts';
 import type { History } from '../../record/history.ts';
 import { type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { cutThatDropped, lastCommand, activeSeparation } from '../lookup/faults.ts';
@@ -53,7 +54,7 @@ function ofRead(history: History, answering: ServerResponse): Found {
   const { id, server } = event;
   const source = elected?.server ?? event.after!.volatile.leaderId;
   const apart = source === server ? null : activeSeparation(history, (elected ?? heard ?? event).id, server, source);
-  const lease = elected !== null && acted(event, 'LL-3') ? againstLease(history, event, elected) : [];
+  const lease = elected !== null && event.fired.some(isLeaseRead) ? againstLease(history, event, elected) : [];
   return [
     heard,
     elected ?? (source === server ? electionOf(history, server, termAfter(event), id) : null),
@@ -79,7 +80,7 @@ function againstLease(history: History, read: SimEvent, elected: SimEvent): Foun
 /** LL-1: the last renewal of the lease that a read has used, or found run out. */
 function ofLease(history: History, { fired, previous }: SimEvent): SimEvent | null {
   const until = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
-  return until === 0 ? null : lastEventAtServer(history, previous, (other) => acted(other, 'LL-1'));
+  return until === 0 ? null : lastEventAtServer(history, previous, (other) => other.fired.some(isLeaseRenewal));
 }
 
 /** LT-5: the first TimeoutNow of the term, which ended the lease that a read asked for. */
@@ -91,12 +92,14 @@ function ofTimeoutNow(history: History, arrival: SimEvent): SimEvent | null {
 /** CL-3: the copy that was executed. CL-4: the entry that took the session's place. */
 function ofSkipped(history: History, event: SimEvent): Found {
   const skipped = describeEvent(event).happenings.find((happening) => happening.what === 'skipsCommand');
-  if (skipped?.rule === 'CL-4') {
+  if (skipped === undefined) return [];
+  const reason = sessionEventOf({ rule: skipped.rule, verdict: 'refused' });
+  if (reason === 'refuses') {
     const expires = ({ fired }: SimEvent) =>
-      fired.some(({ rule, facts }) => rule === 'CL-5' && facts['clientId'] === skipped.session);
+      fired.some((report) => sessionEventOf(report) === 'expires' && report.facts['clientId'] === skipped.session);
     return [lastEventWhere(history, event.id + 1, EventMark.apply, event.server, expires)];
   }
-  const first = skipped?.rule === 'CL-3' ? firstExecutionIndex(logBeforeCompaction(event), skipped.index) : 0;
+  const first = reason === 'repeat' ? firstExecutionIndex(logBeforeCompaction(event), skipped.index) : 0;
   return first === 0 ? [] : [creationOf(history, first, termAt(logBeforeCompaction(event), first), event.id)];
 }
 

@@ -2,6 +2,7 @@
 import { type Index, NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
 import { inForceSince } from '../../../raft/core/configuration.ts';
 import { termAt } from '../../../raft/core/log.ts';
+import { configurationStepOf } from '../../../raft/membership/changes.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import type { CommandName } from '../../../sim/commands/index.ts';
 import type { History } from '../../record/history.ts';
@@ -97,7 +98,7 @@ const boundary = (events: number, interval: number): number => Math.floor(events
 /** The last event in which a leader changed the members, or gave up doing so. */
 function ofChange(history: History): SimEvent | null {
   const isChange = ({ fired }: SimEvent) =>
-    fired.some(({ rule, facts }) => ['MC-1', 'JC-1', 'JC-2'].includes(rule) || facts['givenUp'] === 1);
+    fired.some((report) => configurationStepOf(report) !== undefined || report.facts['givenUp'] === 1);
   return lastEventWhere(history, history.world.events, EventMark.append | EventMark.refusal, 0, isChange);
 }
 

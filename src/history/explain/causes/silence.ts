@@ -3,8 +3,9 @@
  * reason is looked for in the time since the server last heard of whoever it was waiting for.
  */
 import { membersOf } from '../../../raft/core/configuration.ts';
-import type { Fired } from '../../../raft/core/reports.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
+import { configurationStepOf } from '../../../raft/membership/changes.ts';
+import { isQuorumLoss } from '../../../raft/roles/check-quorum.ts';
 import type { History } from '../../record/history.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
@@ -45,7 +46,7 @@ export function silenceBefore(history: History, timeout: SimEvent): SimEvent | n
 function removalOf(history: History, { id, server }: SimEvent, since: EventId): SimEvent | null {
   const last = lastEventWhere(history, id, EventMark.append, 0, ({ id: other, before, after, fired, options }) => {
     if (other <= since) return true;
-    if (!fired.some(({ rule }) => rule === 'MC-1' || rule === 'JC-2')) return false;
+    if (!fired.map(configurationStepOf).some((step) => step === 'single' || step === 'new')) return false;
     return membersOf(before!, options).includes(server) && !membersOf(after!, options).includes(server);
   });
   return last !== null && last.id > since ? last : null;
@@ -58,7 +59,7 @@ function removalOf(history: History, { id, server }: SimEvent, since: EventId): 
 export function answersStoppedBy(history: History, event: SimEvent): readonly SimEvent[] {
   const { before, server, id, since, fired } = event;
   const role = before?.volatile.role;
-  if (role?.name !== 'leader' || !fired.some(isResignation)) return [];
+  if (role?.name !== 'leader' || !fired.some(isQuorumLoss)) return [];
   const { heard } = role.extras;
   const silent = [...role.nextIndex.keys()].filter(
     (other) => other !== 0 && other !== server && !heard.includes(other),
@@ -75,8 +76,6 @@ export function answersStoppedBy(history: History, event: SimEvent): readonly Si
   });
   return lost === null || lost.at < since ? [] : [lost];
 }
-
-const isResignation = ({ rule, verdict }: Fired): boolean => rule === 'CQ-1' && verdict === 'refused';
 
 const NONE: SimEvent | null = null as SimEvent | null;
 

@@ -1,5 +1,5 @@
 /** Why the members are as they are: what a change waits for, why a server is no voter, why it goes by others (§6, diss. §4). */
-import { laggingServers } from '../../../raft/membership/catch-up.ts';
+import { catchUpBlockerOf, laggingServers } from '../../../raft/membership/catch-up.ts';
 import {
   changeIndexOf,
   configurationOf,
@@ -10,7 +10,7 @@ import {
 } from '../../../raft/core/configuration.ts';
 import { canCampaign } from '../../../raft/roles/election-timer.ts';
 import { entryAt, sameEntry, sameConfiguration } from '../../../raft/core/log.ts';
-import { changeBlockerOf } from '../../../raft/membership/changes.ts';
+import { awaitedEntryOf, changeBlockerOf, commitRuleOf } from '../../../raft/membership/changes.ts';
 import { isCommitted } from '../../../sim/analysis/commitment.ts';
 import { currentConfiguration, newestLeader, memberStatusIn } from '../../../sim/analysis/configuration.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
@@ -33,20 +33,22 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   if (extras.changes.length === 0) {
     const latest = latestConfiguration(log, world.options);
     if (!isJoint(latest) && index <= leader.server.volatile.commitIndex) return null;
-    return { ...about, rule: isJoint(latest) ? 'JC-1' : 'MC-3', index, missing: missingCopies(world, leader, index) };
+    return { ...about, rule: commitRuleOf(latest), index, missing: missingCopies(world, leader, index) };
   }
-  const { catchUp } = extras;
-  if (catchUp !== null && !catchUp.isLevel) {
+  const catchUpRule = catchUpBlockerOf(leaderStateOf(leader)!);
+  if (catchUpRule !== null) {
+    const catchUp = extras.catchUp!;
     const { round, upTo, servers } = catchUp;
     const behind = laggingServers(leaderStateOf(leader)!, catchUp);
     const missing = behind.map((id) => whyNoCopy(world, leader, nodeOf(world, id), upTo));
-    return { leader: leader.id, rule: 'MC-7', index: upTo, round, servers, missing };
+    return { leader: leader.id, rule: catchUpRule, index: upTo, round, servers, missing };
   }
   const rule = changeBlockerOf(leader.server, world.options);
   if (rule === null) return null;
-  if (rule === 'MC-4') return { ...about, rule, index, missing: missingCopies(world, leader, index) };
+  const awaited = awaitedEntryOf(rule);
+  if (awaited === 'configuration') return { ...about, rule, index, missing: missingCopies(world, leader, index) };
   const progress = progressOfLeader(world, leader);
-  const own = rule === 'MC-5' && 'next' in progress ? progress.next.index : 0;
+  const own = awaited === 'ownTerm' && 'next' in progress ? progress.next.index : 0;
   return { ...about, rule, index: own, missing: own === 0 ? [] : missingCopies(world, leader, own) };
 }
 

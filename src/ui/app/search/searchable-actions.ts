@@ -62,13 +62,13 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     key: '',
     run: () => openSetting(id),
   }));
-  const options = catalog.options.map(({ id, of, label, words: help }): SearchableAction => ({
+  const options = catalog.options.map(({ id, group, label, help }): SearchableAction => ({
     // A command may have the same name.
     id: `option/${id}`,
     title: label,
     help,
     key: '',
-    run: of ? openClientSettings : openOptions,
+    run: group === 'clients' ? openClientSettings : openOptions,
   }));
   const ways = catalog.ways.map(({ id, how, label, words: gives }): SearchableAction => ({
     id: `way/${id}`,

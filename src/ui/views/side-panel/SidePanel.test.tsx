@@ -259,7 +259,10 @@ describe('a client’s card', () => {
   const on = (options: Partial<typeof network.options>) => ({ options: { ...network.options, ...options } });
 
   test('has the six ways, and the dials and options that Network and Rules leave out', () => {
-    const settings = [...catalog.dials, ...catalog.options].filter(({ of }) => of);
+    const settings = [
+      ...catalog.dials.filter(({ of }) => of),
+      ...catalog.options.filter(({ group }) => group === 'clients').map(({ label, help }) => ({ label, words: help })),
+    ];
     for (const { words } of [...catalog.ways, ...settings]) expect(card()).toContain(words);
   });
   test('warns of retries without sessions, also where one client alone retries', () => {

@@ -8,7 +8,8 @@ import {
   latestConfiguration,
 } from '../../../raft/core/configuration.ts';
 import { sameConfiguration } from '../../../raft/core/log.ts';
-import { changeBlockerOf } from '../../../raft/membership/changes.ts';
+import { type CatchUpBlocker, catchUpBlockerOf } from '../../../raft/membership/catch-up.ts';
+import { type ChangeBlocker, changeBlockerOf } from '../../../raft/membership/changes.ts';
 import { extrasIn } from '../../../raft/core/state.ts';
 import type { Configuration, Index, LeaderExtras, Server, ServerId } from '../../../raft/core/types.ts';
 import { currentConfiguration, memberStatusIn, newestLeader, type World } from '../../../sim/index.ts';
@@ -42,7 +43,7 @@ export interface MembershipChangeState {
   /** MC-7: the round that is under way; null when nobody has to catch up. */
   readonly catchUp: { readonly servers: readonly ServerId[]; readonly round: number; readonly upTo: Index } | null;
   /** The rule that the first of them waits for; null while nothing keeps it. */
-  readonly waitsFor: 'MC-4' | 'MC-5' | 'MC-7' | 'LT-1' | null;
+  readonly waitsFor: ChangeBlocker | CatchUpBlocker | null;
 }
 
 export function membershipState(world: World): MembershipState {
@@ -89,14 +90,16 @@ function changeState(world: World): MembershipChangeState | null {
   const asked = askedIn(world);
   if (asked === null || asked.extras.changes.length === 0) return null;
   const { server, extras } = asked;
+  const { role } = server.volatile;
   const { changes, catchUp } = extras;
-  const behind = catchUp !== null && !catchUp.isLevel;
+  const catchUpRule = role.name === 'leader' ? catchUpBlockerOf(role) : null;
+  const behind = catchUp !== null && catchUpRule !== null;
   const rule = changeBlockerOf(server, world.options);
   return {
     leader: server.id,
     wanted: changes,
     catchUp: behind ? { servers: catchUp.servers, round: catchUp.round, upTo: catchUp.upTo } : null,
-    waitsFor: behind && rule !== 'LT-1' ? 'MC-7' : rule,
+    waitsFor: rule === 'LT-1' ? rule : (catchUpRule ?? rule),
   };
 }
 

@@ -18,7 +18,7 @@ const words = {
 
 const OF_EACH = catalog.dials.filter(({ of }) => of === 'eachClient');
 const [NUMBER, ...OF_ALL] = catalog.dials.filter(({ of }) => of === 'clients');
-const OPTIONS = catalog.options.filter(({ of }) => of === 'clients');
+const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
 /** The dials and options of clients: those of all, or one client's own. */
 export function ClientSettings({ client }: { readonly client: number }) {

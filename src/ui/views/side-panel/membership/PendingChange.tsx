@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import { membershipWaitText } from '../../../components/membership/waiting-text.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { configurationText, formatClock, formatSpan } from '../../../../narration/index.ts';
-import { actions, type FiringsQuery, useStore } from '../../../store/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
 import { LineButton, PanelNote } from '../shared/parts.tsx';
-import { lastCatchUp, type CatchUpRoundSummary } from './catch-up-rounds.ts';
+import { CATCH_UP_QUERY, type CatchUpRoundSummary, lastCatchUp } from './catch-up-rounds.ts';
 import styles from './membership.module.css';
 
 const words = {
@@ -15,13 +15,10 @@ const words = {
   givenUp: (clock: string) => `Given up at ${clock} s: a new voter did not come level with the log (MC-7).`,
 } as const;
 
-/** The most rounds there are (MC-7), each with its end. */
-const ROUNDS: FiringsQuery = { rule: 'MC-7', verdict: 'both', before: Infinity, limit: 20 };
-
 /** What the leader has been asked for, and what that waits for. */
 export function PendingChange() {
   const change = useStore((state) => state.members.change);
-  const firings = useWorkerQuery(actions.fetchFirings, ROUNDS);
+  const firings = useWorkerQuery(actions.fetchFirings, CATCH_UP_QUERY);
   const { rounds, givenUp } = useMemo(() => lastCatchUp(firings ?? []), [firings]);
   if (change === null) {
     return (

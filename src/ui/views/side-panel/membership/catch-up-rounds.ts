@@ -1,6 +1,10 @@
 /** MC-7: the rounds in which future voters come level with the log, read from the events in which the rule fired. */
 import type { Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
+import type { FiringsQuery } from '../../../store/index.ts';
+
+/** The events in which a round of catching up began or ended. The limit covers the most rounds that a change can take. */
+export const CATCH_UP_QUERY: FiringsQuery = { rule: 'MC-7', verdict: 'both', before: Infinity, limit: 20 };
 
 export interface CatchUpRoundSummary {
   readonly number: number;
@@ -34,7 +38,7 @@ export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
 
 type Facts = Readonly<Record<string, number>>;
 const factsOf = ({ fired }: EventRow): Facts => {
-  const one = fired.find(({ rule }) => rule === 'MC-7')!;
+  const one = fired.find(({ rule }) => rule === CATCH_UP_QUERY.rule)!;
   return one.verdict === 'refused' ? (one.facts as Facts) : {};
 };
 

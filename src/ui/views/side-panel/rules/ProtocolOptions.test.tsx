@@ -11,11 +11,11 @@ const draw = (options: Partial<State['network']['options']>): string => {
   return renderToStaticMarkup(<ProtocolOptions />);
 };
 
-test('each option of servers is a switch with its rule and its words', () => {
+test('each option of servers is a switch with its rule and its help', () => {
   const html = draw(paper!.switches);
-  const options = catalog.options.filter(({ of }) => !of);
-  for (const { label, rule, words } of options) {
-    for (const text of [label, rule, words]) expect(html).toContain(`>${text}<`);
+  const options = catalog.options.filter(({ group }) => group !== 'clients');
+  for (const { label, rule, help } of options) {
+    for (const text of [label, rule, help]) expect(html).toContain(`>${text}<`);
   }
   expect(html.match(/role="switch"/g)).toHaveLength(options.length);
 });

@@ -1,6 +1,7 @@
+import type { OptionDefinition } from '../../../../sim/index.ts';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { ToggleGroup } from '../../../kit/controls/index.ts';
-import { catalog, presetOf, useStore } from '../../../store/index.ts';
+import { catalog, needsCheckQuorum, presetOf, useStore } from '../../../store/index.ts';
 import { ClientSettingsLink } from '../clients/ManualOperations.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { RejectionMessage, PanelNote } from '../shared/parts.tsx';
@@ -21,9 +22,7 @@ const words = {
 
 const OWN = 'own';
 
-/** Those that the warning is about stand together, and it comes after them: none moves under the pointer. */
-const ABOUT_LEADERS: readonly string[] = ['preVote', 'checkQuorum', 'stickiness'];
-const isAboutLeaders = ({ id }: { readonly id: string }) => ABOUT_LEADERS.includes(id);
+const optionsIn = (group: OptionDefinition['group']) => catalog.options.filter((option) => option.group === group);
 
 /** What servers do beyond Figure 2: all of it as others do it, or one by one. */
 export function ProtocolOptions() {
@@ -31,7 +30,6 @@ export function ProtocolOptions() {
   const { run, problem } = useCommand();
   const preset = presetOf(switches);
   const choices = catalog.presets.map(({ id, short, label }) => ({ value: id as string, label: short, name: label }));
-  const isStuck = (switches.preVote || switches.stickiness) && !switches.checkQuorum;
   return (
     <section className={styles.options} aria-label={words.title}>
       <ToggleGroup
@@ -41,18 +39,19 @@ export function ProtocolOptions() {
         onChange={(id) => void run('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
-        <PanelNote size="small">{preset?.words ?? words.ownWords}</PanelNote>
+        <PanelNote size="small">{preset?.help ?? words.ownWords}</PanelNote>
         {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.short} />}
       </div>
-      <OptionSwitches options={catalog.options.filter(isAboutLeaders)} />
-      {isStuck && (
+      <OptionSwitches options={optionsIn('leadership')} />
+      {/* The warning comes after the options that it is about, so none of them moves under the pointer. */}
+      {needsCheckQuorum(switches) && (
         <div role="status">
           <RuleCard rule="CQ-4" title={words.stuck}>
             {words.whyStuck}
           </RuleCard>
         </div>
       )}
-      <OptionSwitches options={catalog.options.filter((option) => !isAboutLeaders(option) && !option.of)} />
+      <OptionSwitches options={optionsIn('log')} />
       <RejectionMessage text={problem} />
       <PanelNote size="small">{words.undo}</PanelNote>
       <ClientSettingsLink />

@@ -32,12 +32,12 @@ export function OptionSwitches({ options }: { readonly options: readonly OptionD
   );
 }
 
-interface SwitchProps extends Pick<OptionDefinition, 'label' | 'rule' | 'words'> {
+interface SwitchProps extends Pick<OptionDefinition, 'label' | 'rule' | 'help'> {
   readonly on: boolean;
   readonly onChange: (on: boolean) => void;
 }
 
-function Switch({ label, rule, words: help, on, onChange }: SwitchProps) {
+function Switch({ label, rule, help, on, onChange }: SwitchProps) {
   const id = useId();
   return (
     <li>

@@ -1,65 +1,8 @@
-/** Rules that can be switched off of snapshots, of staying available and of changing the members. */
+/** Deliberately broken rules for membership changes. */
 import { union } from '../core/configuration.ts';
-import { termAt } from '../core/log.ts';
 import type { Mutant } from './define.ts';
 
-export const BEYOND_FIGURE_2 = {
-  installsOlder: {
-    rule: 'SN-6',
-    number: 'M29',
-    short: 'never an older snapshot',
-    label: 'A follower installs a snapshot older than what it has applied',
-    help: 'A follower ignores a snapshot that ends at or before its commitIndex. Else the state machine goes back, and acknowledged entries go.',
-    change: { installs: () => true },
-  },
-  dropsLogForSnapshot: {
-    rule: 'SN-7',
-    number: 'M29b',
-    short: 'what follows stays',
-    label: 'A snapshot takes the place of the whole log, matching or not',
-    help: 'Entries behind the snapshot’s last one stay if the log matches there. They may have been counted for a majority.',
-    change: { keepsLog: () => false },
-  },
-  refusesBelowSnapshot: {
-    rule: 'SN-9',
-    number: 'M35',
-    short: 'what is covered matches',
-    label: 'A follower refuses entries that begin below its snapshot',
-    help: 'What a snapshot covers is committed, so it matches. Else entries that are sent again look like a conflict, and the leader steps back in vain.',
-    change: { consistent: (log, { prevLogIndex, prevLogTerm }) => termAt(log, prevLogIndex) === prevLogTerm },
-  },
-  preVoteNamesOwnTerm: {
-    rule: 'PV-3',
-    number: 'M36',
-    short: 'a yes names the term asked',
-    label: 'A yes to a pre-vote names the voter’s own term',
-    help: 'A yes names the term that was asked about. With the voter’s own it looks late, and is not counted.',
-    change: { termOfPreVote: (_asked, currentTerm) => currentTerm },
-  },
-  timerHearsPreVotes: {
-    rule: 'PV-4',
-    number: 'M37',
-    short: 'a pre-vote restarts no timer',
-    label: 'Answering a pre-vote restarts the election timer',
-    help: 'A pre-vote promises nothing and restarts no timer. Else one that cannot win keeps all others from trying.',
-    change: { restartsTimerOnPreVote: () => true },
-  },
-  leadsUnheard: {
-    rule: 'CQ-1',
-    number: 'M32',
-    short: 'a majority answers',
-    label: 'A leader leads on though no majority answers it',
-    help: 'A leader that no majority answers steps down. Else those who hear it may keep the others from electing one.',
-    change: { mayLeadOn: () => true },
-  },
-  ignoresSuccessor: {
-    rule: 'CQ-3',
-    number: 'M38',
-    short: 'except for a successor',
-    label: 'Loyal voters ignore even the successor that their leader has chosen',
-    help: 'An election that the leader itself asks for is let through. Else a transfer costs as much as a crash.',
-    change: { staysLoyal: () => true },
-  },
+export const MEMBERSHIP_MUTANTS = {
   switchesDirectly: {
     rule: 'MC-1',
     number: 'M19',
